@@ -37,6 +37,9 @@ export interface Watching {
   /** The first violation at or before the cursor. */
   violation(): Violation | undefined;
   picture(shape: string): Picture;
+  /** The picture laid out for a room of this size in CSS px. It is larger only if it cannot be made
+   * to fit. In a large room it is smaller, for the page to enlarge. */
+  picture_for(width: number, height: number): Picture;
   /** Groups that are not as the page has them. */
   changed_groups(): Group[];
   /** Whether `changed_groups` has found another arrangement than the last `picture` had. */
@@ -609,6 +612,7 @@ export interface FlagView {
   line: number;
   played: boolean;
 }
+export type Area = readonly [left: number, top: number, right: number, bottom: number];
 // Picture: two drawings, "ring" (nodes, links, walls, clients) and "rack" (logs and key). Each group's svg is the inner markup of one <g>.
 export interface Picture {
   ring: { width: number; height: number };
@@ -628,7 +632,9 @@ export interface Picture {
   /** Only a protocol's own diagram has this; the ring and log table does not. */
   diagram?: {
     /** The part of the ring that belongs to the nodes. The rest is panels. */
-    area: [left: number, top: number, right: number, bottom: number];
+    area: Area;
+    /** The nodes that a figure draws as boxes. */
+    boxes?: { name: string; area: Area }[];
     /** The nodes are at the starts of lanes, and cannot be moved. */
     is_space_time: boolean;
     /** The names of the figures that can lead, such as "merkle-tree", and the one that does. */
@@ -638,7 +644,7 @@ export interface Picture {
 }
 export interface Group {
   drawing: "ring" | "rack";
-  key: string /* "links", "walls", "node:n1", "row:n1", "head", "panel:0", "key" */;
+  key: string /* "links", "walls", "node:n1", "part:m1", "row:n1", "head", "panel:0", "key" */;
   svg: string;
   label: string; /* for a node: accessible name "n3, leader of term 1, running" */
 }

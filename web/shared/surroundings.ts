@@ -48,9 +48,9 @@ export class Surroundings {
     this.#sight.observe(this.#element);
   }
 
-  /** Elements whose size matters. */
+  /** Elements whose outer size matters. A scroll bar does not change it. */
   observe(elements: readonly HTMLElement[]): void {
-    for (const element of elements) this.#resize.observe(element);
+    for (const element of elements) this.#resize.observe(element, { box: "border-box" });
   }
 
   disconnect(): void {

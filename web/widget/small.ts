@@ -27,8 +27,6 @@ import { StagePane, stageMarkup } from "./stage-pane.js";
 import * as words from "./words.js";
 
 const LOOK_EVERY_MS = 100;
-/** What the default height leaves for the stage, below a caption and above the bar. */
-const STAGE_PX = 304;
 /** The way through a run without an end is so long at first, virtual µs. */
 const SPAN_US = 10_000_000;
 
@@ -76,10 +74,14 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#surroundings = new Surroundings(tag.element, {
       themeChanged: () => this.#restyle(),
       sightChanged: () => this.clock?.setVisible(this.#surroundings.visible),
+      // A layout may change the tag's height, which the browser reports as an error of the page
+      // if it happens within the notice of a new size.
       sizeChanged: () => {
-        this.#stage.layout();
-        this.#fitHeight();
-        this.#draw();
+        window.requestAnimationFrame(() => {
+          if (!this.#box.isConnected) return;
+          this.#stage.layout();
+          this.#draw();
+        });
       },
     });
     this.controller = new Controller(
@@ -103,7 +105,9 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     const box = this.#section("stage");
     box.innerHTML = stageMarkup();
     this.#render();
-    this.#stage = new StagePane(box, this.#find(".probe"));
+    this.#stage = new StagePane(box, this.#find(".probe"), (extraPx) =>
+      tag.box.style.setProperty("--hb-extra-height", `${extraPx}px`),
+    );
     this.controller.announcer.attach(this.#find(".announcer"));
     this.#theme = new HostTheme(this.#box, () => this.#restyle());
     this.#surroundings.connect();
@@ -142,7 +146,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#theme.set(settings.theme);
     this.#openPanes();
     this.#look();
-    this.#fitHeight();
+    this.#stage.allowGrowth(settings.views.includes("stage") && !settings.hasHeight);
   }
 
   seek(timeUs: number): void {
@@ -201,14 +205,6 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#shown = true;
     this.#render();
     this.#stage.layout();
-    this.#fitHeight();
-  }
-
-  /** Makes a tag without a `height` as tall as its diagram needs. */
-  #fitHeight(): void {
-    const grows = this.#views.includes("stage") && !this.#settings?.hasHeight;
-    const extraPx = grows ? Math.max(0, this.#stage.wantedPx - STAGE_PX) : 0;
-    this.#tag.box.style.setProperty("--hb-extra-height", `${extraPx}px`);
   }
 
   // ---- What the run tells ------------------------------------------------------------------
@@ -222,7 +218,6 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   #jumped(): void {
     this.#stage.forget();
     this.#refresh();
-    this.#fitHeight();
     this.#look();
     this.#draw();
   }

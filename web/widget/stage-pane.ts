@@ -1,23 +1,22 @@
-// The stage of a tag, drawn by the same code as the page's. The log table is left out where it has no
-// room beside the ring. A diagram always keeps its panels.
+// The stage of a tag, drawn by the same code as the page's. It also works out how tall the tag should
+// be for its picture.
 
 import * as texts from "#texts";
 import SIGNS from "../generated/signs.json";
 import { NEAR } from "../player/stage/distance.js";
 import type { Session } from "../engine/session.js";
-import { fitDiagram, WIDE_STAGE_PX } from "../player/stage/fit.js";
+import { hasFigure } from "../player/stage/fit.js";
 import type { Fit } from "../player/stage/fit.js";
+import { Fitter } from "../player/stage/fitter.js";
 import { nodeLabels, Stage } from "../player/stage/stage.js";
 import { find } from "./find.js";
 
-/** From this width on there is room for ring and logs. */
-const ROOM_FOR_BOTH_PX = 520;
-const LARGEST_SCALE = 1.4;
-const SMALLEST_SCALE = 0.5;
-/** The tag does not grow beyond this for a diagram; taller ones scroll. */
-const TALLEST_PX = 600;
-/** Panels get taller as the run goes on, so the tag leaves room for that. */
-const SPARE_PX = 40;
+/** The heights at which a picture that can adapt to its room shows all that matters. */
+const USUAL_PX = { wideFigure: 480, uprightFigure: 540, wideDiagram: 412 };
+/** The tag does not grow beyond this; a taller picture scrolls. */
+const TALLEST_PX = 800;
+/** What the default height leaves for the stage, below a caption and above the bar. */
+const STAGE_PX = 304;
 
 /** What stands in the box. */
 export const stageMarkup = (): string =>
@@ -27,16 +26,20 @@ export const stageMarkup = (): string =>
 export class StagePane {
   readonly #box: HTMLElement;
   readonly stage: Stage;
+  readonly #fitter: Fitter;
+  readonly #grow: (extraPx: number) => void;
   #session: Session | undefined;
-  #fits = "";
-  #shape = "phone";
-  /** The arrangement that `wantedPx` was chosen for. */
-  #arrangement = "";
-  /** The height that a diagram asks for, or 0. It stays the same while the run plays. */
-  wantedPx = 0;
+  #mayGrow = true;
+  /** The width that `#extraPx` was chosen for. */
+  #width = 0;
+  /** What has been added to the tag's height. It never shrinks while the run plays, so that the
+   * page around the tag does not move up and down. */
+  #extraPx = 0;
 
-  /** `box` holds the drawings; `probe` is an element that nobody sees. */
-  constructor(box: HTMLElement, probe: HTMLElement) {
+  /** `box` holds the drawings; `probe` is an element that nobody sees. `grow` makes the tag, and
+   * with it the box, that much taller than usual. */
+  constructor(box: HTMLElement, probe: HTMLElement, grow: (extraPx: number) => void) {
+    this.#grow = grow;
     this.#box = box;
     this.stage = new Stage(
       {
@@ -48,16 +51,18 @@ export class StagePane {
       },
       SIGNS,
     );
+    this.#fitter = new Fitter(this.stage, box, (fit) => this.#arrange(fit));
   }
 
   /** What has changed since the last time; returns what is new to say of nodes. */
   refresh(session: Session): string[] {
-    if (session !== this.#session) this.#reset(session);
-    const groups = session.read((engine) => engine.changed_groups()) ?? [];
-    if (session.read((engine) => engine.rearranged())) this.#movePicture(session);
-    else this.stage.update(groups);
-    this.#takeFrame(session);
-    return nodeLabels(groups);
+    if (session !== this.#session) {
+      this.#session = session;
+      this.#setExtra(0);
+      this.#fitter.reset();
+      this.layout();
+    }
+    return nodeLabels(this.#fitter.refresh(session));
   }
 
   /** Time was moved: nothing that was lost stays. */
@@ -74,74 +79,55 @@ export class StagePane {
     this.stage.draw({ now, paceUs, moves, busy: false, reduced, hovered: 0 });
   }
 
-  /** Fits the drawings to the room there is. */
-  layout(): void {
-    const { offsetWidth: width, clientHeight: height } = this.#box;
-    if (width === 0 || height === 0) return;
-    this.#chooseShape(width);
-    const picture = this.stage.picture;
-    if (picture === undefined) return;
-    const fit = picture.diagram && fitDiagram(picture, { width, height }, LARGEST_SCALE, NEAR);
-    const both = fit === undefined && width >= ROOM_FOR_BOTH_PX;
-    this.#box.classList.toggle("both", both);
-    this.#arrange(fit);
-    const { ring, rack } = picture;
-    const wanted = both
-      ? { width: ring.width + rack.width, height: Math.max(ring.height, rack.height) }
-      : ring;
-    const fits = Math.min(width / wanted.width, height / wanted.height, LARGEST_SCALE);
-    const scale = Math.max(SMALLEST_SCALE, fit?.scale ?? fits);
-    const now = `${scale} ${both}`;
-    if (now === this.#fits) return;
-    this.#fits = now;
-    this.stage.resize(scale, NEAR);
-  }
-
-  /** Only a diagram has the wide shape here. */
-  #chooseShape(width: number): void {
-    const shape = this.stage.picture?.diagram && width >= WIDE_STAGE_PX ? "wide" : "phone";
-    const session = this.#session;
-    if (shape === this.#shape || session === undefined) return;
-    const picture = session.read((engine) => engine.picture(shape));
-    if (picture === undefined) return;
-    this.#shape = shape;
-    this.#fits = "";
-    this.stage.setPicture(picture);
-    this.#takeFrame(session);
-  }
-
-  #arrange(fit: Fit | undefined): void {
-    this.stage.arrange(fit);
-    this.#box.classList.toggle("diagram", fit !== undefined);
-    find(this.#box, ".rack", SVGSVGElement).ariaLabel = fit ? texts.panels : texts.logsOfAllNodes;
-    // The keyboard needs a tab stop to scroll.
-    if (fit?.scrolls) this.#box.tabIndex = 0;
-    else this.#box.removeAttribute("tabindex");
-    const arrangement = `${this.#shape} ${fit?.isSideBySide}`;
-    if (arrangement === this.#arrangement) return;
-    this.#arrangement = arrangement;
-    const spare = this.#shape === "wide" ? 0 : SPARE_PX;
-    this.wantedPx = fit ? Math.min(fit.height + spare, TALLEST_PX) : 0;
-  }
-
-  #reset(session: Session): void {
-    const picture = session.read((engine) => engine.picture("phone"));
-    if (picture === undefined) return;
-    this.#session = session;
-    this.#shape = "phone";
-    this.#arrangement = "";
-    this.#fits = "";
-    this.stage.setPicture(picture);
+  /** Says whether the tag may grow for its picture. Otherwise a tall picture scrolls. */
+  allowGrowth(mayGrow: boolean): void {
+    if (mayGrow === this.#mayGrow) return;
+    this.#mayGrow = mayGrow;
+    this.#setExtra(0);
+    this.#fitter.reset();
     this.layout();
   }
 
-  #movePicture(session: Session): void {
-    const picture = session.read((engine) => engine.picture(this.#shape));
-    if (picture && this.stage.movePicture(picture)) this.layout();
+  /** Fits the drawings to the room there is. */
+  layout(): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const width = this.#box.offsetWidth;
+    if (width !== this.#width) this.#setExtra(0);
+    this.#width = width;
+    const before = this.#extraPx;
+    this.#fitter.resize(session, { width, height: this.#box.offsetHeight }, NEAR);
+    if (this.#extraPx !== before) this.layout();
   }
 
-  #takeFrame(session: Session): void {
-    const frame = session.read((engine) => engine.frame());
-    if (frame) this.stage.take(frame.slice());
+  #setExtra(extraPx: number): void {
+    this.#extraPx = extraPx;
+    this.#grow(extraPx);
   }
+
+  #arrange(fit: Fit): void {
+    this.#box.classList.toggle("wide", fit.isWide);
+    const name = fit.picture.diagram ? texts.panels : texts.logsOfAllNodes;
+    find(this.#box, ".rack", SVGSVGElement).ariaLabel = name;
+    // The keyboard needs a tab stop to scroll.
+    if (fit.scrolls) this.#box.tabIndex = 0;
+    else this.#box.removeAttribute("tabindex");
+    if (!this.#mayGrow || this.#width === 0) return;
+    // A long caption leaves less room than usual.
+    const usualPx = Math.min(STAGE_PX, this.#box.offsetHeight - this.#extraPx);
+    const extraPx = Math.ceil(Math.min(heightFor(fit, this.#width), TALLEST_PX) - usualPx);
+    if (extraPx > this.#extraPx) this.#setExtra(extraPx);
+  }
+}
+
+/** The height that a picture asks for in a tag of this width. */
+function heightFor({ picture, isWide, height, scrolls }: Fit, width: number): number {
+  const { ring, rack, diagram } = picture;
+  if (diagram === undefined)
+    return height * Math.min(1, width / (ring.width + (isWide ? rack.width : 0)));
+  // A diagram that fits has taken the height of its room, which says nothing about its needs.
+  const needed = scrolls ? height : 0;
+  if (hasFigure(picture))
+    return Math.max(needed, isWide ? USUAL_PX.wideFigure : USUAL_PX.uprightFigure);
+  return Math.max(needed, isWide ? USUAL_PX.wideDiagram : 0);
 }

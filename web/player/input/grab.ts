@@ -41,6 +41,15 @@ export function overZone({ x, y }: Point): boolean {
   return right >= 0 && right <= ZONE.width && down >= 0 && down <= ZONE.height;
 }
 
+/** Stands in for the path of a message that a figure draws: a line through a point, as long as the
+ * distance between the message's nodes and in their direction. `action` names the message. */
+export function wayThrough({ x, y }: Point, action: string, nodes: Picture["nodes"]): Curve {
+  const [, ...names] = /(\S+)->(\S+)/.exec(action) ?? [];
+  const [from, to] = names.map((name) => nodes.find((node) => node.name === name));
+  const [dx, dy] = from && to ? [(to.x - from.x) / 2, (to.y - from.y) / 2] : [0, 0];
+  return { x0: x - dx, y0: y - dy, cx: x, cy: y, x1: x + dx, y1: y + dy };
+}
+
 /** What a drag to a point means. `scale` is CSS px per unit of the drawing. */
 export function grabTo(held: Held, to: Point, twice: boolean, scale: number): Grab {
   const offered = (word: string): string =>

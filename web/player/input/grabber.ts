@@ -5,7 +5,7 @@ import * as texts from "#texts";
 import { place } from "../stage/flight.js";
 import type { Message } from "../stage/flight.js";
 import type { Point } from "../../shared/geometry.js";
-import { clearGrab, drawGrab, grabTo, overZone } from "./grab.js";
+import { clearGrab, drawGrab, grabTo, overZone, wayThrough } from "./grab.js";
 import type { Grab, Held } from "./grab.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Shell } from "../shell.js";
@@ -46,15 +46,17 @@ export class Grabber {
     return this.#deps.run.session?.recorded ? texts.recordingIsReadOnly : texts.messageMoves;
   }
 
-  /** Starts dragging a message from its current position. */
-  begin(message: Message): void {
+  /** Starts dragging a message that was pressed at a point in the picture. */
+  begin(message: Message, pressed: Point): void {
     const { session, clock } = this.#deps.run;
+    const choices = session?.read((engine) => engine.message_menu(message.id)) ?? [];
+    const nodes = this.#deps.drawings.stage?.picture?.nodes ?? [];
     this.#id = message.id;
     this.#held = {
-      way: message,
-      at: place(message, clock?.now ?? 0),
+      way: message.label ? wayThrough(pressed, choices[0]?.action ?? "", nodes) : message,
+      at: message.label ? pressed : place(message, clock?.now ?? 0),
       flightUs: message.planned - message.sent,
-      choices: session?.read((engine) => engine.message_menu(message.id)) ?? [],
+      choices,
     };
   }
 

@@ -6,6 +6,7 @@ import { across, divide } from "./cut-line.js";
 import { distance } from "./proximity.js";
 import type { Point, Segment } from "../../shared/geometry.js";
 import type { LiveStage } from "../stage/live-stage.js";
+import { outlineOf } from "../stage/outline.js";
 
 const SVG = "http://www.w3.org/2000/svg";
 /** A drag shorter than this is a press. */
@@ -74,7 +75,7 @@ export function drawCut(ring: SVGSVGElement, picture: Picture, cut: Cut): void {
   layer.append(partitionShape(from, to));
   for (const node of picture.nodes) {
     if (!cut.smaller.includes(node.name)) continue;
-    layer.append(element("circle", "cut-side", { cx: node.x, cy: node.y, r: node.r + 15 }));
+    layer.append(element("rect", "cut-side", outlineOf(picture, node, true)));
   }
   const total = picture.nodes.filter((node) => node.server).length;
   const end = from.x > to.x ? from : to;
@@ -130,11 +131,7 @@ function isAbove(cut: Cut, picture: Picture): boolean {
   return cut.smaller.length === 0 || height(cut.larger) <= height(cut.smaller);
 }
 
-function element(
-  tag: "rect" | "circle" | "text",
-  name: string,
-  numbers: Record<string, number>,
-): SVGElement {
+function element(tag: "rect" | "text", name: string, numbers: Record<string, number>): SVGElement {
   const made = document.createElementNS(SVG, tag);
   made.setAttribute("class", name);
   for (const [attribute, value] of Object.entries(numbers))

@@ -85,9 +85,11 @@ export class Pointer {
     if (this.#from && this.#dragsByTouch(this.#from.hit)) event.preventDefault();
   }
 
-  /** Whether a touch that begins here drags. Elsewhere it scrolls the page. */
-  #dragsByTouch({ kind }: Hit): boolean {
-    return this.armed || kind === "wall-end" || kind === "node" || kind === "message";
+  /** Whether a touch that begins here drags. Elsewhere it scrolls, as it must on a box, which may
+   * fill the screen. */
+  #dragsByTouch(hit: Hit): boolean {
+    if (hit.kind === "node") return !hit.isBox;
+    return this.armed || hit.kind === "wall-end" || hit.kind === "message";
   }
 
   get dragging(): boolean {
@@ -108,7 +110,9 @@ export class Pointer {
     const ring = stage.toRing(event);
     const touch = event.pointerType === "touch";
     this.#deps.run.clock?.hold(HOLD);
-    const hit = stage.hit(ring, this.#deps.run.clock?.now ?? 0, event.target);
+    const under = stage.hit(ring, this.#deps.run.clock?.now ?? 0, event.target);
+    // Boxes may leave little empty space in which to begin a partition's line.
+    const hit: Hit = this.armed && under.kind === "node" && under.isBox ? { kind: "empty" } : under;
     this.#from = { id: event.pointerId, ring, hit, touch };
     if ((!touch || this.#dragsByTouch(hit)) && event.currentTarget instanceof Element) {
       event.currentTarget.setPointerCapture(event.pointerId);
@@ -213,7 +217,7 @@ export class Pointer {
     const to = stage.toRing(event);
     const { hit } = from;
     if (hit.kind === "panel" && !this.armed) return;
-    if (hit.kind === "node" && !stage.hasMovableNodes) return;
+    if (hit.kind === "node" && (!stage.hasMovableNodes || (from.touch && hit.isBox))) return;
     if (hit.kind !== "node" && hit.kind !== "message") {
       this.#dragLine(stage, from, to);
       return;
@@ -221,7 +225,7 @@ export class Pointer {
     if (!this.#dragging) {
       if (distance(from.ring, to) * stage.scale < SHORTEST_GRAB_PX) return;
       if (hit.kind === "node") tools.mover.begin(hit.name, from.ring);
-      else tools.grabber.begin(hit.message);
+      else tools.grabber.begin(hit.message, from.ring);
       this.#dragging = true;
     }
     if (hit.kind === "node") tools.mover.to(to);

@@ -1,10 +1,16 @@
 // Distances between the pointer and shapes on the stage.
 
+import type { Area } from "../../engine/interface.js";
 import { curvePoint } from "../../shared/geometry.js";
 import type { Curve, Point, Segment } from "../../shared/geometry.js";
 
 export function distance(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+/** The distance from a point to a rectangle, which is 0 inside it. */
+export function areaDistance([left, top, right, bottom]: Area, { x, y }: Point): number {
+  return Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
 }
 
 /** The distance from a point to a curve, which is approximated by 16 chords. */

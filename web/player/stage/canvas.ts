@@ -37,6 +37,8 @@ export interface Sign {
 // Indexes in the table of symbols. The kinds of message come before these.
 export const LOST_SIGN = 8;
 const HELD_SIGN = 9;
+/** A figure draws the message itself. */
+const NO_SIGN = 255;
 
 const TAIL_PX = 44;
 const LOST_MS = 600;
@@ -78,6 +80,7 @@ export class MovingCanvas {
   #crowdIsFetched = false;
   /** The positions of messages under reduced motion. */
   #resting: ReadonlyMap<number, Point> = new Map();
+  #isBlank = true;
   #last: readonly [Palette, Moment] | undefined;
 
   constructor(canvas: HTMLCanvasElement, signs: readonly SignDrawing[]) {
@@ -107,7 +110,7 @@ export class MovingCanvas {
     this.#messages = unpack(frame);
     this.#timers = unpackTimers(frame);
     for (const message of this.#messages) {
-      if (message.flight !== LOST) continue;
+      if (message.flight !== LOST || message.label) continue;
       const at = place(message, message.until);
       this.#lost.set(message.id, { at, epoch: message.epoch, time: message.until });
     }
@@ -140,11 +143,18 @@ export class MovingCanvas {
     const cx = this.#canvas.getContext("2d");
     if (cx === null) return;
     const unit = this.#canvas.width / this.#size.width;
-    const flying = this.#messages.filter((message) => inFlight(message, moment.now));
-    const dots = flying.length > DOTS_ABOVE || this.#size.nodesAreDots;
+    const all = this.#messages.filter((message) => inFlight(message, moment.now));
+    const flying = all.filter(({ label }) => label === undefined);
+    const pointed = all.find(({ id, label }) => label && id === moment.hovered);
+    // Most figures leave the canvas empty, and even clearing it would cost a repaint.
+    const isBlank = flying.length + this.#timers.length + this.#lost.size === 0 && !pointed;
+    const wasBlank = this.#isBlank;
+    this.#isBlank = isBlank;
+    const dots = flying.length > DOTS_ABOVE || (this.#size.nodesAreDots && !isBlank);
     this.#resting = moment.reduced && !dots ? atRest(flying) : new Map();
     this.#last = [palette, moment];
     this.crowded = dots || this.#timers.length > MANY_TIMERS;
+    if (isBlank && wasBlank) return;
     if (this.crowded) {
       const messages = dots ? flying : [];
       this.#drawCrowd(cx, palette, { ...moment, messages, unit });
@@ -156,6 +166,7 @@ export class MovingCanvas {
     }
     cx.setTransform(unit, 0, 0, unit, 0, 0);
     this.#drawLost(cx, palette, moment);
+    if (pointed) outlineMessage(cx, palette, pointed);
     if (flying.length > DOTS_ABOVE) return;
     const size = (flying.length > SMALL_ABOVE ? 0.7 : 1) * this.#distance.sign;
     const width = 2 * this.#distance.stroke;
@@ -306,7 +317,7 @@ function unpack(frame: Float64Array): Message[] {
   for (let k = 0; k < count; k += 1) {
     const o = HEADER + k * MESSAGE_STRIDE;
     const at = (i: number): number => frame[o + i] ?? 0;
-    messages.push({
+    const message = {
       id: at(0),
       sign: at(1),
       epoch: at(2),
@@ -321,9 +332,16 @@ function unpack(frame: Float64Array): Message[] {
       planned: at(11),
       until: at(12),
       flight: at(13),
-    });
+    };
+    messages.push(message.sign === NO_SIGN ? drawnByFigure(message) : message);
   }
   return messages;
+}
+
+/** A figure packs a message's dot and two corners of its label where others have their curve. */
+function drawnByFigure(message: Message): Message {
+  const { x0, y0, cx, cy, x1, y1 } = message;
+  return { ...message, cx: x0, cy: y0, x1: x0, y1: y0, label: [cx, cy, x1, y1] };
 }
 
 function unpackTimers(frame: Float64Array): Timer[] {
@@ -401,6 +419,20 @@ function drawHalo(cx: CanvasRenderingContext2D, palette: Palette, at: Point): vo
   cx.lineWidth = 1.5;
   cx.beginPath();
   cx.arc(at.x, at.y, 15, 0, 2 * Math.PI);
+  cx.stroke();
+}
+
+/** Marks a message that a figure draws: its label, or else its dot. */
+function outlineMessage(cx: CanvasRenderingContext2D, palette: Palette, message: Message): void {
+  const [left, top, right, bottom] = message.label ?? [0, 0, 0, 0];
+  if (left === right) {
+    drawHalo(cx, palette, { x: message.x0, y: message.y0 });
+    return;
+  }
+  cx.strokeStyle = palette.ink;
+  cx.lineWidth = 1.5;
+  cx.beginPath();
+  cx.roundRect(left - 3, top - 3, right - left + 6, bottom - top + 6, 15);
   cx.stroke();
 }
 

@@ -1,43 +1,99 @@
-// Chooses the scale of a protocol's diagram. Its text is placed tightly and is never shown below the
-// readable size, so a diagram can shrink only a little. What still does not fit is scrolled.
+// Asks the engine for a picture that suits a room, and chooses its scale. The core lays a diagram out
+// for the room, so a diagram is never shrunk: what does not fit is scrolled. Only the ring and log
+// table has a fixed size, and is scaled either way.
 
-import type { Picture } from "../../engine/interface.js";
+import type { Picture, Watching } from "../../engine/interface.js";
 import { NEAR } from "./distance.js";
 import type { Distance } from "./distance.js";
 
-/** From this width on, the stage has the wide shape. */
+/** From this width on, the core lays a picture out in its wide shape. */
 export const WIDE_STAGE_PX = 700;
-/** Below this scale, lines of text at the readable size would touch each other. */
-const LEAST_SCALE = 0.79;
+/** A wide diagram without a figure is at least this tall. */
+const LEAST_WIDE_HEIGHT_PX = 380;
+/** In a room that is at least this wide and lower than this, the log table fits better beside the
+ * ring than below it. */
+const LOW_ROOM = { width: 600, height: 400 };
+const BETWEEN_DRAWINGS = 8;
+const LARGEST_LOGS_SCALE = 1.6;
+/** Below this scale, the lines of the log table would touch each other. */
+const LEAST_LOGS_SCALE = 0.7;
+/** By how much an enlarged diagram is reduced each time that it turns out not to fit. */
+const ZOOM_STEP = 0.125;
 
 /** A size in CSS px. */
-export interface Room {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** How a diagram is shown. */
+export interface Room extends Size {
+  /** The log table is on a page of its own, so it needs no room. */
+  readonly isPaged?: boolean;
+}
+
+/** A picture, and how it is shown. */
 export interface Fit {
+  readonly picture: Picture;
+  /** The size that the core laid the picture out for. */
+  readonly laidOutFor: Size;
+  /** CSS px per unit of the drawings. */
   readonly scale: number;
+  /** The factor by which a diagram is enlarged for a distant audience. */
+  readonly zoom: number;
   readonly distance: Distance;
-  /** The panels of the phone shape are beside the nodes, not below them. */
-  readonly isSideBySide: boolean;
-  /** The diagram's height at scale 1. */
+  /** Otherwise the second drawing is below the first. */
+  readonly isWide: boolean;
+  /** The height of both drawings together, in their own units. */
   readonly height: number;
   readonly scrolls: boolean;
 }
 
-/** Fits a diagram into the available space. If that is too small for the distance `from`, the text
- * keeps its usual size. */
-export function fitDiagram({ ring, rack }: Picture, room: Room, most: number, from: Distance): Fit {
-  const isSideBySide = rack.height > 0 && room.width >= (ring.width + rack.width) * LEAST_SCALE;
-  const isStacked = rack.height > 0 && !isSideBySide;
-  const width = ring.width + (isSideBySide ? rack.width : 0);
-  const height = isStacked ? ring.height + rack.height : Math.max(ring.height, rack.height);
-  const wholeScale = Math.max(LEAST_SCALE, room.height / height);
-  // Panels below the nodes scroll; only the nodes' own drawing is worth shrinking for.
-  const stackedScale = Math.max(wholeScale, Math.min(1, room.height / ring.height));
-  const scale = Math.min(most, room.width / width, isStacked ? stackedScale : wholeScale);
-  const distance = scale >= (LEAST_SCALE * from.textPx) / NEAR.textPx ? from : NEAR;
-  return { scale, distance, isSideBySide, height, scrolls: height * scale > room.height + 1 };
+type Source = Pick<Watching, "picture_for">;
+
+/** Whether a picture has a lead figure. */
+export function hasFigure({ groups }: Picture): boolean {
+  return groups.some(({ key }) => key === "panel:figure");
+}
+
+/** Lays a picture out for a room. For a distant audience a diagram is laid out for a smaller room
+ * and then enlarged, as far as it still fits and by no more than `mostZoom`. */
+export function fitPicture(source: Source, room: Room, from: Distance, mostZoom = Infinity): Fit {
+  const roomy = Math.min(room.width / WIDE_STAGE_PX, room.height / LEAST_WIDE_HEIGHT_PX);
+  const zoom = Math.max(1, Math.min(from.textPx / NEAR.textPx, roomy, mostZoom));
+  const laidOutFor = { width: divided(room.width, zoom), height: divided(room.height, zoom) };
+  const picture = source.picture_for(laidOutFor.width, laidOutFor.height);
+  const isWide = laidOutFor.width >= WIDE_STAGE_PX;
+  if (picture.diagram === undefined) {
+    const isLow = room.width >= LOW_ROOM.width && room.height < LOW_ROOM.height && !room.isPaged;
+    if (isWide || !isLow) return fitLogs(picture, laidOutFor, room, from);
+    const wider = { width: WIDE_STAGE_PX, height: room.height };
+    return fitLogs(source.picture_for(wider.width, wider.height), wider, room, from);
+  }
+  const { width } = picture.ring;
+  const height = picture.ring.height + picture.rack.height;
+  // In a large room the core leaves it to the page to enlarge the drawing.
+  const scale = Math.max(1, Math.min(room.width / width, room.height / height));
+  if (zoom > 1 && scale < zoom - 0.01) return fitPicture(source, room, from, zoom - ZOOM_STEP);
+  const scrolls = width * scale > room.width + 1 || height * scale > room.height + 1;
+  return { picture, laidOutFor, scale, zoom, distance: NEAR, isWide, height, scrolls };
+}
+
+/** Rounds down, but not because of a rounding error. */
+function divided(length: number, zoom: number): number {
+  return Math.floor(length / zoom + 1e-6);
+}
+
+function fitLogs(picture: Picture, laidOutFor: Size, room: Room, distance: Distance): Fit {
+  const { ring, rack } = picture;
+  const isWide = laidOutFor.width >= WIDE_STAGE_PX;
+  const width = isWide ? ring.width + BETWEEN_DRAWINGS + rack.width : ring.width;
+  const below = room.isPaged ? 0 : rack.height;
+  const height = isWide ? Math.max(ring.height, rack.height) : ring.height + below;
+  const scale = Math.min(
+    room.width / width,
+    Math.max(LEAST_LOGS_SCALE, room.height / height),
+    distance === NEAR ? LARGEST_LOGS_SCALE : Infinity,
+  );
+  const scrolls = height * scale > room.height + 1;
+  return { picture, laidOutFor, scale, zoom: 1, distance, isWide, height, scrolls };
 }

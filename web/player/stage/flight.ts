@@ -1,5 +1,6 @@
 // A message in flight, whose position depends only on virtual time.
 
+import type { Area } from "../../engine/interface.js";
 import { curvePoint } from "../../shared/geometry.js";
 import type { Curve, Point } from "../../shared/geometry.js";
 
@@ -20,6 +21,9 @@ export interface Message extends Curve {
   readonly planned: number;
   readonly until: number;
   readonly flight: number;
+  /** Only a message that a figure draws has this. Its curve is then the point at which its dot is,
+   * and this is the area of its label, which is empty if it has none. */
+  readonly label?: Area;
 }
 
 export function inFlight(message: Message, now: number): boolean {

@@ -1,20 +1,25 @@
 // The interactive stage: its nodes are buttons, and it finds what is under the pointer.
 
-import type { Picture } from "../../engine/interface.js";
+import type { Area, Picture } from "../../engine/interface.js";
 import type { Message } from "./flight.js";
 import { curvePoint } from "../../shared/geometry.js";
-import { curveDistance, distance } from "../input/proximity.js";
+import { areaDistance, curveDistance, distance } from "../input/proximity.js";
 import type { Point, Segment } from "../../shared/geometry.js";
+import { outlineOf } from "./outline.js";
 import { Stage, SVG } from "./stage.js";
 
 const MESSAGE_REACH = 20;
+/** Over a box, a message must be hit more exactly, so that the box stays easy to click. */
+const MESSAGE_REACH_IN_BOX = 12;
+/** The reach of a label, which is a large target already. */
+const LABEL_REACH = 3;
 const LINK_REACH = 12;
 const GRIP_REACH = 22;
 const SMALLEST_TARGET = 24;
 
 /** What is under a point. */
 export type Hit =
-  | { kind: "node"; name: string }
+  | { kind: "node"; name: string; isBox: boolean }
   | { kind: "message"; message: Message }
   | { kind: "link"; a: string; b: string }
   | { kind: "wall-end"; end: Point; other: Point }
@@ -25,21 +30,30 @@ export type Hit =
 export class LiveStage extends Stage {
   #current = "";
 
-  /** Replaces the whole picture, for another run or another shape. */
   override setPicture(picture: Picture): void {
-    const { nodes } = picture;
-    if (!nodes.some(({ name }) => name === this.#current)) this.#current = nodes[0]?.name ?? "";
+    this.#keepTabStop(picture);
     super.setPicture(picture);
   }
 
   /** Also moves each node's click target and focus ring. */
-  override movePicture(picture: Picture): boolean {
-    const resized = super.movePicture(picture);
+  override movePicture(picture: Picture): void {
+    const hadFocus = this.#node(this.#current)?.matches(":focus");
+    this.#keepTabStop(picture);
+    super.movePicture(picture);
     for (const place of picture.nodes) {
-      const g = this.groups.get(`ring node:${place.name}`);
-      if (g) placeMarks(g, place);
+      const g = this.#node(place.name);
+      if (g) placeMarks(g, picture, place);
     }
-    return resized;
+    if (hadFocus) this.#node(this.#current)?.focus({ preventScroll: true });
+  }
+
+  /** Passes the tab stop on if its node is no longer drawn. */
+  #keepTabStop({ nodes }: Picture): void {
+    if (!nodes.some(({ name }) => name === this.#current)) this.#setCurrent(nodes[0]?.name ?? "");
+  }
+
+  #node(name: string): SVGGElement | undefined {
+    return this.groups.get(`ring node:${name}`);
   }
 
   /** From the page's coordinates to the ring's. */
@@ -59,7 +73,7 @@ export class LiveStage extends Stage {
 
   /** A node's accessible name, such as "n3, leader of term 1, running". */
   label(name: string): string {
-    return this.groups.get(`ring node:${name}`)?.getAttribute("aria-label") ?? name;
+    return this.#node(name)?.getAttribute("aria-label") ?? name;
   }
 
   /** The middle of a link, in the page's coordinates. */
@@ -73,20 +87,28 @@ export class LiveStage extends Stage {
     const picture = this.picture;
     if (picture === undefined) return { kind: "empty" };
     const smallest = SMALLEST_TARGET / 2 / this.scale;
+    const boxes = picture.diagram?.boxes ?? [];
     const node = picture.nodes.find(
-      ({ x, y, r }) => Math.hypot(point.x - x, point.y - y) <= Math.max(r, smallest),
+      ({ name, x, y, r }) =>
+        distance(point, { x, y }) <= Math.max(r, smallest) &&
+        !boxes.some((box) => box.name === name),
     );
-    if (node) return { kind: "node", name: node.name };
+    if (node) return { kind: "node", name: node.name, isBox: false };
     const wall = this.wall;
     for (const [end, other] of wall
       ? [[wall.from, wall.to] as const, [wall.to, wall.from] as const]
       : []) {
       if (distance(end, point) <= GRIP_REACH) return { kind: "wall-end", end, other };
     }
-    const message = this.#nearest(point, now);
+    // Messages and partitions are drawn over boxes, and a box may be inside another.
+    const [box] = boxes
+      .filter(({ area }) => areaDistance(area, point) === 0)
+      .toSorted((a, b) => a.area[2] - a.area[0] - (b.area[2] - b.area[0]));
+    const message = this.#nearest(point, now, box ? MESSAGE_REACH_IN_BOX : MESSAGE_REACH);
     if (message) return { kind: "message", message };
     if (target instanceof Element && target.closest("[data-key=walls]")) return { kind: "wall" };
-    if (isOnPanel(picture, point)) return { kind: "panel" };
+    if (box) return { kind: "node", name: box.name, isBox: true };
+    if (this.#isOnPanel(picture, point)) return { kind: "panel" };
     let nearest: Hit = { kind: "empty" };
     let best = LINK_REACH;
     for (const link of picture.links) {
@@ -109,7 +131,10 @@ export class LiveStage extends Stage {
   /** Moves the one tab stop of the ring to a node and focuses it. */
   focusNode(name: string): void {
     this.#setCurrent(name);
-    this.groups.get(`ring node:${name}`)?.focus({ preventScroll: true });
+    const g = this.#node(name);
+    g?.focus({ preventScroll: true });
+    if (this.elements.box.classList.contains("scrolls") && g?.matches(":focus-visible"))
+      g.scrollIntoView({ block: "nearest", inline: "nearest" });
   }
 
   /** The node that has the ring's tab stop. */
@@ -134,10 +159,13 @@ export class LiveStage extends Stage {
     }
   }
 
-  #nearest(point: Point, now: number): Message | undefined {
+  #nearest(point: Point, now: number, reach: number): Message | undefined {
     let best: Message | undefined;
-    let bestDistance = MESSAGE_REACH;
+    let bestDistance = reach;
     for (const message of this.messagesInFlight(now)) {
+      const isOnLabel = message.label && areaDistance(message.label, point) <= LABEL_REACH;
+      // Messages on the same arrow may share its label, which then stands for the first to arrive.
+      if (isOnLabel) return message;
       const away = distance(this.canvas.placeOf(message, now), point);
       if (away > bestDistance) continue;
       best = message;
@@ -146,17 +174,28 @@ export class LiveStage extends Stage {
     return best;
   }
 
+  #isOnPanel({ diagram }: Picture, point: Point): boolean {
+    if (diagram === undefined) return false;
+    const [, , right, bottom] = diagram.area;
+    if (diagram.is_space_time || point.x > right || point.y > bottom) return true;
+    // A figure has its panels anywhere.
+    return [...this.groups].some(
+      ([key, g]) => /^ring panel:\d/.test(key) && areaDistance(areaOf(g), point) === 0,
+    );
+  }
+
   /** A node is a button with a target big enough and a focus ring of its own shape. */
   protected override makeNode(g: SVGGElement, name: string): void {
-    const place = this.picture?.nodes.find((node) => node.name === name);
+    const { picture } = this;
+    const place = picture?.nodes.find((node) => node.name === name);
     g.classList.add("node");
     g.dataset["node"] = name;
     g.setAttribute("role", "button");
     g.setAttribute("aria-haspopup", "menu");
     g.setAttribute("tabindex", name === this.#current ? "0" : "-1");
-    if (place !== undefined) {
-      g.append(circle("target"), circle("focus"));
-      placeMarks(g, place);
+    if (picture && place) {
+      g.append(mark("target"), mark("focus"));
+      placeMarks(g, picture, place);
     }
     const body = document.createElementNS(SVG, "g");
     body.classList.add("body");
@@ -165,34 +204,34 @@ export class LiveStage extends Stage {
   }
 
   #setCurrent(name: string): void {
-    this.groups.get(`ring node:${this.#current}`)?.setAttribute("tabindex", "-1");
-    this.groups.get(`ring node:${name}`)?.setAttribute("tabindex", "0");
+    this.#node(this.#current)?.setAttribute("tabindex", "-1");
+    this.#node(name)?.setAttribute("tabindex", "0");
     this.#current = name;
   }
 }
 
-function isOnPanel({ diagram }: Picture, { x, y }: Point): boolean {
-  if (diagram === undefined) return false;
-  const [, , right, bottom] = diagram.area;
-  return diagram.is_space_time || x > right || y > bottom;
+function areaOf(g: SVGGElement): Area {
+  const { x, y, width, height } = g.getBBox();
+  return [x, y, x + width, y + height];
 }
 
 function centreOf(drawn: SVGCircleElement): Point {
   return { x: Number(drawn.getAttribute("cx")), y: Number(drawn.getAttribute("cy")) };
 }
 
-function circle(name: string): SVGCircleElement {
-  const made = document.createElementNS(SVG, "circle");
+function mark(name: string): SVGRectElement {
+  const made = document.createElementNS(SVG, "rect");
   made.classList.add(name);
   return made;
 }
 
 /** Puts the target and the focus ring of a node's group around the node. */
-function placeMarks(g: SVGGElement, { x, y, r }: Picture["nodes"][number]): void {
-  const target = Math.max(r, SMALLEST_TARGET / 2);
-  for (const mark of g.querySelectorAll(":scope > circle")) {
-    mark.setAttribute("cx", String(x));
-    mark.setAttribute("cy", String(y));
-    mark.setAttribute("r", String(mark.classList.contains("focus") ? target + 15 : target));
+function placeMarks(g: SVGGElement, picture: Picture, place: Picture["nodes"][number]): void {
+  const large = { ...place, r: Math.max(place.r, SMALLEST_TARGET / 2) };
+  for (const rect of g.querySelectorAll(":scope > rect")) {
+    const outline = outlineOf(picture, large, rect.classList.contains("focus"));
+    for (const [name, value] of Object.entries(outline)) {
+      if (rect.getAttribute(name) !== String(value)) rect.setAttribute(name, String(value));
+    }
   }
 }

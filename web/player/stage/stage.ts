@@ -7,7 +7,6 @@ import type { Moment } from "./canvas.js";
 import type { Message } from "./flight.js";
 import { NEAR } from "./distance.js";
 import type { Distance } from "./distance.js";
-import type { Fit } from "./fit.js";
 import { morphMarkup } from "./morph.js";
 import { readPalette } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
@@ -35,10 +34,14 @@ export class Stage {
   /** By drawing and key. */
   protected readonly groups = new Map<string, SVGGElement>();
   protected readonly canvas: MovingCanvas;
+  /** The markup that each group was last given. */
+  readonly #markup = new WeakMap<SVGGElement, string>();
   #late: Group[] = [];
   #palette: Palette;
   #scale = 1;
   #distance = NEAR;
+  /** Everything that the sizes of the elements were last set from. */
+  #sizes = "";
 
   constructor(elements: StageElements, signs: readonly SignDrawing[]) {
     this.elements = elements;
@@ -60,21 +63,21 @@ export class Stage {
     this.#palette = readPalette(this.elements.probe);
   }
 
-  /** Replaces the whole picture, for another run or another shape. */
+  /** Replaces the whole picture, for another run. `resize` must follow. */
   setPicture(picture: Picture): void {
     this.picture = picture;
     this.groups.clear();
     this.#late = [];
+    this.#sizes = "";
     this.elements.ring.replaceChildren();
     this.elements.rack.replaceChildren();
-    this.#describeDrawings(picture);
+    // The role "img" would hide the panels' own labels.
+    this.elements.rack.setAttribute("role", picture.diagram ? "group" : "img");
     this.update(picture.groups);
   }
 
-  /** Shows the same run with other places or sizes, and keeps the focus where it is. Returns
-   * whether a drawing has changed its size, in which case the caller should choose a new scale. */
-  movePicture(picture: Picture): boolean {
-    const before = this.picture ?? picture;
+  /** Shows the same run in another layout, and keeps the focus where it is. `resize` must follow. */
+  movePicture(picture: Picture): void {
     this.picture = picture;
     this.#late = [];
     const keys = new Set(picture.groups.map(keyOf));
@@ -84,64 +87,53 @@ export class Stage {
       this.groups.delete(key);
     }
     this.canvas.forget();
-    this.update(picture.groups);
     this.#order(picture.groups);
-    const resized = (["ring", "rack"] as const).some(
-      (drawing) =>
-        before[drawing].width !== picture[drawing].width ||
-        before[drawing].height !== picture[drawing].height,
-    );
-    if (resized) this.#describeDrawings(picture);
-    if (resized || hasDotNodes(before) !== hasDotNodes(picture))
-      this.resize(this.#scale, this.#distance);
-    return resized;
+    this.update(picture.groups);
   }
 
-  /** Moves groups that are new to their place among the others. */
+  /** Puts the groups' elements in the order of the picture. */
   #order(groups: readonly Group[]): void {
     const last = new Map<string, SVGGElement>();
     for (const group of groups) {
-      const [before, g] = [last.get(group.drawing), this.#group(group)];
-      if (before && before.nextElementSibling !== g) before.after(g);
+      const [parent, g] = [this.elements[group.drawing], this.#group(group)];
+      const before = last.get(group.drawing);
+      const next = before ? before.nextElementSibling : parent.firstElementChild;
+      if (next !== g) moveElement(parent, g, next);
       last.set(group.drawing, g);
     }
   }
 
-  #describeDrawings({ ring, rack, diagram }: Picture): void {
-    // The role "img" would hide the panels' own labels.
-    this.elements.rack.setAttribute("role", diagram ? "group" : "img");
-    this.elements.ring.setAttribute("viewBox", `0 0 ${ring.width} ${ring.height}`);
-    this.elements.rack.setAttribute("viewBox", `0 0 ${rack.width} ${rack.height}`);
-  }
-
-  /** Arranges the drawings of a diagram as `fit` says; without one, as the ring and log table. */
-  arrange(fit: Fit | undefined): void {
-    const { classList } = this.elements.box;
-    classList.toggle("wide", fit !== undefined && this.picture?.rack.width === 0);
-    classList.toggle("side-by-side", fit?.isSideBySide ?? false);
-    classList.toggle("scrolls", fit?.scrolls ?? false);
+  /** Puts the parts that are sliding at their destinations at once. */
+  finishMoves(): void {
+    for (const move of this.elements.ring.getAnimations({ subtree: true })) move.finish();
   }
 
   /** Sets the CSS px per unit, and the viewing distance. */
   resize(scale: number, from: Distance): void {
-    this.#scale = scale;
-    this.#distance = from;
     const picture = this.picture;
     if (picture === undefined) return;
-    for (const [svg, size] of [
-      [this.elements.ring, picture.ring],
-      [this.elements.rack, picture.rack],
+    const { ring, rack, diagram } = picture;
+    const hasDots = hasDotNodes(picture);
+    const sizes = JSON.stringify([ring, rack, scale, from, hasDots]);
+    if (sizes === this.#sizes) return;
+    this.#sizes = sizes;
+    this.#scale = scale;
+    this.#distance = from;
+    const { box, canvas } = this.elements;
+    for (const [element, { width, height }] of [
+      [this.elements.ring, ring],
+      [this.elements.rack, rack],
+      [canvas, ring],
     ] as const) {
-      svg.style.width = `${size.width * scale}px`;
-      svg.style.height = `${size.height * scale}px`;
+      if (element !== canvas) element.setAttribute("viewBox", `0 0 ${width} ${height}`);
+      element.style.width = `${width * scale}px`;
+      element.style.height = `${height * scale}px`;
     }
-    const canvas = this.elements.canvas;
-    canvas.style.width = `${picture.ring.width * scale}px`;
-    canvas.style.height = `${picture.ring.height * scale}px`;
-    this.elements.box.style.setProperty("--hb-scale", String(scale));
-    this.elements.box.classList.toggle("small", !picture.diagram && scale < KEY_NEEDS_SCALE);
+    box.style.setProperty("--hb-scale", String(scale));
+    box.classList.toggle("small", !diagram && scale < KEY_NEEDS_SCALE);
+    box.classList.toggle("one-drawing", rack.width === 0 || rack.height === 0);
     for (const g of this.groups.values()) this.#keepReadable(g);
-    this.canvas.resize(picture.ring.width, picture.ring.height, scale, hasDotNodes(picture), from);
+    this.canvas.resize(ring.width, ring.height, scale, hasDots, from);
   }
 
   /** Applies changed groups. With `mayWait`, a crowded stage defers them until `catchUp`. */
@@ -156,23 +148,23 @@ export class Stage {
     this.#late = [];
     for (const group of groups) {
       const g = this.#group(group);
+      if (group.label !== "" && group.label !== g.getAttribute("aria-label"))
+        g.setAttribute("aria-label", group.label);
+      if (this.#markup.get(g) === group.svg) continue;
+      this.#markup.set(g, group.svg);
       morphMarkup(g.querySelector<SVGGElement>(":scope > .body") ?? g, group.svg);
       this.#keepReadable(g);
-      if (group.label !== "") g.setAttribute("aria-label", group.label);
     }
     return groups.length > 0;
   }
 
-  /** Where the drawing shrinks, its words shrink no further than can be read. A diagram has no room
-   * to spare, so there they keep their height but get narrower. */
+  /** When the ring and log table shrinks, its text stays large enough to read. */
   #keepReadable(g: SVGGElement): void {
+    if (this.picture?.diagram) return;
     const least = this.#distance.textPx / this.#scale;
     for (const text of g.querySelectorAll<SVGTextContentElement>("text, tspan[font-size]")) {
       const size = Number(text.getAttribute("font-size") ?? NEAR.textPx);
       text.style.fontSize = size < least ? `${least}px` : "";
-      const isCondensed = size < least && this.picture?.diagram !== undefined;
-      text.style.scale = isCondensed ? `${size / least} 1` : "";
-      text.style.transformOrigin = isCondensed ? `${text.getAttribute("x") ?? 0}px 0` : "";
     }
   }
 
@@ -211,6 +203,8 @@ export class Stage {
     const node = /^node:(.+)$/.exec(group.key)?.[1];
     if (node !== undefined && group.drawing === "ring") this.makeNode(g, node);
     if (group.key.startsWith("panel:")) g.setAttribute("role", "img");
+    // The figure's description covers its parts, whose texts would be read as loose words.
+    if (group.key.startsWith("part:")) g.setAttribute("aria-hidden", "true");
     this.groups.set(key, g);
     this.elements[group.drawing].append(g);
     return g;
@@ -220,6 +214,18 @@ export class Stage {
 /** The labels that may be announced. Those of logs and panels change too often. */
 export function nodeLabels(groups: readonly Group[]): string[] {
   return groups.filter(({ key }) => key.startsWith("node:")).map(({ label }) => label);
+}
+
+/** Moves an element among its siblings. Unlike `insertBefore`, `moveBefore` keeps the focus and lets
+ * a part slide from its old position, but not every browser has it. */
+function moveElement(parent: SVGSVGElement, g: SVGGElement, next: Element | null): void {
+  if ("moveBefore" in parent && typeof parent.moveBefore === "function" && parent.isConnected) {
+    parent.moveBefore(g, next);
+    return;
+  }
+  const hadFocus = g.matches(":focus");
+  parent.insertBefore(g, next);
+  if (hadFocus) g.focus({ preventScroll: true });
 }
 
 function keyOf({ drawing, key }: Group): string {

@@ -2,25 +2,17 @@
 // itself.
 
 import SIGNS from "../../generated/signs.json";
-import type { FlagView, Picture } from "../../engine/interface.js";
+import type { FlagView } from "../../engine/interface.js";
 import { FAR, NEAR } from "./distance.js";
-import type { Distance } from "./distance.js";
 import type { Point } from "../../shared/geometry.js";
 import { applyPlaces, shareOf } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
 import type { Session } from "../../engine/session.js";
-import { fitDiagram, WIDE_STAGE_PX } from "./fit.js";
-import type { Room } from "./fit.js";
+import type { Fit, Room } from "./fit.js";
+import { Fitter } from "./fitter.js";
 import { LiveStage } from "./live-stage.js";
 import { nodeLabels } from "./stage.js";
 import { Timeline } from "../timeline/timeline.js";
-
-const BETWEEN_DRAWINGS_PX = 8;
-const LARGEST_SCALE = 1.6;
-const SMALLEST_SCALE = 0.5;
-/** A run beside another cannot scroll by itself, so it is at least as tall as its diagram at this
- * scale. */
-const TWIN_SCALE = 0.8;
 
 /** The attribute of a player in projector mode. */
 export const PROJECTOR = "data-talk";
@@ -50,7 +42,8 @@ export class Surface {
   readonly #host: HTMLElement;
   readonly #box: HTMLElement;
   readonly #line: HTMLElement;
-  #drawn = { scale: 0, shape: "", distance: NEAR };
+  readonly #frame: HTMLElement;
+  readonly #fitter: Fitter;
   #moved = new Map<string, Point>();
 
   constructor(root: ShadowRoot, host: HTMLElement) {
@@ -69,12 +62,19 @@ export class Surface {
       },
       SIGNS,
     );
+    this.#frame = this.#find(".frame", HTMLElement);
+    this.#fitter = new Fitter(this.stage, this.#box, (fit) => this.#styleFor(fit));
     this.timeline = new Timeline(this.#find(".timeline canvas", HTMLCanvasElement));
   }
 
   /** Elements whose size decides the layout. */
   get sized(): readonly HTMLElement[] {
-    return [this.#box, this.#line];
+    return [this.#box, this.#line, this.#host];
+  }
+
+  /** How the picture is shown. */
+  get fit(): Fit | undefined {
+    return this.#fitter.fit;
   }
 
   /** The nodes that the user has moved, with their positions. */
@@ -86,8 +86,7 @@ export class Surface {
   place(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
     session.read((engine) => applyPlaces(engine, moved));
-    this.#movePicture(session);
-    this.#takeFrame(session);
+    this.#fitter.rearrange(session);
   }
 
   /** Moves one node to a point in the picture. */
@@ -99,7 +98,8 @@ export class Surface {
   /** Starts from scratch for another run. */
   reset(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
-    this.#drawn = { scale: 0, shape: "", distance: NEAR };
+    session.read((engine) => applyPlaces(engine, moved));
+    this.#fitter.reset();
     this.timeline.reset(session.read((engine) => engine.describe().nodes) ?? []);
     this.layout(session);
   }
@@ -108,63 +108,32 @@ export class Surface {
   layout(session: Session | undefined): void {
     this.timeline.resize(this.#line.clientWidth, this.#line.clientHeight);
     if (session === undefined) return;
-    // The outer width, which does not change when a scroll bar appears.
-    const width = this.#box.offsetWidth;
-    const shape = width >= WIDE_STAGE_PX ? "wide" : "phone";
-    if (shape !== this.#drawn.shape) this.#shape(session, shape);
-    const picture = this.stage.picture;
-    if (picture === undefined) return;
+    this.#fitter.resize(session, this.#room(), this.#host.hasAttribute(PROJECTOR) ? FAR : NEAR);
+  }
+
+  #room(): Room {
+    const box = this.#box;
+    // The second run of a comparison grows beyond its element if its picture needs that.
+    const isTwin = this.#host.hasAttribute("twin");
+    const grown = isTwin ? this.#frame.offsetHeight - this.#host.offsetHeight : 0;
+    const isPaged = getComputedStyle(box).getPropertyValue("--hb-paged") !== "";
+    // The outer size does not change when a scroll bar appears.
+    return { width: box.offsetWidth, height: box.offsetHeight - grown, isPaged };
+  }
+
+  #styleFor({ picture, isWide, height, scale, scrolls }: Fit): void {
+    const shape = isWide ? "wide" : "phone";
+    if (this.#host.dataset["shape"] !== shape) this.#host.dataset["shape"] = shape;
     this.#host.toggleAttribute("data-diagram", picture.diagram !== undefined);
-    const room = { width, height: this.#box.clientHeight };
-    const from = this.#host.hasAttribute(PROJECTOR) ? FAR : NEAR;
-    const largest = from === FAR ? Infinity : LARGEST_SCALE;
-    const fit = picture.diagram && fitDiagram(picture, room, largest, from);
-    if (fit)
-      this.#box
-        .closest<HTMLElement>(".frame")
-        ?.style.setProperty("--hb-twin-height", `${fit.height * TWIN_SCALE}px`);
-    this.stage.arrange(fit);
-    const usual = fit?.scale ?? this.#scaleOfLogs(picture, room);
-    const beside = fit ? 0 : this.#scaleOfLogsBeside(picture, room);
-    this.#box.classList.toggle("logs-beside", beside > usual);
-    const scale = Math.min(Math.max(usual, beside), largest);
-    this.#resize(Math.max(SMALLEST_SCALE, scale), fit?.distance ?? from);
-  }
-
-  /** The scale at which the ring and the log table fill the available space. */
-  #scaleOfLogs({ ring, rack }: Picture, room: Room): number {
-    const wanted =
-      this.#drawn.shape === "wide"
-        ? {
-            width: ring.width + BETWEEN_DRAWINGS_PX + rack.width,
-            height: Math.max(ring.height, rack.height),
-          }
-        : { width: ring.width, height: ring.height + (this.#paged ? 0 : rack.height) };
-    return Math.min(room.width / wanted.width, room.height / wanted.height);
-  }
-
-  /** Half of a comparison is narrow but low, so its log table may fit better beside the ring. */
-  #scaleOfLogsBeside({ ring, rack }: Picture, room: Room): number {
-    const isCompared = this.#host.hasAttribute("twin") || this.#root.querySelector(".fork");
-    if (!isCompared || this.#drawn.shape === "wide") return 0;
-    const height = Math.max(ring.height, rack.height);
-    return Math.min(room.width / (ring.width + rack.width), room.height / height);
-  }
-
-  #resize(scale: number, distance: Distance): void {
-    if (Math.abs(scale - this.#drawn.scale) < 0.001 && distance === this.#drawn.distance) return;
-    this.#drawn = { ...this.#drawn, scale, distance };
-    this.stage.resize(scale, distance);
+    if (this.#host.hasAttribute("twin"))
+      this.#frame.style.setProperty("--hb-twin-height", `${scrolls ? height * scale : 0}px`);
   }
 
   /** Reads what has changed from the engine, and returns the new labels of nodes. With `mayWait`,
    * the stage may defer its DOM updates to the next frame. */
   refresh(session: Session, mayWait = false): string[] {
-    if (this.#drawn.shape === "") this.layout(session);
-    const groups = session.read((engine) => engine.changed_groups()) ?? [];
-    if (session.read((engine) => engine.rearranged())) this.#movePicture(session);
-    else this.stage.update(groups, mayWait);
-    this.#takeFrame(session);
+    if (this.fit === undefined) this.layout(session);
+    const groups = this.#fitter.refresh(session, mayWait);
     session.read((engine) => this.timeline.take(engine, session.revision));
     return nodeLabels(groups);
   }
@@ -211,31 +180,6 @@ export class Surface {
     const flag = pressed ? this.timeline.flagAt(x, event.clientY - box.top) : undefined;
     if (flag) session.seek(flag.time);
     else session.scrub(this.timeline.timeAt(x));
-  }
-
-  #movePicture(session: Session): void {
-    const picture = session.read((engine) => engine.picture(this.#drawn.shape));
-    if (picture && this.stage.movePicture(picture)) this.layout(session);
-  }
-
-  #takeFrame(session: Session): void {
-    const frame = session.read((engine) => engine.frame());
-    if (frame) this.stage.take(frame);
-  }
-
-  #shape(session: Session, shape: string): void {
-    session.read((engine) => applyPlaces(engine, this.#moved));
-    const picture = session.read((engine) => engine.picture(shape));
-    if (picture === undefined) return;
-    this.stage.setPicture(picture);
-    this.#takeFrame(session);
-    this.#drawn = { ...this.#drawn, scale: 0, shape };
-    this.#host.dataset["shape"] = shape;
-  }
-
-  /** On a short phone screen, the log table is a page of its own. */
-  get #paged(): boolean {
-    return getComputedStyle(this.#box).overflowX === "auto";
   }
 
   #find<E extends Element>(selector: string, kind: abstract new () => E): E {

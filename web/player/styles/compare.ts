@@ -142,10 +142,7 @@ export const compareStyles = css`
      grows to the height of a tall diagram. */
   :host([twin]) .frame.frame {
     height: 100%;
-    min-height: 0;
-  }
-  :host([twin][data-diagram]) .frame.frame {
-    min-height: calc(var(--hb-twin-height) + var(--hb-fork-caption));
+    min-height: calc(var(--hb-twin-height, 0px) + var(--hb-fork-caption));
   }
   :host([twin]) :is(.dock, .caption-tools, .help-box, .toast, .touch-hint, .pages) {
     display: none;
@@ -170,10 +167,6 @@ export const compareStyles = css`
   }
   ${COMPARING} .caption-tools :is(.invitation, .next, .figure-switch) {
     display: none;
-  }
-  :host([data-shape="phone"]:not([data-diagram])) .picture.picture.logs-beside {
-    flex-direction: row;
-    justify-content: center;
   }
 
   /* An embedded player has no header with the panel's tabs. */

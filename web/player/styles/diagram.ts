@@ -5,20 +5,17 @@ import { css } from "lit";
 export const diagramStyles = css`
   /* A diagram scrolls where the ring would shrink or turn into pages. */
   :host([data-diagram]) .picture.picture.picture {
-    flex-flow: column nowrap;
+    flex-direction: column;
     justify-content: flex-start;
-    align-items: center;
     overflow: hidden;
     scroll-snap-type: none;
   }
-  :host([data-diagram]) .picture.picture.picture.side-by-side {
-    flex-flow: row wrap;
-    justify-content: center;
-    align-items: flex-start;
-  }
-  :host([data-diagram]) .picture.picture.picture:is(.scrolls, :not(.wide)) {
-    overflow-y: auto;
+  :host([data-diagram]) .picture.picture.picture.has-gutter {
+    overflow: auto;
     scrollbar-width: thin;
+  }
+  :host([data-diagram]:not([data-talk])) .picture.picture {
+    margin-bottom: 0;
   }
   :host([data-diagram][data-talk]) .picture.picture {
     margin-top: 32px;
@@ -32,15 +29,19 @@ export const diagramStyles = css`
     align-self: auto;
     width: auto;
   }
-  :host([data-diagram]) .wide .ring-box {
+  :host([data-diagram]) .one-drawing .ring-box {
     margin-block: auto;
   }
-  :host([data-diagram]) .wide .rack-box.rack-box,
+  :host([data-diagram]) .one-drawing .rack-box.rack-box,
   :host([data-diagram]) :is(.pages, .touch-hint) {
     display: none;
   }
   :host([data-diagram]) .moving {
     inset: 0;
     transform: none;
+  }
+  /* A figure that is too wide for a phone scrolls sideways too. */
+  :host([data-diagram]) .picture.scrolls:not([data-armed="true"]) .ring-box {
+    touch-action: pan-x pan-y;
   }
 `;

@@ -62,6 +62,7 @@ export const narrowStyles = css`
       }
       /* Leave a row for the page dots. */
       .picture.picture {
+        --hb-paged: 1;
         margin-bottom: 20px;
       }
       /* A horizontal swipe turns the page. */

@@ -81,8 +81,13 @@ export const stageStyles = css`
   }
   .picture {
     display: flex;
-    justify-content: center;
-    align-items: center;
+    justify-content: safe center;
+    align-items: safe center;
+    scrollbar-width: thin;
+  }
+  .picture.has-gutter {
+    overflow: auto;
+    scrollbar-gutter: stable;
   }
   .space-time {
     background: var(--hb-stage);
