@@ -6,7 +6,7 @@ import { HORIZON_US, readCatalogue } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 
-/** The player's own limits, in web/player/input/main-actions.ts and web/player/stage/surface.ts. */
+/** The player's own limits, in web/player/input/main-actions.ts and web/player/stage/fit.ts. */
 const BUTTONS = 3;
 const LARGEST_SCALE = 1.6;
 const BETWEEN_DRAWINGS = 8;

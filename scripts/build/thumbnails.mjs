@@ -1,42 +1,52 @@
-// The gallery's pictures: one still of each run of the catalogue, drawn by the same engine that
-// plays it. The instant is chosen by rule, never by hand: the violation, else the caption in the
-// middle of the story. One file serves light and dark: it follows the page that shows it.
+// The gallery's pictures: each scenario's lead figure at its key moment, drawn by the engine that
+// plays it. One file serves both themes, because it follows the page that shows it.
 import { readFileSync } from "node:fs";
 import { loadBuilds } from "../lib/builds.mjs";
-import { CATALOGUE, HORIZON_US } from "../lib/engine.mjs";
+import { CATALOGUE } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 /** The page's own themes; a still has only the one of the page around it. */
 const THEMES = /\[data-theme=\w+\],:host\(\[data-theme=\w+\]\)\{[^}]*\}/g;
-/** At the size of a card only the nodes' names can be read, and they are larger. A server's (15)
- * stands in its middle, as no second line follows; a client's (14) does already. */
-const CARD =
-  ".hb-picture text{display:none}.hb-picture .hb-name{display:inline}" +
-  '.hb-name[font-size="15"]{font-size:19px;transform:translateY(6px)}' +
-  '.hb-name[font-size="14"]{font-size:18px}';
+/** An image cannot load the page's fonts. These are no wider, so every text stays in its box. */
+const FONTS = ':root{--hb-font:Inter,"Helvetica Neue",Arial,sans-serif}';
+/** The widths that a figure is tried at, from about a card's own. The first that fits has the largest
+ * text. */
+const WIDTHS = [400, 440, 480, 540, 600, 680, 760];
+/** The shape of a card's picture, in web/site/pages/gallery.css. */
+const HEIGHT_PER_WIDTH = 3 / 4;
 
-/** The telling instant of a run: virtual µs.
- * @param {import("../../web/generated/happens_before.js").Engine} engine */
-export function tellingInstant(engine) {
-  engine.seek(engine.end() ?? HORIZON_US);
-  /** @type {{ time: number } | undefined} */
-  const violation = engine.violation();
-  if (violation) return violation.time;
-  /** @type {{ time: number }[]} */
-  const spoken = engine.beats().spoken;
-  return spoken[Math.floor((spoken.length - 1) / 2)]?.time ?? 0;
+/** @typedef {import("../../web/engine/interface.js").Picture} Picture */
+
+/** The lead figure at the engine's cursor as an `<svg>`, or undefined if there is none.
+ * @param {{ picture_for(width: number, height: number): Picture }} engine */
+function leadFigure(engine) {
+  /** @type {{ picture: Picture, span: number } | undefined} */
+  let best;
+  for (const width of WIDTHS) {
+    if (best && best.span <= width) break;
+    const picture = engine.picture_for(width, width * HEIGHT_PER_WIDTH);
+    if (!picture.groups.some(({ key }) => key === "panel:figure")) return undefined;
+    // A figure that does not fit is larger than its room.
+    const span = Math.max(picture.ring.width, picture.ring.height / HEIGHT_PER_WIDTH);
+    if (!best || span < best.span) best = { picture, span };
+  }
+  if (!best) return undefined;
+  const { ring, groups } = best.picture;
+  const drawn = groups.map(({ svg }) => svg).join("");
+  return `<svg class="hb-picture" viewBox="0 0 ${ring.width} ${ring.height}">${drawn}</svg>`;
 }
 
-/** A scenario's still. @param {import("../lib/builds.mjs").Bindings["Engine"]} Engine
- * @param {string} text */
+/** A scenario's still. Without a lead figure it shows the nodes as a phone does.
+ * @param {import("../lib/builds.mjs").Bindings["Engine"]} Engine @param {string} text */
 export function thumbnail(Engine, text) {
-  const style = readFileSync(STYLE, "utf8").replaceAll(THEMES, "") + CARD;
+  const style = readFileSync(STYLE, "utf8").replaceAll(THEMES, "") + FONTS;
   const engine = new Engine(text);
-  const instant = tellingInstant(engine);
+  const instant = engine.seek_telling();
+  const figure = leadFigure(engine);
   engine.free();
-  const ring = Engine.poster(text, instant, "phone").split("</svg>", 1)[0] ?? "";
-  const svg = ring.replace("<svg ", '<svg xmlns="http://www.w3.org/2000/svg" ');
-  return `${svg.replace(">", `><style>${style}</style>`)}</svg>\n`;
+  const drawing = figure ?? `${Engine.poster(text, instant, "phone").split("</svg>", 1)[0]}</svg>`;
+  const svg = drawing.replace("<svg ", '<svg xmlns="http://www.w3.org/2000/svg" ');
+  return `${svg.replace(">", `><style>${style}</style>`)}\n`;
 }
 
 /** Name and drawing of each scenario's still.

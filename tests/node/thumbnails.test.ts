@@ -1,7 +1,7 @@
 // The gallery's thumbnails: one for each run, at an instant that a rule chose.
 import { expect, test } from "vitest";
-import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
-import { thumbnails, tellingInstant } from "../../scripts/build/thumbnails.mjs";
+import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { thumbnails } from "../../scripts/build/thumbnails.mjs";
 import { sample } from "../sample.js";
 
 const Engine = await loadEngine();
@@ -10,7 +10,7 @@ const textOf = (name: string): string => CATALOGUE.find((entry) => entry.name ==
 
 test("a run that is violated is told by its violation", async () => {
   const engine = new Engine(textOf("forgotten-vote"));
-  const instant = tellingInstant(engine);
+  const instant = engine.seek_telling();
   expect(engine.violation()).toMatchObject({ time: instant });
   const [still] = await thumbnails(CATALOGUE.filter(({ name }) => name === "forgotten-vote"));
   expect(still?.svg).toContain("hb-accused");
@@ -18,11 +18,22 @@ test("a run that is violated is told by its violation", async () => {
 
 test("any other run by the caption in the middle of its story", () => {
   const engine = new Engine(textOf("leader-dies"));
-  const instant = tellingInstant(engine);
+  const instant = engine.seek_telling();
+  engine.seek(engine.end() ?? HORIZON_US);
   const spoken: { time: number }[] = engine.beats().spoken;
   const before = spoken.filter(({ time }) => time < instant).length;
   const after = spoken.filter(({ time }) => time > instant).length;
   expect(Math.abs(before - after)).toBeLessThanOrEqual(1);
+});
+
+test("a still shows the lead figure with its text, not much smaller than on the page", async () => {
+  const [still] = await thumbnails(CATALOGUE.filter(({ name }) => name === "poison-message"));
+  const svg = still?.svg ?? "";
+  for (const text of ["Broker", "Dead-letter queue", "m1"]) expect(svg).toContain(`>${text}<`);
+  expect(svg).not.toMatch(/text\{[^}]*display:none/);
+  const [, width, height] = (/viewBox="0 0 (\d+) (\d+)"/.exec(svg) ?? []).map(Number);
+  expect(width).toBeLessThanOrEqual(600);
+  expect(height).toBeLessThanOrEqual(450);
 });
 
 test("every run has a still, and no still a theme of its own", async () => {

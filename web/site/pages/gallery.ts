@@ -169,7 +169,7 @@ function cardsTemplate(entries: readonly CatalogueEntry[]): TemplateResult {
 function cardTemplate({ name, title, about, text }: CatalogueEntry): TemplateResult {
   return html`<li>
     <a class="card" href="#${name}">
-      <img loading="lazy" src="./stills/${name}.svg" alt="" width="390" height="288" />
+      <img loading="lazy" src="./stills/${name}.svg" alt="" width="400" height="300" />
       <span class="card-words">
         <strong>${title}</strong>
         <span class="card-about">${about}</span>
