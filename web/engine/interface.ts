@@ -157,6 +157,8 @@ export interface Engine extends Watching {
   /** The instant as a picture that stands alone, in SVG, with room for so many lines of its
    * caption. */
   still(view: "stage" | "spacetime", theme: "auto" | "light" | "dark", lines: number): string;
+  /** The same of the stage, laid out for a room of this size as by `picture_for`. */
+  still_for(theme: "auto" | "light" | "dark", lines: number, width: number, height: number): string;
   /** Exactly this stretch of the space-time diagram: px, virtual µs, µs for each px. */
   diagram(width: number, height: number, from: number, perPx: number, theme: string): string;
   /** The instant in plain sentences, a paragraph for each thing worth knowing. */

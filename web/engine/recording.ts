@@ -60,6 +60,7 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   state_change: () => undefined,
   last_step: () => undefined,
   still: refuse,
+  still_for: refuse,
   diagram: refuse,
   telling: () => [],
   seek_telling: refuse,

@@ -269,7 +269,10 @@ export class ExportDialog {
   }
 
   async #withCamera<T>(use: (camera: Camera) => Promise<T>): Promise<T> {
-    const camera = new Camera(Engine, this.#session.text, this.#deps.drawings.places);
+    const { places, surface } = this.#deps.drawings;
+    // A diagram's layout depends on its room. The ring and log table is always exported wide.
+    const room = surface?.fit?.picture.diagram && surface.fit.laidOutFor;
+    const camera = new Camera(Engine, this.#session.text, places, room);
     try {
       return await use(camera);
     } finally {

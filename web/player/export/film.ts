@@ -60,6 +60,14 @@ export function shotsOf(
   });
 }
 
+/** Scales a picture to fit the size of another. A figure may grow during a run, but all frames of a
+ * GIF have the same size. */
+function sizedLike(still: SVGSVGElement, first: SVGSVGElement): SVGSVGElement {
+  for (const side of ["width", "height"]) still.setAttribute(side, first.getAttribute(side) ?? "");
+  still.style.background = "var(--hb-stage)";
+  return still;
+}
+
 /** An animation that is being created. */
 export class Film {
   /** How many frames are finished. */
@@ -83,8 +91,11 @@ export class Film {
     const canvas = document.createElement("canvas");
     const gif = GIFEncoder();
     const captions = camera.captions(this.frames.at(-1) ?? 0);
+    let first: SVGSVGElement | undefined;
     for (const { timeUs, delayMs } of shotsOf(this.frames, captions)) {
-      await painted(camera.still(timeUs, appearance, "stage", 2), 1, canvas);
+      const still = camera.still(timeUs, appearance, "stage", 2);
+      first ??= still;
+      await painted(sizedLike(still, first), 1, canvas);
       if (this.#stopped) return undefined;
       this.#write(gif, canvas, delayMs);
       if (this.frames.includes(timeUs)) this.done += 1;

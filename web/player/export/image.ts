@@ -6,6 +6,7 @@ import { guarded } from "../../engine/engine.js";
 import type { Beat, Engine, EngineClass } from "../../engine/interface.js";
 import { applyPlaces } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
+import type { Size } from "../stage/fit.js";
 
 const PNG_SCALE = 2;
 
@@ -23,8 +24,11 @@ export type Drawn = "stage" | "spacetime";
 /** Draws any instant of a scenario. It has its own engine, so the player's run is not moved. */
 export class Camera {
   readonly #engine: Engine;
+  readonly #room: Size | undefined;
 
-  constructor(engineClass: EngineClass, text: string, places: Moved) {
+  /** `room` is the size that the stage is laid out for. Without one it has its usual size. */
+  constructor(engineClass: EngineClass, text: string, places: Moved, room?: Size) {
+    this.#room = room;
     this.#engine = guarded(() => new engineClass(text));
     guarded(() => applyPlaces(this.#engine, places));
   }
@@ -34,7 +38,10 @@ export class Camera {
   still(timeUs: number, appearance: Appearance, drawn: Drawn = "stage", lines = 1): SVGSVGElement {
     const file = guarded(() => {
       this.#engine.seek(timeUs);
-      return this.#engine.still(drawn, appearance.theme, lines);
+      const room = drawn === "stage" ? this.#room : undefined;
+      return room
+        ? this.#engine.still_for(appearance.theme, lines, room.width, room.height)
+        : this.#engine.still(drawn, appearance.theme, lines);
     });
     const parsed = new DOMParser().parseFromString(file, "image/svg+xml").documentElement;
     if (!(parsed instanceof SVGSVGElement)) throw new Error(texts.noPicture);
