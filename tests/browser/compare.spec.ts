@@ -33,8 +33,8 @@ test("another protocol stands beside the run, in step, and where their clients p
   );
   await expect(beside).toContainText("checks pass");
   expect(await twin(page).evaluate(timeOf)).toBe(1_300_000);
-  // Both runs have the same size, their logs, and their checks in view.
-  const [own, other] = await page.locator(".ring").all();
+  // Both runs have the same room, their logs, and their checks in view.
+  const [own, other] = await page.locator(".picture").all();
   expect((await other?.boundingBox())?.width).toBeCloseTo(
     (await own?.boundingBox())?.width ?? 0,
     -1,
