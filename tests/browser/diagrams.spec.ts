@@ -1,16 +1,21 @@
-// Every scenario's picture at every caption, wide and on a phone, laid out with the page's fonts.
-import { expect, test } from "@playwright/test";
+// Every scenario's picture at every caption, in the rooms that the page really has, measured with the
+// page's fonts.
+import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import type { Beats, Picture } from "../../web/engine/interface.js";
+import type { Beats } from "../../web/engine/interface.js";
+import { NEAR } from "../../web/player/stage/distance.js";
+import { fitPicture, hasFigure, type Size } from "../../web/player/stage/fit.js";
 import { sample } from "../sample.js";
-import { chooseFromMore, openPage, type Player } from "./player.js";
+import { chooseFromMore, openPage, PHONE, showTab, type Player } from "./player.js";
 
 interface Drawing {
-  /** The scenario, instant and shape, for the message of a failure. */
+  /** The scenario, instant and room, for the message of a failure. */
   readonly place: string;
   readonly markup: string;
-  readonly size: { readonly width: number; readonly height: number };
+  readonly size: Size;
   readonly mayShorten: boolean;
+  /** It is a figure that needs more than its room. */
+  readonly overflows?: boolean;
 }
 
 const Engine = await loadEngine();
@@ -22,25 +27,40 @@ const FAULTY = `<text x="10" y="20" font-size="12">first</text>
   <text x="10" y="50" font-size="12">short…</text>
   <text x="10" y="80" font-size="11">tiny</text>`;
 
+/** The room of the picture in a wide window, beside the side panel, and on a phone. */
+async function measureRooms(page: Page): Promise<Size[]> {
+  const room = () =>
+    page
+      .locator(".picture")
+      .evaluate((box) => ({ width: box.clientWidth, height: box.clientHeight }));
+  await openPage(page, "./#leader-dies");
+  const wide = await room();
+  await showTab(page, "scenario");
+  const besidePanel = await room();
+  await page.setViewportSize(PHONE);
+  return [wide, besidePanel, await room()];
+}
+
 /** The drawings of a scenario at each of its captions. */
-function drawingsOf(name: string, text: string): Drawing[] {
+function drawingsOf(name: string, text: string, rooms: readonly Size[]): Drawing[] {
   const engine = new Engine(text);
-  const first: Picture = engine.picture("wide");
-  // The log table shortens long values on purpose.
-  const mayShorten = first.diagram === undefined;
   engine.seek(engine.end() ?? HORIZON_US);
   const { spoken }: Beats = engine.beats();
   const drawings: Drawing[] = [];
   for (const timeUs of new Set(spoken.map(({ time }) => time))) {
     engine.seek(timeUs);
-    for (const shape of ["wide", "phone"]) {
-      const picture: Picture = engine.picture(shape);
-      const place = `${name} at ${timeUs} µs, ${shape}`;
+    for (const room of rooms) {
+      const { picture, scrolls } = fitPicture(engine, room, NEAR);
+      const place = `${name} at ${timeUs} µs, ${room.width} × ${room.height}`;
+      // The log table shortens long values on purpose.
+      const mayShorten = picture.diagram === undefined;
+      const overflows = scrolls && hasFigure(picture);
       for (const part of ["ring", "rack"] as const) {
         const groups = picture.groups.filter(({ drawing }) => drawing === part);
         // Only text is measured, and paths are most of the markup.
         const markup = groups.map(({ svg }) => svg.replaceAll(/<path [^>]*\/>/g, "")).join("");
-        if (markup !== "") drawings.push({ place, markup, size: picture[part], mayShorten });
+        const size = picture[part];
+        if (markup !== "") drawings.push({ place, markup, size, mayShorten, overflows });
       }
     }
   }
@@ -56,7 +76,7 @@ async function inspect(player: Player, drawings: Drawing[]) {
   player.shadowRoot?.append(svg);
   await Promise.all([...document.fonts].map((font) => font.load()));
 
-  const faultsOf = (markup: string, { width, height }: Drawing["size"]): string[] => {
+  const faultsOf = (markup: string, { width, height }: Size): string[] => {
     svg.setAttribute("width", String(width));
     svg.setAttribute("height", String(height));
     svg.innerHTML = markup;
@@ -91,10 +111,11 @@ async function inspect(player: Player, drawings: Drawing[]) {
   return found;
 }
 
-test("no picture has overlapping, clipped, shortened or tiny text at any caption", async ({
+test("at every caption a figure fits, and no text is overlapping, clipped, shortened or tiny", async ({
   page,
 }) => {
-  await openPage(page);
+  const rooms = await measureRooms(page);
+  expect(new Set(rooms.map(({ width }) => width)).size).toBe(3);
   const player = page.locator("happens-before");
   await player.evaluate((element: Player) => element.pause());
   const size = { width: 200, height: 100 };
@@ -106,9 +127,10 @@ test("no picture has overlapping, clipped, shortened or tiny text at any caption
     'planted: "tiny" is smaller than 12 px',
   ]);
   const scenarios = sample(CATALOGUE, 8);
-  test.setTimeout(90_000 + scenarios.length * 1000);
-  const drawings = scenarios.flatMap(({ name, text }) => drawingsOf(name, text));
-  expect(drawings.length).toBeGreaterThan(4 * scenarios.length);
+  test.setTimeout(90_000 + scenarios.length * 2000);
+  const drawings = scenarios.flatMap(({ name, text }) => drawingsOf(name, text, rooms));
+  expect(drawings.length).toBeGreaterThan(6 * scenarios.length);
+  expect.soft(drawings.filter(({ overflows }) => overflows).map(({ place }) => place)).toEqual([]);
   expect(await player.evaluate(inspect, drawings)).toEqual([]);
 });
 

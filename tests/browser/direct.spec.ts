@@ -1,7 +1,7 @@
 // What is taken hold of directly: messages, nodes, flags of the timeline; by mouse, by finger and
 // by keyboard. What is dragged away comes back by Escape, what is written by Undo.
 import { expect, test, type Locator, type Page } from "@playwright/test";
-import { openPage, PHONE, type Player } from "./player.js";
+import { openPage, PHONE, showTab, type Player } from "./player.js";
 
 interface Run extends Player {
   pause(): void;
@@ -145,6 +145,8 @@ test.describe("a node", () => {
     await expect(link).toHaveValue(/&n=n2-\d+-\d+&/);
     const other = await context.newPage();
     await openPage(other, await link.inputValue());
+    // The picture then has the same room in both pages.
+    await showTab(other, "scenario");
     expect(await nodeAt(other, "n2")).toEqual(moved);
     await other.keyboard.press("Control+k");
     await other.getByRole("combobox", { name: "Command" }).fill("reset the node positions");
@@ -234,7 +236,9 @@ test.describe("a flag of the timeline", () => {
     await drag();
     const ghost = page.locator(".row.ghost .code");
     await expect(ghost).toHaveText(/^at \d+ms +crash leader$/);
-    await expect(page.locator(".flag-ghost")).toHaveText(/^\s*0\.7\d\d s\s*$/);
+    await expect(page.locator(".flag-ghost")).toHaveText(/^\s*0\.[1-8]\d\d s\s*$/);
+    const ms = /\d+/.exec((await ghost.textContent()) ?? "")?.[0];
+    await expect(page.locator(".flag-ghost")).toContainText(`0.${ms} s`);
     await page.keyboard.press("Escape");
     await page.mouse.up();
     expect(await scenario(page)).toBe(before);
@@ -303,7 +307,7 @@ test.describe("a flag of the timeline", () => {
     await touch("touchEnd", x - 50);
     await expect
       .poll(() => added(page, before))
-      .toEqual([expect.stringMatching(/^at [56]\d\dms +crash leader$/)]);
+      .toEqual([expect.stringMatching(/^at [45]\d\dms +crash leader$/)]);
     await context.close();
   });
 });

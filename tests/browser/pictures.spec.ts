@@ -2,7 +2,7 @@
 // excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
 // other beside it, however empty the picture is.
 import { expect, test, type Page } from "@playwright/test";
-import { chooseFromMore, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, idle, openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -10,7 +10,7 @@ interface Asked extends Player {
   seek(timeUs: number): void;
 }
 interface EngineAsked {
-  still(view: string, theme: string, lines: number): string;
+  still_for(theme: string, lines: number, width: number, height: number): string;
   diagram(width: number, height: number, from: number, perPx: number, theme: string): string;
   describe(): { median_flight: number };
 }
@@ -115,10 +115,13 @@ async function openAt(page: Page, name: string, timeUs: number) {
 for (const [name, timeUs] of share(MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
     await openAt(page, name, timeUs);
+    const room = (await page.locator(".picture").boundingBox()) ?? { width: 0, height: 0 };
     const file = await page
       .locator("happens-before")
-      .evaluate((element: Asked) =>
-        element.session.read((engine) => engine.still("stage", "light", 0)),
+      .evaluate(
+        (element: Asked, { width, height }) =>
+          element.session.read((engine) => engine.still_for("light", 0, width, height)),
+        room,
       );
     const size = await page.locator("svg.ring").first().getAttribute("viewBox");
     const moving = await partOf(page, file ?? "", { keys: ["timers", "messages"] });
@@ -134,6 +137,9 @@ for (const [name, timeUs] of share(MOMENTS)) {
     await openAt(page, name, timeUs);
     await chooseFromMore(page, "View: Space-time");
     const canvas = page.getByRole("application", { name: "Space-time diagram" });
+    await canvas.waitFor();
+    // The diagram gets its size, and then its zoom, after it has appeared.
+    await idle(page);
     const { width, height } = (await canvas.boundingBox()) ?? { width: 0, height: 0 };
     const file = await page.locator("happens-before").evaluate(
       (element: Asked, [wide, high, now]) =>
