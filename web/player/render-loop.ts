@@ -18,6 +18,7 @@ import type { Playback } from "./playback.js";
 import type { Projector } from "./projector.js";
 import type { Shell } from "./shell.js";
 import type { Drawings } from "./stage/drawings.js";
+import { hasFigure } from "./stage/fit.js";
 import type { Views } from "./views.js";
 
 const READ_EVERY_MS = 100;
@@ -25,6 +26,10 @@ const READ_EVERY_MS = 100;
 const BUSY_MS = 3;
 /** The share of all time that fetching drawings may take. */
 const REFRESH_SHARE = 0.15;
+/** A figure draws its own messages, so it is fetched in every frame unless that is very slow. */
+const FIGURE_REFRESH_SHARE = 0.6;
+/** Text is read after this long even if every frame is busy. */
+const READ_OVERDUE_MS = 250;
 
 export interface RenderLoopDeps {
   readonly controller: Controller;
@@ -44,6 +49,7 @@ export interface RenderLoopDeps {
 export class RenderLoop {
   readonly #deps: RenderLoopDeps;
   readonly #refreshing = new Throttle(REFRESH_SHARE);
+  readonly #refreshingFigure = new Throttle(FIGURE_REFRESH_SHARE);
   #isTextStale = false;
   #isPictureStale = false;
   #lastReadMs = 0;
@@ -62,12 +68,13 @@ export class RenderLoop {
       this.#isPictureStale = true;
     }
     // In a large cluster, fetching the changes and drawing them take a frame each.
-    const late = this.#deps.drawings.stage?.catchUp() ?? false;
-    if (!late && this.#isPictureStale && this.#refreshing.due) {
-      this.#refreshing.do(() => this.#refresh(true));
-    }
+    const { stage } = this.#deps.drawings;
+    const late = stage?.catchUp() ?? false;
+    const isFigure = stage?.picture !== undefined && hasFigure(stage.picture);
+    const refreshing = isFigure ? this.#refreshingFigure : this.#refreshing;
+    if (!late && this.#isPictureStale && refreshing.due) refreshing.do(() => this.#refresh(true));
     const busy = late || performance.now() - begun > BUSY_MS;
-    if (!busy && begun - this.#lastReadMs >= READ_EVERY_MS) {
+    if (begun - this.#lastReadMs >= (busy ? READ_OVERDUE_MS : READ_EVERY_MS)) {
       this.#lastReadMs = begun;
       if (this.#isTextStale) {
         this.read();
