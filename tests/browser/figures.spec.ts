@@ -142,6 +142,31 @@ test("a message is clicked by its label or its dot, and dropped by a drag", asyn
   expect(await scenario(page)).toMatch(/ drop b1->n1 /);
 });
 
+test("a link is clicked anywhere along the arrow that stands for it", async ({ page }) => {
+  await openFigure(page, 0);
+  // The points of each arrow that are outside every box.
+  const points = await page.locator('[data-key="arrows"] path.hb-wire').evaluateAll((paths) =>
+    paths.flatMap((path) => {
+      if (!(path instanceof SVGPathElement)) return [];
+      const targets = [...(path.ownerSVGElement?.querySelectorAll(".target") ?? [])];
+      const boxes = targets.map((target) => target.getBoundingClientRect());
+      return [0.25, 0.5, 0.75]
+        .map((share) => path.getPointAtLength(share * path.getTotalLength()))
+        .map(({ x, y }) => new DOMPoint(x, y).matrixTransform(path.getScreenCTM() ?? undefined))
+        .filter(({ x, y }) =>
+          boxes.every((box) => x < box.left || x > box.right || y < box.top || y > box.bottom),
+        )
+        .map(({ x, y }) => ({ x, y }));
+    }),
+  );
+  expect(points.length).toBeGreaterThan(3);
+  for (const { x, y } of points) {
+    await page.mouse.click(x, y);
+    await expect(page.getByRole("menu", { name: /b1.*[cn]1|[cn]1.*b1/ })).toBeVisible();
+    await page.keyboard.press("Escape");
+  }
+});
+
 test("a line between two boxes partitions the network, and one across a panel does not", async ({
   page,
 }) => {

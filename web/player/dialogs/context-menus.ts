@@ -67,7 +67,9 @@ export class ContextMenus {
       const run = (): void => this.#deps.dialogs.open("inspect", name);
       entries.push({ label: texts.showNodeState, note: "", ghost: "", run });
     }
-    const [, role = ""] = (stage?.label(name) ?? "").split(", ");
+    // The label may begin with a display name.
+    const words = (stage?.label(name) ?? "").split(", ");
+    const role = words[words.indexOf(name) + 1] ?? "";
     const title = role === "" ? name : `${name} · ${role}`;
     const about = aboutNode(this.#deps.run, name);
     this.#deps.menus.open({

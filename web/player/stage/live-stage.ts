@@ -1,19 +1,19 @@
 // The interactive stage: its nodes are buttons, and it finds what is under the pointer.
 
-import type { Area, Picture } from "../../engine/interface.js";
+import type { Picture } from "../../engine/interface.js";
 import type { Message } from "./flight.js";
 import { curvePoint } from "../../shared/geometry.js";
-import { areaDistance, curveDistance, distance } from "../input/proximity.js";
+import { areaDistance, distance } from "../input/proximity.js";
 import type { Point, Segment } from "../../shared/geometry.js";
-import { outlineOf } from "./outline.js";
+import { areaOf, outlineOf } from "./outline.js";
 import { Stage, SVG } from "./stage.js";
+import { linkAt } from "./wires.js";
 
 const MESSAGE_REACH = 20;
 /** Over a box, a message must be hit more exactly, so that the box stays easy to click. */
 const MESSAGE_REACH_IN_BOX = 12;
 /** The reach of a label, which is a large target already. */
 const LABEL_REACH = 3;
-const LINK_REACH = 12;
 const GRIP_REACH = 22;
 const SMALLEST_TARGET = 24;
 
@@ -109,15 +109,8 @@ export class LiveStage extends Stage {
     if (target instanceof Element && target.closest("[data-key=walls]")) return { kind: "wall" };
     if (box) return { kind: "node", name: box.name, isBox: true };
     if (this.#isOnPanel(picture, point)) return { kind: "panel" };
-    let nearest: Hit = { kind: "empty" };
-    let best = LINK_REACH;
-    for (const link of picture.links) {
-      const away = curveDistance(link, point);
-      if (away >= best) continue;
-      best = away;
-      nearest = { kind: "link", a: link.a, b: link.b };
-    }
-    return nearest;
+    const link = linkAt(this.elements.ring, picture, point);
+    return link ? { kind: "link", a: link.a, b: link.b } : { kind: "empty" };
   }
 
   /** The ends of the partition's line, if one straight line separates the nodes. */
@@ -208,11 +201,6 @@ export class LiveStage extends Stage {
     this.#node(name)?.setAttribute("tabindex", "0");
     this.#current = name;
   }
-}
-
-function areaOf(g: SVGGElement): Area {
-  const { x, y, width, height } = g.getBBox();
-  return [x, y, x + width, y + height];
 }
 
 function centreOf(drawn: SVGCircleElement): Point {

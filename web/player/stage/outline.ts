@@ -1,10 +1,16 @@
-// The outline of a node, for the marks that the page lays over the picture.
+// The outlines of what is drawn, for hit tests and for the marks that the page lays over the picture.
 
-import type { Picture } from "../../engine/interface.js";
+import type { Area, Picture } from "../../engine/interface.js";
 
 /** A ring around a circle clears its timer and its signs. A box has neither. */
 const RING_GAP = { circle: 15, box: 4 };
 const BOX_CORNER = 8;
+
+/** The bounds of a drawn element. */
+export function areaOf(drawn: SVGGraphicsElement): Area {
+  const { x, y, width, height } = drawn.getBBox();
+  return [x, y, x + width, y + height];
+}
 
 /** The attributes of a `<rect>` that covers a node, or with `isRing`, that surrounds it. */
 export function outlineOf(
