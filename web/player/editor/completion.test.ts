@@ -41,3 +41,11 @@ test("nothing is suggested before a word begins or after it is complete", async 
 test("the engine counts code points, and the editor UTF-16 units", async () => {
   expect((await offered("# 𝟛𝟛 cr", false)).from).toBe("# 𝟛𝟛 c".length);
 });
+
+test("a comment can begin with a keyword that describes the picture", async () => {
+  expect((await offered("# ", true)).words).toEqual(["button:", "figure:", "name:"]);
+  expect(await offered("# fi", false)).toEqual({ asked: [], from: 2, words: ["figure:"] });
+  expect((await offered('at 1s say "A" # ', true)).words).toEqual(["point:"]);
+  for (const other of ["# fire", "# p", "nodes 3 # n", 'at 1s say "A # p'])
+    expect((await offered(other, false)).asked, other).not.toEqual([]);
+});

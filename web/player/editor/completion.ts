@@ -1,5 +1,6 @@
 // Completes words in the scenario editor, with suggestions from the engine's parser.
 
+import * as texts from "#texts";
 import type { Completion, CompletionContext, CompletionSource } from "@codemirror/autocomplete";
 import type { Completions } from "../../engine/interface.js";
 
@@ -12,7 +13,7 @@ export function completionSource(ask: Ask): CompletionSource {
   return async ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const prefix = line.text.slice(0, pos - line.from);
-    const found = await ask(state.doc.toString(), prefix);
+    const found = commentKeywords(prefix) ?? (await ask(state.doc.toString(), prefix));
     if (found === undefined) return null;
     const before = Array.from(prefix).slice(0, found.from).join("").length;
     const typed = prefix.slice(before);
@@ -20,6 +21,24 @@ export function completionSource(ask: Ask): CompletionSource {
     if (!explicit && (typed === "" || there)) return null;
     return { from: line.from + before, options: found.words.map(optionOf) };
   };
+}
+
+/** At the start of a comment, the keywords that describe the picture. The parser skips comments. */
+function commentKeywords(prefix: string): Completions | undefined {
+  const [, before, typed = ""] = /^(.*)#\s*([a-z]*)$/.exec(prefix) ?? [];
+  if (before === undefined) return undefined;
+  const isAfterCaption = /^\s*(?:at|when)\s.*\bsay\s+".*"\s*$/.test(before);
+  const onOwnLine = [
+    { word: "button:", about: texts.aboutButtonComment },
+    { word: "figure:", about: texts.aboutFigureComment },
+    { word: "name:", about: texts.aboutNameComment },
+  ];
+  const afterCaption = isAfterCaption ? [{ word: "point:", about: texts.aboutPointComment }] : [];
+  // The editor's fuzzy matching would interrupt ordinary comments.
+  const words = (before.trim() === "" ? onOwnLine : afterCaption).filter(({ word }) =>
+    word.startsWith(typed),
+  );
+  return words.length === 0 ? undefined : { from: Array.from(prefix).length - typed.length, words };
 }
 
 /** Equally good matches keep the engine's order. */
