@@ -37,6 +37,21 @@ test("a lesson is compiled into prose, a prediction and steps", () => {
   expect(`${own?.text}${included?.text}`).not.toMatch(/# (?:hint|solution|summary|digest):/);
 });
 
+test("a step keeps the comments about its picture, except buttons that could solve a task", () => {
+  const folder = mkdtempSync(join(tmpdir(), "course-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(FIXTURE, folder, { recursive: true });
+  const notes = ["# name: n1 Primary", '# button: "Crash it" crash n1'];
+  writeFileSync(join(folder, "shared.hb"), `# summary: A.\n${notes.join("\n")}\nprotocol raft\n`);
+  const path = join(folder, "1-failover", LESSON);
+  const include = "<!--@include: ../shared.hb-->";
+  const lesson = readFileSync(path, "utf8").replace(/<!--@include.*/, include);
+  writeFileSync(path, lesson.replace("protocol raft", include));
+  const [toSolve, toWatch] = lessonsOf(compileCourse(folder).course)[0]?.steps ?? [];
+  expect(toSolve?.text.match(/^#.*/gm)).toEqual([notes[0]]);
+  expect(toWatch?.text.match(/^#.*/gm)).toEqual(notes);
+});
+
 test.each([
   [LESSON, "**timeouts**", "**alarms**", ':4: the bold term "alarms" is not in the glossary'],
   [LESSON, "(99-failover", "(98-failover", ":4: the link's target 98-failover-challenge.md"],

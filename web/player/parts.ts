@@ -197,8 +197,8 @@ export function createParts(shell: Shell): Parts {
     actions,
     tools,
   });
-  const bar = new ActionBar({ shell, run, preview, playback, opener, views, actions });
   const goals = new Goals({ shell, run, toast, panel, playback, edits, actions });
+  const bar = new ActionBar({ shell, run, preview, playback, opener, views, actions, goals });
   const script = new ScriptPane({
     shell,
     run,
@@ -263,6 +263,7 @@ export function createParts(shell: Shell): Parts {
       views,
       fork,
       actions,
+      bar,
     }),
   };
   const shortcut = (event: KeyboardEvent): boolean =>

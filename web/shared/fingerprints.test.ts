@@ -16,7 +16,10 @@ function afterEdits(...states: string[]): string | undefined {
 
 test("pins and the digest are hidden, but not what the user wrote", () => {
   expect(withoutFingerprints(WHOLE)).toBe(SHOWN);
-  const own = 'at 1s say "A" # run: any\nat 2s say "# run: this 3fa2c91b07"\n# digest:\n';
+  expect(withoutFingerprints('at 1s say "A" # point: n1 # run: any\n')).toBe(
+    'at 1s say "A" # point: n1\n',
+  );
+  const own = 'at 1s say "A" # run: fixed\nat 2s say "# run: this 3fa2c91b07"\n# digest:\n';
   expect(withoutFingerprints(own)).toBe(own);
 });
 

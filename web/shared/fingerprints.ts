@@ -2,8 +2,8 @@
 // the `# digest:` line. They mean nothing to a reader, but an edit must keep them, because the notes
 // hide the captions that the edit has made untrue.
 
-/** A note without pins was typed by the user, and stays visible. */
-const PINNED_NOTE = /[ \t]*#\s*run:\s*[a-z]+(?:[ \t]+[0-9a-f]{10})+[ \t]*(?=\r?$)/;
+/** A note that lacks its pins has just been typed by an author, and stays visible. "any" needs none. */
+const PINNED_NOTE = /[ \t]*#\s*run:\s*(?:any|[a-z]+(?:[ \t]+[0-9a-f]{10})+)[ \t]*(?=\r?$)/;
 const ANY_NOTE = /#\s*run:[^"]*$/;
 const CAPTION = /^\s*(?:at|when)\s.*\bsay\s+"/;
 const DIGEST = String.raw`[ \t]*# digest: [0-9a-f]{16}\b.*`;
@@ -33,7 +33,7 @@ export function isDigestLine(line: string): boolean {
   return DIGEST_LINE.test(line);
 }
 
-export function withoutPinnedNote(line: string): string {
+export function withoutRunNote(line: string): string {
   return split(line).shown;
 }
 

@@ -3,7 +3,13 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
-import { isTaskNote, tasksIn, withoutTaskNote } from "../../../web/player/panels/tasks.js";
+import {
+  isButtonNote,
+  isTaskNote,
+  tasksIn,
+  WATCH,
+  withoutTaskNote,
+} from "../../../web/player/panels/tasks.js";
 import type { Step } from "../../../web/site/course/model.js";
 import { programLines, solutionFileOf, starterFileOf } from "./programs.mjs";
 import type { Prose } from "./prose.js";
@@ -48,7 +54,10 @@ export function stepOf({ title, line, blocks }: Section, context: StepContext): 
       report(`needs at least ${CHALLENGE_HINTS} hints, because it is part of a challenge.`);
     if (tasks.findIndex((task) => task.goal === goal) < place) report("is in this step twice.");
   }
-  const kept = lines.flatMap(({ text }) => (isTaskNote(text) ? [] : withoutTaskNote(text)));
+  // A button's line often spells out the solution, and the reader would see it in the editor.
+  const hasWork = tasks.some(({ solution }) => solution !== WATCH);
+  const isSpoiler = (text: string): boolean => isTaskNote(text) || (hasWork && isButtonNote(text));
+  const kept = lines.flatMap(({ text }) => (isSpoiler(text) ? [] : withoutTaskNote(text)));
   if (!kept.some((text) => /^\s*scenario\s/.test(text)))
     kept.unshift(`scenario ${JSON.stringify(title)}`);
   const text = `${kept.join("\n").trim()}\n`;

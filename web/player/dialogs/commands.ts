@@ -17,8 +17,10 @@ import type { Entry } from "./menus.js";
 import { checkClientHistory, checkHistoryFile } from "../history-check.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
+import type { ActionBar } from "../input/action-bar.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
+import { withoutRepeats } from "../input/main-actions.js";
 import type { Opener } from "../opener.js";
 import type { Playback } from "../playback.js";
 import type { Preferences } from "../preferences.js";
@@ -41,6 +43,7 @@ export interface CommandDeps {
   readonly views: Views;
   readonly fork: Fork;
   readonly actions: Actions;
+  readonly bar: ActionBar;
 }
 
 const SHOWN = 12;
@@ -72,7 +75,7 @@ function openStarter(deps: CommandDeps): void {
 export function paletteEntries(deps: CommandDeps): Entry[] {
   const clock = deps.run.clock;
   const protocolNames = PROTOCOL_NAMES.join(" ");
-  const entries: Entry[] = (deps.run.view?.actions ?? []).map(({ label, action, key }) => ({
+  const entries: Entry[] = withoutRepeats(deps.bar.available()).map(({ label, action, key }) => ({
     label,
     note: action.startsWith("!") ? key : action,
     ghost: "",

@@ -8,6 +8,7 @@ import { helpTemplate } from "./help.js";
 import { SelfTest } from "./self-test.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
+import type { ActionBar } from "../input/action-bar.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
 import type { Opener } from "../opener.js";
@@ -32,6 +33,7 @@ export interface GeneralDeps {
   readonly views: Views;
   readonly fork: Fork;
   readonly actions: Actions;
+  readonly bar: ActionBar;
 }
 
 type Kind = "help" | "self-test" | "reference" | "palette" | "share";

@@ -7,12 +7,20 @@ import type { TemplateResult } from "lit";
 import type { ActionView } from "../../engine/interface.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Opener } from "../opener.js";
-import { questionTemplate } from "../panels/question.js";
+import type { Goals } from "../panels/goals.js";
+import { isPredictionPending, questionTemplate } from "../panels/question.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
 import type { Views } from "../views.js";
 import type { Actions } from "./actions.js";
-import { asksWhy, fitting, isRewrite, ranked } from "./main-actions.js";
+import {
+  asksWhy,
+  fitting,
+  isRewrite,
+  isScenarioButton,
+  ranked,
+  withoutRepeats,
+} from "./main-actions.js";
 import type { Preview } from "./preview.js";
 
 export interface ActionBarDeps {
@@ -23,6 +31,7 @@ export interface ActionBarDeps {
   readonly opener: Opener;
   readonly views: Views;
   readonly actions: Actions;
+  readonly goals: Goals;
 }
 
 function command(label: string, action: string): ActionView {
@@ -54,9 +63,20 @@ export class ActionBar {
     this.#deps = deps;
   }
 
-  /** The engine's actions as the bar has them. Their shortcuts use the same list. */
+  /** The engine's actions at this instant. Those that could give away the answer to a task or a
+   * question are held back. */
+  available(): readonly ActionView[] {
+    const { run, goals } = this.#deps;
+    if (run.view === undefined) return [];
+    const { actions } = run.view;
+    if (goals.hasUnaidedTask) return actions.filter((action) => !isScenarioButton(action));
+    const isHeld = actions.some(isRewrite) && isPredictionPending(run.view);
+    return isHeld ? actions.filter((action) => !isRewrite(action)) : actions;
+  }
+
+  /** The available actions as the bar has them. Their shortcuts use the same list. */
   actions(): readonly ActionView[] {
-    const now = this.#deps.run.view?.actions ?? [];
+    const now = this.available();
     // The red "Why?" button must not outlast its violation, even in a frozen bar.
     const isWhyStale = asksWhy(this.#shown) && !asksWhy(now);
     if (isWhyStale || (!this.#pointed && !this.#focused)) this.#shown = now;
@@ -67,7 +87,7 @@ export class ActionBar {
   others(): ActionView[] {
     const { playback, run } = this.#deps;
     const shown = playback.questions.open ? [] : this.#buttons();
-    const all = [...this.#offered(), ...this.actions(), ...loadActions(run)];
+    const all = [...this.#offered(), ...withoutRepeats(this.actions()), ...loadActions(run)];
     return all.filter(
       ({ action }, k) => ![...shown, ...all.slice(0, k)].some((other) => other.action === action),
     );

@@ -20,6 +20,17 @@ test("the scenario's own buttons come before those for load and the usual faults
   expect(ranked([CRASH], [TRACES])).toEqual([TRACES, CRASH]);
 });
 
+test("a scenario's button replaces the usual action that does the same, and takes its key", () => {
+  const leader = { ...view("Crash the leader", "crash leader", "C"), resolved: "n1" };
+  for (const action of ["crash leader", "crash n1"])
+    expect(ranked([view("Crash the broker", action), leader, PARTITION], [TRACES])).toEqual([
+      view("Crash the broker", action, "C"),
+      TRACES,
+      PARTITION,
+    ]);
+  expect(ranked([view("Crash the disk", "crash n2"), leader], [])).toHaveLength(2);
+});
+
 test("at a violation, the fix comes right after the question", () => {
   const actions = [
     view("Why?", "!why", "Y"),

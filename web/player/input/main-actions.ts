@@ -14,8 +14,34 @@ export function isRewrite({ action }: ActionView): boolean {
   return /^!(?:edit|repair) /.test(action);
 }
 
+/** A button that was chosen for this scenario, unlike those that every scenario has. */
+export function isScenarioButton(view: ActionView): boolean {
+  return isRewrite(view) || (view.key === "" && !view.action.startsWith("!"));
+}
+
+/** Whether a usual action does the same as one of the scenario's own buttons. */
+function isRepeatOf(own: ActionView, usual: ActionView): boolean {
+  const named = usual.resolved === "" ? "" : usual.action.replace("leader", usual.resolved);
+  return own.action === usual.action || own.action === named;
+}
+
+/** Leaves out the usual actions that the scenario has its own button for, which gets their key. */
+export function withoutRepeats(actions: readonly ActionView[]): ActionView[] {
+  const own = actions.filter(isScenarioButton);
+  const usual = actions.filter((action) => !own.includes(action));
+  return actions.flatMap((action) => {
+    if (!own.includes(action)) return own.some((one) => isRepeatOf(one, action)) ? [] : action;
+    return { ...action, key: usual.find((one) => isRepeatOf(action, one))?.key ?? "" };
+  });
+}
+
 export function asksWhy(actions: readonly ActionView[]): boolean {
   return actions.some(({ action }) => action === "!why");
+}
+
+/** At a violation, these matter less than the explanation and the fix. */
+function isMinor({ action }: ActionView): boolean {
+  return action === "!first-cause" || action === "!play-on";
 }
 
 /** Orders the engine's actions and those of a system under load by importance. */
@@ -23,14 +49,9 @@ export function ranked(
   actions: readonly ActionView[],
   ofLoad: readonly ActionView[],
 ): ActionView[] {
-  if (asksWhy(actions)) {
-    const isMinor = ({ action }: ActionView): number =>
-      Number(action === "!first-cause" || action === "!play-on");
-    return actions.toSorted((a, b) => isMinor(a) - isMinor(b));
-  }
-  // The scenario's own buttons come first, and only they have no shortcut.
-  const usual = actions.findIndex(({ key }) => key !== "");
-  return actions.toSpliced(usual < 0 ? actions.length : usual, 0, ...ofLoad);
+  if (asksWhy(actions)) return actions.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
+  // The engine lists the scenario's own buttons first.
+  return withoutRepeats(actions).toSpliced(actions.filter(isScenarioButton).length, 0, ...ofLoad);
 }
 
 /** The first action, and as many of the others as fit beside it. */

@@ -118,6 +118,16 @@ export class Goals implements GoalTemplates {
     return this.#goals.find(({ text }) => !this.#exercise?.isDone(text))?.text;
   }
 
+  /** Whether the reader still has to work out a task: it is open, it takes more than watching, and
+   * they have not asked for all of its hints. */
+  get hasUnaidedTask(): boolean {
+    return this.#goals.some(({ text }) => {
+      const task = this.#exercise?.tasks.find(({ goal }) => goal === text);
+      const isAided = (this.#revealed.get(text) ?? 0) >= Math.max(1, task?.hints.length ?? 0);
+      return !this.#exercise?.isDone(text) && task?.solution !== WATCH && !isAided;
+    });
+  }
+
   /** Whether this run has reached a goal, and none is left open. */
   get isComplete(): boolean {
     return this.#reached.length > 0 && this.firstOpen === undefined;

@@ -6,6 +6,8 @@ import { html } from "lit";
 import type { TemplateResult } from "lit";
 import type { Clock } from "../../engine/clock.js";
 import type { Beat, Beats } from "../../engine/interface.js";
+import type { View } from "../../engine/view.js";
+import { BEARS_OUT } from "./script-lines.js";
 
 const HOLD = "question";
 /** The user skipped the question. */
@@ -74,6 +76,21 @@ export class Questions {
     this.#open = undefined;
     clock?.release(HOLD);
   }
+}
+
+const ASKS = /^\s*(?:at|when)\s.*"\s+ask\s+"/;
+
+/** Whether the run has yet to ask a question, or to show the answer to one. */
+export function isPredictionPending(view: View): boolean {
+  if (view.ended || view.violation !== undefined) return false;
+  const { spoken } = view.beats;
+  const latest = spoken.findLast(({ question, bears_out }) => question !== "" || bears_out !== "");
+  const toCome = view.text
+    .split("\n")
+    .filter((_, k) => ["ahead", "standing"].includes(view.lines[k]?.state ?? ""));
+  if (toCome.some((line) => ASKS.test(line))) return true;
+  // An edit may have hidden the caption with the answer.
+  return Boolean(latest?.question) && toCome.some((line) => BEARS_OUT.test(line));
 }
 
 /** The possible answers, which replace the action bar. */

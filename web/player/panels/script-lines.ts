@@ -2,10 +2,13 @@
 // parse.
 
 import type { LineView } from "../../engine/interface.js";
-import { withoutPinnedNote } from "../../shared/fingerprints.js";
+import { withoutFingerprints, withoutRunNote } from "../../shared/fingerprints.js";
 import { withoutTaskNote } from "./tasks.js";
 
 const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
+export const BEARS_OUT = /"\s+bears out\s+"(?:[^"\\]|\\.)*"/;
+/** A caption with any other comment, and then its `# point:` comment. */
+const POINTS = /^(\s*(?:at|when)\s[^"#]*(?:"(?:[^"\\]|\\.)*"[^"#]*?)+(?:#.*?)??)\s*#\s*point:.*/;
 
 /** The range of a line's keyword. In "at 900ms crash n1", the keyword is "at 900ms". */
 export function keywordOf(line: string): { start: number; end: number } {
@@ -14,9 +17,19 @@ export function keywordOf(line: string): { start: number; end: number } {
   return { start: indent.length, end: indent.length + keyword.length };
 }
 
-/** A line as it is displayed: without a quiz's answer, a caption's pins, or a goal's solution. */
+/** A line as it is displayed: without a quiz's answer, a caption's pins and highlights, or a goal's
+ * solution. */
 export function withoutSpoilers(line: string): string {
-  return withoutPinnedNote(withoutTaskNote(line)).replace(/"\s+bears out\s+"(?:[^"\\]|\\.)*"/, '"');
+  return withoutRunNote(withoutTaskNote(line)).replace(POINTS, "$1").replace(BEARS_OUT, '"');
+}
+
+/** A scenario to paste elsewhere. Without their pins, the captions that are not true of this run would
+ * be shown, so they are left out. */
+export function copyOf(scenario: string, views: readonly LineView[]): string {
+  const isHidden = (line: string, k: number): boolean =>
+    views[k]?.state === "skipped" && withoutRunNote(line) !== line;
+  const lines = scenario.split("\n").filter((line, k) => !isHidden(line, k));
+  return withoutFingerprints(lines.join("\n"));
 }
 
 /** The index of the line that follows the playhead. */

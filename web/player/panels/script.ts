@@ -5,15 +5,15 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Diagnostic, LineView } from "../../engine/interface.js";
-import { isDigestLine, withoutFingerprints } from "../../shared/fingerprints.js";
+import { isDigestLine } from "../../shared/fingerprints.js";
 import { isProgramLine } from "../code/program.js";
 import type { Draft } from "../editor/draft.js";
 import type { PreviewedLine } from "../input/preview.js";
 import { editingHint } from "../playground/buttons.js";
 import { aboutFault } from "./fault-notes.js";
 import { countdownText } from "../../shared/quantities.js";
-import { keywordOf, playheadLine, withoutSpoilers } from "./script-lines.js";
-import { isTaskNote } from "./tasks.js";
+import { copyOf, keywordOf, playheadLine, withoutSpoilers } from "./script-lines.js";
+import { isButtonNote, isTaskNote } from "./tasks.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
@@ -171,8 +171,11 @@ export class ScriptPane {
 
   async #copy(): Promise<void> {
     try {
-      const scenario = this.#draft?.text ?? this.#deps.run.view?.text ?? "";
-      await navigator.clipboard.writeText(withoutFingerprints(scenario));
+      const { view } = this.#deps.run;
+      const scenario = this.#draft?.text ?? view?.text ?? "";
+      await navigator.clipboard.writeText(
+        copyOf(scenario, scenario === view?.text ? view.lines : []),
+      );
       this.#deps.toast.show(texts.scenarioCopied);
     } catch {
       this.#deps.toast.show(texts.scenarioNotCopied);
@@ -186,8 +189,10 @@ export class ScriptPane {
     const next = views.findIndex((line) => line.at !== undefined && line.at > now);
     const foldsProgram = this.#deps.shell.lab && this.#deps.run.session?.runsProgram;
     const firstOfProgram = lines.findIndex(isProgramLine);
+    const hasGoals = (this.#deps.run.view?.goals.length ?? 0) > 0;
     const rows = lines.map((line, k) => {
-      if (isTaskNote(line) || isDigestLine(line)) return nothing;
+      if (isTaskNote(line) || isDigestLine(line) || (hasGoals && isButtonNote(line)))
+        return nothing;
       if (foldsProgram && isProgramLine(line))
         return k === firstOfProgram ? this.#programRow(k, lines) : nothing;
       const after = k >= head;

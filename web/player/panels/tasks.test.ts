@@ -38,7 +38,14 @@ test("a line is displayed without quiz answers, pins and solutions", () => {
       'when leader say "A" "B"',
     ],
     ['at 1s say "A" # why # run: this 231da231da', 'at 1s say "A" # why'],
-    ['at 1s say "A" # run: any', 'at 1s say "A" # run: any'],
+    ['at 1s say "A" # run: any', 'at 1s say "A"'],
+    [
+      'when leader say "A" bears out "n1" # point: n1 "a b" # run: this 231da231da',
+      'when leader say "A"',
+    ],
+    ['at 1s say "A" "B" # why # point: n1', 'at 1s say "A" "B" # why'],
+    ['at 1s say "A \\" # point: n1"', 'at 1s say "A \\" # point: n1"'],
+    ['at 1s say "A" "# point: n1"', 'at 1s say "A" "# point: n1"'],
     ['at 1s say "It bears out # run: this"', 'at 1s say "It bears out # run: this"'],
     ['goal "Win" leader # solution: nodes 5', 'goal "Win" leader'],
   ] as const)

@@ -46,6 +46,11 @@ export function isTaskNote(line: string): boolean {
   return COMMENT_OR_BLANK.test(line) && NOTE.test(line);
 }
 
+/** Whether a line defines one of the scenario's buttons, which may be the answer to a task. */
+export function isButtonNote(line: string): boolean {
+  return /^\s*(?:#|\/\/)\s*button:\s*["“]/.test(line);
+}
+
 /** A line without the hint or solution that follows its goal. */
 export function withoutTaskNote(line: string): string {
   const rest = GOAL.exec(line)?.[2];
