@@ -96,7 +96,13 @@ function entries(deps: MoreDeps): Entry[] {
   const other = otherView(deps.views);
   const figures = figureChoice(deps);
   const lanes = preferences.showsLanes ? texts.hideFullTimeline : texts.showFullTimeline;
+  const site = section(
+    texts.siteHeading,
+    shell.element.siteLinks.map(({ title, href }) => ({ ...entry(title, () => undefined), href })),
+  );
   return [
+    // A phone's header has no links, and the end of its menu is out of view.
+    ...(phone ? site : []),
     ...section(texts.actions, [
       ...deps.bar.others().map(({ label, key, action }) => ({
         ...command(label, key, action),
@@ -132,13 +138,7 @@ function entries(deps: MoreDeps): Entry[] {
       entry(texts.allCommands, () => dialogs.open("palette")),
       keyed(texts.keysAndHelp, "?", () => dialogs.open("help")),
     ]),
-    ...section(
-      texts.siteHeading,
-      shell.element.siteLinks.map(({ title, href }) => ({
-        ...entry(title, () => undefined),
-        href,
-      })),
-    ),
+    ...(phone ? [] : site),
   ];
 }
 

@@ -8,6 +8,7 @@ import { countdownText } from "../../shared/quantities.js";
 import { withoutSpoilers } from "./script-lines.js";
 import type { CurrentRun } from "../current-run.js";
 import type { SidePanel } from "./side-panel.js";
+import { verdictButton } from "./tabs.js";
 
 export interface PeekDeps {
   readonly run: CurrentRun;
@@ -35,5 +36,6 @@ export function peekTemplate(deps: PeekDeps): TemplateResult {
       <span class="peek-line mono">${withoutSpoilers(line)}</span><span class="note">${note}</span>
       <span class="peek-text">${texts.scenarioLabel} ${icons.chevronUp}</span>
     </button>
+    ${verdictButton(deps)}
   </div>`;
 }

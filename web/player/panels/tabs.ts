@@ -57,8 +57,8 @@ export function tabsTemplate({ shell, run, panel }: TabsDeps): TemplateResult {
   </div>`;
 }
 
-/** On a phone, the verdict's symbol stands in for the tabs, and opens the checks. */
-export function verdictButton({ run, panel }: TabsDeps): TemplateResult {
+/** Where there is no room for the tabs, the verdict's symbol opens the checks. */
+export function verdictButton({ run, panel }: Omit<TabsDeps, "shell">): TemplateResult {
   const { text, status } = summaryOf(run.view?.checks ?? []);
   return html`<button
     class="icon-button quiet verdict-icon"

@@ -1,5 +1,5 @@
-// The settings, in the panel or a dialog: controls for the cluster, the network, and the parameters and bugs that the
-// protocol declares. Each change edits the scenario at once, and is one step of undo.
+// The settings, in the panel or a dialog: controls for the cluster, the network, and the parameters and
+// bugs that the protocol declares. Each change edits the scenario at once, and is one step of undo.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";

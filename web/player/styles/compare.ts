@@ -10,7 +10,7 @@ export const compareStyles = css`
   :host(:not([twin])) .frame {
     --hb-fork-caption: 76px;
     --hb-fork-head: 36px;
-    --hb-fork-checks: 68px;
+    --hb-fork-checks: 86px;
     /* The note under the second run. The first leaves as much free, so that the pictures line up. */
     --hb-fork-foot: 60px;
   }

@@ -252,6 +252,10 @@ export const dockStyles = css`
     text-align: left;
     outline-offset: -2px;
   }
+  .peek-row .verdict-icon {
+    flex: none;
+    margin-right: 8px;
+  }
   .peek-line {
     flex: 1;
     min-width: 0;
@@ -321,6 +325,10 @@ export const dockStyles = css`
     }
     .answers .button.button {
       flex: 1 1 40%;
+    }
+    /* Two answers are equals, so they share a row. */
+    .answers .button.button:first-child:nth-last-child(3) {
+      flex-basis: 100%;
     }
     .dock:has(.answers) > :not(.action-box) {
       visibility: hidden;

@@ -11,11 +11,18 @@ export const frameStyles = css`
     color: var(--hb-ink);
     background: var(--hb-bg);
     font: 400 14px/20px var(--hb-font, system-ui, sans-serif);
-    font-variant-numeric: tabular-nums;
     -webkit-text-size-adjust: 100%;
     --hb-head: 48px;
     /* The height that a strip above the playground leaves. */
     --hb-screen: calc(100svh - var(--hb-strip, 0px));
+  }
+  /* Only where numbers change in place, because this also widens every hyphen. */
+  .story,
+  .summary,
+  .note,
+  output,
+  td {
+    font-variant-numeric: tabular-nums;
   }
   :host([data-dropping]) {
     outline: 3px solid var(--hb-focus);

@@ -29,6 +29,8 @@ export interface SliderPlace {
   readonly axis: number | undefined;
 }
 
+/** The width of a flag, with a gap after it. */
+const FLAG_PX = 14;
 /** The distance from a flag's pole to its label. */
 const LABEL_PX = 17;
 /** A flag with less room than this has no label. */
@@ -120,6 +122,12 @@ function drawFlags(
     violation && violationLabel(cx, palette, violation.label, poleOf(violation.time), place);
   poles.forEach(({ x, label, played }, k) => {
     const next = poles[k + 1]?.x ?? place.width;
+    if (next - x < FLAG_PX && k + 1 < poles.length) {
+      // Overlapping flags would be one blot, so only the last of a cluster has its cloth.
+      cx.fillStyle = played ? palette.ink : palette.edge;
+      cx.fillRect(x - 0.5, pole.top, 1, pole.bottom - pole.top);
+      return;
+    }
     const room = (red && x <= red.to ? Math.min(next, red.from) : next) - 4;
     drawFlag(cx, palette, {
       ...pole,

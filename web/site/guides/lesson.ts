@@ -130,11 +130,13 @@ class LessonGuide implements Guide {
       <h2 class="guide-title">${lesson.title}</h2>
       ${prose.template(lesson.body)}
       ${predictionTemplate(lesson, prose, () => this.#lab.requestUpdate())}
+      <div class="panel-head try-it">
+        <h3>
+          <button @click=${() => void showStep(this.#lab)}>${texts.tryIt}${icons.chevron}</button>
+        </h3>
+        <span class="summary">${texts.lessonsDone(done, tasks)}</span>
+      </div>
       <section aria-label=${texts.tryIt}>
-        <div class="panel-head">
-          <h3>${texts.tryIt}</h3>
-          <span class="summary">${texts.lessonsDone(done, tasks)}</span>
-        </div>
         ${prose.template(lesson.beforeSteps)}
         <ol class="steps">
           ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
