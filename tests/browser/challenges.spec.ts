@@ -32,7 +32,7 @@ node.main();`);
   await expect.poll(scenario).toMatch(/Challenge 3b.*mine\.push/s);
   await playToEnd();
   await expect(page.locator(".stage.violated")).toBeVisible();
-  await page.getByRole("tab", { name: "Lesson" }).click();
+  await expect(lesson).toBeVisible();
   for (const name of ["Show a hint", "Show another hint", "Show the solution"])
     await button(name).click();
   await expect(lesson).toContainText("neighbours = request.body.topology");

@@ -34,14 +34,15 @@ test("another protocol stands beside the run, in step, and where their clients p
   await expect(beside).toContainText("checks pass");
   expect(await twin(page).evaluate(timeOf)).toBe(1_300_000);
   // Both runs have the same size, their logs, and their checks in view.
-  const [own, other] = await page.locator(".ring").all();
-  expect((await other?.boundingBox())?.width).toBeCloseTo(
-    (await own?.boundingBox())?.width ?? 0,
-    -1,
-  );
+  const pictures = await page.locator(".picture").all();
+  const [own, other] = await Promise.all(pictures.map((picture) => picture.boundingBox()));
+  for (const side of ["y", "width", "height"] as const)
+    expect(other?.[side], side).toBeCloseTo(own?.[side] ?? 0, -1);
   await expect(twin(page).locator(".rack")).toBeInViewport({ ratio: 1 });
   for (const name of ["Checks: This run: Raft", "Checks: Primary-backup"])
-    await expect(beside.getByRole("list", { name }).locator("li").last()).toBeInViewport();
+    await expect(beside.getByRole("list", { name }).locator("li").last()).toBeInViewport({
+      ratio: 1,
+    });
   expect(await player(page).evaluate((element: Player) => element.scenario)).toContain(
     "protocol raft",
   );

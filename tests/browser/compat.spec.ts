@@ -80,7 +80,7 @@ test("a link of 5bf15d32 with a program opens, and the program passes", async ({
   await openPage(page, `./${second("link.txt").trim()}`);
   const scenario = await player(page).evaluate((element: Player) => element.scenario);
   expect(scenario).toBe(second("echo-node.hb"));
-  await page.getByRole("tab", { name: "Code" }).click();
+  await expect(page.getByRole("tabpanel", { name: "Code" })).toBeVisible();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await expect(page.getByRole("region", { name: "Verdict" })).toContainText("Every check holds.");
 });

@@ -45,7 +45,8 @@ process.exitCode = await inFirefox(async (page) => {
   await press("Scenario");
   await press("Undo");
   await expect("undo takes it out", `${lines} === ${written - 1}`);
-  await press("Space-time");
+  await press("More");
+  await press("View: Space-time");
   const diagram = `${PLAYER}.shadowRoot.querySelector(".spacetime-field canvas")`;
   await expect("the other view comes", `${diagram} !== null`);
   await page.keyboard.press("v");
