@@ -77,8 +77,8 @@ fn fit(
         let measures = measure(tree, diagram, level, &demands, room);
         let [wider, taller] =
             [0, 1].map(|axis| (measures[ROOT].size[axis] - room[axis] - 0.5).max(0.0));
-        // A page scrolls downwards, but it has to shrink what is too wide.
-        let overflow = 8.0 * wider + taller;
+        // A page scrolls downwards, but should not have to scroll sideways.
+        let overflow = 1_000.0 * wider + taller;
         if best.as_ref().is_none_or(|(least, ..)| overflow < *least) {
             best = Some((overflow, level, measures));
         }

@@ -203,8 +203,10 @@ impl Space {
             let (at, heading) = path.at(length * (0.5 + 0.45 * f64::from(step) / f64::from(STEPS)));
             (at, right_of(heading), f64::from(step.abs()) * 3.0)
         });
-        let shifts =
-            [(0.0, 0.0), (0.6, 25.0), (-0.6, 25.0), (1.15, BESIDE_LINE), (-1.15, BESIDE_LINE)];
+        // A path that is drawn already must not push its own label aside.
+        let is_drawn = path.segments().all(|segment| self.lines.contains(&segment));
+        let beside = BESIDE_LINE + if is_drawn { OVER_LINE } else { 0.0 };
+        let shifts = [(0.0, 0.0), (0.6, 25.0), (-0.6, 25.0), (1.15, beside), (-1.15, beside)];
         let centres = shifts.into_iter().flat_map(|(shift, more)| {
             on.clone().map(move |(at, across, cost)| {
                 let reach = (size[0] * across.0.abs() + size[1] * across.1.abs()) / 2.0;
