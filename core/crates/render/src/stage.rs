@@ -12,9 +12,32 @@ use crate::declare::Family;
 use crate::view::{NodeView, StageView, Status};
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_sim::diagram::Diagram;
 
 /// Above this many servers links at rest would be a grey veil: only cuts are drawn.
 const LINKS_UP_TO: usize = 15;
+
+/// Like [`groups`], with the scenario's display names before the servers' roles and the clients'
+/// requests.
+pub(super) fn named_groups(view: &StageView, layout: &Layout, diagram: &Diagram) -> Vec<Group> {
+    let mut named = view.clone();
+    for (node, name) in &diagram.names {
+        let Some(node) = named.nodes.get_mut(usize::from(*node)) else { continue };
+        let (words, joint) = match node.family {
+            Family::Client => (&mut node.state, ": "),
+            _ => (&mut node.role, ", "),
+        };
+        *words = [name.as_str(), if words.is_empty() { "" } else { joint }, words].concat();
+    }
+    let mut groups = groups(&named, layout, None);
+    for node in &view.nodes {
+        let own = groups.iter_mut().find(|it| it.key.strip_prefix("node:") == Some(&node.name));
+        own.into_iter().for_each(|group| group.label = super::words::node(node));
+    }
+    crate::diagram::name_nodes(&mut groups, view, diagram);
+    groups
+}
+
 /// All groups of the ring, from below to above.
 pub(super) fn groups(view: &StageView, layout: &Layout, before: Option<&StageView>) -> Vec<Group> {
     let mut groups = Vec::with_capacity(view.nodes.len() + 3);

@@ -183,10 +183,10 @@ impl<'a> Stage<'a> {
             return placed.groups(self.declaration, &self.layout, before);
         }
         let before = before.map(|(view, _)| view);
-        let mut groups = stage::groups(self.view, &self.layout, before);
-        if let Some(diagram) = self.diagram {
-            diagram::name_nodes(&mut groups, self.view, diagram);
-        }
+        let mut groups = match self.diagram.filter(|diagram| !diagram.names.is_empty()) {
+            Some(diagram) => stage::named_groups(self.view, &self.layout, diagram),
+            None => stage::groups(self.view, &self.layout, before),
+        };
         groups.extend(rack::groups(
             self.view,
             self.declaration,

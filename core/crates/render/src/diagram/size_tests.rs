@@ -42,11 +42,23 @@ fn absurd_rooms_give_a_picture_of_a_sensible_size() {
 
 #[test]
 fn a_display_name_is_written_as_text_and_read_out() {
-    let mut diagram = Diagram::new(Arrangement::Ring);
-    diagram.names = alloc::vec![(0, "<cache>".into()), (999, "nobody".into())];
-    let groups = picture(&diagram, 884.0, 412.0).groups;
-    assert!(groups.iter().any(|it| it.key == "notes" && it.svg.contains(">&lt;cache&gt;<")));
-    assert!(groups.iter().any(|it| it.key == "node:n1" && it.label.starts_with("<cache>, ")));
+    for (arrangement, key) in [(Arrangement::Ring, "notes"), (Arrangement::Logs, "node:n1")] {
+        let mut diagram = Diagram::new(arrangement);
+        diagram.names = alloc::vec![(0, "<cache>".into()), (999, "nobody".into())];
+        let groups = picture(&diagram, 884.0, 412.0).groups;
+        assert!(groups.iter().any(|it| it.key == key && it.svg.contains(">&lt;cache&gt;<")));
+        assert!(groups.iter().any(|it| it.key == "node:n1" && it.label.starts_with("<cache>, n1")));
+    }
+}
+
+#[test]
+fn a_caption_can_point_at_a_node_without_a_figure() {
+    for arrangement in [Arrangement::Ring, Arrangement::Logs] {
+        let mut diagram = Diagram::new(arrangement);
+        diagram.highlights = alloc::vec!["n2".into(), "nobody".into()];
+        let groups = picture(&diagram, 884.0, 412.0).groups;
+        assert_eq!(groups.iter().map(|it| it.svg.matches("hb-glow").count()).sum::<usize>(), 1);
+    }
 }
 
 #[test]

@@ -14,7 +14,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::draw::Purpose;
 use happens_before::rng::Rng;
-use happens_before_sim::diagram::figure::{Connector, Direction, Figure, Note, Part};
+use happens_before_sim::diagram::figure::{Connector, Direction, EndedMessage, Figure, Note, Part};
 use happens_before_sim::diagram::{Chip, Diagram, Fill, Lane, Lanes, Plot};
 use happens_before_sim::process::NodeId;
 
@@ -198,6 +198,35 @@ fn a_partition_sorts_peers_by_side_and_puts_a_wall_between_them() {
         Diagram::of(Figure::new("row", Part::row().keep_order().with_all((0..6).map(node))));
     let drawn = poster(&run, &view, &fixed, WIDE);
     assert_eq!((drawn.matches("hb-wall").count(), drawn.matches(">side ").count()), (3, 6));
+}
+
+#[test]
+fn a_message_that_a_partition_stops_ends_at_the_wall() {
+    let run = run(2, "at 800ms partition n1 | n2 c1");
+    let view = StageView { messages: Vec::new(), ..run.stage() };
+    let mut diagram = Diagram::of(Figure::new("row", Part::row().with_all((0..3).map(node))));
+    let mut lost = EndedMessage::default();
+    (lost.to, lost.label, lost.time_us, lost.is_lost) = (2, Chip::outlined("ok"), 900_000, true);
+    diagram.figure.ended.push(lost);
+    let scene = Scene::new(&view, &diagram, WIDE);
+    let [dot, ..] = scene.messages[0].target();
+    let wall = (area(&scene, "n1")[2] + area(&scene, "n2")[0]) / 2.0;
+    assert!(dot.0 < wall, "{dot:?} is beyond {wall}");
+}
+
+#[test]
+fn a_plot_below_lanes_with_nodes_has_the_same_time_axis() {
+    let run = run(2, "");
+    let mut lane = Lane::default();
+    lane.nodes.push(0);
+    let mut lanes = Lanes::new("Lanes", "");
+    lanes.lanes.push(lane);
+    let diagram =
+        Diagram::of(Figure::new("time", Part::column().with(lanes).with(Plot::new("", ""))));
+    let view = run.stage();
+    let scene = Scene::new(&view, &diagram, WIDE);
+    assert_eq!((scene.heads.len(), scene.panels.len()), (1, 2));
+    assert_eq!(scene.panels[0].ink.bounds[0], scene.panels[1].ink.bounds[0]);
 }
 
 #[test]
