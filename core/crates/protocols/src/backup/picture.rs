@@ -17,8 +17,6 @@ use alloc::format;
 const PRIMARY: &str = "primary";
 /// The entries that were lost on the way to a server. A label has the index as its colour.
 const LOST: &str = "lost";
-/// With more servers than this, their lanes would crowd out the clients'.
-const SERVER_LANES_MAX: u16 = 3;
 
 type View<'a> = WorldView<'a, PrimaryBackup>;
 
@@ -27,6 +25,11 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
         Node::Server(server) => Some(server),
         Node::Client(_) => None,
     }
+}
+
+/// Whether there is room for the servers in one line, with large entries and a lane for each.
+fn is_small_group(view: &View) -> bool {
+    view.kernel().servers <= 3
 }
 
 fn entry_chip(entry: &Entry) -> Chip {
@@ -114,13 +117,14 @@ fn log(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
     logs.strip(id, |index| {
         let is_wrong = view.violations().iter().any(|it| it.cells.contains(&(id, index)));
         let cell = |chip: Chip| logs.cell(id, index, Some(chip.wrong_if(is_wrong)));
-        match (logs.entry(id, index), lost.iter().rfind(|it| it.labels[0].colour == index)) {
-            (Some(entry), _) => cell(entry.clone()),
-            (None, Some(copy)) => cell(copy.dot.clone()).struck_if(true).subtitle("copy lost"),
-            (None, None) if is_wrong => cell(Chip::outlined("missing")),
-            (None, None) => logs.cell(id, index, None),
-        }
-        .large()
+        let cell =
+            match (logs.entry(id, index), lost.iter().rfind(|it| it.labels[0].colour == index)) {
+                (Some(entry), _) => cell(entry.clone()),
+                (None, Some(copy)) => cell(copy.dot.clone()).struck_if(true).subtitle("copy lost"),
+                (None, None) if is_wrong => cell(Chip::outlined("missing")),
+                (None, None) => logs.cell(id, index, Some(Chip::plain("empty"))),
+            };
+        if is_small_group(view) { cell.large() } else { cell }
     })
 }
 
@@ -159,7 +163,7 @@ fn notes(view: &View, logs: &Logs) -> impl Iterator<Item = Note> {
     });
     let loss = violation(view, Invariant::Survives).and_then(|it| it.cells.first());
     let loss = loss.filter(|_| split.is_none()).map(|&(id, index)| {
-        let text = format!("It was acknowledged, but {} lacks it.", view.name(id));
+        let text = format!("{} lacks the write acknowledged at index {index}.", view.name(id));
         Note::new(logs.name(id, index), "Lost write", text)
     });
     split.into_iter().chain(loss).map(|note| note.wrong_if(true))
@@ -167,7 +171,7 @@ fn notes(view: &View, logs: &Logs) -> impl Iterator<Item = Note> {
 
 fn history(view: &View, past: &Past) -> Lanes {
     let mut history = Lanes::history(view, |_| 0);
-    if view.kernel().servers <= SERVER_LANES_MAX {
+    if is_small_group(view) {
         let lane = |id| Lane::of(view, id).spans(past.spans(PRIMARY, id));
         history.lanes.splice(0..0, view.servers().map(lane));
         history.subtitle = "who was the primary, and the clients' operations".to_string();
@@ -180,6 +184,10 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let side = |side: Side| {
         let clients = side.clients.iter().map(|&id| operations::client(view, id));
         let servers = side.servers.iter().map(|&id| server_part(view, past, &logs, id));
+        if !is_small_group(view) {
+            let lines = [Part::row().with_all(clients), Part::row().with_all(servers)];
+            return Part::column().spaced_for("put x 1").with_all(lines);
+        }
         Part::across()
             .spaced_for("put x 1")
             .with(Part::flow().with_all(clients))

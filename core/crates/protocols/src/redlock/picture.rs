@@ -179,7 +179,7 @@ fn rivals_note(view: &View, rivals: &[NodeId]) -> Option<Note> {
     let counts = |instance: &NodeId| {
         rivals.iter().all(|&id| granted(view, id).is_some_and(|(it, _)| it.contains(instance)))
     };
-    let note = files::rivals_note(view, rivals)?;
+    let note = files::rivals_note(rivals)?;
     let Some(shared) = view.servers().find(counts) else { return Some(note) };
     let text = format!("Both majorities count {}.", view.name(shared));
     Some(Note::new(*rivals.last()?, note.title, text).wrong_if(true))

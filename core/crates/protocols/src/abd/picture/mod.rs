@@ -15,8 +15,8 @@ use crate::kit::*;
 use alloc::format;
 
 const FIGURES: [&str; 2] = ["quorums", "sides"];
-/// With more replicas than this, there is no room for a column for each.
-const COLUMNS_MAX: u16 = 7;
+/// With more replicas than this, a phone has no room for a column for each.
+const COLUMNS_MAX: u16 = 4;
 
 type View<'a> = WorldView<'a, Abd>;
 

@@ -16,6 +16,10 @@ fn cell(progress: &Progress, replica: usize) -> Part {
     let (chip, words) = match (value, progress.update.clone()) {
         (_, Some(update)) if has_acked && !progress.is_read => (update, "stored"),
         (Some(value), Some(update)) if has_acked && value == update => (value, "has it"),
+        // A replica keeps its own value if the tags are equal.
+        (Some(value), Some(update)) if has_acked && value.colour == update.colour => {
+            (value, "replied")
+        }
         (value, Some(update)) if has_acked => {
             let old = value.map_or(String::new(), |value| format!("{} → ", value.text));
             (Chip::held(old + &update.text).colour(update.colour), "written back")

@@ -131,9 +131,8 @@ pub(crate) fn rivals<'a, P: Protocol>(
 }
 
 /// The red note for these [`rivals`], if there are any.
-pub(crate) fn rivals_note<P: Protocol>(view: &WorldView<P>, rivals: &[NodeId]) -> Option<Note> {
-    let text = format!("{} both hold the lock.", view.list(rivals.iter().copied()));
-    Some(Note::new(*rivals.last()?, "Two holders", text).wrong_if(true))
+pub(crate) fn rivals_note(rivals: &[NodeId]) -> Option<Note> {
+    Some(Note::new(*rivals.first()?, "Two holders", "").wrong_if(true))
 }
 
 /// Notes whether two clients think that they hold the same lock, given every client's locks.

@@ -115,7 +115,7 @@ fn violation_note(view: &View, past: &Past) -> Option<Note> {
         })
     };
     let latest = || Some(view.violations().iter().rev().find_map(of_check)?.wrong_if(true));
-    files::rivals_note(view, clients::rivals(view)).or_else(latest)
+    files::rivals_note(clients::rivals(view)).or_else(latest)
 }
 
 fn fencing(view: &View, past: &Past, subjects: &Subjects) -> Figure {

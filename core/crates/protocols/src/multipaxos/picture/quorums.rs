@@ -28,7 +28,7 @@ fn phase(view: &View, number: u8, purpose: &str, needed: u16) -> Part {
     };
     let chip = Chip::new(fill, format!("Phase {number}: {purpose}"));
     Part::tally(chip, view.servers().map(|id| view.is_running(id)))
-        .subtitle(format!("needs {needed}, has {running} running: {verdict}"))
+        .subtitle(format!("{verdict}: {running} running, {needed} needed"))
         .named(format!("phase-{number}"))
         .as_wide_as("Phase 2: choose a command")
         .large()

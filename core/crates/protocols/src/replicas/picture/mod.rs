@@ -9,6 +9,7 @@ use super::server::Server;
 use super::{Node, Replicas};
 use crate::common::parts::epoch_log::Entry;
 use crate::common::pictures::log_strips::{self, Logs, Tail};
+use crate::common::pictures::sides::{Side, sides};
 use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::format;
@@ -64,10 +65,15 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let logs = Logs::new(view, past, (3, "index"), |id| tail(view, id));
-    let lead = Part::flow()
-        .spaced_for("put comment hi")
-        .with(Part::across().with_all(view.clients().map(|id| sessions::part(view, past, id))))
-        .with(Part::across().with_all(view.servers().map(|id| servers::part(view, &logs, id))));
+    let side = |side: Side| {
+        let clients = side.clients.iter().map(|&id| sessions::part(view, past, id));
+        let servers = side.servers.iter().map(|&id| servers::part(view, &logs, id));
+        Part::flow()
+            .spaced_for("put comment hi")
+            .with(Part::across().with_all(clients))
+            .with(Part::across().with_all(servers))
+    };
+    let lead = Part::column().with_all(sides(view).into_iter().map(side));
     let figure = sessions::annotate(Figure::new("sessions", lead), view, past, &logs)
         .notes(servers::notes(view, &logs))
         .support(sessions::history(view, past))

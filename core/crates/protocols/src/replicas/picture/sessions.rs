@@ -63,6 +63,7 @@ fn token_text(view: &View, client: &Client) -> String {
     let positions = [client.token(true).0, client.token(false).0].concat();
     match positions.iter().max_by_key(|position| position.index) {
         None => "no token".to_string(),
+        Some(_) if client.token(true).0.is_empty() => "no token for reads".to_string(),
         Some(it) if view.config().tokens_have_terms => {
             format!("token: term {}, index {}", it.term, it.index)
         }
