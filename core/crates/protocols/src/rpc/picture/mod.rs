@@ -161,9 +161,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let figure = if is_brief { calls_figure(view, past) } else { server_figure(view, past) };
     let wrong_reply = violation(view, Invariant::OwnAnswer).and_then(|it| it.nodes.first());
     let figure = figure
-        .notes(wrong_reply.map(|&id| {
-            Note::new(id, "Wrong reply", "No effect of this call matches it.").wrong_if(true)
-        }))
+        .notes(wrong_reply.map(|&id| Note::new(id, "Not this call's reply", "").wrong_if(true)))
         .notes(view.servers().filter_map(|id| storage::note(view, past, id, is_brief)));
     let diagram = Diagram::of(figure).figures(FIGURES).window(40).legend([
         Chip::settled("on disk"),

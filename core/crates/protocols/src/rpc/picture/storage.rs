@@ -145,7 +145,8 @@ pub(super) fn note(view: &View, past: &Past, id: NodeId, is_brief: bool) -> Opti
         let why = "The reply left before the disk had synced.";
         return Some(Note::new(counter, "A confirmed write is lost", why).wrong_if(true));
     }
-    let repeat = recent(view, past, REPEAT, id).filter(|_| !is_brief)?;
+    let is_quiet = is_brief || violation(view, Invariant::OwnAnswer).is_some();
+    let repeat = recent(view, past, REPEAT, id).filter(|_| !is_quiet)?;
     let mut owners = clients_of(view, id).filter(|it| past.state(KEY, *it).is_some());
     let owner = owners.find(|&it| {
         colour(view, it) == repeat.dot.colour || !view.config().rules.is_on(Rule::KeyNamesClient)
