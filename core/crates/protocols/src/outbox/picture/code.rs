@@ -74,7 +74,7 @@ pub(super) fn program(view: &View, past: &Past, role: &str, id: NodeId, steps: &
         let cell = Part::cell(Chip::new(fill, text(line, step)).colour(colour)).subtitle(status);
         cell.named(format!("{}-{}", view.name(id), line + 1))
     };
-    let crash = past.state(CRASH, id).map(|it| format!("crashed at line {}", it.colour + 1));
+    let crash = past.state(CRASH, id).map(|it| format!("last crash: line {}", it.colour + 1));
     let frame = Part::frame(role).of(id).subtitle(crash.unwrap_or_default());
     // Several services are side by side on a phone, so their lines stay in a column.
     let is_crowded = view.kernel().servers > 1 && id.0 < view.kernel().servers;

@@ -1,6 +1,6 @@
 //! The notes that say what has gone wrong.
 
-use super::super::declare::{Invariant, Mode, Search};
+use super::super::declare::{Invariant, Search};
 use super::history::APPLIED;
 use super::{View, culprit};
 use crate::kit::figure::Note;
@@ -33,9 +33,7 @@ fn explain(view: &View, check: Invariant, number: u32) -> Option<Note> {
         }
         Invariant::NotRepeated => Note::new("applied", format!("{event} is applied twice"), ""),
         Invariant::Order => Note::new("copy", "Applied in the wrong order", difference(view)),
-        Invariant::UniqueName | Invariant::Versions if config.mode == Mode::EventStore => {
-            Note::new("log", "Two events have one version", format!("{event} missed the other."))
-        }
+        Invariant::Versions => Note::new("log", format!("{event} reuses a version"), ""),
         Invariant::OneEmail => Note::new("emails", format!("{event}'s email is sent twice"), ""),
         _ => return None,
     })

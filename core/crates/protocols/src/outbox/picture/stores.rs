@@ -79,6 +79,8 @@ fn events(view: &View, strip: Part, reader: Option<(&str, u64)>) -> Part {
     cells.extend(open);
     cells.extend(reader.map(|(label, cursor)| (cursor, Part::marker(label).named("position"))));
     cells.sort_by_key(|(place, _)| *place);
+    let strip =
+        if first > 0 { strip.subtitle(format!("latest of {}", database.log.len())) } else { strip };
     let is_empty = database.log.is_empty() && database.open.is_empty();
     strip.with_all(cells.into_iter().map(|(_, cell)| cell).filter(|_| !is_empty))
 }
