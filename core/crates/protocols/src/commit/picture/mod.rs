@@ -9,7 +9,7 @@ pub(super) use timeline::observe;
 use super::bank::{Account, Request};
 use super::check::Traced;
 use super::declare::{Invariant, Variant};
-use super::message::{Doubt, Kind};
+use super::message::{Decision, Doubt, Kind};
 use super::participant::{Participant, Waiter};
 use super::{AtomicCommit, Message, Node};
 use crate::kit::figure::{Direction, Figure, Note, Part};
@@ -115,26 +115,24 @@ fn client(view: &View, id: NodeId) -> Part {
         None if it.given_up => "gave up".to_string(),
         None => "waiting".to_string(),
     });
-    // In a column of its own it does not grow as tall as the coordinator.
-    Part::column().with(Part::frame("Client").of(id).small().subtitle(state.unwrap_or_default()))
+    Part::frame("Client").of(id).small().subtitle(state.unwrap_or_default())
 }
 
-/// Explains a split decision or a stale read.
-fn violation(view: &View, traced: Option<&Traced>) -> Option<Note> {
+/// Points at a split decision or a stale read. A split becomes a violation once it is on disk.
+fn note(view: &View, traced: Option<&Traced>) -> Option<Note> {
     let find = |check: Invariant| view.violations().iter().find(|it| it.check == check.index());
-    let note = match (find(Invariant::Agreement), find(Invariant::Visibility)) {
-        (Some(split), _) => {
-            let traced = traced.filter(|it| u64::from(it.txn.id) == split.index)?;
-            let aborted = traced.aborts.members().last()?;
-            let title = format!("T{} both commits and aborts", split.index);
-            Note::new(format!("log-{}", view.name(aborted)), title, "")
-        }
-        (_, Some(stale)) => {
-            Note::new(*stale.nodes.first()?, "Stale read", "It missed a confirmed transfer.")
-        }
-        _ => return None,
-    };
-    Some(note.wrong_if(true))
+    let split = traced.and_then(|traced| {
+        let (txn, mut members) = (traced.txn.id, traced.txn.participants.members());
+        let has_aborted = |id: &NodeId| {
+            let decision = participant(view, *id).and_then(|it| it.decision(txn));
+            decision == Some(Decision::Abort) || traced.aborts.contains(*id)
+        };
+        let id = members.find(has_aborted).filter(|_| !traced.commits.is_empty())?;
+        let note = Note::new(format!("log-{}", view.name(id)), "The decision is split", "");
+        Some(note.wrong_if(find(Invariant::Agreement).is_some_and(|it| it.index == txn.into())))
+    });
+    let stale = find(Invariant::Visibility).and_then(|it| it.nodes.first());
+    split.or(stale.map(|&id| Note::new(id, "Stale read", "").wrong_if(true)))
 }
 
 /// A bracket that says why the participants are stuck while every coordinator is down.
@@ -161,7 +159,12 @@ fn locks(view: &View, past: &Past) -> Figure {
     };
     let mut clients = view.clients().map(|id| client(view, id));
     let top = match config.coordinators() {
-        1 => Part::row().with_all(clients.next()).with_all(servers(true)).with_all(clients),
+        1 => {
+            // Equally wide sides keep the coordinator in the middle.
+            let side = || Part::column().as_wide_as("committed");
+            let left = side().with_all(clients.next());
+            Part::row().with(left).with_all(servers(true)).with(side().with_all(clients))
+        }
         _ => {
             let replicas = Part::row().with_all(servers(true).map(Part::small));
             let replicas = Part::area("Coordinator, replicated by Raft").with(replicas);
@@ -175,7 +178,7 @@ fn locks(view: &View, past: &Past) -> Figure {
     // The unanswered inquiries stay almost until they are repeated.
     let is_coordinator_down = config.coordinators() == 1 && view.process(NodeId(0)).is_none();
     let mut figure = Figure::new("locks", lead)
-        .notes(violation(view, traced))
+        .notes(note(view, traced))
         .quiet([Kind::Raft.index()])
         .linger(if is_coordinator_down { 7 } else { 1 });
     if let Some((first, last, label)) = traced.and_then(|it| blockage(view, it)) {

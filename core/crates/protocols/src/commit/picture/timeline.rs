@@ -57,7 +57,7 @@ fn lanes(view: &View, past: &Past, lane: impl Fn(NodeId) -> Lane) -> Vec<Lane> {
         let mut spans = past.spans(WAIT, id);
         if let Some(open) = spans.last_mut().filter(|it| it.to_us.is_none()) {
             let waited_us = view.now_us().saturating_sub(open.from_us) / ms(10) * ms(10);
-            if waited_us >= view.config().timeout_us {
+            if waited_us >= view.config().timeout_us && open.chip.fill != Fill::Settled {
                 open.chip.text += &format!(" for {}", duration_text(waited_us));
             }
         }
