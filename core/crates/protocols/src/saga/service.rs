@@ -17,7 +17,7 @@ pub struct Service {
     /// The items, money or parcels that steps have taken and compensations have not given back.
     taken: i64,
     /// By order number. It is what makes steps and compensations idempotent.
-    statuses: Chunked<Option<Status>>,
+    pub(super) statuses: Chunked<Option<Status>>,
     /// Choreography: the orders whose latest event has not been acknowledged. Each has a timeout.
     outbox: Vec<Order>,
     timeouts: Timeouts,

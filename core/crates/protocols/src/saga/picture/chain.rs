@@ -49,7 +49,7 @@ fn backward(view: &View, step: Step, number: u32, traced: &Traced) -> Option<Par
 /// The cells of the latest orders, or else the name of what has not happened.
 fn slot(view: &View, name: &str, cell: impl Fn(u32, &Traced) -> Option<Part>) -> Part {
     let mut cells: Vec<Part> =
-        latest_orders(view).filter_map(|(number, it)| cell(number, it)).collect();
+        latest_orders(view).iter().filter_map(|(number, it)| cell(*number, it)).collect();
     if cells.is_empty() {
         cells.push(Chip::plain(name).into());
     }
@@ -77,7 +77,7 @@ pub(super) fn service(view: &View, past: &Past, step: Step) -> Part {
 pub(super) fn arrows(view: &View) -> Vec<Connector> {
     let (config, mut arrows) = (view.config(), Vec::new());
     let taken_by = |has_gone: &dyn Fn(&Traced) -> bool| {
-        latest_orders(view).filter(|(_, it)| has_gone(it)).last().map(|(number, _)| number)
+        latest_orders(view).iter().rfind(|(_, it)| has_gone(it)).map(|(number, _)| *number)
     };
     let arrow = |from: &str, to: &str, text, order: Option<u32>| {
         let label = order.map_or(Chip::pending(text), |it| Chip::outlined(text).colour(it.into()));
@@ -115,7 +115,7 @@ pub(super) fn notes(view: &View, past: &Past) -> Vec<Note> {
     let mut notes = Vec::new();
     for (number, traced) in latest_orders(view) {
         for step in Step::ALL {
-            let count = times(traced, step, Status::Compensated);
+            let count = times(&traced, step, Status::Compensated);
             if count > 1 {
                 let title = format!("One {}, but {count} {}s", step.name(), step.compensation());
                 let is_wrong = is_accused(view, number, step);

@@ -43,16 +43,27 @@ fn fill(status: Status) -> Fill {
     if status == Status::Done { Fill::Held } else { Fill::Outlined }
 }
 
-/// The latest orders with their numbers, oldest first.
-fn latest_orders<'a>(view: &View<'a>) -> impl Iterator<Item = (u32, &'a Traced)> + use<'a> {
+/// The latest orders with their numbers, oldest first. They include what a service has done and not
+/// yet synced, because the number in its database does too.
+fn latest_orders(view: &View) -> Vec<(u32, Traced)> {
     let all = &view.checker().orders;
     let first = all.len().saturating_sub(ORDERS_MAX).max(1);
-    (first as u32..).zip(all.iter_from(first))
+    let mut orders: Vec<_> = (first as u32..).zip(all.iter_from(first).cloned()).collect();
+    for id in view.servers() {
+        let Some(Node::Service(service)) = view.process(id) else { continue };
+        for (number, traced) in &mut orders {
+            let status = service.statuses.get(*number as usize).copied().flatten();
+            let record = status.map(|status| (service.step, status));
+            traced.records.extend(record.filter(|it| !traced.records.contains(it)));
+        }
+    }
+    orders
 }
 
 /// A chip in an order's colour. It also names the order if there are several.
 fn numbered(view: &View, chip: Chip, number: u32) -> Chip {
-    let is_alone = latest_orders(view).count() == 1;
+    // Orders are numbered from 1, so the first entry is unused.
+    let is_alone = view.checker().orders.len() <= 2;
     let text = if is_alone { chip.text } else { format!("#{number} {}", chip.text) };
     Chip::new(chip.fill, text).colour(number.into())
 }
@@ -84,14 +95,14 @@ fn phase_chip(phase: Option<Phase>) -> Chip {
 
 fn order_service(view: &View) -> Part {
     let role = if view.config().is_choreography { "Order service" } else { "Orchestrator" };
-    let cell = |(number, traced): (u32, &Traced)| {
+    let cell = |(number, traced): (u32, Traced)| {
         let cell = Part::cell(phase_chip(traced.phase).colour(number.into()));
         cell.title(format!("Order {number}"))
             .named(format!("order-{number}"))
             .as_wide_as("completed")
     };
-    let none = latest_orders(view).next().is_none().then(|| Chip::plain("no orders"));
-    let orders = Part::row().with_all(latest_orders(view).map(cell)).with_all(none);
+    let none = latest_orders(view).is_empty().then(|| Chip::plain("no orders"));
+    let orders = Part::row().with_all(latest_orders(view).into_iter().map(cell)).with_all(none);
     Part::frame(role).of(ORDERS).with(orders)
 }
 
