@@ -3,11 +3,11 @@
 
 use super::client::list;
 use super::declare::Invariant;
-use super::message::{Message, Write};
+use super::message::{Dependency, Message, Write};
 use super::shard::Shard;
 use super::topology::site_name;
 use super::{CausalStore, Node};
-use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
+use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
@@ -97,12 +97,23 @@ fn is_too_early(view: &View, id: NodeId, write: &Write) -> bool {
         .is_some_and(|it| it.nodes.contains(&id) && it.index == write.version.time)
 }
 
+/// A write that this shard lacks, and that a hidden write in its site is waiting for.
+fn awaited_at<'a>(view: &'a View, id: NodeId, own: &Shard) -> Option<&'a Dependency> {
+    let (topology, site) = (view.config().topology, site_of(view, id));
+    let first = |peer| shard(view, peer)?.hidden.first()?.missing.first();
+    topology.shards(site).filter_map(first).find(|it| {
+        topology.shard_for(site, &it.key) == id
+            && own.latest.get(&it.key).is_none_or(|write| write.version < it.version)
+    })
+}
+
 fn shard_part(view: &View, id: NodeId) -> Part {
-    let frame = Part::frame("Shard").of(id).direction(Direction::Flow);
+    let frame = Part::frame("Shard").of(id);
     let Some(shard) = shard(view, id) else { return frame.with(Chip::plain("on disk")) };
     let cell = |fill, write: &Write| {
-        let chip = Chip::new(fill, &write.put.value).colour(colour(write.version.site));
-        Part::cell(chip.wrong_if(is_too_early(view, id, write))).title(write.name())
+        let chip = Chip::new(fill, format!("{} = {}", write.name(), write.put.value));
+        let chip = chip.colour(colour(write.version.site));
+        Part::cell(chip.wrong_if(is_too_early(view, id, write)))
     };
     let visible = shard.latest.iter().take(CELLS_MAX).map(|(_, write)| {
         let cause = write.put.nearest.first().map(|it| format!("after {it}"));
@@ -115,10 +126,12 @@ fn shard_part(view: &View, id: NodeId) -> Part {
     });
     let counts = [shard.latest.len(), shard.hidden.len()];
     let more: usize = counts.iter().map(|count| count.saturating_sub(CELLS_MAX)).sum();
+    let awaited = awaited_at(view, id, shard).map(|it| Chip::plain(format!("no {it} yet")));
+    let placeholder = awaited.or((counts == [0, 0]).then(|| Chip::plain("empty")));
     frame
         .with_all(visible.chain(hidden))
         .with_all((more > 0).then(|| Part::text(format!("+{more}"))))
-        .with_all((counts == [0, 0]).then(|| Chip::plain("empty")))
+        .with_all(placeholder)
 }
 
 /// The clients are on the outside, so that the shards of two sites face each other.
@@ -137,8 +150,7 @@ fn site(view: &View, site: u16) -> Part {
 fn dependency_check(view: &View, id: NodeId) -> Option<Connector> {
     let missing = shard(view, id)?.hidden.first()?.missing.first()?;
     let holder = view.config().topology.shard_for(site_of(view, id), &missing.key);
-    let label =
-        Chip::pending(format!("needs {}", missing.key)).colour(colour(missing.version.site));
+    let label = Chip::pending("needs").colour(colour(missing.version.site));
     let arrow = Connector::new(format!("{}-hidden-1", view.name(id)), holder, label);
     (holder != id).then(|| arrow.carries(id, holder))
 }

@@ -111,8 +111,9 @@ fn random_runs_find_every_bug() {
 fn the_picture_shows_what_a_hidden_write_waits_for() {
     let figure = diagram_at(include_str!("../scenarios/photo-and-album.hb"), 600).figure;
     let hidden = figure.inside("site-B").iter().find(|it| it.subtitle == "hidden").expect("drawn");
-    assert_eq!([&hidden.title, &hidden.chip.text], ["album@2A", "photo"]);
+    assert_eq!(hidden.chip.text, "album@2A = photo");
     let arrow = &figure.arrows[0];
-    assert_eq!([&arrow.from, &arrow.to, &arrow.label.text], [&hidden.name, "@2", "needs photo"]);
+    assert_eq!([&arrow.from, &arrow.to, &arrow.label.text], [&hidden.name, "@2", "needs"]);
+    assert!(figure.inside("site-B").iter().any(|it| it.chip.text == "no photo@1A yet"));
     assert!(figure.part("n1-photo").is_some() && figure.part("n3-photo").is_none());
 }
