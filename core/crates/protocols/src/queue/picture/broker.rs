@@ -142,7 +142,7 @@ pub(super) fn annotate(mut figure: Figure, view: &View) -> Figure {
     if has_dead_letters(broker) && config.queues == 1 {
         let label = match config.rules.is_on(Rule::DeadLetters) {
             true => Chip::pending(format!("after {} tries", config.delivery_limit)),
-            false => Chip::faulty("disabled"),
+            false => Chip::faulty("unused"),
         };
         figure = figure.arrow(Connector::new("q1", "dead-letters", label));
     }

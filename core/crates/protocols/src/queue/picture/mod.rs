@@ -12,7 +12,7 @@ use super::declare::{Invariant, Rule};
 use super::message::{Answer, Kind, Message};
 use super::routing::pattern_text;
 use super::{MessageQueue, Node, broker_id};
-use crate::kit::figure::{Connector, Figure, Note, Part};
+use crate::kit::figure::{Connector, Figure, Note, Part, PartName};
 use crate::kit::*;
 use alloc::format;
 
@@ -71,8 +71,14 @@ fn producer(view: &View, id: NodeId) -> Part {
 
 /// From each producer into the queue, or into the exchange if there are several queues.
 fn publishing(view: &View) -> impl Iterator<Item = Connector> {
-    let (broker, to) = (broker_of(view), if view.config().queues > 1 { "exchange" } else { "q1" });
-    let arrow = move |id| Connector::new(id, to, Chip::outlined("")).carries(id, broker);
+    let broker = broker_of(view);
+    let to: PartName = match view.config() {
+        config if config.queues > 1 => "exchange".into(),
+        // A long queue stays level on a phone, where an arrow could reach only its head.
+        config if config.rate > 0 => broker.into(),
+        _ => "q1".into(),
+    };
+    let arrow = move |id| Connector::new(id, to.clone(), Chip::outlined("")).carries(id, broker);
     view.clients().map(arrow)
 }
 
@@ -89,8 +95,10 @@ fn loss(view: &View) -> Option<Note> {
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let config = view.config();
+    let is_quiet = |kind: &&Kind| config.rate > 0 || **kind == Kind::Heartbeat;
+    // The bindings of a topic exchange need the room more than the messages do.
     let lead = Part::flow()
-        .spaced_for("confirm m10")
+        .spaced_for(if config.has_topics { "m10" } else { "confirm m10" })
         .with(Part::across().with_all(view.clients().map(|id| producer(view, id))))
         .with(broker::part(view, past))
         .with(Part::across().with_all(view.servers().map(|id| consumers::part(view, past, id))));
@@ -99,7 +107,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         .arrows(consumers::arrows(view, past))
         .notes(loss(view))
         .notes(consumers::notes(view, past))
-        .quiet([Kind::Heartbeat.index()])
+        .quiet(Kind::ALL.iter().filter(is_quiet).map(|kind| kind.index()))
         .linger(if config.rate > 0 { 0 } else { 2 });
     let figure = broker::annotate(figure, view);
     let figure = match config.rate {
