@@ -135,7 +135,7 @@ fn process(view: &WorldView<Mutex>, past: &Past, id: NodeId) -> Part {
     let fill = server.and_then(own_chip).map_or(Fill::Outlined, |chip| chip.fill);
     let chip = Chip::new(fill, "").colour(colour(id));
     if view.servers().count() > BOXES_MAX {
-        return Part::node(id, chip);
+        return Part::node(id, server.and_then(own_chip).unwrap_or(chip));
     }
     let frame = Part::frame("").of(id).chip(chip).small();
     let Some(server) = server else { return frame };

@@ -17,8 +17,10 @@ const HOLDING: &str = "holding";
 /// The positions, from 1, of a process's deliveries that violated a check.
 const WRONG: &str = "wrong";
 
-/// More processes than this have no lanes, and only the first of them show their queues.
+/// More processes than this have no lanes.
 const LANES_MAX: usize = 6;
+/// Only this many processes show their queues.
+const BOXES_MAX: usize = 12;
 /// Longer vectors are not shown.
 const ENTRIES_MAX: usize = 6;
 /// A text that names a colour stays grey, so that "red" is never drawn in blue.
@@ -124,7 +126,7 @@ pub(super) fn observe(
 
 pub(super) fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
     let has_lanes = view.servers().count() <= LANES_MAX;
-    let shown: Vec<NodeId> = view.servers().take(LANES_MAX).collect();
+    let shown: Vec<NodeId> = view.servers().take(BOXES_MAX).collect();
     let lane =
         |id| Lane::of(view, id).spans(past.spans(HOLDING, id)).points(past.points(EVENTS, id));
     let title = match view.config().order {
@@ -146,7 +148,9 @@ pub(super) fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
     let clients = view.clients().next().map(|_| Part::row().with_all(view.clients().map(client)));
     let processes = Part::row().flush().with_all(shown.iter().map(process));
     let lead = Part::column().with_all(lanes).with(Part::flow().with(processes).with_all(clients));
-    let figure = Figure::new("deliveries", lead).notes(processes::note(view, past, &shown));
+    let quiet = Kind::ALL.iter().filter(|_| !has_lanes).map(|kind| kind.index());
+    let figure =
+        Figure::new("deliveries", lead).notes(processes::note(view, past, &shown)).quiet(quiet);
     Diagram::of(figure)
         .link(view.servers(), view.servers())
         .legend([Chip::settled("delivered; colour is the sender"), Chip::pending("held back")])

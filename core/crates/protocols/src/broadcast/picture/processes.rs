@@ -115,11 +115,22 @@ fn disagreement(view: &View, a: NodeId, b: NodeId) -> Option<Note> {
     Some(note.wrong_if(is_total && !view.violations().is_empty()))
 }
 
+/// A delivery that has violated a check in some other way.
+fn violation(view: &View, past: &Past, id: NodeId) -> Option<Note> {
+    let (time_us, _) = past.samples(WRONG, id).pop()?;
+    let violation = view.violations().iter().find(|it| it.time_us == time_us)?;
+    Some(
+        Note::new(name(view, "process", id), "A wrong delivery", &violation.statement)
+            .wrong_if(true),
+    )
+}
+
 /// The one thing to point out about these processes.
 pub fn note(view: &View, past: &Past, shown: &[NodeId]) -> Option<Note> {
     let ids = || shown.iter().copied();
     let mut pairs = ids().flat_map(|b| ids().filter(move |a| *a < b).map(move |a| (a, b)));
     (ids().find_map(|id| overtaking(view, past, id)))
         .or_else(|| pairs.find_map(|(a, b)| disagreement(view, a, b)))
+        .or_else(|| ids().find_map(|id| violation(view, past, id)))
         .or_else(|| ids().rev().find_map(|id| obstacle(view, id)))
 }

@@ -3,7 +3,6 @@
 # summary: No number of acknowledgements lets two generals be sure of attacking together over a lossy link.
 # keywords: two generals problem, coordinated attack, common knowledge, acknowledgement, message loss, lossy link, impossibility
 # digest: 74254336941d329b (world 3, two-generals 1)
-# button: "Add a fourth ack" set acknowledgements 4
 # button: "Let ack 3 through" remove drop
 
 scenario "Two generals: the last message is lost"

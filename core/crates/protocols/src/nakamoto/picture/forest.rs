@@ -110,6 +110,17 @@ impl Forest {
         self.blocks.iter().filter(move |it| it.block.parent == id)
     }
 
+    /// The positions of the blocks from the root to a tip, which sort as the branches are drawn. A
+    /// tip that is not in the picture sorts last.
+    pub fn route_to(&self, tip: Option<BlockId>) -> Vec<usize> {
+        let position = |shown: &Shown| self.blocks.iter().position(|it| it.name == shown.name);
+        let chain = tip.into_iter().flat_map(|tip| self.ancestry(tip));
+        let mut route: Vec<usize> =
+            [usize::MAX].into_iter().chain(chain.filter_map(position)).collect();
+        route.reverse();
+        route
+    }
+
     /// The last block of each branch.
     pub fn leaves(&self) -> impl Iterator<Item = &Shown> {
         self.blocks.iter().filter(|it| self.children(it.block.id).next().is_none())

@@ -5,6 +5,7 @@ mod checkpoints;
 mod history;
 mod lanes;
 mod phases;
+mod round;
 mod view_change;
 
 pub(super) use history::observe;

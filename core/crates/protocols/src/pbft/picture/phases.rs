@@ -1,151 +1,20 @@
 //! The paper's Figure 1: one request on its way through pre-prepare, prepare and commit.
 
-use super::super::declare::{Invariant, Rule};
-use super::super::message::{Kind, Message};
-use super::history::{self, Entry, Voters, entries, request_key};
-use super::lanes::{Hop, Stage, add_due, at, dot, head, heading, hops, quorum, station, tally};
-use super::{PHASES, View, brief, label, replica};
+use super::super::declare::Invariant;
+use super::history::Voters;
+use super::lanes::{Hop, Stage, at, dot, head, heading, quorum, station, tally};
+use super::round::{Progress, Round, Votes};
+use super::{PHASES, View, brief};
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
-use happens_before_sim::world::Operation;
 
-/// The request that is shown is among this many of the latest.
-const OPERATIONS_MAX: usize = 40;
-
-/// A replica's votes in one phase, and whether they are a quorum.
-#[derive(Clone, Copy, Default)]
-struct Votes {
-    voters: Voters,
-    is_complete: bool,
+/// Leaves room before a tally, so that the arrows from far lanes pass the tallies between.
+fn after_gap(part: Part) -> Part {
+    Part::flow().with(Part::column().as_wide_as("arrows").optional()).with(part)
 }
 
-/// How far one replica has come.
-struct Progress {
-    id: NodeId,
-    /// The request that it has accepted, or else the one that it has been sent.
-    request: Option<String>,
-    has_accepted: bool,
-    has_rejected: bool,
-    prepares: Votes,
-    commits: Votes,
-}
-
-/// One sequence number in one view, with the messages of its five phases.
-struct Round<'a> {
-    view: &'a View<'a>,
-    operation: Option<&'a Operation>,
-    /// The view, which is also the colour.
-    number: u64,
-    /// It is 0 until the primary has given the request one.
-    sequence: u64,
-    replicas: Vec<Progress>,
-    requests: Vec<Hop>,
-    pre_prepares: Vec<Hop>,
-    prepares: Vec<Hop>,
-    commits: Vec<Hop>,
-    replies: Vec<Hop>,
-}
-
-/// The oldest request that is still open, or else the one that was answered last.
-fn operation<'a>(view: &'a View) -> Option<&'a Operation> {
-    let latest = || view.operations().iter().rev().take(OPERATIONS_MAX);
-    let open = latest().filter(|it| it.returned_us.is_none() && !it.given_up);
-    open.filter(|it| view.has_started(it.id)).last().or(latest().max_by_key(|it| it.returned_us))
-}
-
-impl<'a> Round<'a> {
-    fn new(view: &'a View, past: &Past) -> Round<'a> {
-        let (operation, servers) = (operation(view), view.servers().collect::<Vec<_>>());
-        let id = operation.map(|operation| operation.id);
-        let proposals = entries(past, history::PROPOSED, history::SHARED);
-        let proposal = proposals.iter().rfind(|it| Some(it.detail) == id.map(request_key));
-        let active =
-            servers.iter().filter_map(|&id| replica(view, id)).filter(|it| it.log.is_active);
-        let current = active.map(|it| it.log.view).max().unwrap_or(1);
-        let (number, sequence) = proposal.map_or((current, 0), |it| (it.view, it.number));
-
-        let of_round =
-            |kind| hops(view, past, kind, &servers, &|_, v, n| (v, n) == (number, sequence));
-        let is_request = |client, number| id == Some(RequestId { client, number });
-        let client: Vec<NodeId> = id.iter().map(|id| id.client).collect();
-        let mut round = Round {
-            view,
-            operation,
-            number,
-            sequence,
-            replicas: Vec::new(),
-            requests: hops(view, past, Kind::Request, &servers, &|from, _, n| is_request(from, n)),
-            pre_prepares: of_round(Kind::PrePrepare),
-            prepares: of_round(Kind::Prepare),
-            commits: of_round(Kind::Commit),
-            replies: hops(view, past, Kind::Reply, &client, &|_, _, n| is_request(client[0], n)),
-        };
-        if let Some(proposal) = proposal {
-            let primary = view.config().primary(number);
-            add_due(&mut round.pre_prepares, view, Kind::PrePrepare, primary, &proposal.text);
-        }
-        round.add_claims();
-        round.replicas = servers.iter().map(|&id| round.progress(past, id)).collect();
-        round.add_due_votes();
-        round
-    }
-
-    /// Adds what the traitors have said, but still waits for their disks.
-    fn add_claims(&mut self) {
-        let request = self.operation.map(|operation| operation.id);
-        for (from, to, message) in &self.view.checker().claims {
-            let hops = match message {
-                Message::PrePrepare(it)
-                    if (it.view, it.sequence) == (self.number, self.sequence) =>
-                {
-                    &mut self.pre_prepares
-                }
-                Message::Reply { id, .. } if Some(*id) == request => &mut self.replies,
-                _ => continue,
-            };
-            let is_new = hops.iter().all(|hop| (hop.from, hop.to) != (*from, *to));
-            if let Some(label) = label(message).filter(|_| is_new && self.view.is_running(*from)) {
-                hops.push(Hop::due(self.view, Kind::of(message), (*from, *to), &label.text));
-            }
-        }
-    }
-
-    fn add_due_votes(&mut self) {
-        let (view, config) = (self.view, self.view.config());
-        for it in &self.replicas {
-            if it.has_accepted && it.id != config.primary(self.number) {
-                add_due(&mut self.prepares, view, Kind::Prepare, it.id, "");
-            }
-            if it.prepares.is_complete && config.rules.is_on(Rule::CommitPhase) {
-                add_due(&mut self.commits, view, Kind::Commit, it.id, "");
-            }
-        }
-    }
-
-    fn progress(&self, past: &Past, id: NodeId) -> Progress {
-        let is_own = |it: &Entry| (it.view, it.number) == (self.number, self.sequence);
-        let find = |track| entries(past, track, id).into_iter().find(is_own);
-        let votes = |track, kind| match find(track) {
-            Some(entry) => Votes { voters: Voters(entry.detail), is_complete: true },
-            None => {
-                let replica = replica(self.view, id).filter(|it| it.log.view == self.number);
-                let voters = replica.and_then(|it| history::voters(it, kind, self.sequence));
-                Votes { voters: voters.unwrap_or_default(), is_complete: false }
-            }
-        };
-        let accepted = find(history::ACCEPTED).map(|entry| entry.text);
-        let sent = self.pre_prepares.iter().find(|hop| hop.to == id && hop.stage != Stage::Lost);
-        Progress {
-            id,
-            has_accepted: accepted.is_some(),
-            has_rejected: accepted.is_none() && sent.is_some() && find(history::REJECTED).is_some(),
-            request: accepted.or(sent.map(|hop| hop.text.clone())),
-            prepares: votes(history::PREPARED, Kind::Prepare),
-            commits: votes(history::COMMITTED, Kind::Commit),
-        }
-    }
-
+impl Round<'_> {
     fn is_loyal(&self, id: NodeId) -> bool {
         !self.view.checker().traitors.contains(&id)
     }
@@ -177,8 +46,8 @@ impl<'a> Round<'a> {
         [
             dot(view, "request", id, sends(&self.pre_prepares)),
             station(view, "accepted", id, request.as_wide_as("x = 1"), sends(&self.prepares)),
-            station(view, "prepared", id, prepared, sends(&self.commits)),
-            station(view, "committed", id, committed, sends(&self.replies)),
+            after_gap(station(view, "prepared", id, prepared, sends(&self.commits))),
+            after_gap(station(view, "committed", id, committed, sends(&self.replies))),
         ]
     }
 
@@ -201,8 +70,8 @@ impl<'a> Round<'a> {
         let (answer, voters) = self.best_answer().unwrap_or_default();
         let (fill, title, fate) = match self.operation.filter(|it| it.returned_us.is_some()) {
             Some(operation) => (Fill::Settled, brief(&operation.answer), "accepted"),
-            None if voters.count() == 0 => (Fill::Pending, "?".into(), "no reply yet"),
-            None => (Fill::Pending, answer.into(), "too few so far"),
+            None if voters.count() == 0 => (Fill::Pending, "?".into(), "waits"),
+            None => (Fill::Pending, answer.into(), "so far"),
         };
         let colour = if voters.count() == 0 { 0 } else { self.number };
         tally(self.view, Chip::new(fill, "").colour(colour), &title, voters).subtitle(fate)
@@ -268,7 +137,7 @@ impl<'a> Round<'a> {
             let title = format!("The primary uses #{sequence} twice");
             return Some(Note::new(at(view, "accepted", pair[1].0), title, both(pair)));
         }
-        if let Some(it) = self.replicas.iter().rfind(|it| it.has_rejected) {
+        if let Some(it) = self.replicas.iter().find(|it| it.has_rejected) {
             let text = "The client did not sign this request.";
             return Some(Note::new(at(view, "accepted", it.id), "Rejected", text));
         }
@@ -276,7 +145,8 @@ impl<'a> Round<'a> {
         let overlap = (2 * config.quorum()).saturating_sub(self.replicas.len());
         self.replicas.iter().find(|it| it.prepares.is_complete)?;
         let title = format!("No other request can get #{sequence}");
-        (overlap > view.checker().traitors.len()).then(|| Note::new("prepare", title, ""))
+        (overlap > view.checker().traitors.len() && self.result_note().is_none())
+            .then(|| Note::new("prepare", title, ""))
     }
 
     fn result_note(&self) -> Option<Note> {

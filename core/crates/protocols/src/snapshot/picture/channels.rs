@@ -90,7 +90,7 @@ impl<'a> Cut<'a> {
         };
         let node = match view.config().rules.is_on(Rule::Markers) || branch.is_none() {
             true => node,
-            false => node.subtitle(format!("clock {}", time_of_day(view.clocks_us(id).1))),
+            false => node.subtitle(time_of_day(view.clocks_us(id).1)),
         };
         let node = if id.0 == 0 { node.words(Side::Above) } else { node };
         if view.kernel().servers <= CHANNELS_MAX { node.large() } else { node }
@@ -192,17 +192,13 @@ impl<'a> Cut<'a> {
     fn note(&self) -> Option<Note> {
         let has_arrows = self.view.kernel().servers <= CHANNELS_MAX;
         if let Some((from, to)) = self.culprits(Invariant::Consistent) {
-            let text = format!(
-                "{} has money that {} sent after recording.",
-                server_name(to),
-                server_name(from)
-            );
-            return Some(Note::new("accounts", "Counted twice", text).wrong_if(true));
+            let text = format!("{} has what {} sent later.", server_name(to), server_name(from));
+            return Some(Note::new("recorded", "Counted twice", text).wrong_if(true));
         }
         if let Some((from, to)) = self.culprits(Invariant::State) {
             let text =
                 format!("It is not what {} had sent to {}.", server_name(from), server_name(to));
-            return Some(Note::new("channels", "The channel state is wrong", text).wrong_if(true));
+            return Some(Note::new("recorded", "The channel state is wrong", text).wrong_if(true));
         }
         let &(from, to, amount) = self.coming.first().filter(|_| has_arrows)?;
         let title = format!("{} is ahead of the marker", money(amount));
@@ -220,7 +216,9 @@ pub fn diagram(view: &WorldView<Snapshot>, past: &Past) -> Diagram {
         .support(cut.gauge())
         .arrows(pairs.filter(|(from, to)| from != to).map(|(from, to)| cut.channel(from, to)))
         .notes(cut.note())
-        .quiet([Kind::Report.index()])
+        .quiet(
+            [Kind::Report].into_iter().chain((!is_small).then_some(Kind::Marker)).map(Kind::index),
+        )
         .linger(0);
     Diagram::of(figure).link(view.servers(), view.servers()).legend([
         Chip::settled("recorded, or M: a marker"),
