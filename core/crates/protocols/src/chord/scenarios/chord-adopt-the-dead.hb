@@ -2,6 +2,7 @@
 # position: 3925
 # summary: As first published, Chord can replace a live successor with a dead one and so lose the ring.
 # keywords: Chord, DHT, Zave, Alloy, formal methods, correctness, stabilisation, counterexample
+# button: "Check the new successor" fix
 # digest: 72fdd41cb5b4fe5f (world 3, chord 1)
 
 scenario "Adopting a dead successor"

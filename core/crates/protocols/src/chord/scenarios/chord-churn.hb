@@ -2,6 +2,7 @@
 # position: 3917
 # summary: Two neighbours crash, a new node joins and one of the two returns, and stabilisation repairs the ring each time.
 # keywords: Chord, DHT, churn, node failure, join, restart, stabilisation, ring repair
+# button: "Keep only one successor" bug one-successor
 # digest: 2d6e7abdf04a79ee (world 3, chord 1)
 
 scenario "Joins and failures"

@@ -2,6 +2,8 @@
 # position: 3910
 # summary: Two nodes join in the same gap, and stabilisation sorts them into the ring and hands a key over.
 # keywords: Chord, DHT, join, stabilisation, stabilize, notify, rectify, concurrent joins, churn
+# button: "Look up key 24" c1 lookup 24
+# button: "Stabilize twice as often" set stabilize 200ms
 # digest: ea9d02069653fe10 (world 3, chord 1)
 
 scenario "Two nodes join in one gap"

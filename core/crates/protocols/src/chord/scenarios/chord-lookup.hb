@@ -2,6 +2,9 @@
 # position: 3900
 # summary: A lookup follows finger tables, and reaches the key's owner in a logarithmic number of hops.
 # keywords: Chord, distributed hash table, DHT, finger table, peer-to-peer, lookup, consistent hashing, routing
+# button: "Route without fingers" bug no-fingers
+# button: "Look up key 30" c1 lookup 30
+# button: "Look up key 5" c1 lookup 5
 # digest: 774d40ba1e8fd553 (world 3, chord 1)
 
 scenario "A Chord lookup"

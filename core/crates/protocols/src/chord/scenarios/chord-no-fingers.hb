@@ -2,6 +2,8 @@
 # position: 3905
 # summary: Without finger tables a lookup is still correct, but it visits every node on its way.
 # keywords: Chord, DHT, finger table, successor, linear lookup
+# button: "Use the finger tables" fix
+# button: "Look up key 30" c1 lookup 30
 # digest: d6a092afda97a35c (world 3, chord 1)
 
 scenario "Chord without fingers"

@@ -2,6 +2,7 @@
 # position: 3915
 # summary: A node crashes, and its predecessor can repair the ring only if it knows more than one successor.
 # keywords: Chord, DHT, successor list, node failure, ring repair, churn
+# button: "Keep a successor list" fix
 # digest: 3c95da269ebb3a3b (world 3, chord 1)
 
 scenario "Successor lists"

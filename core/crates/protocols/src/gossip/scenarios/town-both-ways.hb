@@ -2,6 +2,9 @@
 # position: 220
 # summary: When nodes also ask their partners for news, gossip reaches the last few nodes much sooner.
 # keywords: gossip protocol, push-pull, pull, epidemic protocol, rumour spreading, rumor spreading, convergence
+# button: "Only push" set exchange push
+# button: "Only pull" set exchange pull
+# button: "Lose a third of messages" loss 33%
 # digest: 97d77372e2c859bd (world 3, gossip 1)
 
 scenario "Push-pull gossip"

@@ -2,6 +2,8 @@
 # position: 230
 # summary: Gossip still reaches every node when a third of all messages are lost, because no single message is essential.
 # keywords: gossip protocol, message loss, packet loss, redundancy, fault tolerance, epidemic protocol, push-pull
+# button: "Stop losing messages" loss 0%
+# button: "Only push" set exchange push
 # digest: ad663a51a02534e8 (world 3, gossip 1)
 
 scenario "Gossip with message loss"

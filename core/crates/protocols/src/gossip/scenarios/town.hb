@@ -2,6 +2,9 @@
 # position: 210
 # summary: Each informed node tells one random node per round, so an update reaches everyone in a logarithmic number of rounds.
 # keywords: gossip protocol, epidemic protocol, rumour spreading, rumor spreading, push, round, logarithmic, scalability, dissemination, susceptible, infective
+# button: "Push and pull" set exchange push-pull
+# button: "Only pull" set exchange pull
+# button: "Lose a third of messages" loss 33%
 # digest: 6803f1ddb8ecbee3 (world 3, gossip 1)
 
 scenario "Gossip: a rumour reaches a thousand nodes"

@@ -31,14 +31,14 @@ at 2700ms heal
 at 3300ms timeout n1
 end 4s
 
-when change of n1 say "n1 adds n5 to a cluster of four, and is then cut off." "Only n1 and n5 have the new configuration, and it is not committed." # run: both a217e51f55 041fe5fc9f
-when leader of n2 say "n2 wins term {term} with the votes of n3 and n4." "It knows nothing of n1's change, and it has not committed any entry in its own term." # run: both a217eb1d0e 041feab623
-when change of n2 say "n2 removes n1, which leaves n2, n3 and n4." "n2 and n3 are a majority of those three, so they can commit the change without n4." # run: buggy a217e3d630
-when crash say "n2 crashes, and the network is about to heal." "n1 still believes in five members, and neither n4 nor n5 has a newer log than n1's." # run: buggy a217e39e7e
-at 3370ms say "n1 wins term 3 with the votes of n4 and n5." "This majority does not overlap with n2 and n3, so n1 will overwrite the entries that they committed." # run: buggy a217ea217e
-at 1705ms say "n2 is asked to remove n1, but does not start the change." "A leader must first commit an entry from its own term, and n2 cannot reach a majority." # run: fixed 041feb2c77
-when crash say "n2 crashes, and the network is about to heal." "Its change never started, so nothing competes with n1's." # run: fixed 041fea2c72
-at 3370ms say "n1 leads term 3, and no committed entry is lost." "Nothing was committed while n1 was cut off." # run: fixed 041fe041fe
+when change of n1 say "n1 adds n5 to a cluster of four, and is then cut off." "Only n1 and n5 have the new configuration, and it is not committed." # point: n1 # run: both a217e51f55 041fe5fc9f
+when leader of n2 say "n2 wins term {term} with the votes of n3 and n4." "It knows nothing of n1's change, and it has not committed any entry in its own term." # point: n2 # run: both a217eb1d0e 041feab623
+when change of n2 say "n2 removes n1, which leaves n2, n3 and n4." "n2 and n3 are a majority of those three, so they can commit the change without n4." # point: n2 # run: buggy a217e3d630
+when crash say "n2 crashes, and the network is about to heal." "n1 still believes in five members, and neither n4 nor n5 has a newer log than n1's." # point: n2 # run: buggy a217e39e7e
+at 3370ms say "n1 wins term 3 with the votes of n4 and n5." "This majority does not overlap with n2 and n3, so n1 will overwrite the entries that they committed." # point: n1 # run: buggy a217ea217e
+at 1705ms say "n2 is asked to remove n1, but does not start the change." "A leader must first commit an entry from its own term, and n2 cannot reach a majority." # point: n2 # run: fixed 041feb2c77
+when crash say "n2 crashes, and the network is about to heal." "Its change never started, so nothing competes with n1's." # point: n2 # run: fixed 041fea2c72
+at 3370ms say "n1 leads term 3, and no committed entry is lost." "Nothing was committed while n1 was cut off." # point: n1 # run: fixed 041fe041fe
 
 expect n1 members n1 n2 n3 n4 n5 at 1300ms
 expect n5 members n1 n2 n3 n4 n5 at 1300ms

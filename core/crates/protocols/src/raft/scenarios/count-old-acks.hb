@@ -28,11 +28,11 @@ when append of n1: cut n1->n5
 at 1010ms deliver n2->n1 stored #1
 end 1200ms
 
-when leader of n1 say "{node} leads term {term}, but can reach only n2." "n2 will store two entries, and its acknowledgement of index 2 will be delayed in the network." # run: both 548185ff72 45f873ef60
-when leader of n5 say "{node} wins term {term} on the other side of the partition." "That side has three of the five servers, so n5 can commit writes." # run: both 5481869599 45f87b33c2
+when leader of n1 say "{node} leads term {term}, but can reach only n2." "n2 will store two entries, and its acknowledgement of index 2 will be delayed in the network." # point: {node} # run: both 548185ff72 45f873ef60
+when leader of n5 say "{node} wins term {term} on the other side of the partition." "That side has three of the five servers, so n5 can commit writes." # point: {node} # run: both 5481869599 45f87b33c2
 when truncate of n2 say "The partition has healed, and n2's entries are overwritten." "n2 now has a single entry, from term 3. Its old acknowledgement is still in the network." # run: both 548188dd1e 45f8784bf7
-when append of n1 say "n1 leads term 4, and its new entry reaches only n3." "The entry is at index 2, and n2's old acknowledgement of index 2 is about to arrive. It refers to an entry that is gone." # run: both 54818e3ff1 45f876cf3e
-at 1060ms say "n1 ignores the old reply and does not commit." "Only acknowledgements from the current term count, and the entry is on just two of five servers." # run: fixed 45f8745f87
+when append of n1 say "n1 leads term 4, and its new entry reaches only n3." "The entry is at index 2, and n2's old acknowledgement of index 2 is about to arrive. It refers to an entry that is gone." # point: n1 # run: both 54818e3ff1 45f876cf3e
+at 1060ms say "n1 ignores the old reply and does not commit." "Only acknowledgements from the current term count, and the entry is on just two of five servers." # point: n1 # run: fixed 45f8745f87
 
 expect n1 term 2 at 240ms
 expect n2 log 1 1 at 240ms

@@ -40,16 +40,16 @@ at 990ms timeout n5
 end 1400ms
 
 at 0s say "This run replays Figure 8 of the Raft paper." "Watch column 2 of the logs, which is index 2. The number in a cell is not its index, but the term in which it was created." # run: both c98bc54fb7 337496a17d
-when append of n1 say "(a) n1 leads term 2 and appends c1's write at index 2." "A partition lets this term-2 entry reach only n2. Two copies out of five are not a majority." # run: both c98bc3c555 33749e74e2
-when leader of n5 say "(b) n1 has crashed, and n5 wins term 3." "n3 and n4 voted for it, because they never saw the term-2 entry." # run: both c98bcdbdc0 33749f2a5d
-when append of n5 say "n5 appends a different entry at index 2." "This term-3 entry reaches nobody before n5 crashes too. Two entries now compete for index 2." # run: both c98bcf8502 3374986437
-at 785ms say "(c) n1 is back and wins term 4." "It resumes copying its old entry. The entry keeps the term in which it was created, term 2." # run: both c98bcb1c75 337496aa91
+when append of n1 say "(a) n1 leads term 2 and appends c1's write at index 2." "A partition lets this term-2 entry reach only n2. Two copies out of five are not a majority." # point: n1 # run: both c98bc3c555 33749e74e2
+when leader of n5 say "(b) n1 has crashed, and n5 wins term 3." "n3 and n4 voted for it, because they never saw the term-2 entry." # point: n1 # run: both c98bcdbdc0 33749f2a5d
+when append of n5 say "n5 appends a different entry at index 2." "This term-3 entry reaches nobody before n5 crashes too. Two entries now compete for index 2." # point: n5 # run: both c98bcf8502 3374986437
+at 785ms say "(c) n1 is back and wins term 4." "It resumes copying its old entry. The entry keeps the term in which it was created, term 2." # point: n1 # run: both c98bcb1c75 337496aa91
 at 905ms say "Three servers have the term-2 entry, so n1 commits it." "That is the bug: n1 leads term 4, but it has committed an entry from an earlier term by counting its copies." # run: buggy c98bc8e3dd
 when answer of c1 say "c1 is told that its write succeeded." ask "Three of five servers have the write on disk. Can it still be lost?" "No" "Yes" # run: buggy c98bc8e3dd
-at 990ms say "(d) n1 has crashed again, and n5 asks for votes." "Voters compare the terms of the last entries. n5's log ends in term 3 and theirs in term 2 or 1, so they all vote for it." # run: both c98bcc98bc 3374933749
-when truncate of n2 say "n5 overwrites index 2, and c1's write is lost." "Being on a majority did not protect the entry, because its old term could not stop n5 from winning." bears out "Yes" # run: buggy c98bcc98bc
+at 990ms say "(d) n1 has crashed again, and n5 asks for votes." "Voters compare the terms of the last entries. n5's log ends in term 3 and theirs in term 2 or 1, so they all vote for it." # point: n1 # run: both c98bcc98bc 3374933749
+when truncate of n2 say "n5 overwrites index 2, and c1's write is lost." "Being on a majority did not protect the entry, because its old term could not stop n5 from winning." bears out "Yes" # point: n5 # run: buggy c98bcc98bc
 at 930ms say "Three servers have the term-2 entry, but n1 waits." "A leader only commits by counting copies of an entry from its current term, so c1 gets no reply." # run: fixed 33749e9c03
-when truncate of n2 say "n5 overwrites index 2, which was never committed." "c1 was never told that its write succeeded, so no guarantee is broken." # run: fixed 3374933749
+when truncate of n2 say "n5 overwrites index 2, which was never committed." "c1 was never told that its write succeeded, so no guarantee is broken." # point: n5 # run: fixed 3374933749
 
 expect n1 term 2 at 200ms
 expect n1 log 1 2 at 379ms

@@ -15,10 +15,10 @@ at 20ms timeout n1
 at 640ms tell n1 transfer n4
 end 1500ms
 
-when leader of n1 say "{node} leads term {term}, but will soon need a reboot." "If it simply stopped, the cluster would have no leader until an election timeout had passed." # run: this 5650350a9e
-when transfer say "{node} stops taking writes and brings {to}'s log up to date." "With the leader's whole log, {to} is up to date enough to get any server's vote." # run: this 5650356503
+when leader of n1 say "{node} leads term {term}, but will soon need a reboot." "If it simply stopped, the cluster would have no leader until an election timeout had passed." # point: {node} # run: this 5650350a9e
+when transfer say "{node} stops taking writes and brings {to}'s log up to date." "With the leader's whole log, {to} is up to date enough to get any server's vote." # point: {node} # run: this 5650356503
 when timeout-now say "{to} has caught up, so {node} sends it TimeoutNow." "{to} starts an election at once, as if its election timeout had expired." # run: this 5650356503
-when leader of n4 say "{node} leads term {term} after only one round of voting." "If the transfer had failed, n1 would have started taking writes again after an election timeout." # run: this 5650356503
+when leader of n4 say "{node} leads term {term} after only one round of voting." "If the transfer had failed, n1 would have started taking writes again after an election timeout." # point: {node} # run: this 5650356503
 
 expect leader n1 at 630ms
 expect leader n4

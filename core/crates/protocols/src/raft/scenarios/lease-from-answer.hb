@@ -25,10 +25,10 @@ at 601ms cut n1->n3
 at 1050ms c2 put x new
 at 1185ms c3 get x
 end 1400ms
-when cut say "n1 now hears only from n2, whose replies take 300 ms." "Each reply renews n1's lease, and n1's heartbeats are about to stop getting through." # run: both 41d6ce63c3 6b37b3ce34
-when leader of n3 say "{node} wins term {term} with n2's vote." "n2 has had no heartbeat for 400 ms, so it is free to vote. But its last reply reached n1 much more recently." # run: both 41d6c228fb 6b37b85495
-when read of n1 say "n1 measures its lease from that reply, and returns x = old." "The read is stale. n2's timeout began when the heartbeat arrived, so the lease must start when the heartbeat was sent." # run: buggy 41d6c41d6c
-at 1240ms say "n1's lease is over, so it does not answer c3's read." "n1 measures the lease from when it sent the heartbeat, not from when the reply arrived." # run: fixed 6b37b6b37b
+when cut say "n1 now hears only from n2, whose replies take 300 ms." "Each reply renews n1's lease, and n1's heartbeats are about to stop getting through." # point: n1 # run: both 41d6ce63c3 6b37b3ce34
+when leader of n3 say "{node} wins term {term} with n2's vote." "n2 has had no heartbeat for 400 ms, so it is free to vote. But its last reply reached n1 much more recently." # point: {node} # run: both 41d6c228fb 6b37b85495
+when read of n1 say "n1 measures its lease from that reply, and returns x = old." "The read is stale. n2's timeout began when the heartbeat arrived, so the lease must start when the heartbeat was sent." # point: n1 # run: buggy 41d6c41d6c
+at 1240ms say "n1's lease is over, so it does not answer c3's read." "n1 measures the lease from when it sent the heartbeat, not from when the reply arrived." # point: n1 # run: fixed 6b37b6b37b
 expect leader n3 at 1040ms
 expect n1 state leader at 1240ms
 expect violated linearizable

@@ -23,9 +23,9 @@ end 1500ms
 
 when partition say "A partition cuts n3 off." "n1 and n2 are a majority, so they carry on without it." # run: this f0364c8b2b
 when answer say "c1's write is committed: n1 and n2 have it on disk." "Raft's guarantees assume that data on disk stays there." # run: this f0364fdc61
-when wipe say "{node}'s disk is replaced with an empty one." "Raft does not tolerate this. A server that has lost its data should rejoin as a new member." # run: this f036416e1f
-when restart of n2 say "{node} restarts with no log and no record of its votes." "The other servers cannot tell that it has forgotten what it acknowledged." # run: this f03643735c
-when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "The only remaining copy of the committed write is on n1, which is down." # run: this f0364f0364
+when wipe say "{node}'s disk is replaced with an empty one." "Raft does not tolerate this. A server that has lost its data should rejoin as a new member." # point: {node} # run: this f036416e1f
+when restart of n2 say "{node} restarts with no log and no record of its votes." "The other servers cannot tell that it has forgotten what it acknowledged." # point: {node} # run: this f03643735c
+when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "The only remaining copy of the committed write is on n1, which is down." # point: {node} # run: this f0364f0364
 
 expect answered 1 at 600ms
 expect committed 1 at 600ms

@@ -22,10 +22,10 @@ at 950ms timeout n3
 end 1500ms
 
 when partition say "A partition cuts n3 off." "n1 and n2 are a majority, so they carry on without it." # run: this 5e002c8b2b
-when disk say "{node}'s disk starts to report syncs that it has not done." "The data stays in a volatile cache. Some drives and some virtual machine hosts behave like this." # run: this 5e002cbe88
+when disk say "{node}'s disk starts to report syncs that it has not done." "The data stays in a volatile cache. Some drives and some virtual machine hosts behave like this." # point: {node} # run: this 5e002cbe88
 when answer say "c1 is told that its write succeeded." "Two disks reported that they had stored it, but only n1's really has." # run: this 5e00207d2d
-when crash of n2 say "n1 and n2 lose power, and n2's disk cache is erased." "n2 no longer has the entry that it acknowledged." # run: this 5e002bb6e1
-when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "Raft is only as durable as the disks underneath it." # run: this 5e0025e002
+when crash of n2 say "n1 and n2 lose power, and n2's disk cache is erased." "n2 no longer has the entry that it acknowledged." # point: n1 n2 # run: this 5e002bb6e1
+when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "Raft is only as durable as the disks underneath it." # point: {node} # run: this 5e0025e002
 
 expect answered 1 at 600ms
 expect n2 log 1 at 690ms

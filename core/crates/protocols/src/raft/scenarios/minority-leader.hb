@@ -15,11 +15,11 @@ client c2 at n1 every 250ms put x
 at 1012ms partition n3 n4 c1 | n1 n2 n5 c2
 at 2200ms heal
 
-when leader of n3 say "{node} leads term {term}, and two clients write through it." "Each write commits once three of the five servers have it on disk." # run: this f11a68d02b
+when leader of n3 say "{node} leads term {term}, and two clients write through it." "Each write commits once three of the five servers have it on disk." # point: {node} # run: this f11a68d02b
 when partition say "A partition leaves the leader with only one follower." ask "What happens to the writes that n3 receives now?" "They are committed" "They wait" "They are refused" # run: this f11a62c47d
-when election of n1 say "{node} times out and asks for votes in term {term}." "Its side of the partition has three servers, which is just enough for a majority." # run: this f11a62c47d
+when election of n1 say "{node} times out and asks for votes in term {term}." "Its side of the partition has three servers, which is just enough for a majority." # point: {node} # run: this f11a62c47d
 when leader of n1 say "There are now two leaders, but only one can commit." "n3 still leads term 1, with two servers of five. {node} leads term {term}, with three." # run: this f11a62c47d
-when commit of n1 say "{node} commits index {index}, while n3 commits nothing." "On the majority side, c2 gets replies again. On the minority side, c1 keeps waiting." bears out "They wait" # run: this f11a62c47d
+when commit of n1 say "{node} commits index {index}, while n3 commits nothing." "On the majority side, c2 gets replies again. On the minority side, c1 keeps waiting." bears out "They wait" # point: {node} # run: this f11a62c47d
 when truncate of n3 say "The partition has healed, and {node} truncates its log." "Its last entry was never committed, and c1 was never told that it was. c1 retries the write at the new leader." # run: this f11a6f11a6
 end 2800ms
 

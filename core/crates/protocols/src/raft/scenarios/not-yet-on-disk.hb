@@ -20,13 +20,13 @@ at 430ms restart n1 n2
 at 800ms c1 get x
 end 1500ms
 
-when leader of n1 say "{node} leads term {term}, and a disk sync takes up to 200 ms." "With this bug, servers acknowledge entries without waiting for the sync to finish." # run: buggy a3548e4d45
-when append of n1 say "{node} appends a write and sends it to both followers." "The message to n2 arrives, but the message to n3 is lost." # run: buggy a35481a428
+when leader of n1 say "{node} leads term {term}, and a disk sync takes up to 200 ms." "With this bug, servers acknowledge entries without waiting for the sync to finish." # point: {node} # run: buggy a3548e4d45
+when append of n1 say "{node} appends a write and sends it to both followers." "The message to n2 arrives, but the message to n3 is lost." # point: {node} # run: buggy a35481a428
 when answer say "c1 is told that its write succeeded." "n1 and n2 have the entry, but only in memory. A dashed cell is not on disk yet." # run: buggy a35481a428
-when crash of n1 say "n1 and n2 lose power." ask "Neither had finished its sync. How many servers have the write now?" "Two" "One" "None" # run: buggy a35487d1fe
-when leader of n3 say "{node} leads term {term}, and the write is gone." "No server has it any more, although c1 was told that it succeeded." bears out "None" # run: buggy a354876818
+when crash of n1 say "n1 and n2 lose power." ask "Neither had finished its sync. How many servers have the write now?" "Two" "One" "None" # point: n1 n2 # run: buggy a35487d1fe
+when leader of n3 say "{node} leads term {term}, and the write is gone." "No server has it any more, although c1 was told that it succeeded." bears out "None" # point: {node} # run: buggy a354876818
 at 20ms say "The disks are slow, and now every server waits for its own." "A sync takes 150 ms to 200 ms, and even a vote must be on disk before it is sent." # run: fixed d510b2c5eb
-when crash of n1 say "n1 and n2 lose power before any leader is elected." "c1 was never told that its write succeeded, so no acknowledged write is lost." # run: fixed d510b166eb
+when crash of n1 say "n1 and n2 lose power before any leader is elected." "c1 was never told that its write succeeded, so no acknowledged write is lost." # point: n1 n2 # run: fixed d510b166eb
 at 1400ms say "The cluster still has no leader." "With disks this slow, elections time out. Raft makes no progress, but it stays safe." # run: fixed d510bd510b
 
 expect answered 1 at 400ms

@@ -17,7 +17,7 @@ at 150ms c1 put x 1
 at 1150ms c1 get x
 end 1400ms
 
-when leader say "n1 wins the election, but it is a traitor." "Raft tolerates servers that crash. It assumes that a running server follows the protocol." # run: this 91c66d97d1
+when leader say "n1 wins the election, but it is a traitor." "Raft tolerates servers that crash. It assumes that a running server follows the protocol." # point: n1 # run: this 91c66d97d1
 when append say "c1 writes x = 1, and n1 puts x = 2 into the log." "The followers never see the client's request, so they have no way to notice the change." # run: this 91c6663282
 when commit say "The false entry commits, and n1 tells c1 “ok”." "Apart from heartbeats, the write cost only 6 messages between the four servers. PBFT spends 24 on it, and survives this lie." # run: this 91c6663282
 at 1300ms say "c1 reads x = 2, a value that no client wrote." "All four logs agree, and all of them are wrong. More servers would not help, because they would all believe the leader." # run: this 91c6691c66

@@ -24,10 +24,10 @@ end 1500ms
 when partition say "A partition cuts n3 off." "n1 and n2 are a majority, so they carry on without it." # run: both 91a525e498 63484c8b2b
 when answer say "c1's write is committed: n1 and n2 have it on disk." "n3 has not seen it." # run: both 91a52fad56 63484fdc61
 when disk say "The last record on {node}'s disk becomes corrupt." "Nobody notices yet. The bad checksum will only show when the record is next read." # run: both 91a52defb3 634845aa58
-when restart of n2 say "{node} restarts, finds the bad checksum and drops the record." "That is the bug: n2 assumes a write that a crash left unfinished, but it had acknowledged this record." # run: buggy 91a5218f8c
-when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "The only remaining copy of the committed write is on n1, which is down." # run: buggy 91a5291a52
-when exit of n2 say "n2 finds the bad checksum and refuses to start." "The damaged record may have been acknowledged, so n2 must not vote as if it never had it." # run: fixed 63484f61c5
-at 1200ms say "n3 cannot win an election on its own." "The cluster is unavailable, but the write is still on n1's disk." # run: fixed 6348463484
+when restart of n2 say "{node} restarts, finds the bad checksum and drops the record." "That is the bug: n2 assumes a write that a crash left unfinished, but it had acknowledged this record." # point: {node} # run: buggy 91a5218f8c
+when leader of n3 say "{node} wins term {term} with n2's vote, and neither has the write." "The only remaining copy of the committed write is on n1, which is down." # point: {node} # run: buggy 91a5291a52
+when exit of n2 say "n2 finds the bad checksum and refuses to start." "The damaged record may have been acknowledged, so n2 must not vote as if it never had it." # point: n2 # run: fixed 63484f61c5
+at 1200ms say "n3 cannot win an election on its own." "The cluster is unavailable, but the write is still on n1's disk." # point: n3 # run: fixed 6348463484
 
 expect answered 1 at 600ms
 expect n2 log 1 at 690ms

@@ -24,10 +24,10 @@ at 1120ms c2 put x new
 at 1280ms c3 get x
 end 1500ms
 
-when drift say "n1's clock runs at half speed." "The code has no bug, but its leases assume that clock rates differ by at most 1%." # run: this ea031ae9fe
+when drift say "n1's clock runs at half speed." "The code has no bug, but its leases assume that clock rates differ by at most 1%." # point: n1 # run: this ea031ae9fe
 when partition say "A partition cuts the leader, n1, off." "Its lease of about 400 ms will last twice as long on its slow clock. The followers time out at the normal rate." # run: this ea03157ef3
-when leader of n2 say "{node} wins term {term} while n1 still trusts its lease." "c2 will write x = new through n2, and then c3 will read from n1." # run: this ea03157ef3
-when read of n1 say "n1 answers under its lease with the stale value x = old." "It cannot tell that its clock is wrong. A read index asks a majority instead, so it does not depend on clocks." # run: this ea031ea031
+when leader of n2 say "{node} wins term {term} while n1 still trusts its lease." "c2 will write x = new through n2, and then c3 will read from n1." # point: {node} # run: this ea03157ef3
+when read of n1 say "n1 answers under its lease with the stale value x = old." "It cannot tell that its clock is wrong. A read index asks a majority instead, so it does not depend on clocks." # point: n1 # run: this ea031ea031
 
 expect leader n2 at 1040ms
 expect n1 state leader at 1340ms

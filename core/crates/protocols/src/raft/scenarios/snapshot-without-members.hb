@@ -28,13 +28,13 @@ at 1500ms cut n1--n3
 at 1900ms timeout n1
 end 2500ms
 
-at 10ms say "n1 starts as a cluster of one, and will add n2 and n3." "Each membership change is an entry in the log." # run: both 760ca2f5e0 978d4d56f2
-when snapshot say "n1 takes a snapshot that leaves out the membership." "It discards the log entries that added n2 and n3, so its disk has no record of them." # run: buggy 760ca08653
-when restart say "n1 restarts and believes that it is the only member." "n2 and n3 are a majority of the real cluster, and they will carry on without it." # run: buggy 760cac3a64
-at 1905ms say "n1 elects itself with a majority of one." "It lacks the write that n2 and n3 have just committed." # run: buggy 760ca760ca
-when snapshot say "n1 takes a snapshot that includes the list of members." "The configuration survives even though its log entries are discarded." # run: fixed 978d426c8c
-when restart say "n1 restarts and knows that the cluster has three members." "It needs one other server's vote to become the leader." # run: fixed 978d437170
-at 1905ms say "n1 is cut off and cannot win an election on its own." "n2 remains the only leader." # run: fixed 978d4978d4
+at 10ms say "n1 starts as a cluster of one, and will add n2 and n3." "Each membership change is an entry in the log." # point: n1 # run: both 760ca2f5e0 978d4d56f2
+when snapshot say "n1 takes a snapshot that leaves out the membership." "It discards the log entries that added n2 and n3, so its disk has no record of them." # point: n1 # run: buggy 760ca08653
+when restart say "n1 restarts and believes that it is the only member." "n2 and n3 are a majority of the real cluster, and they will carry on without it." # point: n1 # run: buggy 760cac3a64
+at 1905ms say "n1 elects itself with a majority of one." "It lacks the write that n2 and n3 have just committed." # point: n1 # run: buggy 760ca760ca
+when snapshot say "n1 takes a snapshot that includes the list of members." "The configuration survives even though its log entries are discarded." # point: n1 # run: fixed 978d426c8c
+when restart say "n1 restarts and knows that the cluster has three members." "It needs one other server's vote to become the leader." # point: n1 # run: fixed 978d437170
+at 1905ms say "n1 is cut off and cannot win an election on its own." "n2 remains the only leader." # point: n1 # run: fixed 978d4978d4
 
 expect n1 members n1 n2 n3 at 1240ms
 expect n1 members n1 at 1399ms

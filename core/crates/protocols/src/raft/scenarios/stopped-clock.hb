@@ -24,11 +24,11 @@ at 1150ms c2 put x new
 at 1370ms c3 get x
 end 1600ms
 
-when leader of n1 say "{node} leads term {term} and answers reads under a lease." "After each heartbeat, the followers will not vote for 400 ms, measured on their own clocks." # run: this 989002e3b0
-when suspend say "n1 is cut off, and its machine is suspended for 800 ms." "Its clock stops too, as can happen when a virtual machine moves to another host." # run: this 98900798dc
-when leader of n2 say "{node} wins term {term}, and c2 will write x = new there." "On n1's clock, no time has passed." # run: this 98900798dc
-when resume say "n1 resumes, and by its clock the lease is still valid." "An ordinary process pause would be harmless, because the clock would keep running and show that the lease had expired." # run: this 98900c7e35
-when read of n1 say "n1 answers under its lease with the stale value x = old." "Lease reads are only linearizable if the leader's clock never stops." # run: this 9890098900
+when leader of n1 say "{node} leads term {term} and answers reads under a lease." "After each heartbeat, the followers will not vote for 400 ms, measured on their own clocks." # point: {node} # run: this 989002e3b0
+when suspend say "n1 is cut off, and its machine is suspended for 800 ms." "Its clock stops too, as can happen when a virtual machine moves to another host." # point: n1 # run: this 98900798dc
+when leader of n2 say "{node} wins term {term}, and c2 will write x = new there." "On n1's clock, no time has passed." # point: {node} # run: this 98900798dc
+when resume say "n1 resumes, and by its clock the lease is still valid." "An ordinary process pause would be harmless, because the clock would keep running and show that the lease had expired." # point: n1 # run: this 98900c7e35
+when read of n1 say "n1 answers under its lease with the stale value x = old." "Lease reads are only linearizable if the leader's clock never stops." # point: n1 # run: this 9890098900
 
 expect n1 state leader at 1500ms
 expect violated linearizable

@@ -22,8 +22,8 @@ at 1s tell leader members n4 n5 n6
 end 4s
 
 at 0s say "n1, n2 and n3 are to be replaced by n4, n5 and n6." "If each server simply switched when it heard the news, the old and the new group could each elect a leader." # run: this f0f63416d1
-when leader say "{node} leads term {term} in the old configuration." "When it is asked to change the members, it will first bring the new servers up to date." # run: this f0f63416d1
-when joint say "{node} appends a joint configuration at index {index}." "Every commit and every election now needs a majority of the old servers and a majority of the new ones." # run: this f0f63f0f63
+when leader say "{node} leads term {term} in the old configuration." "When it is asked to change the members, it will first bring the new servers up to date." # point: {node} # run: this f0f63416d1
+when joint say "{node} appends a joint configuration at index {index}." "Every commit and every election now needs a majority of the old servers and a majority of the new ones." # point: {node} # run: this f0f63f0f63
 when change say "Both majorities agree, so {node} appends the new configuration." "This entry lists only n4, n5 and n6. The old servers can no longer decide anything alone." # run: this f0f63f0f63
 when leave say "The new configuration is committed, and {node} steps down." "It managed the change to the end, although it is not one of the new members." # run: this f0f63f0f63
 when leader of n6 say "The new members elect n6 for term {term}." "The old servers can now be shut down." # run: this f0f63f0f63

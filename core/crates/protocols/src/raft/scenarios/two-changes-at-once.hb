@@ -26,11 +26,11 @@ at 2s timeout n2
 end 2500ms
 
 at 700ms say "The leader, n1, is cut off from the other two members." "It can still reach n4 and n5, which are not members yet." # run: both 72d6c6d637 013661560c
-when change say "n1 adds n4, but cannot commit the change." "A majority of four is three servers, and only n1 and n4 have the new configuration." # run: both 72d6cbbe5a 01366f638f
-at 1250ms say "n1 has added n5 too, without waiting for the first change." "That is the bug. n1, n4 and n5 are a majority of five, so they commit entries that n2 and n3 never see." # run: buggy 72d6c7f00e
-when leader of n2 say "n2 wins term {term} with a majority of the original three." "The two majorities have no server in common, so n2 lacks entries that n1 has committed." # run: buggy 72d6c72d6c
-at 1105ms say "n1 is asked to add n5, but does not start a second change." "The change that adds n4 has to be committed first." # run: fixed 013663f093
-when leader of n2 say "n2 leads term {term} with the vote of n3." "n1 has committed nothing since it was cut off, so n2 has every committed entry." # run: fixed 0136601366
+when change say "n1 adds n4, but cannot commit the change." "A majority of four is three servers, and only n1 and n4 have the new configuration." # point: n1 # run: both 72d6cbbe5a 01366f638f
+at 1250ms say "n1 has added n5 too, without waiting for the first change." "That is the bug. n1, n4 and n5 are a majority of five, so they commit entries that n2 and n3 never see." # point: n1 # run: buggy 72d6c7f00e
+when leader of n2 say "n2 wins term {term} with a majority of the original three." "The two majorities have no server in common, so n2 lacks entries that n1 has committed." # point: n2 # run: buggy 72d6c72d6c
+at 1105ms say "n1 is asked to add n5, but does not start a second change." "The change that adds n4 has to be committed first." # point: n1 # run: fixed 013663f093
+when leader of n2 say "n2 leads term {term} with the vote of n3." "n1 has committed nothing since it was cut off, so n2 has every committed entry." # point: n2 # run: fixed 0136601366
 
 expect n1 members n1 n2 n3 n4 n5 at 1300ms
 expect n2 members n1 n2 n3 at 1900ms

@@ -18,12 +18,12 @@ at 597ms heal
 at 600ms timeout n3
 end 800ms
 
-when leader of n1 say "{node} leads term {term}, and voters do not compare logs." "That is the bug: a server must refuse to vote for a candidate whose log is behind its own." # run: buggy a0c9447ba2
+when leader of n1 say "{node} leads term {term}, and voters do not compare logs." "That is the bug: a server must refuse to vote for a candidate whose log is behind its own." # point: {node} # run: buggy a0c9447ba2
 when partition say "A partition cuts n3 off." "n1 and n2 are a majority, so they commit the next write without n3." # run: both a0c943456d 60bea3be89
-when crash say "{node} crashes, and n3 is about to ask n2 for its vote." "n3 lacks the committed entry at index 3. n2 has that entry and should refuse, but it does not check." # run: buggy a0c9411640
-when leader of n1 say "n1 leads term {term}. Voters compare logs before they vote." "This is the election restriction, in section 5.4.1 of the Raft paper." # run: fixed 60beaf12a6
-when crash say "n1 crashes, and n3 is about to ask n2 for its vote." "n3 missed the last write while it was cut off." # run: fixed 60bea0a9b0
-at 680ms say "n2 has refused to vote, because n3's log is behind its own." "Every majority includes a server with each committed entry, so a candidate that lacks one cannot win." # run: fixed 60bea60bea
+when crash say "{node} crashes, and n3 is about to ask n2 for its vote." "n3 lacks the committed entry at index 3. n2 has that entry and should refuse, but it does not check." # point: {node} # run: buggy a0c9411640
+when leader of n1 say "n1 leads term {term}. Voters compare logs before they vote." "This is the election restriction, in section 5.4.1 of the Raft paper." # point: n1 # run: fixed 60beaf12a6
+when crash say "n1 crashes, and n3 is about to ask n2 for its vote." "n3 missed the last write while it was cut off." # point: n1 # run: fixed 60bea0a9b0
+at 680ms say "n2 has refused to vote, because n3's log is behind its own." "Every majority includes a server with each committed entry, so a candidate that lacks one cannot win." # point: n2 # run: fixed 60bea60bea
 
 expect leader n1 at 590ms
 expect committed 3 at 590ms
