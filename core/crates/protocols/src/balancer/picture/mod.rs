@@ -96,7 +96,8 @@ fn queue_name(view: &View, id: NodeId) -> String {
 
 fn server_cell(view: &View, id: NodeId, shows_version: bool) -> Part {
     let Some(server) = server(view, id) else {
-        return Part::cell(Chip::outlined("")).of(id).small();
+        let standing = standing(view, id).unwrap_or_default();
+        return Part::cell(Chip::outlined("")).of(id).small().subtitle(standing);
     };
     let (standing, count) = (standing(view, id), view.servers().count());
     let fill = match server.phase {
@@ -110,6 +111,7 @@ fn server_cell(view: &View, id: NodeId, shows_version: bool) -> Part {
         let fill = if fill == Fill::Held { Fill::Settled } else { fill };
         let version = if is_on { format!("v{}", server.version) } else { "–".into() };
         let cell = Part::cell(Chip::new(fill, version).colour(colour)).of(id);
+        let cell = if count < MANY { cell } else { cell.small() };
         return cell.subtitle(standing.unwrap_or("serving".into()));
     }
     let busy = format!("{}%{}", server.utilisation(), if count <= FEW { " busy" } else { "" });

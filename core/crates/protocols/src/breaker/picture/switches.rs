@@ -7,7 +7,7 @@ use crate::common::traffic::breaker::Breaker;
 use crate::common::traffic::picture::violation;
 use crate::kit::figure::{Direction, Note};
 
-/// A longer window is drawn as a bar.
+/// A longer window is only counted.
 const CALLS_MAX: usize = 12;
 /// Where the requests of each route enter the server.
 const HANDLERS: [&str; 2] = ["Pages", "Checkouts"];
@@ -25,9 +25,10 @@ fn switch_name(view: &View, (target, id): (Target, NodeId)) -> String {
 
 fn switch(view: &View, node: (Target, NodeId), is_subject: bool) -> Part {
     let phase = breaker(view, node.0).map(Breaker::phase);
+    let absent = if view.process(SHOWN).is_some() { "off" } else { "down" };
     let open = phase.map_or(0, |phase| [0, 5, 2][phase as usize]);
     let (switch, word) =
-        (Part::switch(open, 5).named(switch_name(view, node)), phase.map_or("off", Phase::word));
+        (Part::switch(open, 5).named(switch_name(view, node)), phase.map_or(absent, Phase::word));
     match is_subject {
         true => switch.large().title(format!("Breaker: {word}")),
         false if phase == Some(Phase::Closed) => switch.small(),
@@ -44,10 +45,9 @@ fn window(view: &View, breaker: &Breaker, colour: u64) -> Part {
         Phase::Open => (format!("Last {calls} calls"), calls),
         Phase::Closed => (format!("Last {} calls", limits.window), limits.window),
     };
-    let summary = format!("{failures} of {calls} failed");
     if size > CALLS_MAX {
-        let chip = Chip::settled(summary).colour(FAILURE_COLOUR);
-        return Part::meter(chip, failures as u64, calls as u64).title(title).named("window");
+        let chip = Chip::outlined(format!("{failures} of {calls}"));
+        return Part::cell(chip).title("Failed").named("window");
     }
     let result = |failed| {
         if failed {

@@ -96,7 +96,12 @@ fn arrows(view: &View) -> Vec<Connector> {
         for (place, id) in view.clients().enumerate() {
             add(id, gateway, &[Kind::Request], Chip::outlined("").colour(colour(place)), is_alone);
         }
-        add(gateway, backend, &[Kind::Forward], Chip::settled(""), is_alone);
+        // A rate covers the last second, so it would outlast the gateway's closing.
+        let is_isolated =
+            matches!(view.process(gateway), Some(Node::Gateway(it)) if it.is_isolated);
+        if !is_isolated || config.fallback != Fallback::Closed {
+            add(gateway, backend, &[Kind::Forward], Chip::settled(""), is_alone);
+        }
         add(gateway, counter, &[Kind::Take, Kind::Read, Kind::Renew], Chip::outlined(""), false);
     }
     // Rates on the links to the counter would crowd out those that matter.

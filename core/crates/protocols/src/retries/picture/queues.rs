@@ -56,9 +56,10 @@ pub(super) fn diagram(view: &View) -> Diagram {
     let area =
         area.subtitle(format!("{waiting} of {} places taken", config.work.queue * servers.len()));
     let area = area.with_all(servers.iter().map(|&id| server(view, id)));
+    let width = if callers.len() == 1 { CALLER_WIDTH } else { "" };
     let clients = Part::across()
         .named("callers")
-        .with_all(callers.iter().map(|&id| caller(view, id, true).as_wide_as(CALLER_WIDTH)));
+        .with_all(callers.iter().map(|&id| caller(view, id, true).as_wide_as(width)));
     let lead = Part::column().with(Part::flow().with(clients).with(area)).with(offered_load(view));
 
     let replies = rates.between(&servers, &callers, &[Kind::Reply.index()]);

@@ -5,6 +5,9 @@ use crate::common::traffic::load::Popularity;
 use crate::common::traffic::picture::{Rates, latency_plot, load_plot, station, stream, token};
 use crate::shards::server::Job;
 
+/// With more shards than this, only the widths of the arrows show their rates.
+const LABELS_MAX: usize = 6;
+
 fn queue_name(view: &View, id: NodeId) -> String {
     format!("queue-{}", view.name(id))
 }
@@ -54,7 +57,7 @@ pub(super) fn diagram(view: &View, map: &Map) -> Diagram {
     let rate = |id| rates.between(&clients, &[id], &[Kind::Request.index(), Kind::Query.index()]);
     let arrow = |id| {
         let chip = Chip::outlined("").colour(colour(id));
-        let arrow = stream(
+        let mut arrow = stream(
             "clients",
             queue_name(view, id),
             chip,
@@ -62,6 +65,9 @@ pub(super) fn diagram(view: &View, map: &Map) -> Diagram {
             view.config().work.capacity() / 2,
         )
         .straight();
+        if view.servers().count() > LABELS_MAX {
+            arrow.label.text.clear();
+        }
         clients.iter().fold(arrow, |arrow, &client| arrow.carries(client, id))
     };
     let client = |&id: &NodeId| {

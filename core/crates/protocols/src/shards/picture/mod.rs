@@ -17,7 +17,7 @@ use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
 
-const FIGURES: [&str; 3] = ["ring", "keys", "load"];
+const FIGURES: [&str; 3] = ["ring", "load", "keys"];
 /// Up to this many keys are shown one by one.
 const LISTED_KEYS_MAX: usize = 16;
 
@@ -42,17 +42,19 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let Some(map) = &view.checker().planned else { return Diagram::new(Arrangement::Tiers) };
     let has_load = view.meter().total(Measure::Load) > 0 || view.config().load.per_second > 0;
-    let usual = match view.config().keys.count {
-        _ if has_load => "load",
-        count if count <= LISTED_KEYS_MAX as u64 => "keys",
+    let is_listable = view.config().keys.count <= LISTED_KEYS_MAX as u64;
+    let usual = match (has_load, is_listable) {
+        (true, _) => "load",
+        (_, true) => "keys",
         _ => "ring",
     };
-    let diagram = match past.chosen_figure(&FIGURES, usual) {
+    let figures = &FIGURES[..if is_listable { 3 } else { 2 }];
+    let diagram = match past.chosen_figure(figures, usual) {
         "load" => load::diagram(view, map),
         "keys" => keys::diagram(view, map),
         _ => ring::diagram(view, map),
     };
-    if has_load { diagram.without_messages() } else { diagram }.figures(FIGURES)
+    if has_load { diagram.without_messages() } else { diagram }.figures(figures)
 }
 
 fn manager_status(view: &View, id: NodeId) -> String {
