@@ -16,8 +16,6 @@ pub(super) struct Known {
     pub has_crashed: bool,
     /// Its decision, if it was loyal when it decided.
     decision: Option<Order>,
-    /// What it has sent as a traitor, and to whom.
-    pub said: Vec<(NodeId, Option<Order>)>,
 }
 
 impl Known {
@@ -73,17 +71,12 @@ impl Checker<Node> for Invariants {
         &mut self,
         node: NodeId,
         Node::General(general): &Node,
-        fresh: &[EffectOf<Node>],
+        _: &[EffectOf<Node>],
         _: &Kernel,
         found: &mut Vec<Violation>,
     ) {
         let known = &mut self.generals[node.index()];
         known.is_traitor |= !general.is_loyal();
-        for effect in fresh.iter().filter(|_| known.is_traitor) {
-            if let Effect::Send { to, message, .. } = effect {
-                known.said.push((*to, message.order));
-            }
-        }
         let is_due = known.is_loyal() && known.decision.is_none();
         let Some(decision) = general.decision.filter(|_| is_due) else { return };
         known.decision = Some(decision);

@@ -27,13 +27,13 @@ fn latest<'a>(view: &'a View, id: NodeId, count: usize) -> Vec<(i64, &'a Deliver
 
 /// What a process compares with a message to decide whether it is next.
 fn knowledge(view: &View, Server { group, .. }: &Server) -> String {
-    let entries = |entry: &dyn Fn(NodeId) -> u64, gap: &str| {
-        view.servers().map(|of| entry(of).to_string()).collect::<Vec<_>>().join(gap)
+    let entries = |entry: &dyn Fn(NodeId) -> u64| {
+        view.servers().map(|of| entry(of).to_string()).collect::<Vec<_>>().join(", ")
     };
     match view.config().order {
         _ if view.servers().count() > ENTRIES_MAX => String::new(),
-        Order::Total => format!("heard {}", entries(&|of| group.latest_time(of), ", ")),
-        Order::Causal => format!("[{}]", entries(&|of| group.vector()[of.index()], " ")),
+        Order::Total => format!("heard {}", entries(&|of| group.latest_time(of))),
+        Order::Causal => format!("[{}]", entries(&|of| group.vector()[of.index()])),
         _ => String::new(),
     }
 }

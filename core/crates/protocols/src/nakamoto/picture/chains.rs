@@ -114,7 +114,8 @@ impl<'a> Chains<'a> {
                 let name = format!("after-{}", first.name);
                 self.folded.extend(middle.iter().map(|it| (it.block.id, name.clone())));
                 let fold = Part::cell(self.chip(middle[middle.len() - 1])).named(name);
-                let fold = fold.title(format!("{} blocks", middle.len()));
+                let (from, to) = (middle[0].block.id.height, last.block.parent.height);
+                let fold = fold.title(format!("blocks {from}–{to}"));
                 [self.card(first), fold.marked_if(middle[0].depth > 0), self.card(last)].into()
             }
             _ => run.iter().map(|shown| self.card(shown)).collect(),

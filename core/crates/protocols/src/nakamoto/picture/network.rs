@@ -146,7 +146,8 @@ fn traitor(view: &View, id: NodeId, traitors: &[NodeId]) -> Part {
 /// From the miners to the blocks that they try to extend.
 fn tips(view: &View, chains: &Chains, side: &Side) -> Vec<Connector> {
     let Side { name, loyal, traitors, .. } = side;
-    let card = |id: BlockId| chains.card_of(id);
+    // An arrow to an earlier block would cross the cards after it.
+    let card = |id: BlockId| chains.card_of(id).filter(|_| chains.forest.children(id).count() == 0);
     let mut groups: Vec<(String, Vec<NodeId>)> = Vec::new();
     for (node, miner) in miners(view).filter(|(node, _)| loyal.contains(node)) {
         let Some(tip) = card(miner.ledger.tip) else { continue };
@@ -156,7 +157,7 @@ fn tips(view: &View, chains: &Chains, side: &Side) -> Vec<Connector> {
         }
     }
     let of_loyal = groups.iter().take(TIPS_MAX).map(|(tip, nodes)| {
-        let label = if groups.len() == 1 { "tip".into() } else { some(view, nodes) };
+        let label = if nodes.len() == loyal.len() { "tip".into() } else { some(view, nodes) };
         Connector::new(name, tip, Chip::plain(label)).bold_if(true)
     });
     let of_traitors = traitors.iter().filter_map(|&node| {

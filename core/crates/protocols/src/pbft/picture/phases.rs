@@ -81,9 +81,11 @@ impl Round<'_> {
         let (view, colour) = (self.view, self.number);
         let of = |id: NodeId| &self.replicas[id.index()];
         let mut arrows = Vec::new();
+        let primary = view.config().primary(self.number);
+        let main = self.requests.iter().position(|hop| hop.to == primary).unwrap_or(0);
         for (place, hop) in self.requests.iter().enumerate() {
-            let mut arrow = hop.arrow(view, ["start", "request"], colour, place == 0);
-            if place == 0 {
+            let mut arrow = hop.arrow(view, ["start", "request"], colour, place == main);
+            if place == main {
                 arrow.label.text = self.operation.map(|it| brief(&it.request)).unwrap_or_default();
             }
             arrows.push(arrow);

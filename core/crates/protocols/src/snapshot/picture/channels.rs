@@ -192,7 +192,8 @@ impl<'a> Cut<'a> {
     fn note(&self) -> Option<Note> {
         let has_arrows = self.view.kernel().servers <= CHANNELS_MAX;
         if let Some((from, to)) = self.culprits(Invariant::Consistent) {
-            let text = format!("{} has what {} sent later.", server_name(to), server_name(from));
+            let text =
+                format!("{} has money that {} also recorded.", server_name(to), server_name(from));
             return Some(Note::new("recorded", "Counted twice", text).wrong_if(true));
         }
         if let Some((from, to)) = self.culprits(Invariant::State) {
