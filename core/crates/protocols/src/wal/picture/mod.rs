@@ -97,7 +97,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     }
     let link = |diagram: Diagram, (place, client)| diagram.link([server_of(place)], [client]);
     (0..).zip(view.clients()).fold(Diagram::of(figure), link).legend([
-        Chip::settled("safe on disk"),
+        Chip::settled("on disk or answered"),
         Chip::held("in memory"),
         Chip::pending("not finished"),
         Chip::faulty("damaged or lost"),
