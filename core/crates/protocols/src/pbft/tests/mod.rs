@@ -4,6 +4,7 @@ use super::Pbft;
 use super::message::{Kind, Vote};
 mod picture;
 
+use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::scenario::ast::Action;
 use crate::scenario::{expand, parse};
@@ -95,7 +96,9 @@ fn a_new_view_fills_a_gap_with_a_null_request() {
     let lines = "client c2\nset client-tries 1\nat 10ms c1 put x 1\nat 20ms c2 put y 2\n\
                  at 150ms crash n1\nend 1s";
     let text = scenario(4, &(drops + lines));
-    assert_eq!(rows(&diagram_at(&text, 999), "Logs")[2], "n3 | null | y = 2 | 2 of 2 | 3 of 3");
+    let figure = diagram_at(&format!("# figure: view-change\n{text}"), 999).figure;
+    let log = figure.inside("log-n3").iter().map(|it| (&*it.title, &*it.chip.text));
+    assert!(log.eq([("#1", "null"), ("#2", "y = 2")]));
     assert_eq!(field(&play(&text), "n3", "executed"), "2");
 }
 
