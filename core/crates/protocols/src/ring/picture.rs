@@ -146,6 +146,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
 #[cfg(test)]
 mod tests {
     use crate::common::testing::pictures::diagram_at;
+    use alloc::vec::Vec;
 
     #[test]
     fn a_smaller_id_is_struck_out_and_the_larger_one_travels_on() {
