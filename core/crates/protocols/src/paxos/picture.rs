@@ -147,8 +147,11 @@ mod tests {
 
     #[test]
     fn the_scheduler_holds_back_the_accept_that_would_choose_a_value() {
-        let figure = diagram_at(include_str!("scenarios/nobody-can-decide.hb"), 1_200).figure;
-        let title = &figure.notes[0].title;
-        assert!(title.starts_with("Accept(") && title.ends_with("is held back"), "{title}");
+        for (time_ms, title) in
+            [(1_150, "Accept(13, X) is held back"), (1_200, "Accept(13, X) was held back")]
+        {
+            let figure = diagram_at(include_str!("scenarios/nobody-can-decide.hb"), time_ms).figure;
+            assert_eq!(figure.notes[0].title, title);
+        }
     }
 }

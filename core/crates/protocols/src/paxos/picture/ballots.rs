@@ -40,11 +40,16 @@ pub(super) fn lanes(view: &View, past: &Past) -> Lanes {
     Lanes::new("Ballots", "phase 1, then phase 2").lanes(view.servers().map(lane)).lanes(held)
 }
 
-/// Says what the scheduler holds back now.
-fn held_note(view: &View) -> Option<Note> {
-    let (flight, chip) = held_messages(view).into_iter().next().filter(|_| has_adversary(view))?;
-    let text = format!("It would let {} choose a value.", view.name(flight.from));
-    Some(Note::new(chip.text.clone(), format!("{} is held back", chip.text), text))
+/// Says what the scheduler holds back now or, until a value is chosen, what it held back last.
+fn held_note(view: &View, past: &Past) -> Option<Note> {
+    let Span { from_us, to_us, chip, .. } = past.spans(HELD.0, HELD.1).pop()?;
+    let Some(to_us) = to_us else {
+        return Some(Note::new(&chip.text, format!("{} is held back", chip.text), ""));
+    };
+    let text =
+        format!("It was released after {}.", duration_text((to_us - from_us) / 1_000 * 1_000));
+    let note = Note::new(&chip.text, format!("{} was held back", chip.text), text);
+    view.checker().chosen().is_none().then_some(note)
 }
 
 /// Says that the proposers keep outbidding each other, while no value is chosen.
@@ -66,6 +71,6 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
     let lanes = lanes(view, past).messages((!has_adversary(view)).then_some(Kind::Nack.index()));
     let lead = Part::column().with(clients).with(Part::from(lanes).grow());
     Figure::new("ballots", lead)
-        .notes(held_note(view).or_else(|| refusal_note(view, past)))
+        .notes(held_note(view, past).or_else(|| refusal_note(view, past)))
         .linger(0)
 }
