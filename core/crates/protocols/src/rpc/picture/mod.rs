@@ -165,7 +165,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         .notes(view.servers().filter_map(|id| storage::note(view, past, id, is_brief)));
     let diagram = Diagram::of(figure).figures(FIGURES).window(40).legend([
         Chip::settled("on disk"),
-        Chip::held("only in memory"),
+        Chip::held("not safely on disk"),
         Chip::pending("waiting for a reply"),
     ]);
     view.clients().fold(diagram, |it, id| it.link([id], [server_of(view, id)]))

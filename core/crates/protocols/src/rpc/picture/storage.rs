@@ -89,7 +89,11 @@ fn table(view: &View, past: &Past, id: NodeId) -> Part {
             cell.named(format!("lost-key-{own}")).subtitle(&labels[0].text)
         });
         let kept = past.state(KEY, owner).map(|chip| {
-            let whose = if is_named { format!("from {own}") } else { "from any client".into() };
+            let whose = match chip.fill {
+                Fill::Held if view.config().rules.is_on(Rule::TableOnDisk) => "not synced".into(),
+                _ if is_named => format!("from {own}"),
+                _ => "from any client".into(),
+            };
             Part::cell(chip).named(format!("key-{own}")).subtitle(whose)
         });
         lost.into_iter().chain(kept)

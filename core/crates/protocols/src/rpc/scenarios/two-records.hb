@@ -23,7 +23,7 @@ at 200ms restart n1
 end 700ms
 
 when execute say "n1 writes the counter and the key as two separate records." "The idempotency key is what lets n1 recognise a retry. Neither record is safely on disk yet." # point: key-c1 counter # run: buggy 972fb168fd
-when crash say "n1 crashes after only the first record has reached the disk." "The two writes are not atomic, so a crash can come between them." # run: buggy 972fbc52c7
+when crash say "n1 crashes while the two records are being written." "The two writes are not atomic, so a crash can come between them." # run: buggy 972fbc52c7
 when restart say "n1 restarts with the counter at 1, but without the key." "Nothing in its idempotency table shows that it has executed this operation." # point: lost-key-c1 # run: buggy 972fb972fb
 when execute say "n1 writes the counter and the key as one record." "The idempotency key is what lets n1 recognise a retry." # point: key-c1 counter # run: fixed 29d7535f9f
 when crash say "n1 crashes during the write." "The disk keeps either the whole record or none of it." # run: fixed 29d7549f95
