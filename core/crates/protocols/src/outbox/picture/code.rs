@@ -54,7 +54,7 @@ fn line_text(config: &Config, step: Step) -> &'static str {
         Step::Load => "load",
         Step::Mark => match config.search() {
             Search::Unsent => "mark sent",
-            Search::ByPosition => "position",
+            Search::ByPosition => "checkpoint",
             Search::ById => "save ID",
         },
     }
@@ -85,5 +85,5 @@ pub(super) fn program(view: &View, past: &Past, role: &str, id: NodeId, steps: &
 /// When a node was between two of its lines.
 pub(super) fn gaps(past: &Past, id: NodeId) -> impl Iterator<Item = Span> {
     let gaps = past.spans(LINE, id).into_iter().filter(|it| it.chip.text == "up next");
-    gaps.map(|it| Span::new(it.from_us, it.to_us, Chip::pending("between two lines")))
+    gaps.map(|it| Span::new(it.from_us, it.to_us, Chip::pending("delay")))
 }
