@@ -98,7 +98,9 @@ pub fn latest(view: &View, client: &Client) -> Option<Step> {
             }
             Some(step)
         }
-        (entry, ..) if entry.fate == Fate::Aborted => {
+        (entry, ..)
+            if entry.fate == Fate::Aborted || matches!(outcome, Some(Outcome::Aborted(_))) =>
+        {
             let cause =
                 if let Some(Outcome::Aborted(it)) = outcome { it.to_string() } else { "".into() };
             Some(Step::new(chip(Fill::Outlined, "abort", id), cause))
