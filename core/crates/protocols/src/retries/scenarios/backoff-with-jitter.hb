@@ -20,7 +20,7 @@ end 1500ms
 # button: "Use 40 writers" set writers 40
 
 at 50ms say "The same 20 writers collide in the same way." "This time each pause is random, from zero up to the exponential limit." # run: this ee87dee87d
-at 400ms say "There are no waves." "Only a few writers compete at any moment, so each has a good chance." # point: writers # run: this ee87dee87d
+at 400ms say "The waves have died out." "Only a few writers compete at any moment, so each has a good chance." # point: writers # run: this ee87dee87d
 when all-written say "All 20 are done, after {index} writes." "Jitter saves both time and work." # run: this ee87dee87d
 
 expect c1 done 20
