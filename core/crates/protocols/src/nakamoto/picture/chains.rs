@@ -91,7 +91,7 @@ impl<'a> Chains<'a> {
             count => format!("{count} payments in all"),
         };
         let is_easy = block.work < FULL_WORK;
-        let is_said = !remark.is_empty() && !(is_easy && block.payments.is_empty());
+        let is_said = !(remark.is_empty() || is_easy && block.payments.is_empty());
         let remark = is_said.then(|| Part::text(remark));
         let remark = remark.map(|it| if block.payments.is_empty() { it.optional() } else { it });
         Part::frame(format!("block {}", block.id.height))

@@ -78,7 +78,10 @@ fn contest(view: &View, chains: &Chains) -> Option<Note> {
     let rival = leaves().filter(|it| it.name != best.name).max_by_key(|it| it.work)?;
     let is_shared = |it: &&Shown| forest.ancestry(rival.block.id).any(|own| own.name == it.name);
     let fork = forest.ancestry(best.block.id).find(is_shared);
-    let fork = fork.map_or(forest.floor, |it| it.block.id.height);
+    let root = |leaf: &Shown| forest.ancestry(leaf.block.id).last().map(|it| it.block.parent);
+    // If the fork is too deep to be drawn, the whole chains are compared.
+    let floor = if root(best) == root(rival) { forest.floor } else { 0 };
+    let fork = fork.map_or(floor, |it| it.block.id.height);
     let [more, fewer] = [best, rival].map(|it| it.block.id.height - fork);
     let followers = |leaf: &Shown| miners(view).any(|(_, it)| it.ledger.tip == leaf.block.id);
     let (title, text) = if best.work == rival.work {
