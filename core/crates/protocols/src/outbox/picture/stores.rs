@@ -123,8 +123,10 @@ pub(super) fn broker(view: &View, id: NodeId) -> Part {
 fn effects(view: &View, past: &Past) -> Part {
     if view.config().mode == Mode::EventStore {
         let recent = &view.checker().recent;
-        let chip = |&(number, is_repeat)| event_chip(Fill::Settled, number).wrong_if(is_repeat);
-        let latest = recent[recent.len().saturating_sub(CELLS_MAX)..].iter().map(|it| chip(it));
+        let chip = |&(number, is_repeat): &(u32, bool)| {
+            event_chip(Fill::Settled, number).wrong_if(is_repeat)
+        };
+        let latest = recent[recent.len().saturating_sub(CELLS_MAX)..].iter().map(chip);
         return strip("emails", "Emails sent").slots(3).with_all(latest);
     }
     let points = past.points(APPLIED, view.config().nodes.consumer);
