@@ -150,7 +150,7 @@ pub(super) fn annotate(mut figure: Figure, view: &View) -> Figure {
         || entries.iter().take(CELLS_MAX).skip(1).map(|it| cell_name(0, it.envelope.number));
     if let Some(head) = entries.front().filter(|it| it.deliveries > 1 && !is_loaded(view))
         && entries.iter().skip(1).all(|entry| entry.deliveries == 0)
-        && let Some((next, last)) = waiting().next().zip(waiting().last())
+        && let Some((next, last)) = waiting().next().zip(waiting().next_back())
     {
         figure = figure.bracket(
             last,
