@@ -142,7 +142,7 @@ pub(super) fn annotate(mut figure: Figure, view: &View) -> Figure {
     if has_dead_letters(broker) && config.queues == 1 {
         let label = match config.rules.is_on(Rule::DeadLetters) {
             true => Chip::pending(format!("after {} tries", config.delivery_limit)),
-            false => Chip::faulty("disabled"),
+            false => Chip::faulty("unused"),
         };
         figure = figure.arrow(Connector::new("q1", "dead-letters", label));
     }
@@ -150,7 +150,7 @@ pub(super) fn annotate(mut figure: Figure, view: &View) -> Figure {
         || entries.iter().take(CELLS_MAX).skip(1).map(|it| cell_name(0, it.envelope.number));
     if let Some(head) = entries.front().filter(|it| it.deliveries > 1 && !is_loaded(view))
         && entries.iter().skip(1).all(|entry| entry.deliveries == 0)
-        && let Some((next, last)) = waiting().next().zip(waiting().last())
+        && let Some((next, last)) = waiting().next().zip(waiting().next_back())
     {
         figure = figure.bracket(
             last,

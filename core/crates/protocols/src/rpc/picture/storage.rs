@@ -89,7 +89,11 @@ fn table(view: &View, past: &Past, id: NodeId) -> Part {
             cell.named(format!("lost-key-{own}")).subtitle(&labels[0].text)
         });
         let kept = past.state(KEY, owner).map(|chip| {
-            let whose = if is_named { format!("from {own}") } else { "from any client".into() };
+            let whose = match chip.fill {
+                Fill::Held if view.config().rules.is_on(Rule::TableOnDisk) => "not synced".into(),
+                _ if is_named => format!("from {own}"),
+                _ => "from any client".into(),
+            };
             Part::cell(chip).named(format!("key-{own}")).subtitle(whose)
         });
         lost.into_iter().chain(kept)
@@ -145,7 +149,8 @@ pub(super) fn note(view: &View, past: &Past, id: NodeId, is_brief: bool) -> Opti
         let why = "The reply left before the disk had synced.";
         return Some(Note::new(counter, "A confirmed write is lost", why).wrong_if(true));
     }
-    let repeat = recent(view, past, REPEAT, id).filter(|_| !is_brief)?;
+    let is_quiet = is_brief || violation(view, Invariant::OwnAnswer).is_some();
+    let repeat = recent(view, past, REPEAT, id).filter(|_| !is_quiet)?;
     let mut owners = clients_of(view, id).filter(|it| past.state(KEY, *it).is_some());
     let owner = owners.find(|&it| {
         colour(view, it) == repeat.dot.colour || !view.config().rules.is_on(Rule::KeyNamesClient)
