@@ -12,7 +12,7 @@ use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text
 use happens_before::faults::FAULTS;
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
-use happens_before::run::{PLAY_US, Run, why_unjudged};
+use happens_before::run::why_unjudged;
 use happens_before::scenario::{parse, remove_bug};
 use pictures::{diagrams_depend_only_on_the_instant, figures_are_complete_at_every_caption};
 use std::path::{Path, PathBuf};

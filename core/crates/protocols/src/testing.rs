@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 use core::ops::Range;
 use happens_before::explore::{is_promised, random_text_of};
 use happens_before::run::{Run, world_among};
-use happens_before_sim::diagram::{Diagram, Panel, Row};
+use happens_before_sim::diagram::Diagram;
 
 /// Plays a text to its end.
 pub(crate) fn play(text: &str) -> Run {
@@ -33,17 +33,6 @@ pub(crate) fn diagram_after(scenario: &str, event: &str) -> Diagram {
     let time_us = run.events().iter().find(is_it).expect("the event happens").time_us;
     run.seek(time_us + 1);
     run.diagram()
-}
-
-/// The words in each row of a table.
-pub(crate) fn table_text(panel: &Panel) -> Vec<String> {
-    let Panel::Table(table) = panel else { panic!("not a table: {panel:?}") };
-    let text = |row: &Row| {
-        let cells = row.cells.iter().flatten().map(|chip| &*chip.text);
-        let words = [&*row.label].into_iter().chain(cells).chain([&*row.note]);
-        words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-    };
-    table.rows.iter().map(text).collect()
 }
 
 /// Formal names of the checks that a run violates, in the order in which they fail.

@@ -95,7 +95,12 @@ impl Protocol for RingElection {
         picture::diagram(view, past)
     }
 
-    fn observe(view: &WorldView<RingElection>, node: NodeId, events: &[TraceEvent], history: &mut History) {
+    fn observe(
+        view: &WorldView<RingElection>,
+        node: NodeId,
+        events: &[TraceEvent],
+        history: &mut History,
+    ) {
         picture::observe(view, node, events, history);
     }
 

@@ -7,7 +7,6 @@ use super::{HOST, View, host, milliseconds, server, violates, without_microsecon
 use crate::kit::figure::Part;
 use crate::kit::*;
 use crate::stamps::wall_text;
-use alloc::format;
 
 /// Readings are looked for among this many of the latest operations.
 const OPERATIONS_SEARCHED_MAX: usize = 40;

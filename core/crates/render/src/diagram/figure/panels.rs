@@ -37,7 +37,7 @@ pub struct DrawnPanel<'a> {
 
 impl<'a> Scene<'a> {
     pub(super) fn draw_panels(&mut self) {
-        let mut shown: Vec<(usize, &'a Panel, Vec<(usize, usize)>)> = Vec::new();
+        let mut shown = Vec::new();
         let mut is_placed: Vec<bool> = self.tree.of_node.iter().map(Option::is_some).collect();
         for (part, item) in self.tree.items.iter().enumerate() {
             let is_panel = item.element.kind == ElementKind::Panel;
@@ -51,7 +51,7 @@ impl<'a> Scene<'a> {
                 let is_new = |is_placed: &mut bool| !core::mem::replace(is_placed, true);
                 !item.is_support && is_placed.get_mut(node).is_some_and(is_new)
             });
-            shown.push((part, panel, heads.collect()));
+            shown.push((part, panel, heads.collect::<Vec<_>>()));
         }
         let edges = |part: usize| [0, 2].map(|side| self.arranged.places[part].area[side]);
         let with_heads = shown.iter().filter(|(.., heads)| !heads.is_empty());

@@ -22,7 +22,6 @@ use crate::layout::Size;
 use crate::place::Area;
 use crate::view::StageView;
 use alloc::format;
-use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
@@ -38,7 +37,7 @@ pub(crate) struct Scene<'a> {
     /// The room, or more if the figure cannot be made to fit.
     pub(crate) size: Size,
     pub(super) legend: Area,
-    pub(super) tree: Rc<Tree>,
+    pub(super) tree: Tree,
     pub(super) arranged: Arranged,
     pub(super) space: Space,
     pub(super) panels: Vec<DrawnPanel<'a>>,
@@ -91,9 +90,8 @@ fn fit(
 
 impl<'a> Scene<'a> {
     pub(crate) fn new(view: &'a StageView, diagram: &'a Diagram, room: Size) -> Scene<'a> {
-        let tree = Rc::new(Tree::new(view, diagram));
         let attempt = |reserves: &[Reserve]| {
-            let mut scene = Scene::arranged(view, diagram, tree.clone(), room, reserves);
+            let mut scene = Scene::arranged(view, diagram, room, reserves);
             scene.draw_panels();
             scene.place_brackets();
             scene.place_partition();
@@ -126,10 +124,10 @@ impl<'a> Scene<'a> {
     fn arranged(
         view: &'a StageView,
         diagram: &'a Diagram,
-        tree: Rc<Tree>,
         room: Size,
         reserves: &[Reserve],
     ) -> Scene<'a> {
+        let tree = Tree::new(view, diagram);
         let is_wide = room.width >= WIDE_MIN;
         let margin = if is_wide { [24.0, 8.0] } else { [10.0, 6.0] };
         let legend = crate::diagram::legend::height(diagram, room.width - 2.0 * margin[0]);
