@@ -264,6 +264,24 @@ mod tests {
     }
 
     #[test]
+    fn every_button_that_edits_a_scenario_changes_its_run() {
+        let mut idle = Vec::new();
+        let entries = CATALOGUE.iter().enumerate();
+        for (_, entry) in entries.filter(|(index, _)| *index as u64 % 9 < test_runs(9)) {
+            let run = at(entry.text, 1_000);
+            for button in at(entry.text, 0).actions() {
+                let Some(number) = button.action.strip_prefix("!edit ") else { continue };
+                let text = run.button_text(number.parse().expect("a number")).expect("a scenario");
+                let changed = at(&text, 1_000);
+                if changed.events() == run.events() && changed.violations() == run.violations() {
+                    idle.push((entry.name, button.label));
+                }
+            }
+        }
+        assert!(idle.is_empty(), "{idle:#?}");
+    }
+
+    #[test]
     fn a_synchronous_system_offers_no_pause_or_partition() {
         let text = "protocol raft\nnodes 3\ntiming synchronous 50ms\nclient c1\nend 2s";
         let bar: Vec<String> = at(text, 500).actions().into_iter().map(|a| a.action).collect();

@@ -133,6 +133,14 @@ fn buttons_come_first_while_they_apply() {
 }
 
 #[test]
+fn a_button_adds_a_timed_line_once() {
+    let mut run = raft("# button: \"Crash it early\" at 100ms crash n2");
+    run.edit(&run.button_text(0).expect("a button")).expect("valid");
+    assert!(run.text().contains("\nat 100ms crash n2\nat 20ms timeout n1\n"), "{}", run.text());
+    assert_eq!(run.button_text(0), None);
+}
+
+#[test]
 fn a_button_rewrites_the_scenario() {
     let button = "# button: \"Go\" bug forget-vote; nodes 5; set pre-vote on; remove at 1s crash";
     let mut run = raft(&format!(

@@ -42,6 +42,8 @@ pub enum ScenarioChange {
     Bug(String),
     /// A line such as `nodes 5`, which replaces the line that sets the same thing or is added.
     Set(String),
+    /// An `at` line, which is added unless the scenario has it.
+    Add(String),
     /// `remove TEXT`: removes the `at`, `when` and message lines that start with these words.
     Remove(String),
 }
@@ -68,7 +70,10 @@ fn effect(text: &str) -> Result<ButtonEffect, String> {
     }
     let parsed = parts.iter().map(|part| {
         change(part).ok_or_else(|| {
-            format!("“{}” is not a setting, “fix”, “bug NAME” or “remove TEXT”", shorten(part, 40))
+            format!(
+                "“{}” is not a setting, an “at” line, “fix”, “bug NAME” or “remove TEXT”",
+                shorten(part, 40)
+            )
         })
     });
     parsed.collect::<Result<_, _>>().map(ButtonEffect::Edit)
@@ -81,7 +86,10 @@ fn change(text: &str) -> Option<ScenarioChange> {
         ["remove", ref words @ ..] if !words.is_empty() => {
             Some(ScenarioChange::Remove(words.join(" ")))
         }
-        _ => unique_setting(&kind_of(text)?).map(|_| ScenarioChange::Set(text.to_string())),
+        _ => match kind_of(text)? {
+            Kind::At { .. } => Some(ScenarioChange::Add(text.to_string())),
+            kind => unique_setting(&kind).map(|_| ScenarioChange::Set(text.to_string())),
+        },
     }
 }
 
@@ -109,6 +117,7 @@ impl ScenarioChange {
                 }
             }),
             ScenarioChange::Set(setting) => with_setting(text, setting),
+            ScenarioChange::Add(line) => with_line(text, line),
             ScenarioChange::Remove(start) => {
                 let removed =
                     lines(text).filter(|(_, source, kind)| is_removed(source, kind, start));
@@ -162,6 +171,16 @@ fn with_setting(text: &str, setting: &str) -> String {
     };
     let last = lines(text).filter(|(.., kind)| is_header(kind)).last();
     insert_line(text, last.map_or(1, |(line, ..)| line + 1), setting)
+}
+
+fn with_line(text: &str, added: &str) -> String {
+    let new = kind_of(added);
+    if lines(text).any(|(.., kind)| Some(kind) == new) {
+        return text.into();
+    }
+    let first_at = lines(text).find(|(.., kind)| matches!(kind, Kind::At { .. }));
+    let end = text.lines().count() as u32 + 1;
+    insert_line(text, first_at.map_or(end, |(line, ..)| line), added)
 }
 
 /// `start` must end at the end of a word, so that `at 1s crash n1` spares `at 1s crash n10`.

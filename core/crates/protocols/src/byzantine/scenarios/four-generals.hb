@@ -3,7 +3,7 @@
 # summary: With four generals, two true reports outvote the one that a traitor has altered.
 # keywords: Byzantine generals problem, 3f + 1, majority vote, traitor, oral messages, OM(1)
 # digest: f3a9ef09d46ecca3 (world 3, byzantine-generals 1)
-# button: "Make n3 a traitor too" traitor n3 lies
+# button: "Make n3 a traitor too" at 20ms traitor n3 lies
 # button: "Keep n4 loyal" remove at 20ms traitor
 
 scenario "Four generals outvote a traitor"

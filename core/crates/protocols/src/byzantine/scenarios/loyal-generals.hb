@@ -3,8 +3,8 @@
 # summary: The lieutenants tell each other what the commander ordered, and each follows the majority.
 # keywords: Byzantine generals problem, oral messages, OM(m), interactive consistency, majority vote, commander, lieutenant
 # digest: c1610465cad3bc92 (world 3, byzantine-generals 1)
-# button: "Make n4 a traitor" traitor n4 lies
-# button: "Make n1 equivocate" traitor n1 equivocates
+# button: "Make n4 a traitor" at 20ms traitor n4 lies
+# button: "Make n1 equivocate" at 20ms traitor n1 equivocates
 
 scenario "Byzantine generals: oral messages"
 protocol byzantine-generals

@@ -3,8 +3,8 @@
 # summary: Each general signs the order that it passes on, so anyone can verify where the order came from.
 # keywords: signed messages, digital signature, SM(m), Byzantine generals problem, signature chain, authentication
 # digest: 5050fc973675c4a5 (world 3, byzantine-generals 1)
-# button: "Make n3 a traitor" traitor n3 lies
-# button: "Make n1 equivocate" traitor n1 equivocates
+# button: "Make n3 a traitor" at 20ms traitor n3 lies
+# button: "Make n1 equivocate" at 20ms traitor n1 equivocates
 
 scenario "Byzantine generals: signed messages"
 protocol byzantine-generals

@@ -189,7 +189,7 @@ fn what_happens(text: &str) -> Vec<&str> {
     let told = ["scenario", "when", "expect"];
     let decides = |line: &&str| {
         let says = line.contains(" say ") || told.iter().any(|word| line.starts_with(word));
-        !line.is_empty() && !says
+        !line.is_empty() && !line.starts_with('#') && !says
     };
     text.lines().filter(decides).collect()
 }

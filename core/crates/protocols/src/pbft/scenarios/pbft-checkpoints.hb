@@ -5,7 +5,7 @@
 # digest: 8d1531664ee2e30d (world 3, pbft 1)
 # figure: checkpoints
 # button: "Keep n4 running" remove at 200ms crash; remove at 500ms restart
-# button: "Make n1 lie" traitor n1 lies
+# button: "Make n1 lie" at 20ms traitor n1 lies
 
 scenario "PBFT checkpoints and state transfer"
 protocol pbft

@@ -3,7 +3,7 @@
 # summary: Four replicas order a request in three phases, so that none of them has to trust the primary.
 # keywords: PBFT, Byzantine fault tolerance, BFT, pre-prepare, prepare, commit, quorum certificate, 3f + 1, state machine replication
 # digest: e557a7b2755c2f1e (world 3, pbft 1)
-# button: "Make n1 lie" traitor n1 lies
+# button: "Make n1 lie" at 20ms traitor n1 lies
 # button: "Crash n4" crash n4
 # button: "Crash n1" crash n1
 

@@ -3,7 +3,7 @@
 # summary: A primary proposes two different things for one sequence number, and a view change replaces it.
 # keywords: PBFT, Byzantine fault tolerance, BFT, equivocation, view change, new view, null request, traitor
 # digest: 932bda154186f36c (world 3, pbft 1)
-# button: "Make n2 a traitor too" traitor n2 equivocates
+# button: "Make n2 a traitor too" at 20ms traitor n2 equivocates
 # button: "Keep n1 loyal" remove at 20ms traitor
 
 scenario "PBFT replaces a primary that equivocates"
