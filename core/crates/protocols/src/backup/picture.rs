@@ -8,6 +8,7 @@ use crate::common::parts::epoch_log::Entry;
 use crate::common::pictures::log_strips::{self, Logs, Tail};
 use crate::common::pictures::operations;
 use crate::common::pictures::sides::{Side, sides};
+use crate::common::pictures::violations::{is_violated, violation_of};
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use crate::machine::Command;
@@ -89,15 +90,11 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
     }
 }
 
-fn violation<'a>(view: &View<'a>, check: Invariant) -> Option<&'a Violation> {
-    view.violations().iter().find(|it| it.check == check.index())
-}
-
 /// The servers that act as the primary, if there are several and that has violated a check.
 fn rivals(view: &View) -> Vec<NodeId> {
     let leads = |id: &NodeId| server(view, *id).is_some_and(Server::leads);
     let primaries: Vec<NodeId> = view.servers().filter(leads).collect();
-    let is_split = primaries.len() > 1 && violation(view, Invariant::OnePrimary).is_some();
+    let is_split = primaries.len() > 1 && is_violated(view, Invariant::OnePrimary);
     if is_split { primaries } else { Vec::new() }
 }
 
@@ -161,7 +158,7 @@ fn notes(view: &View, logs: &Logs) -> impl Iterator<Item = Note> {
         let text = format!("{} act as the primary.", view.list(rivals.iter().copied()));
         Note::new(id, "Split brain", text)
     });
-    let loss = violation(view, Invariant::Survives).and_then(|it| it.cells.first());
+    let loss = violation_of(view, Invariant::Survives).and_then(|it| it.cells.first());
     let loss = loss.filter(|_| split.is_none()).map(|&(id, index)| {
         let text = format!("{} lacks the write acknowledged at index {index}.", view.name(id));
         Note::new(logs.name(id, index), "Lost write", text)

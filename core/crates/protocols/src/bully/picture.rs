@@ -5,6 +5,7 @@ use super::declare::{Invariant, Kind, Message, State};
 use super::member::Member;
 use super::{Bully, Node};
 use crate::common::election::picture::{colour, is_rival, legend, notes, role};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -130,7 +131,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
             Figure::new("ranks", Part::column().with(ranks(view, past, &leaders)).with(cost))
         }
     };
-    let storm = view.violations().iter().find(|it| it.check == Invariant::OneElection.index());
+    let storm = violation_of(view, Invariant::OneElection);
     let storm =
         storm.and_then(|it| Some(Note::new(*it.nodes.first()?, "Election storm", &it.statement)));
     let figure = figure

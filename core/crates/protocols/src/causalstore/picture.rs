@@ -7,6 +7,8 @@ use super::message::{Dependency, Message, Write};
 use super::shard::Shard;
 use super::topology::site_name;
 use super::{CausalStore, Node};
+use crate::common::pictures::operations;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -14,8 +16,6 @@ use alloc::format;
 const FIGURES: [&str; 2] = ["sites", "history"];
 /// So many of a shard's hidden writes, and of its keys, get a cell.
 const CELLS_MAX: usize = 2;
-/// A client's latest operations are looked for among so many.
-const OPERATIONS_MAX: usize = 100;
 
 type View<'a> = WorldView<'a, CausalStore>;
 
@@ -55,10 +55,6 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
     })
 }
 
-fn violation<'a>(view: &'a View, check: Invariant) -> Option<&'a Violation> {
-    view.violations().iter().find(|it| it.check == check.index())
-}
-
 /// A client with its latest operations, and the nearest dependencies in its context.
 fn client(view: &View, id: NodeId) -> Part {
     let nearest = match view.process(id) {
@@ -70,8 +66,7 @@ fn client(view: &View, id: NodeId) -> Part {
         1 => Some(format!("context: {}", list(&nearest))),
         count => Some(format!("context: {count} writes")),
     };
-    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
-    let operation = latest.find(|it| it.id.client == id).map(|it| match it.returned_us {
+    let operation = operations::latest(view, id).next().map(|it| match it.returned_us {
         Some(_) if it.answer == "ok" => Part::cell(Chip::outlined(&it.request)),
         Some(_) => Part::cell(Chip::outlined(&it.request)).subtitle(format!("got {}", it.answer)),
         None => Part::cell(Chip::pending(&it.request)),
@@ -93,7 +88,7 @@ fn cell_name(view: &View, id: NodeId, write: &Write) -> String {
 }
 
 fn is_too_early(view: &View, id: NodeId, write: &Write) -> bool {
-    violation(view, Invariant::Visibility)
+    violation_of(view, Invariant::Visibility)
         .is_some_and(|it| it.nodes.contains(&id) && it.index == write.version.time)
 }
 
@@ -156,7 +151,7 @@ fn dependency_check(view: &View, id: NodeId) -> Option<Connector> {
 }
 
 fn note(view: &View) -> Option<Note> {
-    let at = |check| violation(view, check)?.nodes.first().copied();
+    let at = |check| violation_of(view, check)?.nodes.first().copied();
     let note = match (at(Invariant::Visibility), at(Invariant::Convergence)) {
         (Some(id), _) => Note::new(id, "Visible before its cause", ""),
         (_, Some(id)) => Note::new(id, "The sites disagree for good", ""),

@@ -5,6 +5,8 @@ use super::declare::{Event, Invariant, Kind, Message, State};
 use super::member::Member;
 use super::{Node, RingElection};
 use crate::common::election::picture::{colour, is_rival, legend, notes, role};
+use crate::common::pictures::text::counted;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -117,7 +119,7 @@ fn outcome(view: &View, past: &Past, leaders: &[NodeId]) -> Option<Note> {
 }
 
 fn violation(view: &View, check: Invariant, title: &str) -> Option<Note> {
-    let found = view.violations().iter().find(|it| it.check == check.index())?;
+    let found = violation_of(view, check)?;
     Some(Note::new(*found.nodes.first()?, title, &found.statement).wrong_if(true))
 }
 
@@ -127,7 +129,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let count = view.checker().referee.sent[usize::from(Kind::Election.index())];
     let ring = Part::ring()
         .named("ring")
-        .title(format!("{count} Election message{}", if count == 1 { "" } else { "s" }))
+        .title(counted(count as usize, "Election message"))
         .spaced_for("82 won")
         .keep_order()
         .with_all(view.servers().map(|node| station(view, past, node, &leaders)));

@@ -6,7 +6,8 @@ use super::declare::Invariant;
 use super::picture::{View, collector, colour};
 use super::plan::CHECKOUT;
 use super::spans::{Span, arrange};
-use crate::common::traffic::picture::{rounded, violation};
+use crate::common::pictures::violations::is_violated;
+use crate::common::traffic::picture::rounded;
 use crate::common::traffic::service::Outcome;
 use crate::kit::figure::Note;
 use crate::kit::*;
@@ -34,13 +35,12 @@ pub fn shown(view: &View) -> (RequestTrace, Option<Note>) {
 /// Labels the span that is the point of a collected trace, and returns a note on it.
 fn annotate(view: &View, trace: &mut RequestTrace) -> Option<Note> {
     let (spans, all) = (&mut trace.collected.spans, trace.actual.spans.len());
-    let is_violated = |check: Invariant| violation(view, check.index()).is_some();
     if let Some(early) = spans.iter_mut().find(|span| span.chip.is_wrong) {
         early.chip.text = "too early".into();
         let note = Note::new("too early", "It starts before its parent", "");
-        return Some(note.wrong_if(is_violated(Invariant::Nesting)));
+        return Some(note.wrong_if(is_violated(view, Invariant::Nesting)));
     }
-    if (1..all).contains(&spans.len()) && is_violated(Invariant::Sampling) {
+    if (1..all).contains(&spans.len()) && is_violated(view, Invariant::Sampling) {
         let title = format!("Only {} of {all} spans", spans.len());
         return Some(
             Note::new(Backend::Collector.node(view.kernel().servers), title, "").wrong_if(true),

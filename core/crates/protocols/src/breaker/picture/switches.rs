@@ -3,8 +3,8 @@
 
 use super::*;
 use crate::breaker::declare::{Invariant, Rule};
+use crate::common::pictures::violations::violation_of;
 use crate::common::traffic::breaker::Breaker;
-use crate::common::traffic::picture::violation;
 use crate::kit::figure::{Direction, Note};
 
 /// A longer window is only counted.
@@ -89,7 +89,7 @@ fn note(view: &View, breaker: &Breaker, id: NodeId) -> Option<Note> {
 
 /// A shard that answers, but that an open breaker keeps from being called.
 fn healthy_shard(view: &View, nodes: &[(Target, NodeId)]) -> Option<Note> {
-    violation(view, Invariant::Healthy.index())?;
+    violation_of(view, Invariant::Healthy)?;
     let (_, id) = nodes.iter().find(|&&(target, id)| {
         let is_open = breaker(view, target).is_some_and(|it| it.phase() != Phase::Closed);
         let is_healthy = view.reaches(SHOWN, id) && view.config_of(id).error_percent == 0;

@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::breaker::declare::Invariant;
-use crate::common::traffic::picture::{queue_cells, queue_length, queue_strip, token, violation};
+use crate::common::pictures::violations::is_violated;
+use crate::common::traffic::picture::{queue_cells, queue_length, queue_strip, token};
 use crate::common::traffic::service::picture::Held;
 use crate::kit::figure::Note;
 
@@ -77,7 +78,7 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
     let note = match limit {
         _ if held.len() >= config.workers => Some(
             Note::new("workers", "No worker is free", "")
-                .wrong_if(violation(view, Invariant::Isolation.index()).is_some()),
+                .wrong_if(is_violated(view, Invariant::Isolation)),
         ),
         Some(limit) if held.len() >= limit => {
             Some(Note::new("bulkhead", "Full: further calls fail", ""))

@@ -3,6 +3,7 @@
 use super::*;
 use crate::cache::declare::{Config, Rule};
 use crate::cache::message::key_name;
+use crate::common::pictures::violations::is_violated;
 use crate::common::traffic::cache::Eviction;
 use crate::common::traffic::load::Popularity;
 use crate::common::traffic::picture::{Rates, queue_and_workers, samples, stream};
@@ -121,7 +122,7 @@ fn stampede(view: &View) -> Option<Note> {
     let Node::Database(database) = view.process(id)? else { return None };
     let queries =
         database.pool.jobs().filter(|(_, it)| matches!(it, Message::Query { .. })).count();
-    let is_violated = violation(view, Invariant::OneFill.index()).is_some();
+    let is_violated = is_violated(view, Invariant::OneFill);
     let note =
         Note::new("queue", format!("{queries} queries for one key"), "").wrong_if(is_violated);
     (view.config().keys.count == 1 && queries > 1).then_some(note)

@@ -8,7 +8,6 @@ mod values;
 use super::declare::{Event, Invariant, Writes};
 use super::message::{Kind, Message, Value};
 use super::{Caching, Node};
-use crate::common::traffic::picture::violation;
 use crate::kit::figure::{Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;

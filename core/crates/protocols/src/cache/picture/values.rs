@@ -1,6 +1,7 @@
 //! The values inside the caches and the database, with the clients' messages between them.
 
 use super::*;
+use crate::common::pictures::violations::is_violated;
 
 fn cell_name(view: &View, id: NodeId, key: &str) -> String {
     format!("{}-{key}", view.name(id))
@@ -45,8 +46,7 @@ fn note(view: &View, key: &str) -> Option<Note> {
     let database = view.config().layout.database();
     let Node::Database(rows) = view.process(database)? else { return None };
     let row = rows.row(key);
-    let is_violated = |check: Invariant| violation(view, check.index()).is_some();
-    if is_violated(Invariant::Durability) && view.checker().is_outdated(key, &row) {
+    if is_violated(view, Invariant::Durability) && view.checker().is_outdated(key, &row) {
         let note = Note::new(cell_name(view, database, key), "A write is lost", "");
         return Some(note.wrong_if(true));
     }
@@ -57,7 +57,9 @@ fn note(view: &View, key: &str) -> Option<Note> {
         let title = format!("Stale: the database has {}", row.text);
         let note = Note::new(cell_name(view, id, key), title, "");
         (entry.value.version < row.version).then(|| {
-            note.wrong_if(is_violated(Invariant::Coherence) || is_violated(Invariant::Expiry))
+            note.wrong_if(
+                is_violated(view, Invariant::Coherence) || is_violated(view, Invariant::Expiry),
+            )
         })
     })
 }

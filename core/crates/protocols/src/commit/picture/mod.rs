@@ -12,6 +12,8 @@ use super::declare::{Invariant, Variant};
 use super::message::{Decision, Doubt, Kind};
 use super::participant::{Participant, Waiter};
 use super::{AtomicCommit, Message, Node};
+use crate::common::pictures::operations;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Direction, Figure, Note, Part};
 use crate::kit::*;
 use crate::raft;
@@ -21,8 +23,6 @@ use timeline::{BALANCE, WAIT};
 const FIGURES: [&str; 2] = ["locks", "messages"];
 /// With more servers than this there is no room for lanes below the figure.
 const LANES_MAX: usize = 4;
-/// A client's latest operation is looked for among so many.
-const OPERATIONS_MAX: usize = 100;
 
 type View<'a> = WorldView<'a, AtomicCommit>;
 
@@ -109,8 +109,7 @@ fn server(view: &View, past: &Past, id: NodeId, traced: Option<&Traced>) -> Part
 }
 
 fn client(view: &View, id: NodeId) -> Part {
-    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
-    let state = latest.find(|it| it.id.client == id).map(|it| match it.returned_us {
+    let state = operations::latest(view, id).next().map(|it| match it.returned_us {
         Some(_) => it.answer.clone(),
         None if it.given_up => "gave up".to_string(),
         None => "waiting".to_string(),
@@ -120,7 +119,6 @@ fn client(view: &View, id: NodeId) -> Part {
 
 /// Points at a split decision or a stale read. A split becomes a violation once it is on disk.
 fn note(view: &View, traced: Option<&Traced>) -> Option<Note> {
-    let find = |check: Invariant| view.violations().iter().find(|it| it.check == check.index());
     let split = traced.and_then(|traced| {
         let (txn, mut members) = (traced.txn.id, traced.txn.participants.members());
         let has_aborted = |id: &NodeId| {
@@ -129,9 +127,11 @@ fn note(view: &View, traced: Option<&Traced>) -> Option<Note> {
         };
         let id = members.find(has_aborted).filter(|_| !traced.commits.is_empty())?;
         let note = Note::new(format!("log-{}", view.name(id)), "The decision is split", "");
-        Some(note.wrong_if(find(Invariant::Agreement).is_some_and(|it| it.index == txn.into())))
+        Some(note.wrong_if(
+            violation_of(view, Invariant::Agreement).is_some_and(|it| it.index == txn.into()),
+        ))
     });
-    let stale = find(Invariant::Visibility).and_then(|it| it.nodes.first());
+    let stale = violation_of(view, Invariant::Visibility).and_then(|it| it.nodes.first());
     split.or(stale.map(|&id| Note::new(id, "Stale read", "").wrong_if(true)))
 }
 

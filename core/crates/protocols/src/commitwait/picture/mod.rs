@@ -33,11 +33,6 @@ fn error_us(view: &View, id: NodeId) -> i64 {
     view.clocks_us(id).1 as i64 - (WALL_START_US + view.now_us()) as i64
 }
 
-/// A duration, to a tenth of a millisecond.
-fn milliseconds(us: i64) -> String {
-    format!("{} ms", (us / 100) as f64 / 10.0)
-}
-
 /// A write is named like `x=1`, unless that name is taken, and a client's read like `c3-read`.
 fn card_name(view: &View, stamped: &[Stamped], place: usize) -> String {
     let Stamped { node, values, .. } = &stamped[place];

@@ -3,7 +3,9 @@
 use super::super::declare::Invariant;
 use super::super::message::{Kind, now, since_start_us, stamp_text};
 use super::history::{Stamped, WAIT, WRITES};
-use super::{READ, View, WRITE, error_us, milliseconds, server};
+use super::{READ, View, WRITE, error_us, server};
+use crate::common::pictures::text::milliseconds;
+use crate::common::pictures::violations::is_violated;
 use crate::kit::*;
 use alloc::format;
 
@@ -15,7 +17,7 @@ const CLOCKS_MAX: usize = 3;
 fn clock(view: &View, id: NodeId, stamped: &[Stamped]) -> Lane {
     let (uncertainty_us, error_us) = (view.config().uncertainty_us, error_us(view, id));
     let interval = now(view.clocks_us(id).1, uncertainty_us);
-    let is_violated = view.violations().iter().any(|it| it.check == Invariant::Clock.index());
+    let is_violated = is_violated(view, Invariant::Clock);
     let chip = Chip::outlined(format!("±{}", duration_text(uncertainty_us)))
         .wrong_if(is_violated && error_us.unsigned_abs() > uncertainty_us);
     let is_seen = |it: &&Stamped| {

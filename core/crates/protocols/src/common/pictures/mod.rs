@@ -1,7 +1,8 @@
-//! Panels that the pictures of several protocols share.
+//! Parts and helpers that the pictures of several protocols share.
 
 pub(crate) mod log_strips;
 pub(crate) mod log_tapes;
 pub(crate) mod operations;
-pub(crate) mod quorum_table;
 pub(crate) mod sides;
+pub(crate) mod text;
+pub(crate) mod violations;

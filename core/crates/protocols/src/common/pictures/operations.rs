@@ -8,12 +8,19 @@ use alloc::format;
 /// Operations are looked for among this many of the latest.
 const SEARCHED_MAX: usize = 200;
 
+/// The latest operations of all clients, the newest first.
+pub(crate) fn recent<'a, P: Protocol>(
+    view: &WorldView<'a, P>,
+) -> impl Iterator<Item = &'a Operation> + use<'a, P> {
+    view.operations().iter().rev().take(SEARCHED_MAX)
+}
+
 /// A client's latest operations, the newest first.
 pub(crate) fn latest<'a, P: Protocol>(
     view: &WorldView<'a, P>,
     client: NodeId,
 ) -> impl Iterator<Item = &'a Operation> + use<'a, P> {
-    view.operations().iter().rev().take(SEARCHED_MAX).filter(move |it| it.id.client == client)
+    recent(view).filter(move |it| it.id.client == client)
 }
 
 /// The violation that a client's answer at this time caused.
@@ -23,6 +30,11 @@ pub(crate) fn violation_at<'a, P: Protocol>(
     time_us: u64,
 ) -> Option<&'a Violation> {
     view.violations().iter().find(|it| it.time_us == time_us && it.nodes.contains(&client))
+}
+
+/// Whether an operation's answer violated a check.
+pub(crate) fn is_wrong<P: Protocol>(view: &WorldView<P>, operation: &Operation) -> bool {
+    operation.returned_us.is_some_and(|it| violation_at(view, operation.id.client, it).is_some())
 }
 
 /// A client as a small square, with its latest operation and what came of it.
@@ -35,8 +47,7 @@ pub(crate) fn client<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Part {
         None if operation.given_up => "gave up".to_string(),
         None => "waiting".to_string(),
     };
-    let is_wrong = operation.returned_us.is_some_and(|it| violation_at(view, id, it).is_some());
-    let chip = Chip::outlined("").wrong_if(is_wrong);
+    let chip = Chip::outlined("").wrong_if(is_wrong(view, operation));
     Part::node(id, chip).title(&operation.request).subtitle(outcome)
 }
 
@@ -48,7 +59,12 @@ pub(crate) fn reply_label(reply: &ClientReply<impl core::fmt::Display>) -> Chip 
     }
 }
 
+/// The key of an operation such as `put x 1`.
+pub(crate) fn key(operation: &Operation) -> Option<&str> {
+    operation.request.split(' ').nth(1)
+}
+
 /// The key of the latest operation, which is the one that the replicas show.
 pub(crate) fn latest_key<P: Protocol>(view: &WorldView<P>) -> Option<Text> {
-    view.operations().last()?.request.split(' ').nth(1).map(Text::from)
+    key(view.operations().last()?).map(Text::from)
 }

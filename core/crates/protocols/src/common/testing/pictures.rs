@@ -1,5 +1,6 @@
 //! Helpers for the tests of pictures.
 
+use crate::kit::figure::Figure;
 use crate::kit::*;
 use happens_before::run::Run;
 use happens_before_sim::diagram::Panel;
@@ -9,6 +10,12 @@ pub(crate) fn diagram_at(text: &str, time_ms: u64) -> Diagram {
     let mut run = Run::new(text).expect("the scenario is valid");
     run.seek(ms(time_ms));
     run.diagram()
+}
+
+/// The values inside a part of a figure.
+pub(crate) fn texts<'a>(figure: &'a Figure, name: &str) -> Vec<&'a str> {
+    let texts = figure.inside(name).iter().map(|part| &*part.chip.text);
+    texts.filter(|text| !text.is_empty()).collect()
 }
 
 /// The table whose title starts with these words.

@@ -186,11 +186,6 @@ pub fn worker_row(queue: &Queue, cell: impl Fn(Chip) -> Part) -> Part {
     Part::row().with_all(queue.workers.iter().map(worker))
 }
 
-/// The first violation of a check, if there is one.
-pub fn violation<'a, P: Protocol>(view: &'a WorldView<P>, check: u8) -> Option<&'a Violation> {
-    view.violations().iter().find(|it| it.check == check)
-}
-
 /// A queue that leads to its server, in one shaded lane. Every second cell gives way on a phone.
 /// `cell` draws a request, or the blank that keeps its place.
 pub fn station(name: &str, queue: &Queue, cell: fn(Chip) -> Part, server: Part) -> Part {

@@ -13,7 +13,7 @@ use super::machine::Action;
 use super::message::{Kind, Message};
 use super::server::Server;
 use super::{Crdt, Node};
-use crate::common::pictures::quorum_table::latest_key;
+use crate::common::pictures::operations::latest_key;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;

@@ -3,7 +3,7 @@
 use super::super::declare::Event;
 use super::state::{entries, value_text};
 use super::{View, server};
-use crate::common::pictures::quorum_table::latest_key;
+use crate::common::pictures::operations::{latest, latest_key};
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
@@ -11,7 +11,6 @@ use happens_before_primitives::order::CompactSort;
 /// The track of each replica's steps. A point's dot is the value. Its labels are the key, the action,
 /// the sender of the message that caused it with the time of sending, and then the entries.
 const STEPS: &str = "steps";
-const OPERATIONS_SEARCHED_MAX: usize = 64;
 
 /// One state of a replica.
 pub(super) struct Step {
@@ -47,8 +46,8 @@ pub(in crate::crdt) fn observe(
     let received = history.received(receipt).map_or("", |chip| &chip.text);
     let action = match (count(Event::Update), count(Event::Merge), count(Event::Apply)) {
         (1.., ..) => {
-            let mut latest = view.operations().iter().rev().take(OPERATIONS_SEARCHED_MAX);
-            let own = latest.find(|it| it.id.client == receipt.peer && it.returned_us.is_none());
+            let mut latest = latest(view, receipt.peer);
+            let own = latest.find(|it| it.returned_us.is_none());
             match own.map(|it| without_key(&it.request)) {
                 Some(action) if action.starts_with("increment ") => {
                     action.replace("increment ", "+")

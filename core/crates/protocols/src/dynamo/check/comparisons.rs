@@ -5,6 +5,7 @@
 use super::super::declare::{Event, Invariant};
 use super::super::merkle::Place;
 use super::super::message::Message;
+use super::super::picture::KeyCache;
 use super::super::wire::{self, Hashes};
 use super::super::{Node, Server};
 use crate::draw::StableHasher;
@@ -53,6 +54,7 @@ pub struct Comparisons {
     /// The round that the picture follows.
     shown: u64,
     pub has_loaded_keys: bool,
+    pub key_cache: KeyCache,
     /// The rounds that were taken for lost.
     dropped: BTreeSet<u64>,
     /// One of them went on after all, so its decisions were not checked.
@@ -99,6 +101,7 @@ impl Comparisons {
         effects: &[EffectOf<Node>],
         found: &mut Vec<Violation>,
     ) {
+        self.key_cache.clear();
         let mut event = None;
         for effect in effects {
             match effect {
@@ -226,6 +229,7 @@ impl Comparisons {
 
     /// Stops following the rounds of a server that has gone down.
     pub fn abandon(&mut self, node: NodeId) {
+        self.key_cache.clear();
         self.rounds.iter_mut().for_each(|it| it.is_over |= it.servers.contains(&node));
     }
 

@@ -5,7 +5,8 @@ use super::super::declare::Event;
 use super::super::message::Message;
 use super::super::wire::{self, Kind};
 use super::super::{Client, Version};
-use super::{View, client, homes, object_chip, operations, server, value_chip};
+use super::{View, client, homes, object_chip, server, value_chip};
+use crate::common::pictures::operations::latest_key;
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
@@ -85,7 +86,7 @@ pub(in super::super) fn observe(
 }
 
 fn observe_versions(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
-    let Some(key) = operations::latest_key(view) else { return };
+    let Some(key) = latest_key(view) else { return };
     let versions: Vec<Held> = match server(view, id) {
         Some(server) => server.object(&key).versions().map(described).collect(),
         None if events.iter().any(|it| it.what == TraceEventKind::Wipe) => Vec::new(),

@@ -2,6 +2,7 @@
 //! holds, and `trees` a round of anti-entropy. In the first two, colour is the value.
 
 mod history;
+mod key_index;
 mod keys;
 mod operations;
 mod quorums;
@@ -9,9 +10,11 @@ mod ring;
 mod trees;
 
 pub(super) use history::observe;
+pub(super) use key_index::KeyCache;
 
 use super::message::Message;
 use super::{Client, Dynamo, Node, Object, Quorum, Server, wire};
+use crate::common::pictures::text::{counted, shortened};
 use crate::kit::*;
 use alloc::format;
 
@@ -44,20 +47,7 @@ fn colour_of(value: &str) -> u64 {
 }
 
 fn brief(text: &str) -> String {
-    match text.chars().count() {
-        ..=CHARACTERS_MAX => text.into(),
-        _ => text.chars().take(CHARACTERS_MAX - 1).chain(['…']).collect(),
-    }
-}
-
-/// "1 key", "2 hashes" or "1,000 keys".
-fn count(count: usize, noun: &str) -> String {
-    let plural = if noun.ends_with('h') { "es" } else { "s" };
-    match count {
-        1 => format!("1 {noun}"),
-        ..1_000 => format!("{count} {noun}{plural}"),
-        _ => format!("{},{:03} {noun}{plural}", count / 1_000, count % 1_000),
-    }
+    shortened(text, CHARACTERS_MAX)
 }
 
 fn value_chip(value: Option<&str>) -> Chip {
@@ -85,7 +75,7 @@ pub(super) fn label(message: &wire::Message) -> Option<Chip> {
         let value = object_chip(object);
         Chip::outlined(format!("{verb} {}{rest}", value.text)).colour(value.colour)
     };
-    let keys = |keys: usize| Chip::outlined(count(keys, "key")).colour(keys::DIFFERS);
+    let keys = |keys: usize| Chip::outlined(counted(keys, "key")).colour(keys::DIFFERS);
     Some(match message {
         wire::Message::Hashes(it) => Chip::outlined(trees::hashes_text(it)),
         wire::Message::Leaves(it) => keys(it.objects.len()),
@@ -148,6 +138,16 @@ mod tests {
         let note = &figure.notes[0];
         assert_eq!((&*note.at, &*note.text), ("c3-result", "c2 had already read 1."));
         assert!(note.is_wrong && figure.part("c3-result").is_some_and(|it| it.chip.is_wrong));
+    }
+
+    #[test]
+    fn the_merkle_trees_do_not_depend_on_which_frames_were_drawn_before() {
+        let text = include_str!("../scenarios/merkle-tree.hb");
+        let mut run = happens_before::run::Run::new(text).unwrap();
+        for time_ms in (0..1_500).step_by(50) {
+            run.seek(ms(time_ms));
+            assert_eq!(run.diagram().figure, diagram_at(text, time_ms).figure, "at {time_ms} ms");
+        }
     }
 
     #[test]

@@ -1,27 +1,11 @@
 //! The clients' operations in the pictures: their results, their history, and why one is wrong.
 
 use super::{View, brief, colour_of, sizes};
+use crate::common::pictures::operations::{self, key, recent};
 use crate::kit::figure::{Note, PartName};
 use crate::kit::*;
 use crate::world::Operation;
 use alloc::format;
-
-/// Operations are looked for among so many of the latest.
-const SEARCHED_MAX: usize = 100;
-
-/// The latest operations, newest first.
-pub(super) fn latest<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Operation> {
-    view.operations().iter().rev().take(SEARCHED_MAX)
-}
-
-fn key(operation: &Operation) -> Option<&str> {
-    operation.request.split(' ').nth(1)
-}
-
-/// The key of the latest operation, which is the one that the servers show.
-pub(super) fn latest_key(view: &View) -> Option<Text> {
-    key(view.operations().last()?).map(Text::from)
-}
 
 pub(super) fn is_read(operation: &Operation) -> bool {
     operation.request.starts_with("get ")
@@ -39,12 +23,9 @@ pub(super) fn colour(operation: &Operation) -> u64 {
     }
 }
 
-/// Whether its reply violated a check.
+/// Whether it is a read whose reply violated a check.
 pub(super) fn is_wrong(view: &View, operation: &Operation) -> bool {
-    let is_its = |it: &Violation| {
-        Some(it.time_us) == operation.returned_us && it.nodes.contains(&operation.id.client)
-    };
-    is_read(operation) && view.violations().iter().any(is_its)
+    is_read(operation) && operations::is_wrong(view, operation)
 }
 
 /// The answer, or that there is none.
@@ -60,7 +41,7 @@ pub(super) fn result(view: &View, operation: &Operation) -> Chip {
 
 /// The last operation on the same key that had finished with another value when this one began.
 fn contradicted<'a>(view: &View<'a>, read: &Operation) -> Option<&'a Operation> {
-    let earlier = latest(view).filter(|it| {
+    let earlier = recent(view).filter(|it| {
         it.returned_us.is_some_and(|us| us <= read.invoked_us)
             && key(it) == key(read)
             && value(it) != value(read)
@@ -87,7 +68,7 @@ pub(super) fn history(view: &View) -> Lanes {
     let mut lanes = Lanes::history(view, colour);
     lanes.subtitle = sizes(view);
     let arrow =
-        latest(view).find(|it| is_wrong(view, it) && !it.answer.contains(" | ")).and_then(|read| {
+        recent(view).find(|it| is_wrong(view, it) && !it.answer.contains(" | ")).and_then(|read| {
             let earlier = contradicted(view, read).filter(|it| it.id.client != read.id.client)?;
             let from = (lanes.lane_of(earlier.id.client)?, earlier.returned_us?);
             Some((from, (lanes.lane_of(read.id.client)?, read.invoked_us)))

@@ -4,6 +4,7 @@
 use super::super::wire::Kind;
 use super::history::{self, Replies};
 use super::{QUORUMS, View, brief, colour_of, homes, operations, server};
+use crate::common::pictures::operations::{latest_key, recent};
 use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use crate::world::Operation;
@@ -85,7 +86,7 @@ impl Line<'_> {
 fn lines<'a>(view: &View<'a>, past: &Past) -> Vec<Line<'a>> {
     let shown: Vec<NodeId> = view.clients().take(CLIENTS_MAX).collect();
     let (mut lines, mut has_room): (Vec<Line>, _) = (Vec::new(), shown.len() < ROWS_WANTED);
-    for operation in operations::latest(view).filter(|it| shown.contains(&it.id.client)) {
+    for operation in recent(view).filter(|it| shown.contains(&it.id.client)) {
         let is_latest = lines.iter().all(|it| it.operation.id.client != operation.id.client);
         if is_latest || core::mem::take(&mut has_room) {
             lines.insert(
@@ -128,7 +129,7 @@ fn overlap(view: &View, lines: &[Line], columns: &[NodeId]) -> Option<Note> {
 }
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
-    let (key, lines) = (operations::latest_key(view), lines(view, past));
+    let (key, lines) = (latest_key(view), lines(view, past));
     let mut columns: Vec<NodeId> = view.servers().collect();
     if let Some(key) = key.as_ref().filter(|_| columns.len() > COLUMNS_MAX) {
         columns = view.config().ring(key, view.kernel().servers).collect();

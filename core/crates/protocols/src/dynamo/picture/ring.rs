@@ -5,6 +5,8 @@ use super::super::declare::Invariant;
 use super::super::wire::Kind;
 use super::history::{self, Held};
 use super::{RING, View, brief, colour_of, homes, operations, server};
+use crate::common::pictures::operations::{latest, latest_key, recent};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -69,7 +71,7 @@ impl Holder {
 
 fn client(view: &View, id: NodeId) -> Part {
     let frame = Part::frame("Client").of(id).small();
-    let Some(operation) = operations::latest(view).find(|it| it.id.client == id) else {
+    let Some(operation) = latest(view, id).next() else {
         return frame;
     };
     let result = Part::cell(operations::result(view, operation)).small();
@@ -129,8 +131,7 @@ fn sides(view: &View, holders: &[Holder], key: &Text) -> Part {
 }
 
 fn violation(view: &View, holders: &[Holder]) -> Option<Note> {
-    let violated = |check: Invariant| view.violations().iter().find(|it| it.check == check.index());
-    if let Some(violation) = violated(Invariant::Handoff) {
+    if let Some(violation) = violation_of(view, Invariant::Handoff) {
         let note = Note::new(
             *violation.nodes.first()?,
             "Hint deleted too early",
@@ -138,16 +139,15 @@ fn violation(view: &View, holders: &[Holder]) -> Option<Note> {
         );
         return Some(note.wrong_if(true));
     }
-    if let Some(violation) = violated(Invariant::Survives) {
+    if let Some(violation) = violation_of(view, Invariant::Survives) {
         let mut replaced =
             holders.iter().flat_map(|it| it.replaced.iter().map(move |old| (it.id, &old.0)));
         let (id, value) = replaced.find(|(_, value)| violation.statement.contains(*value))?;
         let title = format!("{} is lost", brief(value));
         return Some(Note::new(id, title, "Its write was acknowledged.").wrong_if(true));
     }
-    let read = operations::latest(view).find(|it| operations::is_wrong(view, it))?;
-    let is_shown =
-        operations::latest(view).find(|it| it.id.client == read.id.client)?.id == read.id;
+    let read = recent(view).find(|it| operations::is_wrong(view, it))?;
+    let is_shown = latest(view, read.id.client).next()?.id == read.id;
     let at = format!("{}-result", view.name(read.id.client));
     Some(match is_shown {
         true => operations::note(view, read, at),
@@ -163,18 +163,18 @@ fn remark(view: &View, holders: &[Holder]) -> Option<Note> {
     if let Some(holder) = holders.iter().find(|it| it.held.len() > 1) {
         return Some(Note::new(holder.id, "Siblings", "Neither write has seen the other."));
     }
-    let write = operations::latest(view).find(|it| !operations::is_read(it))?;
+    let write = recent(view).find(|it| !operations::is_read(it))?;
     let lacks = |it: &&Holder| {
         it.is_home
             && it.held.iter().all(|(value, _)| !write.request.ends_with(&format!(" {value}")))
     };
-    let is_shown = write.request.split(' ').nth(1) == operations::latest_key(view).as_deref();
+    let is_shown = write.request.split(' ').nth(1) == latest_key(view).as_deref();
     let stale = holders.iter().find(lacks).filter(|_| is_shown && write.returned_us.is_some())?;
     Some(Note::new(stale.id, "Missed the write", ""))
 }
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
-    let key = operations::latest_key(view).unwrap_or_else(|| "".into());
+    let key = latest_key(view).unwrap_or_else(|| "".into());
     let holders: Vec<Holder> = view.servers().map(|id| Holder::of(view, past, id, &key)).collect();
     let groups = &view.kernel().links.groups;
     let is_split = groups.iter().any(|&group| group > 1);

@@ -4,13 +4,16 @@
 use super::super::check::comparisons::Comparison;
 use super::super::merkle::Place;
 use super::super::wire::{Hashes, Kind};
-use super::keys::{DIFFERS, Keys};
-use super::{ANTI_ENTROPY, View, client, count};
+use super::key_index::Keys;
+use super::keys::DIFFERS;
+use super::{ANTI_ENTROPY, View, client};
+use crate::common::pictures::text::counted;
 use crate::kit::figure::{
     Connector, Direction, Element, ElementKind, Figure, Note, Part, PartName,
 };
 use crate::kit::*;
 use alloc::format;
+use core::ops::RangeInclusive;
 
 /// A tree of at most this depth is drawn in full.
 const FULL_DEPTH_MAX: u8 = 3;
@@ -22,7 +25,7 @@ const EXCHANGES_MAX: usize = 4;
 pub(super) fn hashes_text(hashes: &Hashes) -> String {
     match (hashes.level, hashes.nodes.len()) {
         (0, 1) => "root hash".into(),
-        (_, nodes) => count(nodes, "hash"),
+        (_, nodes) => counted(nodes, "hash"),
     }
 }
 
@@ -35,7 +38,7 @@ fn port_name(side: usize, at: usize) -> String {
 struct Round<'a> {
     view: &'a View<'a>,
     comparison: Option<&'a Comparison>,
-    keys: Keys<'a>,
+    keys: Rc<Keys>,
     depth: u8,
     /// The leaf whose keys are listed.
     leaf: Place,
@@ -70,8 +73,10 @@ impl Round<'_> {
         self.leaf.index >> (self.depth - level)
     }
 
-    fn is_below(&self, level: u8, index: u16) -> impl Fn(Place) -> bool {
-        move |it| it.range == self.leaf.range && it.index >> (self.depth - level) == index
+    fn leaves_below(&self, level: u8, index: u16) -> RangeInclusive<Place> {
+        let height = self.depth - level;
+        let first = Place { index: index << height, ..self.leaf };
+        first..=Place { index: first.index | ((1 << height) - 1), ..first }
     }
 
     /// Such as "n1-root", or "n1-2-3" for the fourth node on level 2.
@@ -115,7 +120,7 @@ impl Round<'_> {
             match usize::from(deepest - top - 1) {
                 0 => Part::tree(Direction::Column, root, end),
                 left_out => {
-                    let chip = Chip::outlined(count(left_out, "level")).colour(DIFFERS);
+                    let chip = Chip::outlined(counted(left_out, "level")).colour(DIFFERS);
                     let between = Part::cell(chip).small().marked_if(true);
                     Part::tree(
                         Direction::Column,
@@ -126,10 +131,11 @@ impl Round<'_> {
             }
         } else {
             let keys = match self.depth <= FULL_DEPTH_MAX {
-                true => self.keys.squares(side, self.is_below(level, index)),
-                false => {
-                    Part::text(count(self.keys.count_at(side, self.is_below(level, index)), "key"))
-                }
+                true => self.keys.squares(side, self.leaves_below(level, index)),
+                false => Part::text(counted(
+                    self.keys.count_at(side, self.leaves_below(level, index)),
+                    "key",
+                )),
             };
             Part::tree(Direction::Column, root, [keys.optional()])
         };
@@ -144,16 +150,16 @@ impl Round<'_> {
     fn replica(&self, side: usize) -> Part {
         let (id, keys) = (self.keys.servers[side], &self.keys);
         let frame =
-            Part::frame("Replica").of(id).subtitle(count(keys.count_at(side, |_| true), "key"));
+            Part::frame("Replica").of(id).subtitle(counted(keys.replicas[side].keys.len(), "key"));
         if !self.view.config().uses_trees {
-            let list = keys.list(self.view, side, |_| true).named(self.box_name(side));
+            let list = keys.list(self.view, side, None).named(self.box_name(side));
             return frame.with(keys.block(side)).with(list);
         }
-        let is_inside = |it| it == self.leaf;
         let title = format!("Leaf {} of {}", self.leaf.index + 1, 1 << self.depth);
-        let title = Part::heading(title).subtitle(count(keys.count_at(side, is_inside), "key"));
+        let title = Part::heading(title)
+            .subtitle(counted(keys.count_at(side, self.leaf..=self.leaf), "key"));
         let leaf = Part::frame("").small().named(self.box_name(side)).direction(Direction::Row);
-        let leaf = leaf.with(title).with(keys.list(self.view, side, is_inside));
+        let leaf = leaf.with(title).with(keys.list(self.view, side, Some(self.leaf)));
         let port = |at| Part::cell(Chip::plain("")).small().named(port_name(side, at)).optional();
         let ports = Part::column().optional().spaced_for("root hash");
         let line = |mut parts: [Part; 2]| {
@@ -173,7 +179,8 @@ impl Round<'_> {
                 .filter(|it| it.1 > 0 || comparison.keys[1 - turn].is_none())
         };
         for (turn, keys) in [0, 1].into_iter().filter_map(sent) {
-            let (from, label) = (side_of(turn), Chip::settled(count(keys, "key")).colour(DIFFERS));
+            let (from, label) =
+                (side_of(turn), Chip::settled(counted(keys, "key")).colour(DIFFERS));
             let [start, end] = [from, 1 - from].map(|side| match self.view.config().uses_trees {
                 true => PartName::from(port_name(side, EXCHANGES_MAX)),
                 false => PartName::from(servers[side]),
@@ -198,7 +205,7 @@ impl Round<'_> {
     }
 
     fn note(&self) -> Option<Note> {
-        let differing = self.keys.all.iter().filter(|it| it.differs).count();
+        let differing = self.keys.differing;
         let key = format!("{}-key", self.view.name(self.keys.servers[1]));
         let is_equal = |it: &Finding| it.differs == Some(false);
         let mut levels = (0..=self.depth).filter_map(|level| {
@@ -208,7 +215,7 @@ impl Round<'_> {
         });
         let equal = levels.next().map(|(level, index, finding)| {
             let at = self.name(1, level, index);
-            let keys = count(self.keys.count_at(1, self.is_below(level, index)), "key");
+            let keys = counted(self.keys.count_at(1, self.leaves_below(level, index)), "key");
             match finding.is_wrong && differing > 0 {
                 true => Note::new(at, "Equal hashes, but the data differs", "").wrong_if(true),
                 false => {
@@ -226,7 +233,7 @@ impl Round<'_> {
 /// The first leaf below the first node that differs on the deepest level where any does, unless
 /// the key that the figure is about is below that node too.
 fn followed_leaf(comparison: Option<&Comparison>, keys: &Keys, depth: u8) -> Place {
-    let subject = keys.subject().map(|it| it.place);
+    let subject = keys.subject.as_ref().map(|it| it.place);
     let levels = comparison.into_iter().flat_map(|it| it.levels.iter().rev());
     let mut ends = levels.filter(|it| it.sent.depth == depth).filter_map(|level| {
         let shift = depth - level.sent.level;

@@ -1,6 +1,7 @@
 //! Single requests: the allowance that they use up, and the row of those that passed or were refused.
 
 use super::*;
+use crate::common::pictures::violations::is_violated;
 
 /// A client's requests that have passed, and those that were over its limit.
 const PASSED: &str = "passed";
@@ -74,7 +75,7 @@ fn excess((from_us, to_us, count): (u64, u64, u64), quota: Quota) -> u64 {
 fn requests(view: &View, past: &Past, id: NodeId) -> (Part, Option<(String, String, Chip)>) {
     let (quota, passed, name) = (view.config().quota, past.points(PASSED, id), view.name(id));
     let burst = burst(&passed, quota);
-    let is_wrong = violation(view, Invariant::Limit.index()).is_some()
+    let is_wrong = is_violated(view, Invariant::Limit)
         && burst.is_some_and(|it| excess(it, quota) > secs(quota.burst));
     let mut all = [passed, past.points(REFUSED, id)].concat();
     all.order_by_key(|point| point.time_us);

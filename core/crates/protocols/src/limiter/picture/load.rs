@@ -1,6 +1,7 @@
 //! Streams of requests: what each client sends, what the gateways pass, and the backend's queue.
 
 use super::*;
+use crate::common::pictures::violations::violation_of;
 use crate::common::traffic::load::Spread;
 use crate::common::traffic::picture::{Rates, queue_and_workers, stream};
 use crate::common::traffic::tally::series;
@@ -118,7 +119,7 @@ fn arrows(view: &View) -> Vec<Connector> {
 
 /// A client that is served more than its limit allows.
 fn excess(view: &View) -> Option<Note> {
-    violation(view, Invariant::Limit.index())?;
+    violation_of(view, Invariant::Limit)?;
     let rates = view.checker().accounts.iter().map(|it| it.served.per_second(view.now_us()));
     let ((rate, id), limit) = (rates.zip(view.clients()).max()?, view.config().quota.per_second);
     (rate > limit)

@@ -9,7 +9,7 @@ pub(super) use calls::observe;
 use super::declare::{Config, Fallback, Invariant, Rule, Sharing};
 use super::message::{Kind, Message, Outcome};
 use super::{Limiter, Node};
-use crate::common::traffic::picture::{rounded, token, violation};
+use crate::common::traffic::picture::{rounded, token};
 use crate::common::traffic::rate_limit::{Decision, Quota};
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;

@@ -57,10 +57,6 @@ fn leaders<'a>(view: &'a View) -> Vec<(NodeId, &'a Server)> {
     leaders
 }
 
-fn is_violated(view: &View, check: Invariant) -> bool {
-    view.violations().iter().any(|violation| violation.check == check.index())
-}
-
 /// What is left of a lease by a leader's clock.
 fn lease_left_us(view: &View, id: NodeId, lock: &str) -> Option<u64> {
     let (until_us, is_monotonic) = server(view, id)?.lease_until(&lock.into())?;

@@ -2,9 +2,10 @@
 
 use super::super::Server;
 use super::super::declare::Invariant;
-use super::{View, is_violated, leaders, lease_left_us, owner, server};
+use super::{View, leaders, lease_left_us, owner, server};
 use crate::common::files::picture::{self as files, Subjects};
 use crate::common::files::store_picture::token_chip;
+use crate::common::pictures::violations::is_violated;
 use crate::fencing::Token;
 use crate::kit::figure::{Direction, Part};
 use crate::kit::*;

@@ -4,7 +4,8 @@
 use super::super::Client;
 use super::super::declare::Invariant;
 use super::history::REFUSED;
-use super::{View, client, clients, is_violated, leaders, service, store};
+use super::{View, client, clients, leaders, service, store};
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;

@@ -4,6 +4,7 @@ use super::super::declare::Event;
 use super::super::message::Kind as MessageKind;
 use super::super::{Context as Vector, Kind, Node, Replica, Write};
 use super::{View, colour, replica, time_text, vector_text};
+use crate::common::pictures::operations;
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
@@ -13,8 +14,6 @@ use happens_before_primitives::order::CompactSort;
 const ARRIVALS: &str = "arrivals";
 /// The key of a replica's latest arrival, and the IDs of the writes that it then stored under it.
 const ON_DISK: &str = "on disk";
-/// A request is looked for among this many of the latest operations.
-const OPERATIONS_SEARCHED_MAX: usize = 200;
 /// At most this many siblings of a key are drawn at one replica.
 const SIBLINGS_MAX: usize = 4;
 
@@ -103,7 +102,7 @@ fn copy(view: &View, replica: &Replica, from: NodeId, key: &str, write: &Write) 
 
 /// A client's open request with this verb, without the verb.
 fn request<'a>(view: &'a View, client: NodeId, verb: &str) -> Option<&'a str> {
-    let latest = view.operations().iter().rev().take(OPERATIONS_SEARCHED_MAX);
+    let latest = operations::recent(view);
     let open =
         latest.filter(|it| it.id.client == client && it.returned_us.is_none() && !it.given_up);
     open.last()?.request.strip_prefix(verb)

@@ -4,6 +4,7 @@
 use super::super::declare::Invariant;
 use super::super::{Ballot, Role, Server};
 use super::{View, server};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Figure, Note, PartName};
 use crate::kit::*;
 use alloc::format;
@@ -88,7 +89,7 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
     let mut lanes = Lanes::history(view, |_| 0);
     lanes.lanes.splice(0..0, view.servers().map(|id| lease_lane(view, past, id)));
     (lanes.title, lanes.subtitle) = ("Leases".into(), "in true time; colour is the ballot".into());
-    let stale = view.violations().iter().find(|it| it.check == Invariant::Linearizable.index());
+    let stale = violation_of(view, Invariant::Linearizable);
     let stale = stale.and_then(|it| it.nodes.first()).map(|&client| {
         let at = format!("{}{}", PartName::RED_OR, view.name(client));
         Note::new(at, "Stale read", "A newer write had already completed.").wrong_if(true)

@@ -3,6 +3,7 @@
 use super::super::block::{BlockId, FULL_WORK, Payment};
 use super::forest::{Forest, Shown};
 use super::{Deposit, View, colour, history, payment_text};
+use crate::common::pictures::text::counted;
 use crate::kit::figure::{Direction, Part};
 use crate::kit::*;
 use alloc::format;
@@ -70,8 +71,7 @@ impl<'a> Chains<'a> {
                 0 => "abandoned".into(),
                 above => format!("was {} blocks deep", above + 1),
             },
-            1 => "1 confirmation".into(),
-            count => format!("{count} confirmations"),
+            count => counted(count as usize, "confirmation"),
         })
     }
 

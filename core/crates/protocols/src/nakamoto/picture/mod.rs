@@ -14,6 +14,8 @@ use super::declare::Invariant;
 use super::message::{Kind, Message};
 use super::miner::Miner;
 use super::{Nakamoto, Node};
+use crate::common::pictures::operations;
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::format;
@@ -60,8 +62,7 @@ struct Deposit {
 }
 
 fn deposit(view: &View, client: NodeId) -> Option<Deposit> {
-    let mut latest = view.operations().iter().rev().take(200);
-    let operation = latest.find(|operation| operation.id.client == client)?;
+    let operation = operations::latest(view, client).next()?;
     let coin: u32 = operation.request.rsplit(' ').next()?.parse().ok()?;
     let is_accepted = operation.answer == "confirmed";
     let ledger = node_of(view, client).and_then(|node| Some(&miner(view, node)?.ledger));
@@ -73,7 +74,7 @@ fn deposit(view: &View, client: NodeId) -> Option<Deposit> {
         payment: Payment { coin, payee: client },
         is_accepted,
         is_refused: operation.answer == "refused",
-        is_undone: is_accepted && is_gone && notes::is_violated(view, Invariant::Final),
+        is_undone: is_accepted && is_gone && is_violated(view, Invariant::Final),
     })
 }
 

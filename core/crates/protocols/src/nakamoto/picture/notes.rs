@@ -5,13 +5,10 @@ use super::super::declare::Invariant;
 use super::chains::Chains;
 use super::forest::Shown;
 use super::{Deposit, View, miners};
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Connector, Figure, Note};
 use crate::kit::*;
 use alloc::format;
-
-pub fn is_violated(view: &View, check: Invariant) -> bool {
-    view.violations().iter().any(|it| it.check == check.index())
-}
 
 /// Joins a client's payment to another one of the same coin, and explains a payment that is undone.
 fn double_spend(figure: Figure, view: &View, chains: &Chains, deposit: &Deposit) -> Figure {

@@ -1,14 +1,7 @@
 //! What the picture shows at telling instants.
 
-use crate::common::testing::pictures::diagram_at;
-use crate::kit::figure::Figure;
+use crate::common::testing::pictures::{diagram_at, texts};
 use crate::kit::*;
-
-/// The values inside a part.
-fn texts<'a>(figure: &'a Figure, name: &str) -> Vec<&'a str> {
-    let texts = figure.inside(name).iter().map(|part| &*part.chip.text);
-    texts.filter(|text| !text.is_empty()).collect()
-}
 
 const DOUBLE_SPEND: &str = include_str!("../scenarios/double-spend.hb");
 

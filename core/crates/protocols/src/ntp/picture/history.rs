@@ -2,7 +2,8 @@
 
 use super::super::declare::{Event, Invariant};
 use super::super::message::Kind;
-use super::{View, colour, error_us, host, is_source, milliseconds, server, without_microseconds};
+use super::{View, colour, error_us, host, is_source, server, without_microseconds};
+use crate::common::pictures::text::milliseconds;
 use crate::kit::*;
 use crate::world::WALL_START_US;
 use alloc::format;

@@ -52,10 +52,6 @@ fn without_microseconds(time_of_day: &str) -> String {
     time_of_day[..time_of_day.len().saturating_sub(3)].to_string()
 }
 
-fn milliseconds(us: i64) -> String {
-    format!("{} ms", (us / 100) as f64 / 10.0)
-}
-
 /// Whether a node has violated a check at this time or later.
 fn violates(view: &View, id: NodeId, check: Invariant, since_us: u64) -> bool {
     let mut recent = view.violations().iter().filter(|it| it.time_us >= since_us);

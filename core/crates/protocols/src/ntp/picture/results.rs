@@ -3,11 +3,11 @@
 use super::super::Rule;
 use super::super::declare::Invariant;
 use super::history::sampled_us;
-use super::{HOST, View, host, milliseconds, server, violates, without_microseconds};
+use super::{HOST, View, host, server, violates, without_microseconds};
+use crate::common::pictures::text::milliseconds;
 use crate::kit::figure::Part;
 use crate::kit::*;
 use crate::stamps::wall_text;
-use alloc::format;
 
 /// Readings are looked for among this many of the latest operations.
 const OPERATIONS_SEARCHED_MAX: usize = 40;

@@ -14,13 +14,13 @@ use super::database::Database;
 use super::declare::{Invariant, Mode};
 use super::message::{Kind, Message, Notice, Outcome, Step};
 use super::{Node, Outbox};
+use crate::common::pictures::operations;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Part};
 use crate::kit::*;
 use alloc::format;
 
 const FIGURES: [&str; 2] = ["pipeline", "timeline"];
-/// A client's latest operation is looked for among so many.
-const OPERATIONS_MAX: usize = 100;
 
 type View<'a> = WorldView<'a, Outbox>;
 
@@ -40,7 +40,7 @@ fn consumer<'a>(view: &'a View) -> Option<&'a Consumer> {
 
 /// The change that has violated a check.
 fn culprit(view: &View, check: Invariant) -> Option<u32> {
-    Some(view.violations().iter().find(|it| it.check == check.index())?.index as u32)
+    Some(violation_of(view, check)?.index as u32)
 }
 
 fn event_chip(fill: Fill, number: u32) -> Chip {
@@ -84,8 +84,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
 }
 
 fn client(view: &View, id: NodeId) -> Part {
-    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
-    let state = latest.find(|it| it.id.client == id).map(|it| match it.returned_us {
+    let state = operations::latest(view, id).next().map(|it| match it.returned_us {
         Some(_) => format!("{} → {}", it.request, it.answer),
         None if it.given_up => "no reply".to_string(),
         None => it.request.clone(),

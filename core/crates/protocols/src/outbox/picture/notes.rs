@@ -3,6 +3,7 @@
 use super::super::declare::{Invariant, Search};
 use super::history::APPLIED;
 use super::{View, culprit};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::Note;
 use crate::kit::*;
 use alloc::format;
@@ -43,7 +44,7 @@ pub(super) fn notes(view: &View, past: &Past) -> Vec<Note> {
     let (config, mut notes) = (view.config(), Vec::new());
     let mut checks = view.violations().iter().filter_map(|it| Invariant::at(it.check));
     let wrong = checks.find_map(|check| explain(view, check, culprit(view, check)?));
-    let stale = view.violations().iter().find(|it| it.check == Invariant::OwnWrites.index());
+    let stale = violation_of(view, Invariant::OwnWrites);
     let stale = stale.and_then(|it| it.nodes.first()).map(|&client| {
         Note::new(client, "It misses its own write", "The view was behind the log.")
     });

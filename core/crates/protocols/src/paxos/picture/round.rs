@@ -5,6 +5,7 @@ use super::super::declare::Invariant;
 use super::super::message::{Ballot, Kind};
 use super::{LATEST, PROPOSAL, REPLY, View, ballots, pair, server};
 use crate::common::pictures::operations;
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -95,7 +96,7 @@ fn note(view: &View) -> Option<Note> {
         id.map(|id| accepted_name(view, id))
     };
     if let Some(cell) = find(|chip| chip.is_wrong) {
-        let is_second = view.violations().iter().any(|it| it.check == Invariant::Agreement.index());
+        let is_second = is_violated(view, Invariant::Agreement);
         let title = if is_second { "Two values are chosen" } else { "A conflicting value" };
         let text = format!("{} was already chosen.", value.text);
         return Some(Note::new(cell, title, text).wrong_if(true));

@@ -5,6 +5,7 @@ use super::super::message::Kind;
 use super::history::{LOST, Voters, entries, track_of};
 use super::{View, label, replica};
 use crate::common::parts::traitor;
+use crate::common::pictures::text::counted;
 use crate::kit::figure::{Connector, Part};
 use crate::kit::*;
 use alloc::format;
@@ -111,8 +112,7 @@ impl Hop {
 pub fn heading(title: &str, hops: &[Hop]) -> Part {
     let count = match hops.len() {
         0 => "none yet".into(),
-        1 => "1 message".into(),
-        count => format!("{count} messages"),
+        count => counted(count, "message"),
     };
     Part::heading(title).subtitle(count).named(title)
 }

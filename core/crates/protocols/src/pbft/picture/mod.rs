@@ -13,6 +13,7 @@ pub(super) use history::observe;
 use super::message::{Kind, Message, PrePrepare};
 use super::replica::Replica;
 use super::{Node, Pbft};
+use crate::common::pictures::text::shortened;
 use crate::kit::*;
 
 type View<'a> = WorldView<'a, Pbft>;
@@ -33,10 +34,7 @@ fn replica<'a>(view: &'a View, id: NodeId) -> Option<&'a Replica> {
 }
 
 fn brief(text: &str) -> String {
-    if text.chars().count() <= TEXT_MAX {
-        return text.to_string();
-    }
-    text.chars().take(TEXT_MAX - 1).chain(['…']).collect()
+    shortened(text, TEXT_MAX)
 }
 
 fn request_text(pre_prepare: &PrePrepare) -> String {

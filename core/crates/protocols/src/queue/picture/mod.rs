@@ -12,6 +12,7 @@ use super::declare::{Invariant, Rule};
 use super::message::{Answer, Kind, Message};
 use super::routing::pattern_text;
 use super::{MessageQueue, Node, broker_id};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part, PartName};
 use crate::kit::*;
 use alloc::format;
@@ -35,7 +36,7 @@ fn chip(fill: Fill, number: u32) -> Chip {
 
 /// The message that has violated a check.
 fn culprit(view: &View, check: Invariant) -> Option<u32> {
-    let violation = view.violations().iter().find(|it| it.check == check.index())?;
+    let violation = violation_of(view, check)?;
     Some(violation.index as u32)
 }
 

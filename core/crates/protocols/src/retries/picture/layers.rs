@@ -1,6 +1,8 @@
 //! A chain of services, each with a square for every request that has reached it.
 
 use super::*;
+use crate::common::pictures::text::counted;
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::Direction;
 use crate::retries::declare::Invariant;
 
@@ -24,7 +26,7 @@ fn squares(count: u64, first: u64, expected: u64) -> Part {
 pub(super) fn diagram(view: &View) -> Diagram {
     let (tiers, config) = (tiers(view), view.config());
     let (first, last) = (received(view, &tiers[0]), tiers.len() - 1);
-    let is_multiplied = violation(view, Invariant::Amplification.index()).is_some();
+    let is_multiplied = is_violated(view, Invariant::Amplification);
     let node = |depth: usize, id: NodeId| {
         let frame = match view.config_of(id).error_percent {
             _ if depth < last => caller(view, id, false),
@@ -33,8 +35,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
         };
         let (count, expected) =
             (received(view, &[id]), u64::from(config.attempts).pow(depth as u32));
-        let words =
-            Part::heading(format!("{count} request{}", if count == 1 { "" } else { "s" })).large();
+        let words = Part::heading(counted(count as usize, "request")).large();
         frame
             .direction(Direction::Across)
             .with(words)

@@ -1,6 +1,7 @@
 //! The servers' queues, with the requests that nobody waits for any more, above the load over time.
 
 use super::*;
+use crate::common::pictures::violations::is_violated;
 use crate::retries::declare::Invariant;
 
 const SLOTS: usize = 16;
@@ -64,7 +65,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
 
     let replies = rates.between(&servers, &callers, &[Kind::Reply.index()]);
     let is_late = replies > 0 && view.meter().read(Measure::Goodput, view.now_us()) == Some(0);
-    let is_storm = is_late && violation(view, Invariant::Recovery.index()).is_some();
+    let is_storm = is_late && is_violated(view, Invariant::Recovery);
     let chip = Chip::outlined(if is_late { "too late" } else { "replies" }).wrong_if(is_storm);
     let note = Note::new("replies", "The overload sustains itself", "").wrong_if(true);
     let mut figure = Figure::new("queues", lead)

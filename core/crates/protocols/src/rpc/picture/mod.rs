@@ -11,6 +11,8 @@ use super::declare::Invariant;
 use super::message::Kind;
 use super::server::Server;
 use super::{Key, Message, Node, Rpc, Rule};
+use crate::common::pictures::operations;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -19,8 +21,6 @@ use history::{COUNTER, FAILURE};
 const FIGURES: [&str; 2] = ["server", "calls"];
 /// With more nodes than this there is no room for lanes.
 const LANES_MAX: usize = 4;
-/// A client's latest operation is looked for among so many.
-const OPERATIONS_MAX: usize = 100;
 
 type View<'a> = WorldView<'a, Rpc>;
 
@@ -66,10 +66,6 @@ fn key_text(key: Key) -> String {
     }
 }
 
-fn violation<'a>(view: &'a View, check: Invariant) -> Option<&'a Violation> {
-    view.violations().iter().find(|it| it.check == check.index())
-}
-
 pub(super) fn label(message: &Message) -> Chip {
     Chip::outlined(match message {
         Message::Request { call, key: Some(key), .. } => format!("{call}, {}", key_text(*key)),
@@ -80,9 +76,8 @@ pub(super) fn label(message: &Message) -> Chip {
 
 /// A client's latest call, and how it is going.
 fn call(view: &View, id: NodeId) -> Part {
-    let mut latest = view.operations().iter().rev().take(OPERATIONS_MAX);
     let open = client(view, id).and_then(|it| it.open);
-    let (call, state) = match (open, latest.find(|it| it.id.client == id)) {
+    let (call, state) = match (open, operations::latest(view, id).next()) {
         (Some((_, call, attempt)), _) => (Chip::pending(call), format!("try {attempt}")),
         (_, Some(it)) if it.given_up => (Chip::outlined(&it.request), "gave up".into()),
         (_, Some(it)) if it.returned_us.is_some() => {
@@ -90,7 +85,8 @@ fn call(view: &View, id: NodeId) -> Part {
         }
         _ => (Chip::outlined("idle"), String::new()),
     };
-    let is_wrong = violation(view, Invariant::OwnAnswer).is_some_and(|it| it.nodes.contains(&id));
+    let is_wrong =
+        violation_of(view, Invariant::OwnAnswer).is_some_and(|it| it.nodes.contains(&id));
     Part::cell(call.colour(colour(view, id)).wrong_if(is_wrong))
         .subtitle(state)
         .as_wide_as("add 10")
@@ -159,7 +155,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let usual = FIGURES[usize::from(view.kernel().servers > 2)];
     let is_brief = past.chosen_figure(&FIGURES, usual) == "calls";
     let figure = if is_brief { calls_figure(view, past) } else { server_figure(view, past) };
-    let wrong_reply = violation(view, Invariant::OwnAnswer).and_then(|it| it.nodes.first());
+    let wrong_reply = violation_of(view, Invariant::OwnAnswer).and_then(|it| it.nodes.first());
     let figure = figure
         .notes(wrong_reply.map(|&id| Note::new(id, "Not this call's reply", "").wrong_if(true)))
         .notes(view.servers().filter_map(|id| storage::note(view, past, id, is_brief)));

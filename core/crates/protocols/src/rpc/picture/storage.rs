@@ -3,7 +3,8 @@
 use super::super::declare::Invariant;
 use super::super::server::{Entry, Server};
 use super::history::{COUNTER, EFFECT, KEY, LOST_EFFECT, LOST_KEY, REPEAT};
-use super::{Rule, View, clients_of, colour, key_text, server, server_of, violation};
+use super::{Rule, View, clients_of, colour, key_text, server, server_of};
+use crate::common::pictures::violations::{is_violated, violation_of};
 use crate::kit::figure::{Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -35,7 +36,7 @@ pub(super) fn counter(server: &Server) -> Chip {
 
 /// The latest effects. Those that repeat an earlier one are red.
 pub(super) fn effects(view: &View, id: NodeId, server: &Server) -> Vec<Chip> {
-    let has_repeats = violation(view, Invariant::AtMostOnce).is_some();
+    let has_repeats = is_violated(view, Invariant::AtMostOnce);
     let latest = server.effects[server.effects.len().saturating_sub(EFFECTS_MAX)..].iter();
     let chip = |&(amount, total, write): &(u64, _, WriteId)| {
         stored(write <= server.durable, format!("+{amount}"))
@@ -60,8 +61,7 @@ pub(super) fn entry_of(view: &View, server: &Server, owner: NodeId) -> Option<Ch
 }
 
 fn counter_cell(view: &View, past: &Past, id: NodeId) -> Part {
-    let is_wrong =
-        violation(view, Invariant::AtMostOnce).is_some() && view.checker().has_repeats(id);
+    let is_wrong = is_violated(view, Invariant::AtMostOnce) && view.checker().has_repeats(id);
     let value = past.state(COUNTER, id).unwrap_or(Chip::settled(0));
     Part::cell(value.wrong_if(is_wrong)).named(name(view, id, "counter")).large()
 }
@@ -72,7 +72,8 @@ fn effect_strip(view: &View, past: &Past, id: NodeId) -> Part {
         None => past.state(EFFECT, id).into_iter().collect(),
     };
     let lost = recent(view, past, LOST_EFFECT, id).map(|point| {
-        let is_wrong = violation(view, Invariant::AtLeastOnce).is_some_and(|it| it.nodes == [id]);
+        let is_wrong =
+            violation_of(view, Invariant::AtLeastOnce).is_some_and(|it| it.nodes == [id]);
         let cell = Part::cell(Chip::outlined(point.dot.text).wrong_if(is_wrong));
         cell.named(name(view, id, "lost-effect")).struck_if(true)
     });
@@ -134,7 +135,7 @@ pub(super) fn in_brief(view: &View, past: &Past, id: NodeId) -> Part {
 
 /// Says what a server has got wrong, or else that it has just recognised a retry.
 pub(super) fn note(view: &View, past: &Past, id: NodeId, is_brief: bool) -> Option<Note> {
-    let at = |check| violation(view, check).filter(|it| it.nodes.contains(&id));
+    let at = |check| violation_of(view, check).filter(|it| it.nodes.contains(&id));
     let counter = name(view, id, "counter");
     if at(Invariant::AtMostOnce).is_some() {
         let why = match view.config() {
@@ -149,7 +150,7 @@ pub(super) fn note(view: &View, past: &Past, id: NodeId, is_brief: bool) -> Opti
         let why = "The reply left before the disk had synced.";
         return Some(Note::new(counter, "A confirmed write is lost", why).wrong_if(true));
     }
-    let is_quiet = is_brief || violation(view, Invariant::OwnAnswer).is_some();
+    let is_quiet = is_brief || is_violated(view, Invariant::OwnAnswer);
     let repeat = recent(view, past, REPEAT, id).filter(|_| !is_quiet)?;
     let mut owners = clients_of(view, id).filter(|it| past.state(KEY, *it).is_some());
     let owner = owners.find(|&it| {

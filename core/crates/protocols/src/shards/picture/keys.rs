@@ -2,6 +2,7 @@
 
 use super::replicas::role;
 use super::*;
+use crate::common::pictures::operations;
 use crate::shards::declare::Invariant;
 
 fn cell_name(view: &View, id: NodeId, key: &Key) -> String {
@@ -10,8 +11,7 @@ fn cell_name(view: &View, id: NodeId, key: &Key) -> String {
 
 /// The key of the latest operation.
 fn latest_key(view: &View) -> Option<Key> {
-    let name = view.operations().iter().next_back()?.request.split(' ').nth(1)?;
-    Some(view.config().space().key(&name.into()))
+    Some(view.config().space().key(&operations::latest_key(view)?))
 }
 
 fn chip(view: &View, map: &Map, server: &Server, key: &Key, entry: &Entry) -> Chip {

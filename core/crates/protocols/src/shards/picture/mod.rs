@@ -27,14 +27,6 @@ fn colour(node: NodeId) -> u64 {
     u64::from(node.0) + 1
 }
 
-/// A number with commas between its thousands.
-fn thousands(number: u64) -> String {
-    match number / 1_000 {
-        0 => number.to_string(),
-        high => format!("{},{:03}", thousands(high), number % 1_000),
-    }
-}
-
 fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     if let Node::Server(server) = view.process(id)? { Some(server) } else { None }
 }

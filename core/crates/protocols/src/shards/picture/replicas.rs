@@ -1,6 +1,7 @@
 //! The panels that show each key's replicas, their roles, and how many of them are running.
 
 use super::*;
+use crate::common::pictures::text::thousands;
 use crate::shards::groups::{Group, Servers};
 
 /// The table has room for this many arcs.

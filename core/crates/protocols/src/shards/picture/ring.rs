@@ -3,6 +3,8 @@
 use super::replicas::{keys_by_running_replicas, replicas_by_arc};
 use super::*;
 use crate::common::parts::placement::SLOTS;
+use crate::common::pictures::text::thousands;
+use crate::common::pictures::violations::violation_of;
 use crate::shards::declare::Invariant;
 use crate::shards::layout::Shape;
 
@@ -32,7 +34,7 @@ pub(super) fn diagram(view: &View, map: &Map) -> Diagram {
         .with_all(view.services().chain(view.clients()).map(other));
     let beside = Part::column().with(first.named("shares")).with(second.optional()).with(nodes);
     let lead = Part::flow().with(Part::from(ring(view, map)).named("ring").grow()).with(beside);
-    let twice = view.violations().iter().find(|it| it.check == Invariant::ReplicasApart.index());
+    let twice = violation_of(view, Invariant::ReplicasApart);
     let note = twice.and_then(|it| it.nodes.first()).map(|&id| {
         Note::new(id, format!("Two replicas are on {}", view.name(id)), "").wrong_if(true)
     });

@@ -6,7 +6,8 @@ use super::collector::{Collector, PERCENT};
 use super::declare::{Invariant, Panels, Rule};
 use super::histogram::BOUNDS_US;
 use super::{Backend, Node, Shop, waterfalls};
-use crate::common::traffic::picture::{NEW, rounded, violation};
+use crate::common::pictures::violations::is_violated;
+use crate::common::traffic::picture::{NEW, rounded};
 use crate::common::traffic::service::Service;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
@@ -100,7 +101,7 @@ fn metrics(view: &View) -> Diagram {
         Part::flow().with(Part::from(percentiles(view)).named("percentiles")).with(buckets(view));
     let reported =
         collector(view).and_then(|it| it.percentile_us().zip(it.merged().percentile_us(PERCENT)));
-    let note = reported.filter(|_| violation(view, Invariant::Percentile.index()).is_some()).map(
+    let note = reported.filter(|_| is_violated(view, Invariant::Percentile)).map(
         |(reported_us, merged_us)| {
             Note::new(rounded(reported_us), format!("The buckets say {}", rounded(merged_us)), "")
                 .wrong_if(true)
@@ -147,7 +148,7 @@ fn percentiles(view: &View) -> Bars {
     };
     let mut overall =
         bar("all".into(), collector.and_then(Collector::percentile_us), Fill::Settled);
-    overall.chip.is_wrong = violation(view, Invariant::Percentile.index()).is_some();
+    overall.chip.is_wrong = is_violated(view, Invariant::Percentile);
     Bars::new("95th percentile", "as the collector reports it")
         .bars(view.servers().map(of_server).chain([overall]))
 }

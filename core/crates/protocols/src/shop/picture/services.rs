@@ -1,6 +1,7 @@
 //! The graph of services, with what the web servers' workers wait for.
 
 use super::*;
+use crate::common::pictures::violations::is_violated;
 use crate::common::traffic::breaker::Phase;
 use crate::common::traffic::picture::{
     RETRY, Rates, latency_plot, queue_length, samples, stream, token, worker_row,
@@ -149,7 +150,7 @@ pub(super) fn load_test(view: &View) -> Diagram {
         .series(Chip::held("measured").colour(NEW), sent);
     let plot = plot.rule(per_second as i64, format!("schedule {per_second}"));
     let lead = Part::column().with(stages).with(plot).with(latency(meter, now_us));
-    let is_violated = violation(view, Invariant::Omission.index()).is_some();
+    let is_violated = is_violated(view, Invariant::Omission);
     let note = Note::new("users", "It has skipped requests", "").wrong_if(true);
     let figure =
         Figure::new("load-test", lead).arrow(Connector::new("users", "web", Chip::outlined("")));

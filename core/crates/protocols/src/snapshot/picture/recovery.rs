@@ -6,6 +6,7 @@ use super::super::declare::{Event, Invariant};
 use super::super::message::Kind;
 use super::super::{Rule, Snapshot};
 use super::{ROLLBACK, branch, money};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -93,7 +94,7 @@ fn disk(view: &WorldView<Snapshot>, id: NodeId) -> Part {
 }
 
 fn domino(view: &WorldView<Snapshot>) -> Option<Note> {
-    let violation = view.violations().iter().find(|it| it.check == Invariant::NoDomino.index())?;
+    let violation = violation_of(view, Invariant::NoDomino)?;
     let id = violation.nodes.first().filter(|id| id.index() < LANES_MAX)?;
     let text = "A finished checkpoint has been given up.";
     Some(Note::new(disk_name(*id), "The domino effect", text).wrong_if(true))

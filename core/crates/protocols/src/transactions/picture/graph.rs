@@ -2,6 +2,7 @@
 //! clients' latest transactions.
 
 use super::{COORDINATOR, chip, server};
+use crate::common::pictures::violations::is_violated;
 use crate::kit::*;
 use crate::transactions::View;
 use crate::transactions::check::history::{Dependency, Entry, Fate};
@@ -110,7 +111,7 @@ fn dependencies(view: &View) -> Graph {
 /// The true edges, and dashed those that only the central detector still believes in.
 fn waits(view: &View) -> Graph {
     let deadlocks = &view.checker().deadlocks;
-    let is_stuck = view.violations().iter().any(|it| it.check == Invariant::DeadlockEnds.index());
+    let is_stuck = is_violated(view, Invariant::DeadlockEnds);
     let mut graph = Graph::new("Wait-for graph", "a cycle is a deadlock")
         .vertices(latest(view).iter().map(|entry| vertex(view, entry.id)));
     let ends = |edge: &Edge| [edge.waiter.id, edge.blocker.id];

@@ -3,6 +3,7 @@
 
 use super::rows::keys;
 use super::{COORDINATOR, chip, server, steps};
+use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use crate::transactions::data::{Access, INITIAL, Target, TxnId, Version, shard_of};
@@ -76,7 +77,7 @@ fn transaction(view: &View, id: NodeId) -> Part {
 }
 
 fn is_stuck(view: &View) -> bool {
-    view.violations().iter().any(|it| it.check == Invariant::DeadlockEnds.index())
+    is_violated(view, Invariant::DeadlockEnds)
 }
 
 /// The transactions that are in a deadlock.

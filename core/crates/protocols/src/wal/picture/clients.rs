@@ -1,6 +1,7 @@
 //! The clients in the picture, each with what it has asked for and what it has been told.
 
 use super::{View, brief, request_colour};
+use crate::common::pictures::operations::latest;
 use crate::kit::figure::Part;
 use crate::kit::*;
 use crate::world::Operation;
@@ -8,12 +9,6 @@ use alloc::format;
 
 /// More clients than this are drawn without their operations.
 pub(super) const FRAMES_MAX: usize = 3;
-/// Operations are looked for among so many of the latest.
-const SEARCHED_MAX: usize = 100;
-
-fn latest<'a>(view: &'a View, id: NodeId) -> impl Iterator<Item = &'a Operation> {
-    view.operations().iter().rev().take(SEARCHED_MAX).filter(move |it| it.id.client == id)
-}
 
 fn chip(operation: &Operation, text: String) -> Chip {
     let fill = if operation.returned_us.is_some() { Fill::Outlined } else { Fill::Pending };

@@ -10,6 +10,7 @@ pub(super) use history::observe;
 
 use super::server::Server;
 use super::{Message, Node, WriteAheadLog};
+use crate::common::pictures::text::shortened;
 use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use crate::machine::KeyValue;
@@ -37,10 +38,7 @@ fn request_colour(request: &str) -> u64 {
 }
 
 fn brief(text: String) -> String {
-    match text.chars().count() {
-        ..=CHARACTERS_MAX => text,
-        _ => text.chars().take(CHARACTERS_MAX - 1).chain(['…']).collect(),
-    }
+    shortened(&text, CHARACTERS_MAX)
 }
 
 /// The first few keys with their values, and how many more there are.

@@ -4,6 +4,7 @@ use super::super::declare::{Invariant, WORKERS};
 use super::super::message::{Kind, Target};
 use super::history::{WOKEN, ZNODE};
 use super::{View, colour, owners, session};
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Direction, Note, Part};
 use crate::kit::*;
 use crate::zab::tree::Parent;
@@ -96,12 +97,7 @@ fn name_in_queue(past: &Past, folders: &[Folder], id: NodeId, sequence: u64) -> 
 }
 
 fn herd(view: &View) -> Option<NodeId> {
-    view.violations()
-        .iter()
-        .find(|it| it.check == Invariant::NoHerd.index())?
-        .nodes
-        .first()
-        .copied()
+    violation_of(view, Invariant::NoHerd)?.nodes.first().copied()
 }
 
 /// An arrow from each watcher to what it watches, which turns around when the watch fires.

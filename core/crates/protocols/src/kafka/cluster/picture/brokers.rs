@@ -3,6 +3,7 @@
 use super::super::check::Ledger;
 use super::super::{LogId, Node, Stamp, coordinator, leader_of};
 use super::{PARTITIONS_MAX, View, colour, numbered, partitions};
+use crate::common::pictures::violations::{is_violated, violation_of};
 use crate::kafka::declare::Invariant;
 use crate::kit::figure::{Direction, Note, Part};
 use crate::kit::*;
@@ -111,10 +112,8 @@ pub(super) fn part(view: &View) -> Part {
 }
 
 pub(super) fn violation(view: &View) -> Option<Note> {
-    let is_violated =
-        |check: Invariant| view.violations().iter().any(|it| it.check == check.index());
     let blamed = view.checker().culprits.iter().find_map(|&(check, log, offset)| {
-        let ledger = view.checker().find(log).filter(|_| is_violated(check))?;
+        let ledger = view.checker().find(log).filter(|_| is_violated(view, check))?;
         let record = record(view, ledger, offset)?.text;
         let (title, text) = match check {
             Invariant::NoDuplicates => {
@@ -129,12 +128,11 @@ pub(super) fn violation(view: &View) -> Option<Note> {
         Some(Note::new(record_name(view, ledger, offset), title, text))
     });
     let stuck = || {
-        is_violated(Invariant::RebalanceEnds)
+        is_violated(view, Invariant::RebalanceEnds)
             .then(|| Note::new("group", "The rebalance is stuck", ""))
     };
     let rewound = || {
-        let violation =
-            view.violations().iter().find(|it| it.check == Invariant::OffsetsAdvance.index())?;
+        let violation = violation_of(view, Invariant::OffsetsAdvance)?;
         let ledger =
             partitions(view).find(|it| violation.statement.contains(&it.log.to_string()))?;
         Some(Note::new(format!("{}-offset", ledger.log), "The offset went back", ""))
