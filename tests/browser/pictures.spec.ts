@@ -2,7 +2,7 @@
 // excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
 // other beside it, however empty the picture is.
 import { expect, test, type Page } from "@playwright/test";
-import { chooseFromMore, idle, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -137,19 +137,17 @@ for (const [name, timeUs] of share(MOMENTS)) {
     await openAt(page, name, timeUs);
     await chooseFromMore(page, "View: Space-time");
     const canvas = page.getByRole("application", { name: "Space-time diagram" });
-    await canvas.waitFor();
-    // The diagram gets its size, and then its zoom, after it has appeared.
-    await idle(page);
     const { width, height } = (await canvas.boundingBox()) ?? { width: 0, height: 0 };
     const file = await page.locator("happens-before").evaluate(
-      (element: Asked, [wide, high, now]) =>
+      (element: Asked, [wide, high]) =>
         element.session.read((engine) => {
           // As the diagram opens: a median flight is 96 px wide, the instant stands at four fifths.
           const perPx = Math.max(1, engine.describe().median_flight / 96);
-          const from = Math.max(0, now - 0.8 * (wide - 90) * perPx);
+          // Opening the menu may have moved the run to the end of its millisecond.
+          const from = Math.max(0, element.time - 0.8 * (wide - 90) * perPx);
           return engine.diagram(wide, high, from, perPx, "light");
         }),
-      [width, height, timeUs] as const,
+      [width, height] as const,
     );
     const svg = await partOf(page, file ?? "", { skip: height });
     await expectSame(page, ".spacetime-field canvas", svg);
