@@ -40,17 +40,16 @@ const measure = (stage: Locator) =>
   stage.evaluate((box) => {
     const texts = [...box.querySelectorAll("text")].filter((text) => text.checkVisibility());
     const ring = box.querySelector<SVGSVGElement>(".ring");
-    const sizeOf = (text: SVGTextElement) =>
-      Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0);
-    const isNarrowed = (text: SVGTextElement) => {
-      const { a = 0, d = 1 } = text.getScreenCTM() ?? {};
-      return Math.abs(a - d) > 0.01;
-    };
+    const isLegible = texts.every((text) => {
+      const { a: across = 0, d: down = 1 } = text.getScreenCTM() ?? {};
+      const size = Number.parseFloat(getComputedStyle(text).fontSize) * down;
+      return size > 11.95 && Math.abs(across - down) < 0.01;
+    });
     return {
       scale: Math.round((ring?.getScreenCTM()?.a ?? 0) * 100) / 100,
       fillsWidth: Math.abs((ring?.getBoundingClientRect().width ?? 0) - box.clientWidth) < 2,
       scrolls: box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1,
-      isLegible: texts.length > 5 && texts.every((it) => sizeOf(it) > 11.95 && !isNarrowed(it)),
+      isLegible: texts.length > 5 && isLegible,
     };
   });
 const REAL_SIZE = { scale: 1, fillsWidth: true, scrolls: false, isLegible: true };
