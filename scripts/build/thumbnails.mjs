@@ -2,20 +2,30 @@
 // plays it. One file serves both themes, because it follows the page that shows it.
 import { readFileSync } from "node:fs";
 import { loadBuilds } from "../lib/builds.mjs";
-import { CATALOGUE } from "../lib/engine.mjs";
+import { CATALOGUE, HORIZON_US } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 /** The page's own themes; a still has only the one of the page around it. */
 const THEMES = /\[data-theme=\w+\],:host\(\[data-theme=\w+\]\)\{[^}]*\}/g;
 /** An image cannot load the page's fonts. These are no wider, so every text stays in its box. */
 const FONTS = ':root{--hb-font:Inter,"Helvetica Neue",Arial,sans-serif}';
-/** The widths that a figure is tried at, from about a card's own. The first that fits has the largest
+/** The widths that a figure is tried at, from a little more than a card's. The first that fits has the largest
  * text. */
-const WIDTHS = [400, 440, 480, 540, 600, 680, 760];
+const WIDTHS = [440, 480, 540, 600, 680, 760];
 /** The shape of a card's picture, in web/site/pages/gallery.css. */
 const HEIGHT_PER_WIDTH = 3 / 4;
 
 /** @typedef {import("../../web/engine/interface.js").Picture} Picture */
+
+/** The instant at which a figure says most, in virtual µs: the violation, or else the last caption,
+ * because a figure fills up as its run goes on.
+ * @param {import("../../web/generated/happens_before.js").Engine} engine */
+export function figureInstant(engine) {
+  engine.seek(engine.end() ?? HORIZON_US);
+  /** @type {{ time: number } | undefined} */
+  const moment = engine.violation() ?? engine.beats().spoken.at(-1);
+  return moment?.time ?? engine.time();
+}
 
 /** The lead figure at the engine's cursor as an `<svg>`, or undefined if there is none.
  * @param {{ picture_for(width: number, height: number): Picture }} engine */
@@ -36,15 +46,17 @@ function leadFigure(engine) {
   return `<svg class="hb-picture" viewBox="0 0 ${ring.width} ${ring.height}">${drawn}</svg>`;
 }
 
-/** A scenario's still. Without a lead figure it shows the nodes as a phone does.
+/** A scenario's still. Without a lead figure it shows the nodes as a phone does, at the instant
+ * that `render` chooses.
  * @param {import("../lib/builds.mjs").Bindings["Engine"]} Engine @param {string} text */
 export function thumbnail(Engine, text) {
   const style = readFileSync(STYLE, "utf8").replaceAll(THEMES, "") + FONTS;
   const engine = new Engine(text);
-  const instant = engine.seek_telling();
-  const figure = leadFigure(engine);
+  engine.seek(figureInstant(engine));
+  const drawing =
+    leadFigure(engine) ??
+    `${Engine.poster(text, engine.seek_telling(), "phone").split("</svg>", 1)[0]}</svg>`;
   engine.free();
-  const drawing = figure ?? `${Engine.poster(text, instant, "phone").split("</svg>", 1)[0]}</svg>`;
   const svg = drawing.replace("<svg ", '<svg xmlns="http://www.w3.org/2000/svg" ');
   return `${svg.replace(">", `><style>${style}</style>`)}\n`;
 }

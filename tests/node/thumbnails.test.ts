@@ -1,7 +1,7 @@
 // The gallery's thumbnails: one for each run, at an instant that a rule chose.
 import { expect, test } from "vitest";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import { thumbnails } from "../../scripts/build/thumbnails.mjs";
+import { figureInstant, thumbnails } from "../../scripts/build/thumbnails.mjs";
 import { sample } from "../sample.js";
 
 const Engine = await loadEngine();
@@ -24,6 +24,13 @@ test("any other run by the caption in the middle of its story", () => {
   const before = spoken.filter(({ time }) => time < instant).length;
   const after = spoken.filter(({ time }) => time > instant).length;
   expect(Math.abs(before - after)).toBeLessThanOrEqual(1);
+});
+
+test("a figure is shown at its violation, or else at its last caption", () => {
+  const violated = new Engine(textOf("poison-message"));
+  expect(figureInstant(violated)).toBe(violated.violation().time);
+  const passing = new Engine(textOf("paxos-round"));
+  expect(figureInstant(passing)).toBe(passing.beats().spoken.at(-1).time);
 });
 
 test("a still shows the lead figure with its text, not much smaller than on the page", async () => {
