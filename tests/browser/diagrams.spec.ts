@@ -13,7 +13,8 @@ interface Drawing {
   readonly place: string;
   readonly markup: string;
   readonly size: Size;
-  readonly mayShorten: boolean;
+  /** It is the ring and log table, which has a fixed size and shortens long values on purpose. */
+  readonly isLogs: boolean;
   /** It is a figure that needs more than its room. */
   readonly overflows?: boolean;
 }
@@ -52,15 +53,14 @@ function drawingsOf(name: string, text: string, rooms: readonly Size[]): Drawing
     for (const room of rooms) {
       const { picture, scrolls } = fitPicture(engine, room, NEAR);
       const place = `${name} at ${timeUs} µs, ${room.width} × ${room.height}`;
-      // The log table shortens long values on purpose.
-      const mayShorten = picture.diagram === undefined;
+      const isLogs = picture.diagram === undefined;
       const overflows = scrolls && hasFigure(picture);
       for (const part of ["ring", "rack"] as const) {
         const groups = picture.groups.filter(({ drawing }) => drawing === part);
         // Only text is measured, and paths are most of the markup.
         const markup = groups.map(({ svg }) => svg.replaceAll(/<path [^>]*\/>/g, "")).join("");
         const size = picture[part];
-        if (markup !== "") drawings.push({ place, markup, size, mayShorten, overflows });
+        if (markup !== "") drawings.push({ place, markup, size, isLogs, overflows });
       }
     }
   }
@@ -84,7 +84,7 @@ async function inspect(player: Player, drawings: Drawing[]) {
     const seen: { text: string; left: number; right: number; top: number; bottom: number }[] = [];
     for (const element of svg.querySelectorAll("text")) {
       const text = element.textContent;
-      if (text === "") continue;
+      if (text.trim() === "") continue;
       const size = Number.parseFloat(getComputedStyle(element).fontSize);
       const { left, right, y, height: line } = element.getBoundingClientRect();
       // The letters are lower than their line.
@@ -102,9 +102,9 @@ async function inspect(player: Player, drawings: Drawing[]) {
     }
     return faults;
   };
-  const found = drawings.flatMap(({ place, markup, size, mayShorten }) =>
+  const found = drawings.flatMap(({ place, markup, size, isLogs }) =>
     faultsOf(markup, size)
-      .filter((fault) => !(mayShorten && fault.endsWith("shortened")))
+      .filter((fault) => !(isLogs && fault.endsWith("shortened")))
       .map((fault) => `${place}: ${fault}`),
   );
   svg.remove();
@@ -119,7 +119,7 @@ test("at every caption a figure fits, and no text is overlapping, clipped, short
   const player = page.locator("happens-before");
   await player.evaluate((element: Player) => element.pause());
   const size = { width: 200, height: 100 };
-  const planted = { place: "planted", markup: FAULTY, size, mayShorten: false };
+  const planted = { place: "planted", markup: FAULTY, size, isLogs: false };
   expect(await player.evaluate(inspect, [planted])).toEqual([
     'planted: "second" overlaps "first"',
     'planted: "outside" is clipped',
@@ -132,6 +132,15 @@ test("at every caption a figure fits, and no text is overlapping, clipped, short
   expect(drawings.length).toBeGreaterThan(6 * scenarios.length);
   expect.soft(drawings.filter(({ overflows }) => overflows).map(({ place }) => place)).toEqual([]);
   expect(await player.evaluate(inspect, drawings)).toEqual([]);
+});
+
+test("no figure is too wide for a widget of 320 px, at any caption", () => {
+  const tooWide = sample(CATALOGUE, 24).flatMap(({ name, text }) =>
+    drawingsOf(name, text, [{ width: 320, height: 540 }])
+      .filter(({ size, isLogs }) => !isLogs && size.width > 320)
+      .map(({ place, size }) => `${place}: ${size.width} px`),
+  );
+  expect(tooWide).toEqual([]);
 });
 
 test("screen readers reach the panels, and dragging across one does nothing", async ({ page }) => {
@@ -149,8 +158,11 @@ test("screen readers reach the panels, and dragging across one does nothing", as
   await page.mouse.up();
   expect(await scenario()).toBe(before);
 
+  // Without a figure, a phone has the panels below the nodes.
+  await page.goto("about:blank");
   await page.setViewportSize({ width: 390, height: 667 });
-  await expect(page.getByRole("group", { name: "Panels" }).getByRole("img")).toHaveCount(3);
+  await openPage(page, "./#before-after");
+  await expect(page.getByRole("group", { name: "Panels" }).getByRole("img")).toHaveCount(2);
   await chooseFromMore(page, "Legend");
   await expect(page.locator(".key-picture")).toBeVisible();
 });

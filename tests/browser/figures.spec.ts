@@ -245,7 +245,7 @@ test("an exported picture has the layout of the page", async ({ page }) => {
 test("the widget shows a whole picture at every width, and is not much taller than that", async ({
   page,
 }) => {
-  const figure = CATALOGUE.find(({ name }) => name === SCENARIO)?.text ?? "";
+  const figure = CATALOGUE.find(({ name }) => name === "work-queue")?.text ?? "";
   const tags = [figure, RAFT].map(
     (text) =>
       `<happens-before at="1200ms"><pre>${text.replaceAll("<", "&lt;")}</pre></happens-before>`,

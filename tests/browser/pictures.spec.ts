@@ -25,6 +25,15 @@ const MOMENTS: [name: string, timeUs: number][] = [
   ["chosen-again", 330_000],
 ];
 
+/** A figure draws its messages itself, so only these other pictures have them on the canvas. */
+const CANVAS_MOMENTS: [name: string, timeUs: number][] = [
+  ["leader-dies", 560_000],
+  ["leader-dies", 1_730_000],
+  ["chord-churn", 1_300_000],
+  ["forgotten-vote", 905_000],
+  ["chord-successor-list", 1_400_000],
+];
+
 /** Compares what is on the page with a picture, which is drawn in its size. */
 async function expectSame(page: Page, canvas: string, svg: string): Promise<void> {
   const { differ, alone } = await page.locator(canvas).evaluate(async (painted, file) => {
@@ -112,7 +121,7 @@ async function openAt(page: Page, name: string, timeUs: number) {
   }, timeUs);
 }
 
-for (const [name, timeUs] of share(MOMENTS)) {
+for (const [name, timeUs] of share(CANVAS_MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
     await openAt(page, name, timeUs);
     const room = (await page.locator(".picture").boundingBox()) ?? { width: 0, height: 0 };
@@ -132,7 +141,9 @@ for (const [name, timeUs] of share(MOMENTS)) {
       .replace(/ height="[^"]*"/, ` height="${height}"`);
     await expectSame(page, "canvas.moving", svg);
   });
+}
 
+for (const [name, timeUs] of share(MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: the space-time diagram`, async ({ page }) => {
     await openAt(page, name, timeUs);
     await chooseFromMore(page, "View: Space-time");
