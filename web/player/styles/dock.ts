@@ -330,7 +330,8 @@ export const dockStyles = css`
     .answers .button.button:first-child:nth-last-child(3) {
       flex-basis: 100%;
     }
-    .dock:has(.answers) > :not(.action-box) {
+    .dock:has(.answers)
+      > :is(.transport, .reading, .timeline-box, .clock-note, .lanes-toggle, .more) {
       visibility: hidden;
     }
   }

@@ -52,9 +52,15 @@ export const guideStyles = css`
     :is(.script .panel-head, .pane .checks > .panel-head, .program-tools) {
     padding-right: 52px;
   }
-  .panel:not(:has(> .tabs))
-    :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
+  /* A rule with :has() must end in a class. Otherwise Chromium restyles the whole player whenever the
+     picture changes. */
+  .panel:not(.tabbed) :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
     padding-right: 28px;
+  }
+  @container hb (min-width: 700px) {
+    .panel.tabbed :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
+      padding-right: 28px;
+    }
   }
   .pane {
     display: grid;
