@@ -30,3 +30,8 @@ export function curvePoint(curve: Curve, u: number): Point {
     y: v * v * curve.y0 + 2 * v * u * curve.cy + u * u * curve.y1,
   };
 }
+
+/** A curve's length as the core estimates it: by way of its control point. */
+export function curveLength({ x0, y0, cx, cy, x1, y1 }: Curve): number {
+  return Math.hypot(cx - x0, cy - y0) + Math.hypot(x1 - cx, y1 - cy);
+}

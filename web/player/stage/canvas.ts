@@ -9,7 +9,7 @@ import { NEAR } from "./distance.js";
 import type { Distance } from "./distance.js";
 import { HELD, LOST, WAITS, inFlight, place, queued } from "./flight.js";
 import type { Message } from "./flight.js";
-import { curvePoint } from "../../shared/geometry.js";
+import { curveLength, curvePoint } from "../../shared/geometry.js";
 import type { Point } from "../../shared/geometry.js";
 import { epochColours } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
@@ -380,19 +380,21 @@ function drawTail(
   moment: Moment,
   width: number,
 ): void {
-  const length = Math.max(1, Math.hypot(message.x1 - message.x0, message.y1 - message.y0));
+  const length = Math.max(1, curveLength(message));
   const span = Math.max(1, message.planned - message.sent);
   const farthest = message.flight >= WAITS ? queued(message) : 1;
   const u = moment.reduced ? 1 : Math.min(farthest, (moment.now - message.sent) / span);
-  const from = curvePoint(message, moment.reduced ? 0 : Math.max(0, u - TAIL_PX / length));
-  const to = curvePoint(message, u);
+  const since = moment.reduced ? 0 : Math.max(0, u - TAIL_PX / length);
+  const [from, to] = [curvePoint(message, since), curvePoint(message, u)];
+  const middle = curvePoint(message, (since + u) / 2);
   cx.strokeStyle = epochColours(palette, message.epoch).line;
   cx.globalAlpha = 0.38;
   cx.lineWidth = width;
   cx.lineCap = "butt";
   cx.beginPath();
   cx.moveTo(from.x, from.y);
-  cx.lineTo(to.x, to.y);
+  const control = { x: 2 * middle.x - (from.x + to.x) / 2, y: 2 * middle.y - (from.y + to.y) / 2 };
+  cx.quadraticCurveTo(control.x, control.y, to.x, to.y);
   cx.stroke();
   cx.globalAlpha = 1;
   if (moment.reduced) drawArrowhead(cx, palette, message, to);

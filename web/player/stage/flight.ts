@@ -1,7 +1,7 @@
 // A message in flight, whose position depends only on virtual time.
 
 import type { Area } from "../../engine/interface.js";
-import { curvePoint } from "../../shared/geometry.js";
+import { curveLength, curvePoint } from "../../shared/geometry.js";
 import type { Curve, Point } from "../../shared/geometry.js";
 
 // The values of `flight`, which says what happens to a message. 0 means that it arrives.
@@ -39,8 +39,6 @@ export function place(message: Message, now: number): Point {
 
 /** The position of a queued message, as a fraction of its path. */
 export function queued(message: Message): number {
-  const { x0, y0, cx, cy, x1, y1 } = message;
-  const length = Math.hypot(cx - x0, cy - y0) + Math.hypot(x1 - cx, y1 - cy);
   const away = QUEUE_PX * (message.flight - WAITS + 0.5);
-  return Math.max(0.3, 1 - away / Math.max(1, length));
+  return Math.max(0.3, 1 - away / Math.max(1, curveLength(message)));
 }
