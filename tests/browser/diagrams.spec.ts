@@ -128,10 +128,18 @@ test("at every caption a figure fits, and no text is overlapping, clipped, short
   ]);
   const scenarios = sample(CATALOGUE, 8);
   test.setTimeout(90_000 + scenarios.length * 2000);
-  const drawings = scenarios.flatMap(({ name, text }) => drawingsOf(name, text, rooms));
-  expect(drawings.length).toBeGreaterThan(6 * scenarios.length);
-  expect.soft(drawings.filter(({ overflows }) => overflows).map(({ place }) => place)).toEqual([]);
-  expect(await player.evaluate(inspect, drawings)).toEqual([]);
+  const faults: string[] = [];
+  let count = 0;
+  // One scenario at a time, because all drawings together are too much for one message to the page.
+  for (const { name, text } of scenarios) {
+    const drawings = drawingsOf(name, text, rooms);
+    count += drawings.length;
+    const tooLarge = drawings.filter(({ overflows }) => overflows);
+    faults.push(...tooLarge.map(({ place }) => `${place}: the figure does not fit`));
+    faults.push(...(await player.evaluate(inspect, drawings)));
+  }
+  expect(count).toBeGreaterThan(6 * scenarios.length);
+  expect(faults).toEqual([]);
 });
 
 test("no figure is too wide for a widget of 320 px, at any caption", () => {
