@@ -2,7 +2,7 @@
 // excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
 // other beside it, however empty the picture is.
 import { expect, test, type Page } from "@playwright/test";
-import { chooseFromMore, idle, openPage, share, type Player } from "./player.js";
+import { chooseFromMore, openPage, share, type Player } from "./player.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -23,6 +23,15 @@ const MOMENTS: [name: string, timeUs: number][] = [
   ["last-messenger", 120_000],
   ["split-brain", 1_500_000],
   ["chosen-again", 330_000],
+];
+
+/** A figure draws its messages itself, so only these other pictures have them on the canvas. */
+const CANVAS_MOMENTS: [name: string, timeUs: number][] = [
+  ["leader-dies", 560_000],
+  ["leader-dies", 1_730_000],
+  ["chord-churn", 1_300_000],
+  ["forgotten-vote", 905_000],
+  ["chord-successor-list", 1_400_000],
 ];
 
 /** Compares what is on the page with a picture, which is drawn in its size. */
@@ -112,7 +121,7 @@ async function openAt(page: Page, name: string, timeUs: number) {
   }, timeUs);
 }
 
-for (const [name, timeUs] of share(MOMENTS)) {
+for (const [name, timeUs] of share(CANVAS_MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
     await openAt(page, name, timeUs);
     const room = (await page.locator(".picture").boundingBox()) ?? { width: 0, height: 0 };
@@ -132,24 +141,24 @@ for (const [name, timeUs] of share(MOMENTS)) {
       .replace(/ height="[^"]*"/, ` height="${height}"`);
     await expectSame(page, "canvas.moving", svg);
   });
+}
 
+for (const [name, timeUs] of share(MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: the space-time diagram`, async ({ page }) => {
     await openAt(page, name, timeUs);
     await chooseFromMore(page, "View: Space-time");
     const canvas = page.getByRole("application", { name: "Space-time diagram" });
-    await canvas.waitFor();
-    // The diagram gets its size, and then its zoom, after it has appeared.
-    await idle(page);
     const { width, height } = (await canvas.boundingBox()) ?? { width: 0, height: 0 };
     const file = await page.locator("happens-before").evaluate(
-      (element: Asked, [wide, high, now]) =>
+      (element: Asked, [wide, high]) =>
         element.session.read((engine) => {
           // As the diagram opens: a median flight is 96 px wide, the instant stands at four fifths.
           const perPx = Math.max(1, engine.describe().median_flight / 96);
-          const from = Math.max(0, now - 0.8 * (wide - 90) * perPx);
+          // Opening the menu may have moved the run to the end of its millisecond.
+          const from = Math.max(0, element.time - 0.8 * (wide - 90) * perPx);
           return engine.diagram(wide, high, from, perPx, "light");
         }),
-      [width, height, timeUs] as const,
+      [width, height] as const,
     );
     const svg = await partOf(page, file ?? "", { skip: height });
     await expectSame(page, ".spacetime-field canvas", svg);
