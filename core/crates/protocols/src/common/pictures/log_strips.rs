@@ -1,5 +1,6 @@
 //! Replicated logs as strips of cells, one for each server. A server that is down shows its disk,
 //! and an entry that has just been discarded stays for a while, struck through.
+//! Unlike in `log_tapes`, all servers show the same indexes, and a cell can be an empty slot.
 
 use crate::common::parts::epoch_log::{Entry, Log};
 use crate::kit::figure::Part;

@@ -1,5 +1,6 @@
 //! Replicated logs as tapes with a mark at the commit index. A server that is down shows its disk,
 //! and entries that a server has discarded stay at the end of its tape, struck through.
+//! Unlike in `log_strips`, each server shows the end of its own log.
 
 use crate::kit::figure::Part;
 use crate::kit::*;
