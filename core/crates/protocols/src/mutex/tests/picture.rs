@@ -1,7 +1,6 @@
 //! What the picture shows at telling instants.
 
 use crate::common::testing::pictures::{diagram_at, texts};
-use crate::kit::*;
 
 const FIVE: &str = include_str!("../scenarios/five-and-a-printer.hb");
 
