@@ -113,6 +113,9 @@ type Source = ([Option<NodeId>; 2], u8);
 #[derive(Debug, Default)]
 pub struct KeyCache(RefCell<Option<(Source, Rc<Keys>)>>);
 
+// The released checker is unwind safe, and a panic cannot leave half an entry in the cache.
+impl core::panic::RefUnwindSafe for KeyCache {}
+
 impl KeyCache {
     pub fn clear(&mut self) {
         *self.0.get_mut() = None;
