@@ -252,7 +252,13 @@ mod tests {
                     continue;
                 }
                 let mut run = at(entry.text, thousandths);
-                let edit = run.act(&offered.action).expect("a line");
+                let edit = match run.act(&offered.action) {
+                    Ok(edit) => edit,
+                    Err(errors) => {
+                        ineffective.push((entry.name, offered.label, errors[0].message.clone()));
+                        continue;
+                    }
+                };
                 run.seek(run.time_us() + 1);
                 let line = &run.lines()[edit.line as usize - 1];
                 if line.state != LineState::Played {
@@ -273,7 +279,7 @@ mod tests {
                 let Some(number) = button.action.strip_prefix("!edit ") else { continue };
                 let text = run.button_text(number.parse().expect("a number")).expect("a scenario");
                 let changed = at(&text, 1_000);
-                if changed.events() == run.events() && changed.violations() == run.violations() {
+                if changed.events() == run.events() && changed.diagram() == run.diagram() {
                     idle.push((entry.name, button.label));
                 }
             }

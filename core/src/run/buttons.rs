@@ -6,6 +6,7 @@ use crate::process::NodeId;
 use crate::scenario::ast::{Action, Kind, Scenario, Selector};
 use crate::scenario::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
 use crate::view::Status;
+use crate::world::jobs::Stepping;
 use crate::world::{LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -107,10 +108,13 @@ impl Run {
                 Action::Pause(nodes, _) | Action::Suspend(nodes, _) => {
                     any(nodes, |status| !matches!(status, Status::Down | Status::Paused))
                 }
-                Action::Crash(nodes)
-                | Action::Kill(nodes)
-                | Action::Timeout(nodes)
-                | Action::Tell(nodes, _) => any(nodes, is_up),
+                Action::Crash(nodes) | Action::Kill(nodes) | Action::Tell(nodes, _) => {
+                    any(nodes, is_up)
+                }
+                Action::Timeout(nodes) => {
+                    let mut nodes = self.world.select(nodes, (LineClass::At, 0)).into_iter();
+                    nodes.any(|id| is_up(status(id)) && self.has_election_timer(id))
+                }
                 Action::Request(client, _) => {
                     find(self.world.names(), *client).map(status).is_some_and(is_up)
                 }
@@ -118,5 +122,11 @@ impl Run {
                 Action::Partition(_) => !self.is_cut(),
                 _ => true,
             }
+    }
+
+    fn has_election_timer(&self, id: NodeId) -> bool {
+        let timers = &self.world.kernel.node(id).timers;
+        let slot = self.world.members.election_timer_slot(id);
+        slot.and_then(|slot| timers.get(usize::from(slot))).is_some_and(|timer| timer.armed)
     }
 }

@@ -2,7 +2,7 @@
 # position: 3920
 # summary: During a partition each side closes its own ring, and the two rings never merge again.
 # keywords: Chord, DHT, network partition, split brain, ring merge, disjoint rings
-# button: "Keep three successors" set successors 3
+# button: "Keep the network whole" remove at 200ms partition; remove at 2s heal
 # digest: c4deda39392ce54d (world 3, chord 1)
 
 scenario "A partition leaves two rings"

@@ -4,7 +4,7 @@
 # keywords: write-ahead log, WAL, redo log, commit log, durability, checkpoint, crash recovery, fsync, memtable, log sequence number
 # button: "Cut the power" crash n1
 # button: "Run it without a log" bug no-log
-# button: "Write a checkpoint" tell n1 checkpoint
+# button: "Skip the checkpoint" remove at 170ms tell
 # digest: 812e4ed9eb447184 (world 3, wal 1)
 
 scenario "Write-ahead logging"
