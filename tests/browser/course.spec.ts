@@ -101,7 +101,8 @@ goal "Crash a server." answered 0 after 1 crash
   await expect(source).toContainText('"Gone."');
   await expect(source).not.toContainText(/bears out|# hint/);
   await page.keyboard.press("t");
-  await expect(source.getByRole("textbox")).toContainText('bears out "n1" # run: any');
+  await expect(source.getByRole("textbox")).toContainText('bears out "n1"');
+  await expect(source.getByRole("textbox")).not.toContainText("# run:");
 });
 
 test("the glossary finds a synonym and links to lessons and scenarios", async ({ page }) => {

@@ -210,7 +210,7 @@ test("single-letter keys can be switched off", async ({ page }) => {
   const before = await scenario(page);
   await page.keyboard.press("?");
   await page.getByRole("checkbox", { name: "Enable single-letter shortcuts" }).uncheck();
-  await page.getByRole("button", { name: "Close" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await page.keyboard.press("c");
   expect(await scenario(page)).toBe(before);
   await page.reload();
@@ -425,7 +425,8 @@ test("on a phone a tap opens a sheet and the list draws the partition", async ({
   await page.locator(`[data-node="n1"] .target`).tap();
   await page.getByRole("menuitem", { name: /^Pause for/ }).tap();
   expect(await added(page, before)).toEqual([expect.stringMatching(/pause n1 for 300ms$/)]);
-  await page.getByRole("button", { name: "Partition the network" }).tap();
+  await page.getByRole("button", { name: "More", exact: true }).tap();
+  await page.getByRole("menuitem", { name: "Partition the network" }).tap();
   await page.getByRole("button", { name: /^Partition: / }).tap();
   expect(await added(page, before)).toHaveLength(2);
   await context.close();

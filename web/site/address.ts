@@ -104,10 +104,12 @@ async function resumed(visit: Visit, kept: Kept): Promise<Visit> {
   return { ...visit, scenario, opening, notice: "" };
 }
 
+const GOAL = /^\s*goal\s/m;
+
 /** A scenario from outside the catalogue has no summary, so its overview has little to show unless it
  * has goals. Goals and a program are the point of such a scenario, so they open the panel. */
 export function showSourceUnlessGoals(lab: HappensBefore): void {
-  const hasGoals = /^\s*goal\s/m.test(lab.scenario);
+  const hasGoals = GOAL.test(lab.scenario);
   const hasProgram = runsProgram(lab.scenario);
   lab.showTab(hasGoals ? "guide" : hasProgram ? "code" : "scenario");
   if ((hasGoals || hasProgram) && lab.hasRoomForPanel) lab.togglePanel(true);
@@ -153,8 +155,17 @@ async function namedVisit(lab: HappensBefore, name: string): Promise<Visit> {
   }
   const catalogue = await loadCatalogue();
   const entry = catalogue.find((known) => known.name === name);
-  if (entry)
-    return { guide: new Overview(lab, name), scenario: entry.text, opening: { playing: true } };
+  if (entry) {
+    const arrived = (): void => {
+      if (GOAL.test(entry.text)) showSourceUnlessGoals(lab);
+    };
+    return {
+      guide: new Overview(lab, name),
+      scenario: entry.text,
+      opening: { playing: true },
+      arrived,
+    };
+  }
   const names = catalogue.map((known) => known.name);
   return { ...heroVisit(), notice: texts.noSuchRun(nearestName(name, names)) };
 }

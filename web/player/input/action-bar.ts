@@ -107,7 +107,7 @@ export class ActionBar {
         : [...rewrites, command(texts.playOn, "!beyond-end"), replay];
     if (isAtSharedInstant && !clock?.playing)
       return [command(texts.playFromHere, "!play"), replay, ...rewrites];
-    return ranked(actions, loadActions(this.#deps.run));
+    return ranked(actions, loadActions(this.#deps.run), view?.text);
   }
 
   #buttons(): ActionView[] {

@@ -18,6 +18,7 @@ const TRACES = view("Traces", "!traces");
 test("the scenario's own buttons come before those for load and the usual faults", () => {
   expect(ranked([OWN, CRASH], [TRACES])).toEqual([OWN, TRACES, CRASH]);
   expect(ranked([CRASH], [TRACES])).toEqual([TRACES, CRASH]);
+  expect(ranked([CRASH], [TRACES], '# button: "Crash n1" crash n1')).toEqual([CRASH, TRACES]);
 });
 
 test("a scenario's button replaces the usual action that does the same, and takes its key", () => {

@@ -48,10 +48,13 @@ function isMinor({ action }: ActionView): boolean {
 export function ranked(
   actions: readonly ActionView[],
   ofLoad: readonly ActionView[],
+  scenario = "",
 ): ActionView[] {
   if (asksWhy(actions)) return actions.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
-  // The engine lists the scenario's own buttons first.
-  return withoutRepeats(actions).toSpliced(actions.filter(isScenarioButton).length, 0, ...ofLoad);
+  // The scenario's own buttons come first. One that stands in for a usual action has that one's key.
+  const isOwn = (view: ActionView): boolean =>
+    isScenarioButton(view) || scenario.includes(`button: "${view.label}"`);
+  return withoutRepeats(actions).toSpliced(actions.findLastIndex(isOwn) + 1, 0, ...ofLoad);
 }
 
 /** The first action, and as many of the others as fit beside it. */

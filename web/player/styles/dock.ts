@@ -84,7 +84,7 @@ export const dockStyles = css`
   .answers .button.button {
     flex: 0 1 auto;
   }
-  .dock:has(.answers) :is(.lanes-toggle, .clock-note) {
+  .dock:has(.answers) .lanes-toggle {
     visibility: hidden;
   }
   .round {
