@@ -18,6 +18,9 @@ use happens_before_sim::diagram::{Chip, Fill};
 
 /// With more labelled messages than this, a label that several of them have is written once.
 const REPEATS_MAX: usize = 5;
+/// On an arrow of the figure, a label of no more letters than this travels with its message, so that
+/// the order of the messages can be seen.
+const RIDING_LABEL_MAX: usize = 4;
 /// Beyond this many arrows, messages are dots, and beyond this many dots they fly straight.
 const ARROWS_MAX: usize = 28;
 const ROUTED_DOTS_MAX: usize = 12;
@@ -43,6 +46,8 @@ pub struct Message<'a> {
     pub label: Option<Chip>,
     path: Path,
     place: Option<Area>,
+    /// The label of the figure's arrow that it travels along.
+    carriers_label: Option<Area>,
     /// It has an arrow of its own.
     is_arrow: bool,
 }
@@ -53,9 +58,10 @@ impl Message<'_> {
         self.path.at(self.path.length() * share).0
     }
 
-    /// Where to click it.
-    pub fn target(&self) -> Point {
-        self.place.map_or_else(|| self.dot(), centre)
+    /// Where to click it: its dot, and two corners of its label.
+    pub fn target(&self) -> [Point; 3] {
+        let dot = self.dot();
+        self.place.or(self.carriers_label).map_or([dot; 3], |[l, t, r, b]| [dot, (l, t), (r, b)])
     }
 
     pub fn red_label(&self) -> Option<Area> {
@@ -100,7 +106,8 @@ impl<'a> Scene<'a> {
             let labelled = || wanted.iter().filter(|it| it.label.is_some());
             let ends = [ended.from, ended.to];
             if labelled().count() < LINGERING_MAX
-                && labelled().all(|it| it.ends != ends || ended.is_lost)
+                && labelled()
+                    .all(|it| it.ends != ends || ended.is_lost && it.label != Some(&ended.label))
             {
                 let stage = if ended.is_lost { Stage::Lost } else { Stage::Arrived };
                 wanted.push(Wanted {
@@ -135,13 +142,18 @@ impl<'a> Scene<'a> {
                 continue;
             }
             let label = label.filter(|_| labelled <= ARROWS_MAX);
-            let is_new = |label: &&Chip| {
-                labelled <= REPEATS_MAX || label.is_wrong || !written.contains(label)
-            };
             let carrier = self.arrows.iter().find(|arrow| {
                 let (carries, kinds) = (&arrow.connector.carries, &arrow.connector.kinds);
                 carries.contains(&ends.into()) && (kinds.is_empty() || kinds.contains(&kind))
             });
+            let rides = carrier.is_some()
+                && label.is_some_and(|label| label.text.chars().count() <= RIDING_LABEL_MAX);
+            let is_new = |label: &&Chip| {
+                labelled <= REPEATS_MAX && stage != Stage::Lost
+                    || rides
+                    || label.is_wrong
+                    || !written.contains(label)
+            };
             let is_named = carrier
                 .is_some_and(|it| !it.connector.label.text.is_empty() || it.connector.is_straight);
             let pill = label.filter(is_new).filter(|_| !is_named).map(|label| {
@@ -156,7 +168,13 @@ impl<'a> Scene<'a> {
             let is_arrow = shared.is_none() && label.is_some();
             let Route { path, label: place } = match shared {
                 Some(path) => {
-                    let place = pill.as_ref().and_then(|_| self.space.on_path(path, size));
+                    let place = pill.as_ref().and_then(|_| {
+                        let riding = match stage {
+                            Stage::Flying(share) if rides => self.space.riding(path, size, share),
+                            _ => None,
+                        };
+                        riding.or_else(|| self.space.on_path(path, size))
+                    });
                     Route { path: path.clone(), label: place.map(|(area, _)| area) }
                 }
                 None if label.is_none() && wanted.len() > ROUTED_DOTS_MAX => {
@@ -173,6 +191,14 @@ impl<'a> Scene<'a> {
                     )
                 }
             };
+            let is_lost = flight.map_or(stage == Stage::Lost, |it| it.flight == Flight::Lost);
+            let (path, place) = match self.before_wall(ends, &path).filter(|_| is_lost) {
+                Some(cut) => {
+                    let before = pill.as_ref().and_then(|_| self.space.on_path(&cut, size));
+                    (cut, before.map(|(area, _)| area).or(place))
+                }
+                None => (path, place),
+            };
             if is_arrow {
                 self.space.add_path(&path);
             }
@@ -187,7 +213,17 @@ impl<'a> Scene<'a> {
                 _ => {}
             }
             let label = pill.or(label.cloned());
-            self.messages.push(Message { flight, ends, stage, label, path, place, is_arrow });
+            let carriers_label = carrier.and_then(|it| it.route.label);
+            self.messages.push(Message {
+                flight,
+                ends,
+                stage,
+                label,
+                path,
+                place,
+                carriers_label,
+                is_arrow,
+            });
         }
     }
 
@@ -214,6 +250,7 @@ impl<'a> Scene<'a> {
                 label: None,
                 path,
                 place: None,
+                carriers_label: None,
                 is_arrow: false,
             }
         }))
@@ -252,7 +289,9 @@ impl<'a> Scene<'a> {
             }
             if message.stage == Stage::Lost {
                 let at = message.path.at(message.path.length() - 9.0).0;
+                ink.pen.open("g", "hb-ei").raw(">");
                 signs::write(&mut ink.pen, signs::LOST, at, 1.0, 0);
+                ink.pen.raw("</g>");
             }
         }
     }
