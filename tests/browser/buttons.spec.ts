@@ -116,3 +116,33 @@ at 20ms say "They are not." bears out "No" # point: n2
     await expect(main(page, "Pull the plug")).toBeVisible();
   }
 });
+
+test("the choice of a figure changes the picture only, and can be shared and undone", async ({
+  page,
+}) => {
+  const digest = (of: Page) => player(of).evaluate((element: Player) => element.digest);
+  const figure = (of: Page, name: string) => of.getByRole("button", { name: `Figure: ${name}` });
+  const words = () => page.locator(".picture").textContent();
+  await openPage(page, "./#cap-refuse");
+  await player(page).evaluate((element: Player) => {
+    element.pause();
+    element.time = 545_000;
+  });
+  await expect(figure(page, "Sides")).toBeVisible();
+  const before = { text: await scenario(page), digest: await digest(page), words: await words() };
+  await figure(page, "Sides").click();
+  await page.getByRole("menuitem", { name: "Quorums" }).click();
+  await expect(figure(page, "Quorums")).toBeVisible();
+  await expect.poll(words).not.toBe(before.words);
+  expect(await scenario(page)).toBe(before.text.replace("# figure: sides", "# figure: quorums"));
+  expect(await digest(page)).toBe(before.digest);
+  await expect(page.locator(".caption")).not.toContainText("edited");
+
+  const other = await openSharedLink(page);
+  await expect(figure(other, "Quorums")).toBeVisible();
+  expect(await digest(other)).toBe(before.digest);
+
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(figure(page, "Sides")).toBeVisible();
+  expect(await scenario(page)).toBe(before.text);
+});

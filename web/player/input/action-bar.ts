@@ -17,8 +17,8 @@ import {
   asksWhy,
   fitting,
   isRewrite,
-  isScenarioButton,
   ranked,
+  usualActions,
   withoutRepeats,
 } from "./main-actions.js";
 import type { Preview } from "./preview.js";
@@ -68,8 +68,8 @@ export class ActionBar {
   available(): readonly ActionView[] {
     const { run, goals } = this.#deps;
     if (run.view === undefined) return [];
-    const { actions } = run.view;
-    if (goals.hasUnaidedTask) return actions.filter((action) => !isScenarioButton(action));
+    const { actions, text } = run.view;
+    if (goals.hasUnaidedTask) return usualActions(actions, text);
     const isHeld = actions.some(isRewrite) && isPredictionPending(run.view);
     return isHeld ? actions.filter((action) => !isRewrite(action)) : actions;
   }

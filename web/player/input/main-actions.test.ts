@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ActionView } from "../../engine/interface.js";
-import { fitting, ranked } from "./main-actions.js";
+import { fitting, ranked, usualActions } from "./main-actions.js";
 
 const view = (label: string, action: string, key = ""): ActionView => ({
   label,
@@ -29,7 +29,13 @@ test("a scenario's button replaces the usual action that does the same, and take
       TRACES,
       PARTITION,
     ]);
-  expect(ranked([view("Crash the disk", "crash n2"), leader], [])).toHaveLength(2);
+  const other = view("Crash the disk", "crash n2");
+  expect(ranked([other, leader, PARTITION], [])).toEqual([other, PARTITION, leader]);
+});
+
+test("the usual actions have none of the scenario's labels", () => {
+  const actions = [OWN, view("Pull the plug", "crash n1", "C"), PARTITION];
+  expect(usualActions(actions, '# button: "Pull the plug" crash n1')).toEqual([CRASH, PARTITION]);
 });
 
 test("at a violation, the fix comes right after the question", () => {

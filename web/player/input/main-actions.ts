@@ -14,9 +14,23 @@ export function isRewrite({ action }: ActionView): boolean {
   return /^!(?:edit|repair) /.test(action);
 }
 
-/** A button that was chosen for this scenario, unlike those that every scenario has. */
-export function isScenarioButton(view: ActionView): boolean {
+/** An action that only this scenario offers. The usual actions all have a key. */
+function isScenarioButton(view: ActionView): boolean {
   return isRewrite(view) || (view.key === "" && !view.action.startsWith("!"));
+}
+
+/** Whether the scenario has labelled an action. One that replaces a usual action has that one's key. */
+function isOwn(view: ActionView, scenario: string): boolean {
+  return isScenarioButton(view) || scenario.includes(`button: "${view.label}"`);
+}
+
+/** Only the usual actions. One that the scenario has relabelled is named after what it does. */
+export function usualActions(actions: readonly ActionView[], scenario: string): ActionView[] {
+  return actions.flatMap((view) => {
+    if (isScenarioButton(view)) return [];
+    const label = view.action.replace(/^[a-z](?!\d)/, (initial) => initial.toUpperCase());
+    return isOwn(view, scenario) && !label.startsWith("!") ? { ...view, label } : view;
+  });
 }
 
 /** Whether a usual action does the same as one of the scenario's own buttons. */
@@ -44,6 +58,10 @@ function isMinor({ action }: ActionView): boolean {
   return action === "!first-cause" || action === "!play-on";
 }
 
+function verbOf({ action }: ActionView): string | undefined {
+  return action.split(" ")[0];
+}
+
 /** Orders the engine's actions and those of a system under load by importance. */
 export function ranked(
   actions: readonly ActionView[],
@@ -51,10 +69,13 @@ export function ranked(
   scenario = "",
 ): ActionView[] {
   if (asksWhy(actions)) return actions.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
-  // The scenario's own buttons come first. One that stands in for a usual action has that one's key.
-  const isOwn = (view: ActionView): boolean =>
-    isScenarioButton(view) || scenario.includes(`button: "${view.label}"`);
-  return withoutRepeats(actions).toSpliced(actions.findLastIndex(isOwn) + 1, 0, ...ofLoad);
+  // The engine lists the scenario's own buttons first.
+  const count = actions.findLastIndex((view) => isOwn(view, scenario)) + 1;
+  const all = withoutRepeats(actions);
+  const [own, usual] = [all.slice(0, count), all.slice(count)];
+  // If the scenario has picked a node to crash, a button that crashes another one only distracts.
+  const isRival = (view: ActionView): boolean => own.some((one) => verbOf(one) === verbOf(view));
+  return [...own, ...ofLoad, ...usual.toSorted((a, b) => Number(isRival(a)) - Number(isRival(b)))];
 }
 
 /** The first action, and as many of the others as fit beside it. */

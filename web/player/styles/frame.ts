@@ -101,6 +101,13 @@ export const frameStyles = css`
     grid-area: dock;
   }
 
+  /* Over the poster, the engine's progress covers the idle controls instead of the picture. */
+  slot + .loading {
+    top: auto;
+    bottom: 12px;
+    translate: -50% 0;
+  }
+
   @container hb (min-width: 1100px) {
     .frame.panel-open,
     :host([panel]) .frame:not(:has(> .fork)) {
