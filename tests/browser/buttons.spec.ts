@@ -6,6 +6,7 @@ import { openPage, showTab, type Player } from "./player.js";
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 const main = (page: Page, name: string) => page.locator(".actions").getByRole("button", { name });
+const figure = (of: Page, name: string) => of.getByRole("button", { name: `Figure: ${name}` });
 
 const CLUSTER = `scenario "Buttons"
 protocol raft
@@ -121,7 +122,6 @@ test("the choice of a figure changes the picture only, and can be shared and und
   page,
 }) => {
   const digest = (of: Page) => player(of).evaluate((element: Player) => element.digest);
-  const figure = (of: Page, name: string) => of.getByRole("button", { name: `Figure: ${name}` });
   const words = () => page.locator(".picture").textContent();
   await openPage(page, "./#cap-refuse");
   await player(page).evaluate((element: Player) => {

@@ -36,9 +36,16 @@ test("another protocol stands beside the run, in step, and where their clients p
   // Both runs have the same size, their logs, and their checks in view.
   const pictures = await page.locator(".picture").all();
   const [own, other] = await Promise.all(pictures.map((picture) => picture.boundingBox()));
-  for (const side of ["y", "width", "height"] as const)
+  for (const side of ["y", "width"] as const)
     expect(other?.[side], side).toBeCloseTo(own?.[side] ?? 0, -1);
-  await expect(twin(page).locator(".rack")).toBeInViewport({ ratio: 1 });
+  // A figure that is taller than its room scrolls within it.
+  const room = await page.locator(".twin-box").boundingBox();
+  expect((room?.y ?? 0) + (room?.height ?? 0)).toBeCloseTo((own?.y ?? 0) + (own?.height ?? 0), -1);
+  const entries = twin(page).locator(".picture").getByText("x = 3");
+  await expect(entries).toHaveCount(5);
+  await expect(entries.first()).toBeInViewport({ ratio: 1 });
+  await entries.last().scrollIntoViewIfNeeded();
+  await expect(entries.last()).toBeInViewport();
   for (const name of ["Checks: This run: Raft", "Checks: Primary-backup"])
     await expect(beside.getByRole("list", { name }).locator("li").last()).toBeInViewport({
       ratio: 1,

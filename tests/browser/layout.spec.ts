@@ -163,12 +163,14 @@ test("fingerprints are never shown or copied, and they survive an edit", async (
   expect(copied).toContain(" say ");
   expect(copied).not.toMatch(fingerprint);
 
-  // The cursor starts at the end of the first caption, just after its closing quote.
-  await page.locator(".row .code", { hasText: "say" }).first().click();
+  // The cursor starts at the end of the line, just after the caption's closing quote.
+  await page.locator(".row .code", { hasText: "when pause of c1 say" }).click();
   const editor = page.getByRole("textbox", { name: "Scenario source" });
   await expect(editor).toBeFocused();
   await expect(editor).not.toContainText(fingerprint);
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.type(" Look!");
-  await expect.poll(() => scenario(page)).toBe(original.replace('" # run:', ' Look!" # run:'));
+  await expect
+    .poll(() => scenario(page))
+    .toBe(original.replace(/^(when pause of c1 say .*)" # run:/m, '$1 Look!" # run:'));
 });

@@ -359,7 +359,8 @@ test("what can be done now is offered in whole words, side by side", async ({ pa
         player.pause();
         player.time = time;
       },
-      [text, us] as const,
+      // The labels that the engine makes up can be longer than a scenario's own.
+      [text.replaceAll(/^# button:.*\n/gm, ""), us] as const,
     );
     await expect(page.locator(".actions .button span").filter({ hasText: label })).toBeVisible();
     const cut = page
