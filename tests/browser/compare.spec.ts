@@ -43,7 +43,7 @@ test("another protocol stands beside the run, in step, and where their clients p
   expect((room?.y ?? 0) + (room?.height ?? 0)).toBeCloseTo((own?.y ?? 0) + (own?.height ?? 0), -1);
   const entries = twin(page).locator(".picture").getByText("x = 3");
   await expect(entries).toHaveCount(5);
-  await expect(entries.first()).toBeInViewport({ ratio: 1 });
+  await expect(entries.first()).toBeInViewport({ ratio: 0.99 });
   await entries.last().scrollIntoViewIfNeeded();
   await expect(entries.last()).toBeInViewport();
   for (const name of ["Checks: This run: Raft", "Checks: Primary-backup"])

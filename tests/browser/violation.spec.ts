@@ -2,7 +2,7 @@
 // first cause, the repair and playing on are one press away.
 import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
-import { openPage, showTab, type Player } from "./player.js";
+import { chooseFromMore, openPage, showTab, type Player } from "./player.js";
 
 const Engine = await loadEngine();
 const broken = CATALOGUE.find(({ name }) => name === "forgotten-vote")?.text ?? "";
@@ -53,7 +53,7 @@ test("Why? names the cause and goes there", async ({ page }) => {
 test("the run can go on", async ({ page }) => {
   await playToViolation(page);
   const stopped = await time(page);
-  await page.getByRole("button", { name: "Play on anyway" }).click();
+  await chooseFromMore(page, "Play on anyway");
   await expect.poll(() => time(page)).toBeGreaterThan(stopped);
 });
 
