@@ -9,8 +9,10 @@ use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
 
 /// Files and folders that hold no handlers, without their extension.
-const SKIPPED: [&str; 7] =
-    ["tests", "check", "explain", "explored", "why_not", "random", "waiting"];
+const SKIPPED: [&str; 10] = [
+    "tests", "testing", "check", "explain", "explored", "why_not", "random", "waiting", "picture",
+    "pictures",
+];
 
 /// The code that protocols share, relative to the folder of all protocols.
 const SHARED: [&str; 2] = ["kit/client.rs", "common"];
@@ -105,6 +107,8 @@ impl Module {
             syn::parse_file(&text)
                 .and_then(|tree| reader.items(&tree.items))
                 .map_err(|error| format!("cannot parse {}: {error}", file.display()))?;
+            // Otherwise each line number is looked up among all the files that were ever parsed.
+            proc_macro2::extra::invalidate_current_thread_spans();
         }
         Ok(module)
     }

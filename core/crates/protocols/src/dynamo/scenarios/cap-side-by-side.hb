@@ -26,7 +26,7 @@ end 4400ms
 
 at 100ms say "Two clients read and write the same key." "Here each request waits for two of five replicas. The same clients and faults can run under any key-value protocol." # run: this 71e28b7ef9
 when partition say "A partition puts one client on each side." "The side with n4 and n5 has no majority. A protocol must either leave c2 waiting or answer with data that may be stale." # point: c1 c2 # run: this 71e2808cea
-when heal say "The partition heals, and the replicas catch up." "Press Compare to see what Raft, ABD and a CRDT would have answered on each side, and what each of them costs." # run: this 71e2871e28
+when heal say "The partition heals, and the replicas catch up." "Choose Compare in the More menu to see what Raft, ABD and a CRDT would have answered on each side, and what each of them costs." # run: this 71e2871e28
 
 expect violated reads see acknowledged writes
 expect violated linearizable
