@@ -52,7 +52,7 @@ const parsed = (text) =>
     .map(lineOf);
 
 /** Scripts that measure the built page. */
-const PAGE_SCRIPTS = ["first-frame", "frames", "spacetime", "seek", "size", "checks"];
+const PAGE_SCRIPTS = ["first-frame", "frames", "figures", "spacetime", "seek", "size", "checks"];
 
 /** The file of a script that measures something. @param {string} name */
 const scriptOf = (name) => `scripts/${name === "size" ? "build" : "bench"}/${name}.mjs`;

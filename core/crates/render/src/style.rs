@@ -108,7 +108,7 @@ const CLASSES: &str = r#"
 .hb-paper{fill:var(--hb-bg)}.hb-region-tint{opacity:.6}
 .hb-wire{fill:none;stroke:var(--hb-l)}.hb-wire.hb-link{stroke:var(--hb-line)}.hb-trunk{stroke-width:4.5px}
 .hb-rail,.hb-lane,.hb-strike-out,.hb-glow{fill:none}.hb-rail{stroke:var(--hb-l);stroke-width:2px}
-.hb-lane{stroke:var(--hb-edge);stroke-width:1.25px}.hb-strike-out{stroke:var(--hb-ink);stroke-width:1.5px}
+.hb-lane{stroke:var(--hb-edge);stroke-width:1.25px}.hb-strike-out{stroke:var(--hb-ink);stroke-width:1.1px;opacity:.7}
 .hb-glow{stroke:var(--hb-ink);stroke-width:6px;opacity:.24}
 "#;
 
