@@ -1,15 +1,21 @@
 //! The waits of the servers, and the writes and reads that have timestamps.
 
 use super::super::declare::{Event, Invariant};
-use super::super::message::Found;
+use super::super::message::{Found, now};
+use super::super::rules::Rule;
 use super::super::{Node, Wish};
 use super::{READ, View, WRITE, server};
 use crate::kit::*;
+use crate::world::WALL_START_US;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
 
 /// What a server is waiting for.
 pub(super) const WAIT: &str = "wait";
+/// How much of the commit wait was left when a server committed a write too early.
+pub(super) const SKIPPED: &str = "skipped";
+/// A server has received a request.
+pub(super) const ASKED: &str = "asked";
 /// When a server's writes got their timestamps.
 pub(super) const WRITES: &str = "writes";
 /// A client's latest read, and its timestamp.
@@ -30,6 +36,18 @@ fn found_text((key, version): &Found) -> String {
     format!("{key}={}", version.as_ref().map_or("none", |(_, value)| value))
 }
 
+/// How much longer a server should have waited, if this event commits a write too early.
+fn skipped_us(view: &View, id: NodeId, event: &TraceEvent) -> Option<u64> {
+    let config = view.config();
+    let waits =
+        config.rules.is_on(Rule::CommitWait) && config.rules.is_on(Rule::WaitOutUncertainty);
+    if waits || Event::of(event) != Some(Event::Commit) {
+        return None;
+    }
+    let earliest = now(view.clocks_us(id).1, config.uncertainty_us).earliest;
+    (WALL_START_US + u64::from(event.b)).checked_sub(earliest)
+}
+
 pub(in crate::commitwait) fn observe(
     view: &View,
     id: NodeId,
@@ -43,6 +61,12 @@ pub(in crate::commitwait) fn observe(
         .any(|it| it.what == TraceEventKind::Violated && it.sub != Invariant::Clock.index());
     match view.process(id) {
         Some(Node::Server(server)) => {
+            if has(TraceEventKind::Receive) {
+                history.state(ASKED, id, Some(Chip::default()));
+            }
+            if let Some(left_us) = events.iter().filter_map(|it| skipped_us(view, id, it)).max() {
+                history.sample(SKIPPED, id, left_us as i64);
+            }
             if marks(Event::Stamp) {
                 history.point(WRITES, id, Chip::plain(""), []);
                 if is_wrong {

@@ -85,16 +85,17 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let lanes = Part::from(timeline::lanes(view, past, &stamped)).named("timeline").grow();
     let lead = Part::column().with(lanes).with(order(view, &stamped));
     let delay_us = view.kernel().links.laws.latency.0.high.max(1);
-    Diagram::of(
-        Figure::new("timeline", lead).notes(violation(view).or_else(|| certainty(view, &stamped))),
-    )
-    .link(view.servers(), view.clients())
-    .legend([
-        Chip::settled("write").colour(WRITE),
-        Chip::settled("read").colour(READ),
-        Chip::held("commit wait").colour(WRITE),
-        Chip::held("read waits").colour(READ),
-        Chip::outlined("uncertainty"),
-    ])
-    .window((8 * view.config().uncertainty_us / delay_us).max(40))
+    let figure = Figure::new("timeline", lead)
+        .notes(violation(view).or_else(|| certainty(view, &stamped)))
+        .hide(view.servers().filter(|&id| timeline::is_unused(view, past, id)));
+    Diagram::of(figure)
+        .link(view.servers(), view.clients())
+        .legend([
+            Chip::settled("write").colour(WRITE),
+            Chip::settled("read").colour(READ),
+            Chip::held("commit wait").colour(WRITE),
+            Chip::held("read waits").colour(READ),
+            Chip::outlined("uncertainty"),
+        ])
+        .window((8 * view.config().uncertainty_us / delay_us).max(40))
 }

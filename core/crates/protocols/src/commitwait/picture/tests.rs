@@ -26,3 +26,12 @@ fn without_the_wait_the_later_write_is_ordered_first() {
     let order = figure.inside("order").iter().map(|it| (&*it.chip.text, it.chip.is_wrong));
     assert_eq!(order.collect::<Vec<_>>(), [("y=2", true), ("x=none y=2", false), ("x=1", false)]);
 }
+
+#[test]
+fn a_skipped_wait_is_drawn_and_an_unused_server_is_not() {
+    let diagram = diagram_at(include_str!("../scenarios/no-commit-wait.hb"), 4);
+    let [Panel::Lanes(lanes)] = &diagram.panels[..] else { panic!("{:?}", diagram.panels) };
+    let bar = &lanes.lanes[lanes.lane_of(NodeId(0)).unwrap()].spans[0];
+    assert_eq!((&*bar.chip.text, bar.from_us, bar.to_us), ("skipped wait", 1_500, Some(9_500)));
+    assert_eq!(lanes.lane_of(NodeId(2)), None);
+}

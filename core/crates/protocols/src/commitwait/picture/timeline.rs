@@ -2,12 +2,13 @@
 
 use super::super::declare::Invariant;
 use super::super::message::{Kind, now, since_start_us, stamp_text};
-use super::history::{Stamped, WAIT, WRITES};
+use super::history::{ASKED, SKIPPED, Stamped, WAIT, WRITES};
 use super::{READ, View, WRITE, error_us, server};
 use crate::common::pictures::text::milliseconds;
 use crate::common::pictures::violations::is_violated;
 use crate::kit::*;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 /// The panel has room for this many lanes, and gives this many of them to clocks.
 const LANES_MAX: usize = 9;
@@ -34,7 +35,7 @@ fn clock(view: &View, id: NodeId, stamped: &[Stamped]) -> Lane {
         _ => format!("{} slow", duration_text(error_us.unsigned_abs())),
     };
     let (from_us, to_us) = (since_start_us(interval.earliest), since_start_us(interval.latest));
-    Lane::new("Clock")
+    Lane::new(format!("{}'s clock", view.name(id)))
         .note(note)
         .spans([Span::new(from_us, Some(to_us), chip)])
         .points(stamped.iter().filter(is_seen).map(point))
@@ -54,7 +55,32 @@ fn waits(view: &View, past: &Past, id: NodeId) -> Lane {
         }
         span
     };
-    Lane::of(view, id).spans(past.spans(WAIT, id).into_iter().map(timed))
+    let mut spans: Vec<Span> = past.spans(WAIT, id).into_iter().map(timed).collect();
+    spans.extend(skipped_waits(past, id, &spans));
+    spans.order_by_key(|span| span.from_us);
+    Lane::of(view, id).spans(spans)
+}
+
+/// The waits that a server has skipped. Each is cut short where the lane's next bar begins.
+fn skipped_waits(past: &Past, id: NodeId, waits: &[Span]) -> Vec<Span> {
+    let skips = past.samples(SKIPPED, id);
+    let bar = |(place, &(from_us, left_us)): (usize, &(u64, i64))| {
+        let unfinished = waits.iter().filter(|it| it.to_us.is_none_or(|to_us| to_us > from_us));
+        let starts = unfinished.map(|it| it.from_us).chain(skips.get(place + 1).map(|it| it.0));
+        let to_us = starts.fold(from_us + left_us as u64, u64::min);
+        let chip = Chip::faulty("skipped wait").colour(WRITE);
+        (to_us > from_us).then(|| Span::new(from_us, Some(to_us), chip))
+    };
+    skips.iter().enumerate().filter_map(bar).collect()
+}
+
+/// Whether a server has nothing to show: its clock is right, and no client has asked it anything.
+pub(super) fn is_unused(view: &View, past: &Past, id: NodeId) -> bool {
+    id.0 > 0
+        && view.is_running(id)
+        && error_us(view, id) == 0
+        && past.state(ASKED, id).is_none()
+        && view.flights().all(|(flight, _)| flight.to != id)
 }
 
 /// The clients come first, then the servers. A clock that matters has a lane below its node's.
@@ -64,7 +90,8 @@ pub(super) fn lanes(view: &View, past: &Past, stamped: &[Stamped]) -> Lanes {
     let servers = view.servers().filter(|&id| id.0 == 0 || is_off(&id) || is_used(id));
     let clocks: Vec<NodeId> =
         servers.chain(view.clients().filter(is_off)).take(CLOCKS_MAX).collect();
-    let others = view.clients().chain(view.servers()).filter(|id| !clocks.contains(id));
+    let used = view.servers().filter(|&id| !is_unused(view, past, id));
+    let others = view.clients().chain(used).filter(|id| !clocks.contains(id));
     let others: Vec<NodeId> = others.take(LANES_MAX - 2 * clocks.len()).collect();
 
     let colour = |request: &str| if request.starts_with("put") { WRITE } else { READ };
