@@ -8,7 +8,7 @@ mod ballots;
 mod round;
 
 use super::declare::Event;
-use super::message::{Kind, Message, Proposal};
+use super::message::{Ballot, Kind, Message, Proposal};
 use super::{Attempt, Node, Paxos, Server};
 use crate::kit::*;
 use alloc::format;
@@ -41,25 +41,28 @@ fn pair((ballot, value): &Proposal) -> String {
     format!("({}, {})", ballot.0, value.text)
 }
 
-fn promise(accepted: Option<&Proposal>) -> Chip {
+/// A promise for a ballot, followed by what the acceptor has accepted.
+fn promise(ballot: Ballot, accepted: Option<&Proposal>) -> Chip {
     match accepted {
-        Some(proposal) => Chip::held(format!("Promise{}", pair(proposal))).colour(proposal.0.0),
-        None => Chip::outlined("Promise"),
+        Some(proposal) => {
+            Chip::held(format!("Promise({}): {}", ballot.0, pair(proposal))).colour(proposal.0.0)
+        }
+        None => Chip::outlined(format!("Promise({})", ballot.0)),
     }
 }
 
 /// What a promise reports, given its label.
 fn reported(promise: &Chip) -> Chip {
-    match promise.text.trim_start_matches("Promise") {
-        "" => Chip::outlined("none"),
-        pair => Chip::held(pair).colour(promise.colour),
+    match promise.text.split_once(": ") {
+        None => Chip::outlined("none"),
+        Some((_, pair)) => Chip::held(pair).colour(promise.colour),
     }
 }
 
 pub(super) fn label(message: &Message) -> Option<Chip> {
     let (text, ballot) = match message {
         Message::Prepare(ballot) => (format!("Prepare({})", ballot.0), ballot),
-        Message::Promise(_, accepted) => return Some(promise(accepted.as_ref())),
+        Message::Promise(ballot, accepted) => return Some(promise(*ballot, accepted.as_ref())),
         Message::Accept(ballot, value) => (format!("Accept({}, {})", ballot.0, value.text), ballot),
         Message::Accepted(ballot, _) => (format!("Accepted({})", ballot.0), ballot),
         Message::Nack(_, promised) => (format!("Nack({})", promised.0), promised),
@@ -82,7 +85,11 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
             history.state(LATEST.0, LATEST.1, Some(words.colour(event.a.into())));
             history.state(PROPOSAL.0, PROPOSAL.1, None);
             view.servers().for_each(|acceptor| history.state(REPLY, acceptor, None));
-            history.state(REPLY, id, Some(reported(&promise(server.accepted.as_ref()))));
+            history.state(
+                REPLY,
+                id,
+                Some(reported(&promise(server.promised, server.accepted.as_ref()))),
+            );
         } else if was_preparing
             && event.sub == Kind::Promise.index()
             && latest == Some(event.a.into())
@@ -140,6 +147,7 @@ mod tests {
             ["n1-reply", "n2-reply", "proposal"].map(text),
             ["(1, X)", "(2, Y)", "Accept(4, Y)"]
         );
+        assert_eq!(figure.part("proposal").unwrap().subtitle, "must adopt Y");
         assert_eq!(figure.part("proposer").unwrap().subtitle, "n1 wants X");
         assert_eq!((&*figure.arrows[0].from, &*figure.arrows[0].to), ("n2-reply", "proposal"));
         assert_eq!(figure.notes[0].title, "Y is chosen");

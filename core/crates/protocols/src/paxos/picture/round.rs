@@ -59,6 +59,11 @@ fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
     let replies = || view.servers().filter_map(|id| Some((id, past.state(REPLY, id)?)));
     let proposal = past.state(PROPOSAL.0, PROPOSAL.1);
     let highest = replies().filter(|(_, it)| it.colour > 0).max_by_key(|(_, it)| it.colour);
+    let duty = match highest.as_ref().and_then(|(_, it)| it.text.split_once(", ")) {
+        _ if proposal.is_none() => "waits for promises".to_string(),
+        Some((_, value)) => format!("must adopt {}", value.strip_suffix(')').unwrap_or(value)),
+        None => "its own value".to_string(),
+    };
     let highest = highest.map(|(id, _)| id).filter(|_| proposal.is_some());
     let reply = |id| {
         let chip = past.state(REPLY, id).unwrap_or_else(|| Chip::pending("?"));
@@ -79,7 +84,7 @@ fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
                 .optional(),
         )
         .with(promises.named("promises"))
-        .with(proposal.named("proposal").large());
+        .with(proposal.subtitle(duty).named("proposal").large());
     (frame, arrow)
 }
 
