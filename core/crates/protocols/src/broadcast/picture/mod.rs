@@ -124,11 +124,32 @@ pub(super) fn observe(
     history.state(HOLDING, id, holding);
 }
 
+/// A process's broadcasts and deliveries. A delivery just before a broadcast keeps only its dot,
+/// because two labels there would cover the arrows that arrive and leave.
+fn points(order: Order, past: &Past, id: NodeId) -> Vec<Point> {
+    let mut points = past.points(EVENTS, id);
+    for next in 1..points.len() {
+        // In total order, a dot of its own colour may be a later delivery.
+        let is_broadcast = order != Order::Total && points[next].dot.colour == colour(id);
+        let Point { dot, labels, .. } = &mut points[next - 1];
+        let is_from_other = dot.colour != 0 && dot.colour != colour(id);
+        if is_broadcast && is_from_other && matches!(&labels[..], [only] if !only.is_wrong) {
+            labels.clear();
+        }
+    }
+    points
+}
+
 pub(super) fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
     let has_lanes = view.servers().count() <= LANES_MAX;
     let shown: Vec<NodeId> = view.servers().take(BOXES_MAX).collect();
-    let lane =
-        |id| Lane::of(view, id).spans(past.spans(HOLDING, id)).points(past.points(EVENTS, id));
+    let lane = |id| {
+        Lane::of(view, id).spans(past.spans(HOLDING, id)).points(points(
+            view.config().order,
+            past,
+            id,
+        ))
+    };
     let title = match view.config().order {
         Order::None => "Reliable broadcast",
         Order::Fifo => "FIFO broadcast",
@@ -136,7 +157,7 @@ pub(super) fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
         Order::Total => "Total order broadcast",
     };
     let lanes = has_lanes.then(|| {
-        Lanes::new(title, "a solid label is a delivery")
+        Lanes::new(title, "a solid dot is a delivery")
             .lanes(view.servers().map(lane))
             .messages([Kind::Post, Kind::Stamp, Kind::Missing, Kind::Relay].map(Kind::index))
     });
@@ -144,13 +165,13 @@ pub(super) fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
         part if has_lanes => part.title(view.name(id)),
         part => part.of(id),
     };
-    let client = |id| Part::node(id, Chip::outlined("")).small();
-    let clients = view.clients().next().map(|_| Part::row().with_all(view.clients().map(client)));
     let processes = Part::row().flush().with_all(shown.iter().map(process));
-    let lead = Part::column().with_all(lanes).with(Part::flow().with(processes).with_all(clients));
+    let lead = Part::column().with_all(lanes.map(|it| Part::from(it).grow())).with(processes);
     let quiet = Kind::ALL.iter().filter(|_| !has_lanes).map(|kind| kind.index());
-    let figure =
-        Figure::new("deliveries", lead).notes(processes::note(view, past, &shown)).quiet(quiet);
+    let figure = Figure::new("deliveries", lead)
+        .notes(processes::note(view, past, &shown))
+        .quiet(quiet)
+        .hide(view.clients());
     Diagram::of(figure)
         .link(view.servers(), view.servers())
         .legend([Chip::settled("delivered; colour is the sender"), Chip::pending("held back")])

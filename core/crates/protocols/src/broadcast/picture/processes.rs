@@ -1,7 +1,7 @@
 //! What each process holds back and has delivered, and what is remarkable about the order.
 
 use super::super::{Broadcast, Delivered, Order, Server};
-use super::{ENTRIES_MAX, WRONG, delivered, server, stamped};
+use super::{BOXES_MAX, ENTRIES_MAX, HOLDING, WRONG, delivered, server, stamped};
 use crate::kit::figure::{Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -54,10 +54,15 @@ pub fn part(view: &View, past: &Past, id: NodeId) -> Part {
     let done = latest(view, id, DELIVERED_MAX).into_iter();
     let done =
         done.map(|(place, one)| delivered(one).wrong_if(wrong.iter().any(|it| it.1 == place)));
+    let held: Vec<Chip> = held.collect();
+    // Under the weaker orders the queue is rarely used, and a phone needs its room for the lanes.
+    let has_queue = matches!(order, Order::Causal | Order::Total)
+        || !held.is_empty()
+        || view.servers().take(BOXES_MAX).any(|id| !past.spans(HOLDING, id).is_empty());
     frame
         .flush()
         .subtitle(knowledge(view, server))
-        .with(list("held", "holds back", held.collect()))
+        .with_all(has_queue.then(|| list("held", "holds back", held)))
         .with(list("delivered", "delivered", done.collect()))
 }
 
