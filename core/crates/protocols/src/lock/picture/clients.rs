@@ -85,6 +85,6 @@ pub(super) fn stale_note(view: &View) -> Option<Note> {
             holding.token > held.token || holding.token == held.token && holding.owner.is_none()
         };
         client(view, id)?.relies_on().iter().find(is_lost)?;
-        Some(Note::new(id, format!("{} has lost the lock", view.name(id)), "It has not noticed."))
+        Some(Note::new(id, format!("{} has lost the lock", view.name(id)), ""))
     })
 }
