@@ -132,7 +132,7 @@ mod tests {
             let cell = |column| figure.part(&alloc::format!("{client}-{column}"));
             ["n1", "n2", "n3", "result"].map(|column| cell(column).map_or("", |it| &it.chip.text))
         };
-        assert_eq!(row("c1"), ["1", "sent", "sent", "1 so far"]);
+        assert_eq!(row("c1"), ["1", "sent", "sent", "1 reply"]);
         assert_eq!(row("c2"), ["1", "0", "", "1"]);
         assert_eq!(row("c3"), ["", "0", "0", "0"]);
         let note = &figure.notes[0];

@@ -63,9 +63,12 @@ impl Line<'_> {
     fn result(&self, view: &View) -> Part {
         let mut chip = operations::result(view, self.operation);
         if chip.fill == Fill::Pending {
-            let have = self.replies.servers.iter().filter(|it| it.1.is_some()).count();
-            chip.text =
-                if self.replies.is_quorum { "quorum".into() } else { format!("{have} so far") };
+            chip.text = match self.replies.servers.iter().filter(|it| it.1.is_some()).count() {
+                _ if self.replies.is_quorum => "quorum".into(),
+                0 => "no reply".into(),
+                1 => "1 reply".into(),
+                count => format!("{count} replies"),
+            };
         }
         Part::cell(chip).named(self.name(view, "result"))
     }
