@@ -82,8 +82,8 @@ mod tests {
     fn the_minority_side_stays_short_of_a_quorum() {
         let figure = diagram_at(include_str!("../scenarios/cap-refuse.hb"), 1_200).figure;
         let side = |name| figure.part(name).map(|it| (&*it.title, &*it.subtitle)).unwrap();
-        assert_eq!(side("side-1"), ("Minority", "2 of 5, no quorum"));
-        assert_eq!(side("side-2"), ("Majority", "3 of 5, has a quorum"));
+        assert_eq!(side("side-1"), ("Minority", "no quorum"));
+        assert_eq!(side("side-2"), ("Majority", "has a quorum"));
         let replies = figure.inside("c1-replies").iter().filter(|it| it.chip.fill == Fill::Settled);
         assert_eq!(replies.count(), 2);
         assert_eq!(figure.part("c1-replies").unwrap().title, "needs 1 more");

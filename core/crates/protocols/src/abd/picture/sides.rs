@@ -45,9 +45,14 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
             _ => "Minority",
         };
         let verdict = if running >= needed.into() { "has a quorum" } else { "no quorum" };
+        // The partition's own labels already count the replicas on each side.
+        let subtitle = match sides.len() == 2 && running == side.servers.len() {
+            true => verdict.to_string(),
+            false => format!("{running} of {servers}, {verdict}"),
+        };
         Part::area(title)
             .named(format!("side-{number}"))
-            .subtitle(format!("{running} of {servers}, {verdict}"))
+            .subtitle(subtitle)
             .spaced_for("x = 1")
             .with(Part::row().with_all(side.servers.iter().map(|&id| replica(view, id))))
             .with(Part::row().with_all(side.clients.iter().map(|&id| client(view, past, id))))
