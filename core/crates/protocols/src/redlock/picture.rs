@@ -104,7 +104,7 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
 
 /// An instance, with its key for the lock that is shown.
 fn instance_part(view: &View, id: NodeId, lock: &str) -> Part {
-    let (chip, subtitle) = match key(view, id, lock) {
+    let (chip, title) = match key(view, id, lock) {
         _ if view.process(id).is_none() => (Chip::outlined(""), String::new()),
         None => (Chip::outlined("free"), "no key".to_string()),
         Some((holder, left_us)) => {
@@ -113,7 +113,8 @@ fn instance_part(view: &View, id: NodeId, lock: &str) -> Part {
             (chip, files::countdown(left_us))
         }
     };
-    Part::node(id, chip).subtitle(subtitle).words(Side::Above)
+    // The subtitle is left free for faults, such as a clock that has jumped.
+    Part::node(id, chip).title(title).words(Side::Above)
 }
 
 fn holds(view: &View, id: NodeId) -> bool {
