@@ -16,6 +16,8 @@ use alloc::format;
 
 /// When a server acted as the primary.
 const PRIMARY: &str = "primary";
+/// What a server is called while it is down, after the role that it last had.
+const LAST_ROLE: &str = "last role";
 /// The entries that were lost on the way to a server. A label has the index as its colour.
 const LOST: &str = "lost";
 
@@ -78,6 +80,10 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
         epoch => Chip::outlined(format!("epoch {epoch}")).colour(epoch),
     });
     history.state(PRIMARY, id, primary);
+    if let Some(server) = server {
+        let role = if server.leads() { "Old primary" } else { "Backup" };
+        history.state(LAST_ROLE, id, Some(Chip::plain(role)));
+    }
     log_strips::observe(history, id, events, tail(view, id));
     for lost in events.iter().filter(|event| event.what == TraceEventKind::Lost) {
         if let Some(sent) = view.events().get(lost.cause as usize)
@@ -126,14 +132,16 @@ fn log(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
 }
 
 fn server_part(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
-    let frame = |title| {
+    let frame = |title: &str| {
         Part::frame(title)
             .of(id)
             .as_wide_as("waits for all backups")
             .flush()
             .with(log(view, past, logs, id))
     };
-    let Some(own) = server(view, id) else { return frame("Server") };
+    let Some(own) = server(view, id) else {
+        return frame(past.state(LAST_ROLE, id).as_ref().map_or("Server", |role| &role.text));
+    };
     let excludes = |primary: &Server| primary.leads() && !primary.demands(id.index());
     let is_excluded = || own.primary.and_then(|id| server(view, id)).is_some_and(excludes);
     let (title, state) = match own.role {
