@@ -159,7 +159,8 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     Diagram::of(figure.hide(view.clients())).link(view.servers(), view.servers()).legend([
         Chip::pending("still expects a message"),
         Chip::held("received"),
-        Chip::settled("decided"),
+        Chip::settled("attacks").colour(ATTACK),
+        Chip::settled("stays").colour(STAY),
     ])
 }
 
