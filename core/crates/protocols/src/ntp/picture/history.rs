@@ -59,7 +59,10 @@ pub(in crate::ntp) fn observe(
             TraceEventKind::Step => {
                 let by_us = shift_us(event);
                 let is_wrong = has(TraceEventKind::Violated, Invariant::Monotone.index());
-                let label = Chip::outlined(format!("step {}", offset_text(by_us)));
+                let own = super::host(view, id).and_then(|host| host.correction);
+                let is_own = own.is_some_and(|it| it.step && it.by_us == by_us);
+                let verb = if is_own { "corrects" } else { "step" };
+                let label = Chip::outlined(format!("{verb} {}", offset_text(by_us)));
                 history.point(INCIDENTS, id, dot(), [label.wrong_if(is_wrong)]);
                 history.sample(ERROR, id, error_us(view, id).saturating_sub(by_us));
             }

@@ -26,7 +26,14 @@ pub(super) fn correction(view: &View, past: &Past, id: NodeId) -> Part {
             || it.step && it.by_us < 0 && violates(view, id, Invariant::Monotone, 0);
         Chip::held(offset_text(it.by_us)).colour(HOST).wrong_if(is_wrong)
     });
-    let how = correction.map_or("none yet", |it| if it.step { "stepped" } else { "slewed" });
+    let how = match correction.map(|it| (it.step, it.by_us.signum())) {
+        None => "none yet",
+        Some((true, 1)) => "stepped forward",
+        Some((true, -1)) => "stepped back",
+        Some((false, 1)) => "slewed forward",
+        Some((false, -1)) => "slewed back",
+        Some(_) => "none needed",
+    };
     card("correction", "Last correction", chip).subtitle(how)
 }
 
