@@ -203,8 +203,9 @@ fn note(view: &WorldView<Mutex>, holders: &[NodeId]) -> Option<Note> {
 pub(super) fn diagram(view: &WorldView<Mutex>, past: &Past) -> Diagram {
     let (holders, count) = (holders(view), view.servers().count());
     let kinds = [Kind::Request, Kind::Reply, Kind::Release].map(Kind::index);
+    // The lanes always have room for the releases, because only one process leaves at a time.
     let (labelled, quiet) =
-        if count <= LABELLED_MAX { (&kinds[..], &[][..]) } else { (&[][..], &kinds[..]) };
+        if count <= LABELLED_MAX { (&kinds[..], &[][..]) } else { (&kinds[2..], &kinds[..]) };
     let processes = Part::row().flush().with_all(view.servers().map(|id| process(view, past, id)));
     let processes = if count == 2 { processes.spaced_for("release") } else { processes };
     let lead = Part::column().spaced_for("in").with(section(view, &holders)).with(processes);
