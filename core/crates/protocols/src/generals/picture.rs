@@ -156,12 +156,9 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         arrow(if number == first { "start".into() } else { name(number - 1) }, number, fate)
     });
     let figure = Figure::new("ladder", ladder).arrows(arrows).notes(note(view, past)).linger(0);
-    Diagram::of(figure.hide(view.clients())).link(view.servers(), view.servers()).legend([
-        Chip::pending("still expects a message"),
-        Chip::held("received"),
-        Chip::settled("attacks").colour(ATTACK),
-        Chip::settled("stays").colour(STAY),
-    ])
+    Diagram::of(figure.hide(view.clients()))
+        .link(view.servers(), view.servers())
+        .legend([Chip::pending("still expects a message"), Chip::held("received")])
 }
 
 #[cfg(test)]
