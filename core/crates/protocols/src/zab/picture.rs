@@ -127,25 +127,33 @@ fn frame(view: &View, past: &Past, tape: &Tape) -> Part {
     };
     let log = tape.part(view.violations(), "", cell).chip(Chip::plain("empty log")).slots(5);
     let frame = Part::frame(role).of(tape.id).small().subtitle(state).marked_if(role == "Leader");
-    frame.direction(figure::Direction::Row).with(epochs(view, past, tape.id)).with(log)
+    frame.direction(figure::Direction::Row).with(epochs(view, past, tape.id)).with(log.grow())
 }
 
-/// The entries of a follower that a TRUNC on its way will remove.
-fn doomed(view: &View, tapes: &[Tape]) -> Option<(String, String)> {
-    view.flights().find_map(|(flight, message)| {
-        let Message::Quorum(_, Packet::Transfer(Transfer::Trunc(zxid, _))) = message else {
-            return None;
-        };
-        let tape = tapes.get(flight.to.index())?;
-        let log = &server(view, tape.id)?.log;
-        let is_after = |index: &u64| log.get(*index).is_some_and(|txn| txn.zxid > *zxid);
-        let first = (1..=tape.end)
-            .rev()
-            .take_while(|it| tape.entry(*it).is_some())
-            .take_while(is_after)
-            .last()?;
-        Some((tape.name(first), tape.name(tape.end)))
-    })
+/// The first and last of a server's entries that the leader of a later epoch lacks, and a note.
+fn doomed(view: &View, tape: &Tape) -> Option<(String, String, Note)> {
+    let servers = view.servers().filter_map(|id| Some((id, server(view, id)?)));
+    let elected = servers.filter(|(_, it)| it.is_elected());
+    let (id, leader) = elected.max_by_key(|(_, it)| it.log.accepted_epoch)?;
+    let (log, history) = (&server(view, tape.id)?.log, &leader.log);
+    // A server with a more recent history would make this leader give up.
+    if (log.current_epoch, log.last_zxid()) > (history.current_epoch, history.last_zxid())
+        && !leader.is_leader()
+    {
+        return None;
+    }
+    let is_lacking = |index: &u64| {
+        log.get(*index).is_some_and(|txn| {
+            txn.zxid.epoch < history.accepted_epoch
+                && txn.zxid > history.snapshot.zxid
+                && history.floor(txn.zxid) != txn.zxid
+        })
+    };
+    let shown = (1..=tape.end).rev().take_while(|it| tape.entry(*it).is_some());
+    let first = shown.take_while(is_lacking).last()?;
+    let title = format!("Not in {}'s history", view.name(id));
+    let text = format!("Epoch {} starts from that history.", history.accepted_epoch);
+    Some((tape.name(first), tape.name(tape.end), Note::new(tape.name(tape.end), title, text)))
 }
 
 fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
@@ -169,6 +177,7 @@ fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let tapes: Vec<Tape> = view.servers().map(|id| Tape::new(past, id, server(view, id))).collect();
     let servers = Part::column()
+        .grow()
         .spaced_for(if tapes.len() <= 3 { "ACK" } else { "" })
         .with_all(tapes.iter().map(|it| frame(view, past, it)));
     let clients =
@@ -183,8 +192,8 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     if view.clients().count() <= LANES_MAX {
         figure = figure.support(Lanes::history(view, |_| 0));
     }
-    if let Some((first, last)) = doomed(view, &tapes) {
-        figure = figure.bracket(first, last, Chip::plain("not in the leader's history"));
+    if let Some((first, last, note)) = tapes.iter().find_map(|tape| doomed(view, tape)) {
+        figure = figure.bracket(first, last, Chip::plain("to be discarded")).note(note);
     }
     for tape in tapes.iter().filter(|it| server(view, it.id).is_some()) {
         if let Some((first, last)) = tape.discarded.first().zip(tape.discarded.last()) {
@@ -215,6 +224,13 @@ mod tests {
         assert_eq!(log(&diagram), [("1:1", false), ("1:2", false)]);
         let bracket = &diagram.figure.brackets[0];
         assert_eq!((&*bracket.from, &*bracket.to), ("n3-1", "n3-2"));
+    }
+
+    #[test]
+    fn entries_are_marked_as_soon_as_a_later_leader_lacks_them() {
+        assert!(diagram_at(PRIMARY_ORDER, 310).figure.notes.is_empty());
+        let note = &diagram_at(PRIMARY_ORDER, 913).figure.notes[0];
+        assert_eq!((&*note.at, &*note.title), ("n3-2", "Not in n2's history"));
     }
 
     #[test]
