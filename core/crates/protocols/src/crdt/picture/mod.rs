@@ -131,9 +131,17 @@ impl Chart<'_> {
             violation(view, step.replica, &self.key).is_some_and(|it| it.time_us == step.time_us);
         let fill = if is_complete { Fill::Settled } else { Fill::Plain };
         let value = Chip::new(fill, format!("= {}", step.value)).wrong_if(is_wrong);
-        let dropped = self.dropped(at).map(|it| Part::cell(it.clone()).small().struck_if(true));
+        // An add drops the element's older dots, which could be mistaken for a remove.
+        let is_add = step.action.starts_with("add ") && self.type_name() == Some(state::OR_SET);
+        let dropped = self.dropped(at).map(|it| match it.text.rsplit_once(' ') {
+            Some((_, dot)) if is_add => Part::text(format!("replaces {dot}")).small(),
+            _ => Part::cell(it.clone()).small().struck_if(true),
+        });
         let entries = step.entries.iter().map(|it| Part::cell(it.clone()).small());
-        let entries = Part::flow().with_all(dropped.take(2)).with_all(entries);
+        let entries = match is_add {
+            true => Part::column().with(Part::flow().with_all(entries)).with_all(dropped.take(2)),
+            false => Part::flow().with_all(dropped.take(2)).with_all(entries),
+        };
         let card = Part::frame(&step.action).named(self.name(at)).small();
         card.marked_if(self.is_latest(at)).with(entries).with(value)
     }
