@@ -60,6 +60,13 @@ fn line_text(config: &Config, step: Step) -> &'static str {
     }
 }
 
+/// Where a node last crashed, such as: before “mark sent”.
+pub(super) fn last_crash(view: &View, past: &Past, id: NodeId, steps: &[Step]) -> Option<String> {
+    let crash = past.state(CRASH, id)?;
+    let line = line_text(view.config(), *steps.get(crash.colour as usize)?);
+    Some(format!("{} “{line}”", if crash.text == "never ran" { "before" } else { "during" }))
+}
+
 /// A node with its program. Line 2 of n1 is named `n1-2`.
 pub(super) fn program(view: &View, past: &Past, role: &str, id: NodeId, steps: &[Step]) -> Part {
     let state = past.state(LINE, id);
@@ -74,7 +81,7 @@ pub(super) fn program(view: &View, past: &Past, role: &str, id: NodeId, steps: &
         let cell = Part::cell(Chip::new(fill, text(line, step)).colour(colour)).subtitle(status);
         cell.named(format!("{}-{}", view.name(id), line + 1))
     };
-    let crash = past.state(CRASH, id).map(|it| format!("last crash: line {}", it.colour + 1));
+    let crash = last_crash(view, past, id, steps).map(|place| format!("crashed {place}"));
     let frame = Part::frame(role).of(id).subtitle(crash.unwrap_or_default());
     // Several services are side by side on a phone, so their lines stay in a column.
     let is_crowded = view.kernel().servers > 1 && id.0 < view.kernel().servers;

@@ -2,7 +2,7 @@
 
 use super::super::declare::{Invariant, Search};
 use super::history::APPLIED;
-use super::{View, culprit};
+use super::{View, code, culprit};
 use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::Note;
 use crate::kit::*;
@@ -17,7 +17,7 @@ fn difference(view: &View) -> String {
     })
 }
 
-fn explain(view: &View, check: Invariant, number: u32) -> Option<Note> {
+fn explain(view: &View, past: &Past, check: Invariant, number: u32) -> Option<Note> {
     let (config, event) = (view.config(), format!("e{number}"));
     let has_place = config.uses_relay() && config.search() == Search::ById;
     Some(match check {
@@ -32,7 +32,12 @@ fn explain(view: &View, check: Invariant, number: u32) -> Option<Note> {
         Invariant::NotInvented => {
             Note::new("copy", "Phantom event", "The database never saved this change.")
         }
-        Invariant::NotRepeated => Note::new("applied", format!("{event} is applied twice"), ""),
+        Invariant::NotRepeated => {
+            let relay = config.nodes.relay.filter(|_| config.uses_relay());
+            let crash = relay.and_then(|id| code::last_crash(view, past, id, config.relay_code()));
+            let text = crash.map(|place| format!("The relay crashed {place}."));
+            Note::new("applied", format!("{event} is applied twice"), text.unwrap_or_default())
+        }
         Invariant::Order => Note::new("copy", "Applied in the wrong order", difference(view)),
         Invariant::Versions => Note::new("log", format!("{event} reuses a version"), ""),
         Invariant::OneEmail => Note::new("emails", format!("{event}'s email is sent twice"), ""),
@@ -43,7 +48,7 @@ fn explain(view: &View, check: Invariant, number: u32) -> Option<Note> {
 pub(super) fn notes(view: &View, past: &Past) -> Vec<Note> {
     let (config, mut notes) = (view.config(), Vec::new());
     let mut checks = view.violations().iter().filter_map(|it| Invariant::at(it.check));
-    let wrong = checks.find_map(|check| explain(view, check, culprit(view, check)?));
+    let wrong = checks.find_map(|check| explain(view, past, check, culprit(view, check)?));
     let stale = violation_of(view, Invariant::OwnWrites);
     let stale = stale.and_then(|it| it.nodes.first()).map(|&client| {
         Note::new(client, "It misses its own write", "The view was behind the log.")

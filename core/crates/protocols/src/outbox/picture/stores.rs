@@ -24,7 +24,11 @@ fn strip(name: &str, title: &str) -> Part {
 fn rows(view: &View, strip: Part, items: &Items, checks: &[Invariant]) -> Part {
     let cell = |Item { key, value, number, .. }: &Item| {
         let chip = Chip::settled(format!("{key}={value}")).colour((*number).into());
-        chip.wrong_if(is_accused(view, checks, *number))
+        // A repeated event spoils the row only if applying it again changes the value.
+        let source = view.checker().source.get(key);
+        let is_spoiled = source.is_some_and(|it| it.number == *number && it.value != *value)
+            && is_accused(view, &[Invariant::NotRepeated], *number);
+        chip.wrong_if(is_spoiled || is_accused(view, checks, *number))
     };
     let more = items.0.len().checked_sub(CELLS_MAX).filter(|it| *it > 0);
     let more = more.map(|count| Part::text(format!("+{count}")));

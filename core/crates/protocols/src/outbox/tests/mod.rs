@@ -133,5 +133,7 @@ fn the_picture_shows_an_event_that_is_unsent_but_applied_twice() {
     assert!(applied.eq([("e1", false), ("e1", true)]));
     assert_eq!(figure.inside("outbox")[0].subtitle, "unsent");
     assert_eq!(figure.inside("copy")[0].chip.text, "balance=100");
+    assert!(figure.inside("copy")[0].chip.is_wrong);
     assert_eq!(figure.notes[0].title, "e1 is applied twice");
+    assert_eq!(figure.notes[0].text, "The relay crashed before “mark sent”.");
 }
