@@ -185,9 +185,10 @@ fn head(view: &View, id: NodeId) -> Part {
     }
 }
 
-/// Cells along a lane. As a grid they never wrap, which would spoil their alignment.
+/// Cells along a lane, in a box so that an arrow ends at all of them and not at the first. As a grid
+/// they never wrap, which would spoil their alignment.
 fn inbox(cells: Vec<Part>) -> Part {
-    Part::grid(cells.len()).direction(Direction::Flow).with_all(cells)
+    Part::frame("").small().with(Part::grid(cells.len()).direction(Direction::Flow).with_all(cells))
 }
 
 /// The parts of a lane: the commander's order, the first round, the later rounds and the decision.
@@ -204,8 +205,7 @@ fn lane(view: &View, id: NodeId) -> Vec<Part> {
     }
     let reports = match cells.is_empty() {
         true => Part::column(),
-        false if is_brief(view) => inbox(cells),
-        false => Part::frame("").small().with(inbox(cells)),
+        false => inbox(cells),
     };
     let relays = Part::dot(0).named(at(view, "relay", id));
     [

@@ -44,7 +44,10 @@ fn remark(view: &View, from: NodeId, to: &General) -> Option<Note> {
                 let verdict = to.hearsay.majority(&path_from(from), &to.config);
                 let verdict = verdict.filter(|_| is_recursive(to) && from != COMMANDER);
                 let text = verdict.map(|it| format!("Round 3 settles on “{}”.", it.row()));
-                (format!("{name} tells two stories"), text.unwrap_or_default())
+                // The cells then show the verdict, and only the arrows still show both stories.
+                let place = if verdict.is_some() { at(view, "relay", from) } else { place };
+                let title = format!("{name} tells two stories");
+                return Some(Note::new(place, title, text.unwrap_or_default()));
             } else {
                 let heard = order_of(COMMANDER, from).filter(|&heard| heard != said)?;
                 (format!("{name} lies"), format!("It was told “{}”.", heard.row()))
