@@ -19,9 +19,8 @@ fn client_belief(view: &View, client: &Client) -> Option<Chip> {
         Some(_) if client.session.state == SessionState::Disconnected => {
             Some(Chip::pending("disconnected"))
         }
-        Some((path, Stage::Holding(znode))) => {
-            let verb = if path.starts_with(ELECTIONS) { "leads" } else { "holds" };
-            Some(Chip::settled(format!("{verb} {}", znode.czxid)))
+        Some((path, Stage::Holding(_))) => {
+            Some(Chip::settled(if path.starts_with(ELECTIONS) { "leads" } else { "holds lock" }))
         }
         Some((_, Stage::Creating | Stage::Waiting(_))) => Some(Chip::pending("waits")),
         Some((_, Stage::Releasing { .. })) => None,
@@ -46,22 +45,29 @@ pub(super) fn belief(view: &View, id: NodeId) -> Option<Chip> {
 pub(super) fn part(view: &View, id: NodeId) -> Part {
     let services = &view.config().services;
     if services.index_of(STORE, id).is_some() {
-        let token = match view.process(id) {
-            Some(Node::Store(store)) => store.tokens.0.last().map(|(_, token)| token.to_string()),
-            _ => None,
+        let (text, meaning) = match view.process(id) {
+            Some(Node::Store(store)) => match store.tokens.0.last() {
+                Some((_, token)) => (format!("token {token}"), "highest so far"),
+                None => ("no token yet".to_string(), ""),
+            },
+            _ => (String::new(), ""),
         };
-        let cell = Part::cell(Chip::outlined(token.as_deref().unwrap_or("none")));
-        return cell.title("Store").of(id).subtitle("highest token");
+        let cell = Part::cell(Chip::outlined(text)).as_wide_as("no token yet");
+        return cell.title("Store").of(id).subtitle(meaning);
     }
     let role = if services.index_of(WORKER, id).is_some() { "Worker" } else { "Client" };
-    let (otherwise, served) = match view.process(id) {
+    let (otherwise, detail) = match view.process(id) {
         Some(Node::Worker(worker)) => ("unlisted", format!("{} served", worker.served)),
+        Some(Node::Client(client)) => match &client.claim {
+            Some((_, Stage::Holding(znode))) => ("idle", format!("token {}", znode.czxid)),
+            _ => ("idle", String::new()),
+        },
         Some(_) => ("idle", String::new()),
         None => ("", String::new()),
     };
     let chip =
         belief(view, id).unwrap_or_else(|| Chip::outlined(otherwise).colour(colour(view, id)));
-    Part::cell(chip).title(role).of(id).subtitle(served)
+    Part::cell(chip).title(role).of(id).subtitle(detail)
 }
 
 /// A request goes to the ensemble as a whole, so its arrow need not cross the znodes.
