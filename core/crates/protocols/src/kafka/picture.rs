@@ -18,6 +18,13 @@ type View<'a> = WorldView<'a, Kafka>;
 /// The controller's latest decisions. They are noted because they outlast its crash.
 const LEADER: &str = "leader";
 const IN_SYNC: &str = "in sync";
+/// Has the text `RESTART` from a broker's crash until it leads or follows again.
+const RECOVERY: &str = "recovery";
+/// The text of `RECOVERY` when a broker's log last got shorter.
+const CAUSE: &str = "cause";
+/// The last index of a broker's log, as the colour of a chip.
+const LENGTH: &str = "length";
+const RESTART: &str = "restart";
 
 fn broker<'a>(view: &'a View, id: NodeId) -> Option<&'a Broker> {
     view.process(id)?.broker(LogId::FIRST)
@@ -81,6 +88,21 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
         history.state(IN_SYNC, id, Some(Chip::outlined(partition.isr_names())));
     }
     log_tapes::observe(history, id, events, broker(view, id));
+    observe_recovery(history, id, broker(view, id));
+}
+
+fn observe_recovery(history: &mut History, id: NodeId, broker: Option<&Broker>) {
+    let Some(broker) = broker else {
+        history.state(RECOVERY, id, Some(Chip::plain(RESTART)));
+        return;
+    };
+    if history.last_state(LENGTH, id).is_some_and(|it| it.colour > broker.end()) {
+        history.state(CAUSE, id, history.last_state(RECOVERY, id).cloned());
+    }
+    history.state(LENGTH, id, Some(Chip::plain("").colour(broker.end())));
+    if matches!(broker.role, Role::Leader(_) | Role::Following) {
+        history.state(RECOVERY, id, Some(Chip::plain("")));
+    }
 }
 
 fn controller(past: &Past) -> Part {
@@ -136,7 +158,7 @@ fn violation(view: &View, tapes: &[Tape]) -> Option<Note> {
     })
 }
 
-fn remark(view: &View, tapes: &[Tape]) -> Option<Note> {
+fn remark(view: &View, past: &Past, tapes: &[Tape]) -> Option<Note> {
     let running = || tapes.iter().filter(|it| broker(view, it.id).is_some());
     let truncated = running().find_map(|tape| {
         let (index, record) = tape.discarded.first()?;
@@ -147,7 +169,9 @@ fn remark(view: &View, tapes: &[Tape]) -> Option<Note> {
             .iter()
             .find(has_it)
             .map(|it| format!("But {} has committed it.", view.name(it.id)));
-        Some(Note::new(tape.discarded_name(*index), "Discarded", text.unwrap_or_default()))
+        let has_restarted = past.state(CAUSE, tape.id).is_some_and(|it| it.text == RESTART);
+        let title = if has_restarted { "Discarded on restart" } else { "Discarded" };
+        Some(Note::new(tape.discarded_name(*index), title, text.unwrap_or_default()))
     });
     let diverged = || {
         let (a, b) = (tapes.first()?, tapes.last()?);
@@ -177,7 +201,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
             .with(controller(past)),
     );
     let figure = Figure::new("replicas", lead)
-        .notes(violation(view, &tapes).or_else(|| remark(view, &tapes)))
+        .notes(violation(view, &tapes).or_else(|| remark(view, past, &tapes)))
         .quiet([Kind::Alive, Kind::Nothing].map(Kind::index))
         .linger(1)
         .support(Lanes::history(view, |_| 0));
@@ -210,6 +234,11 @@ mod tests {
         assert_eq!(tape(&diagram, "n2-log"), ["n2-1", "n2-2", "n2-mark"]);
         assert_eq!(tape(&diagram, "n3-log"), ["n3-1", "n3-mark", "n3-2"]);
         assert_eq!(diagram.figure.part("isr").map(|it| &*it.chip.text), Some("n2 n3"));
+    }
+
+    #[test]
+    fn the_note_names_the_restart_that_caused_a_truncation() {
+        assert_eq!(diagram_at(LOSS, 787).figure.notes[0].title, "Discarded on restart");
     }
 
     #[test]
