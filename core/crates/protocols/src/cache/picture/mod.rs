@@ -144,7 +144,12 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         (false, true) => (&["eviction", "values", "timeline"], "eviction"),
         (false, false) => (&["values", "timeline"], "values"),
     };
-    let legend = [Chip::pending("pending"), Chip::held("cached"), Chip::settled("in the database")];
+    let legend = [
+        Chip::pending("pending"),
+        Chip::held("pale: cached"),
+        Chip::settled("solid: in the database"),
+        Chip::plain("colour: the value"),
+    ];
     let diagram = match past.chosen_figure(figures, usual) {
         "eviction" => eviction::diagram(view, past),
         "load" => load::diagram(view),
