@@ -103,8 +103,10 @@ fn with_states(figure: Figure, view: &View, breaker: &Breaker) -> Figure {
     let probes = format!("{} probes", limits.probes);
     let states = [("Closed", "calls pass"), ("Open", "calls fail"), ("Half-open", &probes)];
     let left_us = (breaker.since_us() + limits.open_us).saturating_sub(view.clocks_us(SHOWN).0);
+    // Rounded up, so that an open breaker does not show zero while it waits.
+    let tenths = left_us.div_ceil(ms(100));
     let wait = match phase {
-        Phase::Open => format!("{}.{} s left", left_us / secs(1), left_us % secs(1) / ms(100)),
+        Phase::Open => format!("{}.{} s left", tenths / 10, tenths % 10),
         _ => format!("after {}", rounded(limits.open_us)),
     };
     let transitions = [
