@@ -19,7 +19,8 @@ fn phi_rises_past_its_threshold_only_after_the_crash() {
         let [_, Panel::Plot(plot)] = &diagram.panels[..] else { panic!("{:?}", diagram.panels) };
         assert_eq!(plot.rules, [(8, "threshold 8".to_string())]);
         assert_eq!(plot.series[0].samples.iter().any(|&(_, phi)| phi >= 8), is_above);
-        assert_eq!(diagram.figure.notes.iter().any(|it| it.title == "φ > 8"), is_above);
+        let mut notes = diagram.figure.notes.iter();
+        assert_eq!(notes.any(|it| it.title == "n2 suspects n3" && it.text == "φ > 8"), is_above);
     }
 }
 

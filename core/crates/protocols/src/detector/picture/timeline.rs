@@ -217,11 +217,12 @@ fn phi(view: &View, past: &Past, subject: NodeId) -> (Plot, Option<Note>) {
     {
         let name = format!("φ at {}", view.name(id));
         let curve = phi_curve(view, past, id, subject).unwrap_or_default();
-        plot = plot.series(Chip::settled(&name).colour(2), curve);
+        plot = plot.series(Chip::settled(name).colour(2), curve);
         let phi = view.process(id).and_then(|it| it.milli_phi(subject, local_us(view, id)));
+        let title = format!("{} suspects {}", view.name(id), view.name(subject));
         note = phi
             .filter(|&phi| phi >= tenths * 100)
-            .map(|_| Note::new(name, format!("φ > {threshold}"), ""));
+            .map(|_| Note::new(id, title, format!("φ > {threshold}")));
     }
     (plot, note)
 }
