@@ -3,7 +3,7 @@
 use super::super::check::Traced;
 use super::super::message::Phase;
 use super::super::steps::{Status, Step};
-use super::super::{Answer, Node};
+use super::super::{Answer, Node, ORDERS};
 use super::{HOLDING, NAMES, REFUSAL, View, fill, latest_orders, numbered};
 use crate::kit::figure::{Connector, Note, Part};
 use crate::kit::*;
@@ -79,16 +79,27 @@ pub(super) fn arrows(view: &View) -> Vec<Connector> {
     let taken_by = |has_gone: &dyn Fn(&Traced) -> bool| {
         latest_orders(view).iter().rfind(|(_, it)| has_gone(it)).map(|(number, _)| *number)
     };
-    let arrow = |from: &str, to: &str, text, order: Option<u32>| {
-        let label = order.map_or(Chip::pending(text), |it| Chip::outlined(text).colour(it.into()));
-        Connector::new(from, to, label).bold_if(order.is_some())
+    let label = |text: &str, order: Option<u32>| {
+        order.map_or(Chip::pending(text), |it| Chip::outlined(text).colour(it.into()))
+    };
+    let arrow = |from: &str, to: &str, text: &str, order: Option<u32>| {
+        Connector::new(from, to, label(text, order)).bold_if(order.is_some())
+    };
+    let undo = if config.is_choreography { "undo" } else { "causes" };
+    let reached = |step: Step| {
+        taken_by(&|it| {
+            it.phase == Some(Phase::Doing(step)) || it.records.iter().any(|it| it.0 == step)
+        })
     };
     for step in config.steps() {
-        if let Some(next) = config.after(step) {
-            let order = taken_by(&|it| {
-                it.phase == Some(Phase::Doing(next)) || it.records.iter().any(|it| it.0 == next)
-            });
-            arrows.push(arrow(step.name(), next.name(), "", order));
+        if !config.is_choreography {
+            // The services never call each other: every request comes from the orchestrator.
+            let (service, order) = (step.service(), reached(step));
+            let call = Connector::new(ORDERS, service, label("", order)).bold_if(order.is_some());
+            let exists = service.0 < view.kernel().servers;
+            arrows.extend(exists.then(|| call.carries(ORDERS, service)));
+        } else if let Some(next) = config.after(step) {
+            arrows.push(arrow(step.name(), next.name(), "", reached(next)));
         }
         let Some(earlier) = config.before(step) else { continue };
         let is_undoing = |it: &Traced| {
@@ -98,8 +109,8 @@ pub(super) fn arrows(view: &View) -> Vec<Connector> {
             times(it, step, Status::Rejected) > 0 && times(it, earlier, Status::Done) > 0
         });
         if rejected.is_some() {
-            arrows.push(arrow(step.name(), earlier.compensation(), "undo", rejected));
-        } else if step.is_compensable() {
+            arrows.push(arrow(step.name(), earlier.compensation(), undo, rejected));
+        } else if step.is_compensable() && config.is_choreography {
             arrows.push(arrow(
                 step.compensation(),
                 earlier.compensation(),
