@@ -4,7 +4,7 @@
 import { AxeBuilder } from "@axe-core/playwright";
 import { readFile } from "node:fs/promises";
 import { expect, test, type Page, type Route } from "@playwright/test";
-import { idle, LOOKS, openPage, share, type Player } from "./player.js";
+import { idle, LOOKS, openPage, share, showTab, type Player } from "./player.js";
 
 const sheet = (page: Page) => page.locator("happens-before-history");
 const title = (page: Page) => sheet(page).locator(".big");
@@ -276,6 +276,7 @@ test("a log with vector clocks opens as a run", async ({ page }) => {
   await drop(page, LOG, "talk.log");
   const player = page.locator("happens-before");
   await expect(player.locator(".made-of")).toHaveText(/^\s*Log · 2 nodes · recorded\s*$/);
+  await showTab(page, "scenario");
   await expect(player.getByRole("region", { name: "Scenario source" })).toContainText(
     "5 events on 2 hosts, 2 edges between hosts.",
   );

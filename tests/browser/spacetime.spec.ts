@@ -42,8 +42,12 @@ const switchTo = (page: Page, view: string) => chooseFromMore(page, `View: ${vie
 
 test("the menu shows the diagram of the same instant, and a key the stage", async ({ page }) => {
   await openPage(page);
-  await player(page).evaluate((element: Asked) => element.pause());
-  const before = await time(page);
+  // Opening the menu moves the run to the end of its millisecond, so start there.
+  const before = 445_999;
+  await player(page).evaluate((element: Asked, timeUs) => {
+    element.pause();
+    element.seek(timeUs);
+  }, before);
   await expect(diagram(page)).toHaveCount(0);
   await switchTo(page, "Space-time");
   await expect(diagram(page)).toBeVisible();
