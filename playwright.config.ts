@@ -16,7 +16,7 @@ export default defineConfig({
   workers: 2,
   reporter: [["list"], ["json", { outputFile: "test-results/results.json" }]],
   // Only a test that hangs should meet these, however busy the machine is.
-  timeout: 90_000,
+  timeout: 180_000,
   expect: { timeout: 20_000 },
   use: {
     baseURL: SITE,

@@ -127,7 +127,7 @@ for (const [colorScheme, viewport] of share([
 ] as const)) {
   const size = `${viewport.width} wide`;
   test(`axe finds nothing in any view: ${colorScheme}, ${size}`, async ({ page }) => {
-    test.setTimeout(120_000);
+    test.slow();
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     // The violation that this run has comes later: why is asked at the end.

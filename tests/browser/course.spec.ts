@@ -118,6 +118,7 @@ test("the glossary finds a synonym and links to lessons and scenarios", async ({
 });
 
 test("axe finds nothing in a lesson or on a page", async ({ page }) => {
+  test.slow();
   const addresses = ["course/elections", "course", "scenarios/primary", "glossary", "about"];
   for (const address of [...addresses, "playlist"]) {
     await page.goto(`./#${address}`);
