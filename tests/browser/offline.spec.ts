@@ -14,7 +14,6 @@ test("the second visit works without a network: runs, views, gallery", async ({
   page,
   context,
 }) => {
-  test.setTimeout(60_000);
   await openPage(page);
   await page.waitForFunction(async () => {
     const { active } = await navigator.serviceWorker.ready;

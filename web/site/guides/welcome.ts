@@ -15,7 +15,9 @@ export const welcome: Guide = {
   get next() {
     return { title: texts.theCourse, href: "#course" };
   },
-  invitation: texts.welcomeInvitation,
+  get invitation() {
+    return texts.welcomeInvitation;
+  },
   hasOwnNext: true,
   content: (goals) =>
     html`<h2 class="guide-title">${texts.welcomeHeading}</h2>
