@@ -174,3 +174,15 @@ test("fingerprints are never shown or copied, and they survive an edit", async (
     .poll(() => scenario(page))
     .toBe(original.replace(/^(when pause of c1 say .*)" # run:/m, '$1 Look!" # run:'));
 });
+
+test("a long explanation of a violation does not cover the picture", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPage(page, "./#overlap-is-not-enough");
+  await page.locator("happens-before").evaluate((element: Player) => {
+    element.time = 831_000;
+  });
+  const text = page.locator(".under");
+  await expect(text).toContainText("ABD prevents this");
+  const [above, picture] = [await text.boundingBox(), await page.locator(".picture").boundingBox()];
+  expect((above?.y ?? NaN) + (above?.height ?? NaN)).toBeLessThanOrEqual((picture?.y ?? NaN) + 1);
+});

@@ -1,5 +1,5 @@
 // The markup above the picture: the caption with its second line, the controls beside it, and one line
-// of help. Its height is fixed, so that no text can push the picture.
+// of help. Its height is fixed, so that no caption can push the picture. Only a violation can.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -33,7 +33,7 @@ export function captionTemplate(deps: CaptionDeps, state: StageState): TemplateR
   const isNotice = notice !== undefined || (isWaiting && !phone);
   const verdict = state.won ? texts.wonHeadline : texts.violatedWord;
   const length = state.caption.length + (state.violated ? verdict.length : 0);
-  return html`<div class="caption-box">
+  return html`<div class=${state.violated ? "caption-box explains" : "caption-box"}>
     ${keyed(
       state.caption,
       html`<p class=${length > LONG_CAPTION ? "caption long" : "caption"}>

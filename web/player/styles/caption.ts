@@ -9,9 +9,15 @@ export const captionStyles = css`
     display: grid;
     grid-template: max-content max-content / minmax(0, 1fr) auto;
     column-gap: 16px;
-    height: 68px;
+    --hb-caption-height: 68px;
+    height: var(--hb-caption-height);
     padding: 12px 24px 0;
     pointer-events: none;
+  }
+  /* The run stops at a violation, so its explanation can take the room that it needs. */
+  .caption-box:where(.explains) {
+    height: auto;
+    min-height: var(--hb-caption-height);
   }
   .caption,
   .under {
@@ -104,7 +110,7 @@ export const captionStyles = css`
 
   @container stage (max-width: 1099px) {
     .caption-box {
-      height: 80px;
+      --hb-caption-height: 80px;
       padding: 8px 20px 0;
     }
     .caption {
@@ -123,7 +129,7 @@ export const captionStyles = css`
   }
   @container stage (max-width: 699px) {
     .caption-box {
-      height: 108px;
+      --hb-caption-height: 108px;
     }
   }
   /* Room for a caption of two lines, with three more lines under it. */
@@ -173,7 +179,7 @@ export const captionStyles = css`
   }
   @container hb (max-width: 374px) {
     .caption-box {
-      height: 116px;
+      --hb-caption-height: 116px;
       padding-inline: 12px;
     }
     .story {

@@ -152,6 +152,7 @@ export const compareStyles = css`
   :host([twin]) .stage .caption-box.caption-box,
   ${COMPARING} .caption-box.caption-box {
     height: var(--hb-fork-caption);
+    min-height: 0;
     padding: 8px 20px 0;
   }
   :host([twin]) .stage .caption.caption,

@@ -34,6 +34,7 @@ export const projectorStyles = css`
     place-content: center;
     justify-items: center;
     height: auto;
+    min-height: 0;
     padding: 0;
     min-height: 104px;
     text-align: center;
