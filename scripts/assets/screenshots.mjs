@@ -29,7 +29,7 @@ const QUALITY = 0.7;
 const SHOTS = [
   { file: "stage", run: "", timeUs: 660_000, theme: "light" },
   { file: "partition", run: "minority-leader", timeUs: 1_640_000, theme: "dark" },
-  { file: "violation", run: "forgotten-vote", timeUs: 1_263_922, theme: "light" },
+  { file: "violation", run: "double-spend", timeUs: 2_290_000, theme: "light" },
   {
     file: "space-time",
     run: "leader-dies",
