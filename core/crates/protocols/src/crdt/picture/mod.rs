@@ -14,6 +14,7 @@ use super::message::{Kind, Message};
 use super::server::Server;
 use super::{Crdt, Node};
 use crate::common::pictures::operations::latest_key;
+use crate::common::pictures::violations::violation_of;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
@@ -194,6 +195,12 @@ impl Chart<'_> {
         Some(Note::new(self.name(at), title, text).wrong_if(true))
     }
 
+    /// Marks the client whose read no single copy could have answered.
+    fn anomaly(&self) -> Option<Note> {
+        let client = *violation_of(self.view, Invariant::Linearizable)?.nodes.first()?;
+        Some(Note::new(client, "Not linearizable", "").wrong_if(true))
+    }
+
     /// Explains a step, if it merges two states that had diverged.
     fn rule(&self, at: usize) -> Option<Note> {
         let (step, before) = (&self.steps[at], self.previous(at)?);
@@ -231,11 +238,15 @@ pub fn diagram(view: &View, past: &Past) -> Diagram {
         chart.type_name().map_or("Replicas".to_string(), |it| format!("{it} “{}”", chart.key));
     let mut merges =
         chart.shown().rev().filter(|&at| chart.is_latest(at) && chart.steps[at].action == "merge");
-    let figure = Figure::new("merges", Part::column().with(Part::heading(heading)).with(sequence))
-        .arrows(chart.merges())
-        .notes(chart.fault().or_else(|| merges.find_map(|at| chart.rule(at))))
-        .quiet([Kind::Request, Kind::Reply].map(Kind::index))
-        .linger(0);
+    let figure = Figure::new(
+        "merges",
+        Part::column().with(Part::heading(heading).optional()).with(sequence),
+    )
+    .arrows(chart.merges())
+    .notes(chart.fault().or_else(|| merges.find_map(|at| chart.rule(at))))
+    .notes(chart.anomaly())
+    .quiet([Kind::Request, Kind::Reply].map(Kind::index))
+    .linger(0);
     let diagram = Diagram::of(figure)
         .link(view.servers(), view.servers())
         .legend([Chip::settled("has every update"), Chip::held("colour: an update's origin")]);

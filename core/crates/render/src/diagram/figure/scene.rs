@@ -30,6 +30,9 @@ use happens_before_sim::diagram::figure::{ElementKind, PartName};
 /// Between a note and the part that it has its own room below.
 const NOTE_GAP: f64 = 26.0;
 
+/// How much worse it is to be too wide than too tall. A page scrolls downwards, not sideways.
+const WIDTH_COST: f64 = 1_000.0;
+
 /// A figure at one instant, with everything placed.
 pub(crate) struct Scene<'a> {
     pub(super) view: &'a StageView,
@@ -76,8 +79,7 @@ fn fit(
         let measures = measure(tree, diagram, level, &demands, room);
         let [wider, taller] =
             [0, 1].map(|axis| (measures[ROOT].size[axis] - room[axis] - 0.5).max(0.0));
-        // A page scrolls downwards, but should not have to scroll sideways.
-        let overflow = 1_000.0 * wider + taller;
+        let overflow = WIDTH_COST * wider + taller;
         if best.as_ref().is_none_or(|(least, ..)| overflow < *least) {
             best = Some((overflow, level, measures));
         }
@@ -97,7 +99,8 @@ impl<'a> Scene<'a> {
             scene.place_partition();
             scene.route_arrows();
             let misfits = scene.place_notes();
-            let overflow = scene.size.width + scene.size.height - room.width - room.height;
+            let overflow =
+                WIDTH_COST * (scene.size.width - room.width) + scene.size.height - room.height;
             let cost = misfits.iter().map(|misfit| misfit.cost).sum::<f64>() + 40.0 * overflow;
             (scene, misfits, cost)
         };
@@ -132,8 +135,15 @@ impl<'a> Scene<'a> {
         let margin = if is_wide { [24.0, 8.0] } else { [10.0, 6.0] };
         let legend = crate::diagram::legend::height(diagram, room.width - 2.0 * margin[0]);
         let around = [2.0 * margin[0], 2.0 * margin[1] + legend];
-        let (level, measures) =
-            fit(&tree, diagram, [room.width - around[0], room.height - around[1]], reserves);
+        let inner = [room.width - around[0], room.height - around[1]];
+        let (mut level, mut measures) = fit(&tree, diagram, inner, reserves);
+        if measures[ROOT].size[0] > inner[0] + 0.5 {
+            // Wrapping columns to save height may be what makes it too wide.
+            let taller = fit(&tree, diagram, [inner[0], inner[1] * 1.5], reserves);
+            if taller.1[ROOT].size[0] < measures[ROOT].size[0] {
+                (level, measures) = taller;
+            }
+        }
         let needed = [0, 1].map(|axis| libm::floor(measures[ROOT].size[axis] + around[axis]));
         let size = Size { width: room.width.max(needed[0]), height: room.height.max(needed[1]) };
         let area = [margin[0], margin[1], size.width - margin[0], size.height - margin[1] - legend];

@@ -199,7 +199,8 @@ pub(super) fn label_outside(
             return;
         }
         let start = shorten(chip_style(chip), &chip.text, bar.clear.1 - bar.clear.0 - 7.0);
-        if bar.is_box() && bar.is_latest && start.chars().count() > 1 {
+        let is_followed = all.iter().any(|it| it.lane == bar.lane && it.area[0] > area[0]);
+        if bar.is_box() && bar.is_latest && !is_followed && start.chars().count() > 1 {
             // Only the bar's own label may go on it.
             ink.taken.retain(|taken| *taken != area);
             write_inside(ink, bar, &start, 1.0, arrows);
