@@ -1,18 +1,21 @@
 // The reader's answers and completed tasks. They stay in this browser, or last only as long as the
 // page where storage is forbidden.
 
-import { recall, remember } from "../../shared/theme-choice.js";
 import type { Lesson, Step } from "./model.js";
+import { proofOf } from "./proof.js";
+import { readJson, write } from "./store.js";
 
 const STORAGE_KEY = "course";
 
 function stored(): Map<string, string> {
-  try {
-    const value: unknown = JSON.parse(recall(STORAGE_KEY) ?? "{}");
-    return new Map(Object.entries(value ?? {}).map(([key, entry]) => [key, String(entry)]));
-  } catch {
-    return new Map();
-  }
+  const entries = Object.entries(readJson(STORAGE_KEY) ?? {});
+  return new Map(entries.map(([key, entry]) => [key, String(entry)]));
+}
+
+/** How a goal was reached. */
+export interface Solved {
+  readonly scenario: string;
+  readonly usedSolution: boolean;
 }
 
 // Keys hold words, not positions, so that progress survives when lessons are reordered.
@@ -40,9 +43,22 @@ class Progress {
     return this.#entries.has(taskKey(lesson, step, goal));
   }
 
-  addTask(lesson: Lesson, step: Step, goal: string): void {
-    this.#entries.set(taskKey(lesson, step, goal), "");
+  addTask(lesson: Lesson, step: Step, goal: string, solved?: Solved): void {
+    const key = taskKey(lesson, step, goal);
+    if (solved?.usedSolution && this.hasTask(lesson, step, goal)) return;
+    this.#entries.set(key, "");
     this.#save();
+    if (solved)
+      write(
+        `proof.${key}`,
+        JSON.stringify(proofOf(step.text, solved.scenario, solved.usedSolution)),
+      );
+  }
+
+  /** Whether the task has only ever been done with "Run the solution". */
+  usedSolution(lesson: Lesson, step: Step, goal: string): boolean {
+    const proof = readJson(`proof.${taskKey(lesson, step, goal)}`);
+    return this.hasTask(lesson, step, goal) && Reflect.get(Object(proof), "usedSolution") === true;
   }
 
   tasksDone(lesson: Lesson, step: Step): number {
@@ -81,7 +97,7 @@ class Progress {
 
   #save(): void {
     this.revision += 1;
-    remember(STORAGE_KEY, JSON.stringify(Object.fromEntries(this.#entries)));
+    write(STORAGE_KEY, JSON.stringify(Object.fromEntries(this.#entries)));
   }
 }
 
