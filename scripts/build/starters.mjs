@@ -103,7 +103,7 @@ function stripped(examples) {
   return examples.toSorted((a, b) => oddity(a) - oddity(b)).map((lines) => lines.filter(isKept));
 }
 
-/** Whether every line acts, no check is violated, and clients get answers.
+/** Whether something happens, every line acts, no check is violated, and clients get answers.
  * @param {EngineClass} Engine @param {string} text */
 export function passesTrial(Engine, text) {
   let engine;
@@ -116,8 +116,10 @@ export function passesTrial(Engine, text) {
   }
   const lastLineUs = Math.max(0, ...engine.lines().flatMap(({ at }) => at ?? []));
   engine.seek(lastLineUs + TRIAL_LATENCIES * engine.describe().median_flight);
-  const { answered, given_up: givenUp } = engine.counts();
-  const isServed = !/^client /m.test(text) || (answered > 0 && givenUp === 0);
+  const { answered, given_up: givenUp, messages } = engine.counts();
+  // A client that generates load performs no operations, so only the measurements show its replies.
+  const hasReplies = answered > 0 || (engine.measurements(false)?.last.goodput ?? 0) > 0;
+  const isServed = /^client /m.test(text) ? hasReplies && givenUp === 0 : messages > 0;
   const isSkipped = engine.lines().some(({ state }) => state === "skipped");
   const isViolated = engine.violation() !== undefined;
   engine.free();
@@ -143,6 +145,9 @@ export function starter(Engine, declaration, scenarios) {
     ];
     candidates.unshift(every(calls), every(calls.slice(0, 1)));
   }
+  // A system under load has no operations: its client sends requests by itself.
+  if (declaration.operations.length === 0 && examples.flat().includes("client c1"))
+    candidates.unshift([...setup, "client c1"]);
   const idle = textOf(declaration.operations.length > 0 ? [...setup, "client c1"] : setup);
   return candidates.map(textOf).find((text) => passesTrial(Engine, text)) ?? idle;
 }

@@ -36,6 +36,22 @@ test.each(sample(PROTOCOLS, 6))(
   },
 );
 
+test.each(PROTOCOLS)("$name starts with something happening", ({ starter: text }) => {
+  const engine = new Engine(text);
+  engine.seek(2_000_000);
+  const { answered, messages } = engine.counts();
+  const requests = engine.measurements(false)?.requests ?? 0;
+  const takesRequests = engine.declaration().operations.length > 0 || engine.measurements(false);
+  expect(answered + messages + requests, text).toBeGreaterThan(1);
+  if (takesRequests) expect(text).toMatch(/^client c1/m);
+  engine.free();
+});
+
+test("a trial fails if nothing happens", () => {
+  expect(passesTrial(Engine, "protocol shop\nnodes 1\n")).toBe(false);
+  expect(passesTrial(Engine, "protocol shop\nnodes 1\nclient c1\n")).toBe(true);
+});
+
 test("a protocol without scenarios gets a client from its declaration", () => {
   expect(starter(Engine, declarationOf("abd"), [])).toContain(
     "client c1 every 300ms put x or get x",
