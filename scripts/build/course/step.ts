@@ -107,7 +107,9 @@ function expand(
     const content = readFileSync(path, "utf8").trimEnd().split(/\r?\n/);
     const start = content.findIndex((own) => !/^\s*(?:#|$)/.test(own));
     // The file's header is dropped, except for comments about the picture.
-    const notes = content.slice(0, start).filter((own) => /^# (?:figure|name|button):/.test(own));
+    const notes = content
+      .slice(0, start)
+      .filter((own) => /^# (?:figure|name|button|compare):/.test(own));
     lines.push(...[...content.slice(start), ...notes].map((own) => ({ text: own, origin })));
   }
   return { lines, scenarios };

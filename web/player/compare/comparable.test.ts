@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import PROTOCOLS from "../../generated/protocols.json";
-import { comparable } from "./comparable.js";
+import { comparable, featuredFirst, featuredIn } from "./comparable.js";
 
 function namesFor(name: string, used: string[]): string[] {
   const own = PROTOCOLS.find((protocol) => protocol.name === name);
@@ -24,4 +24,15 @@ test("having no client operations is not enough, but solving the same problem is
   const ring = { operations: [], checks: ["One winner", "Termination", "Assertions"] };
   const clocks = { operations: [], checks: ["Clock condition", "Assertions"] };
   expect(comparable(bully, [bully, ring, clocks], [])).toEqual([ring]);
+});
+
+test("a compare comment puts its protocols first, and keeps the others for later", () => {
+  const [raft, abd, zab] = [{ name: "raft" }, { name: "abd" }, { name: "zab" }];
+  const split = (text: string) => featuredFirst([raft, abd, zab], featuredIn(text));
+  expect(split("protocol dynamo\r\n# compare: ABD, raft dynamo abd\r\n")).toEqual({
+    first: [abd, raft],
+    rest: [zab],
+  });
+  for (const text of ["protocol dynamo", "# compare: nonsense", 'say "# compare: abd"'])
+    expect(split(text)).toEqual({ first: [raft, abd, zab], rest: [] });
 });

@@ -35,3 +35,20 @@ export function comparable<P extends Declared>(own: P, all: readonly P[], used: 
     .filter((other) => haveSameInterface(own, other) || solveSameProblem(own, other))
     .toSorted((a, b) => closeness(b) - closeness(a));
 }
+
+/** The protocols that a scenario's `# compare:` comment names, in its order. */
+export function featuredIn(scenario: string): string[] {
+  const names = /^[ \t]*(?:#|\/\/)[ \t]*compare:(.*)$/m.exec(scenario)?.[1] ?? "";
+  return [...new Set(names.toLowerCase().split(/[\s,]+/))].filter(Boolean);
+}
+
+/** Splits the comparable protocols into those to show at first and the rest. If none of them is
+ * featured, all are shown. */
+export function featuredFirst<P extends { readonly name: string }>(
+  others: readonly P[],
+  featured: readonly string[],
+): { first: P[]; rest: P[] } {
+  const first = featured.flatMap((wanted) => others.filter(({ name }) => name === wanted));
+  if (first.length === 0) return { first: [...others], rest: [] };
+  return { first, rest: others.filter((other) => !first.includes(other)) };
+}

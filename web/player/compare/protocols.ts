@@ -13,12 +13,18 @@ import {
   Refused,
 } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
-import type { CheckView, Counts, Measurements, Switched } from "../../engine/interface.js";
+import type {
+  CheckView,
+  Counts,
+  Measurements,
+  ProtocolEntry,
+  Switched,
+} from "../../engine/interface.js";
 import PROTOCOLS from "../../generated/protocols.json";
 import { overallReadings } from "../load/measurements.js";
 import { isBroken, isTest, summaryOf } from "../panels/check-status.js";
 import { withBugToggled } from "./bugs.js";
-import { comparable } from "./comparable.js";
+import { comparable, featuredFirst, featuredIn } from "./comparable.js";
 import { partitionTable } from "./partition-table.js";
 import type { Partitioned } from "./partition-table.js";
 import { bytesText, countText, millisecondsText } from "../../shared/quantities.js";
@@ -81,6 +87,8 @@ const tableRows = (): readonly Row[] => [
 export class Protocols {
   readonly #deps: ProtocolsDeps;
   #columns: Column[] = [];
+  /** The comparable protocols that the scenario's `# compare:` comment leaves for later. */
+  #rest: readonly ProtocolEntry[] = [];
   #untilUs = 0;
   #over = false;
   #stopped = false;
@@ -112,9 +120,17 @@ export class Protocols {
     const used = await this.#add(session.text, undefined);
     const hasOthers = await loadAllProtocols().then(Boolean, () => false);
     if (!hasOthers) this.#deps.toast.show(texts.protocolNotFetched);
-    for (const { name } of hasOthers ? comparable(own, PROTOCOLS, used) : []) {
+    const others = hasOthers ? comparable(own, PROTOCOLS, used) : [];
+    const { first, rest } = featuredFirst(others, featuredIn(session.text));
+    this.#rest = rest;
+    await this.#addProtocols(first);
+  }
+
+  async #addProtocols(protocols: readonly ProtocolEntry[]): Promise<void> {
+    const text = this.#deps.run.session?.text ?? "";
+    for (const { name } of protocols) {
       if (this.#stopped) return;
-      const switched = trySwitch(() => guarded(() => Simulator.switched(session.text, name)));
+      const switched = trySwitch(() => guarded(() => Simulator.switched(text, name)));
       if (switched) await this.#add(switched.text, switched);
     }
     this.#over = true;
@@ -151,12 +167,28 @@ export class Protocols {
     const asides = this.#columns.some(({ switched }) => (switched?.aside.length ?? 0) > 0);
     const isAlone = this.#over && this.#columns.length < 2;
     const done = isAlone ? texts.nothingComparable : asides ? texts.linesBecomeComments : nothing;
-    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${bugsTemplate(this.#deps)}
+    return html`${isAlone ? nothing : partitionTable(this.#columns)} ${this.#restButton()}
+      ${bugsTemplate(this.#deps)}
       <h3>${texts.withAnotherProtocol}</h3>
       ${isAlone ? nothing : this.#table()}
       <p class=${isAlone ? "" : "dim"} role="status">
         ${this.#over ? done : texts.playingTheOthers}
       </p>`;
+  }
+
+  #restButton(): TemplateResult | typeof nothing {
+    const rest = this.#rest;
+    if (!this.#over || rest.length === 0) return nothing;
+    const add = (): void => {
+      this.#rest = [];
+      this.#over = false;
+      // The button is about to go, and the focus must stay in the dialog.
+      this.#deps.shell.root.querySelector<HTMLElement>(".costs-box")?.focus();
+      void this.#addProtocols(rest);
+    };
+    return html`<div class="dialog-tools">
+      <button class="button" @click=${add}>${texts.compareOthers}</button>
+    </div>`;
   }
 
   #table(): TemplateResult {

@@ -14,7 +14,7 @@ export const protocolsHelp = (end: string) =>
   `Each protocol runs with the same clients, seed and faults until ${end}.`;
 export const duringThePartition = "During the partition";
 export const partitionTableHelp =
-  "No protocol can answer on both sides and never return a stale value. The time to converge starts when the partition heals, with the clients stopped. A dash means that the replicas still differ.";
+  "No protocol can guarantee both an answer on each side and no stale value, although one run may be lucky. The time to converge starts when the partition heals, with the clients stopped. A dash means that the replicas still differ.";
 export const sideWith = (servers: string) => `Side with ${servers || "no server"}`;
 export const sideColumns = ["Answered", "Stale reads", "Lost writes"];
 export const timeToConverge = "Time to converge";
@@ -24,6 +24,7 @@ export const nothingComparable =
   "No other protocol offers the same operations or solves the same problem.";
 export const linesBecomeComments =
   "When you switch, captions and lines that the other protocol does not understand become comments. Switching back restores them.";
+export const compareOthers = "Add the other comparable protocols";
 export const playingTheOthers = "Running the other protocols…";
 export const bugsHeading = "With or without a bug";
 export const bugLabel = "Bug";
