@@ -81,6 +81,52 @@ test.each([
   expect(cards.join("\n")).toMatch(subject);
 });
 
+test.each([
+  ["cache dies", "cold-cache"],
+  ["cache crash", "cold-cache"],
+  ["what happens when my cache goes down?", "cold-cache"],
+  ["cache outage", "cold-cache"],
+  ["load balancer cache database", "shop"],
+  ["master crashes", "leader-dies"],
+  ["leader goes down", "leader-dies"],
+  ["coordinator dies", "coordinator-crash"],
+  ["consumer dies", "queue-at-least-once"],
+  ["lock holder died", "lock-of-the-dead"],
+  ["two masters", "split-brain"],
+  ["netsplit", "cap-refuse"],
+  ["customer charged twice", "with-a-key"],
+  ["message delivered twice", "queue-lost-ack"],
+  ["duplicate messages", "queue-lost-ack"],
+  ["data loss after failover", "failover-loses"],
+  ["my comment vanished", "comment-disappears"],
+  ["deleted data comes back", "no-tombstone"],
+  ["outdated cache", "stale-set"],
+  ["replica is behind", "replication-lag"],
+  ["messages out of order", "redelivery-reorders"],
+  ["one machine is sluggish", "slow-server"],
+  ["slow service takes everything down", "slow-dependency"],
+  ["transaction hangs", "distributed-deadlock"],
+  ["process freezes", "two-holders"],
+  ["too many requests", "load-shedding"],
+  ["traffic surge", "autoscaling"],
+  ["queue piles up", "queue-backlog"],
+  ["clocks out of sync", "clock-ate-my-write"],
+  ["clock is wrong", "clock-ate-my-write"],
+  ["power goes out", "power-cut-without-log"],
+  ["hacked server", "raft-lying-leader"],
+  ["popular key", "hot-key"],
+  ["bad release", "bad-version"],
+])("the everyday phrase “%s” finds %s", (query, name) => {
+  expect(namesFound(query)).toContain(name);
+});
+
+test("the closest matches are shown, and marked, only if no scenario has every word", () => {
+  expect(search(library, "cache stampede").isPartial).toBe(false);
+  expect(search(library, "cache stampede zzzz").isPartial).toBe(true);
+  expect(namesFound("cache stampede zzzz")[0]).toBe("cache-stampede");
+  expect(namesFound("cache zzzz yyyy")).toEqual([]);
+});
+
 test.each(["Maelstrom", "Gossip Glomers"])("%s finds its term and the challenges", (query) => {
   const { terms, lessons } = search(library, query);
   expect(terms.map(({ title }) => title)).toContain(query);

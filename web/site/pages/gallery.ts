@@ -112,7 +112,7 @@ class Gallery implements Page {
     </details>`;
   }
 
-  #resultsTemplate({ scenarios, lessons, terms }: Results): TemplateResult {
+  #resultsTemplate({ scenarios, lessons, terms, isPartial }: Results): TemplateResult {
     if (scenarios.length + lessons.length + terms.length === 0) {
       if (isOwnNodeWanted(this.#query)) return html``;
       const clear = (): void => {
@@ -130,6 +130,7 @@ class Gallery implements Page {
       href: pageAddress("glossary", name),
     }));
     return html`<section class="shelf">
+      ${isPartial ? html`<p class="dim">${texts.closestMatches}</p>` : nothing}
       ${best ? definitionTemplate(best) : nothing}
       ${linkRow(texts.lessonsLabel, lessons.slice(0, SHOWN.lessons).map(lessonLink))}
       ${linkRow(texts.termsLabel, termLinks)} ${cardsTemplate(scenarios.slice(0, SHOWN.scenarios))}

@@ -7,6 +7,8 @@ import type { Library } from "../course/library.js";
 import type { Lesson, Term } from "../course/model.js";
 import { documentsOf } from "./documents.js";
 import type { SearchDocument, Subject } from "./documents.js";
+import { ideasOf } from "./everyday.js";
+import type { Idea } from "./everyday.js";
 import { indexedWordsOf, phraseOf, stemOf, wordsOf } from "./words.js";
 
 /** Each list has its best match first. */
@@ -14,6 +16,8 @@ export interface Results {
   readonly scenarios: readonly CatalogueEntry[];
   readonly lessons: readonly Lesson[];
   readonly terms: readonly Term[];
+  /** No scenario has every word of the query, so these have most of them. */
+  readonly isPartial: boolean;
 }
 
 const FIELD_BOOSTS = { title: 4, keywords: 3, summary: 1.5, body: 0.5 };
@@ -29,9 +33,11 @@ const SHORTEST_PREFIX = 4;
 const SHORTEST_MISSPELLING = 6;
 const LONGEST_QUERY = 200;
 
-/** Tried in order until one finds something: whole words, an unfinished word, then a misspelling. */
+/** A synonym counts for less than the word that was typed. */
+const SYNONYM_WEIGHT = 0.6;
+
+/** Tried in order if whole words find nothing: an unfinished word, then a misspelling. */
 const ATTEMPTS: readonly SearchOptions[] = [
-  { processTerm: stemOf },
   { processTerm: (word) => word, prefix: isUnfinished },
   { processTerm: stemOf, prefix: isUnfinished },
   { processTerm: (word) => word, fuzzy: (word) => word.length >= SHORTEST_MISSPELLING && 0.2 },
@@ -47,12 +53,21 @@ const searches = new WeakMap<Library, Search>();
 export function search(library: Library, query: string): Results {
   const own = searches.get(library) ?? new Search(library);
   searches.set(library, own);
-  const found = own.find(query.slice(0, LONGEST_QUERY));
+  const { found, isPartial } = own.find(query.slice(0, LONGEST_QUERY));
   return {
     scenarios: found.flatMap((subject) => (subject.kind === "scenario" ? subject.scenario : [])),
     lessons: found.flatMap((subject) => (subject.kind === "lesson" ? subject.lesson : [])),
     terms: found.flatMap((subject) => (subject.kind === "term" ? subject.term : [])),
+    isPartial,
   };
+}
+
+/** A document that matches some of a query's ideas. */
+interface Match {
+  readonly id: number;
+  readonly score: number;
+  /** How many ideas it lacks. */
+  readonly missing: number;
 }
 
 class Search {
@@ -70,17 +85,52 @@ class Search {
     this.#index.addAll(this.#documents.map((document, id) => ({ ...document, id })));
   }
 
-  find(query: string): Subject[] {
-    const phrase = phraseOf(query);
+  find(query: string): { found: Subject[]; isPartial: boolean } {
+    const ideas = ideasOf(query);
+    const matches = this.#matchesOf(ideas);
+    let whole = matches.filter(({ missing }) => missing === 0);
     for (const options of ATTEMPTS) {
-      const ranked = this.#index.search(query, options).flatMap(({ id, score }) => {
-        const document = this.#documents[Number(id)];
-        return document ? { ...document, score: score * boostOf(document, phrase) } : [];
-      });
-      if (ranked.length > 0)
-        return ranked.toSorted((a, b) => b.score - a.score).map(({ subject }) => subject);
+      if (whole.length > 0) break;
+      const results = this.#index.search(query, options);
+      whole = results.map(({ id, score }) => ({ id: Number(id), score, missing: 0 }));
     }
-    return [];
+    const hasScenario = whole.some(({ id }) => this.#documents[id]?.subject.kind === "scenario");
+    const isClose = ({ id, missing }: Match): boolean =>
+      2 * missing <= ideas.length && !whole.some((match) => match.id === id);
+    const close = hasScenario ? [] : matches.filter(isClose);
+    return { found: this.#ranked([...whole, ...close], query), isPartial: close.length > 0 };
+  }
+
+  #matchesOf(ideas: readonly Idea[]): Match[] {
+    const scores = ideas.map((idea) => this.#scoresOf(idea));
+    const ids = new Set(scores.flatMap((byId) => [...byId.keys()]));
+    return [...ids].map((id) => {
+      const own = scores.flatMap((byId) => byId.get(id) ?? []);
+      const score = own.reduce((sum, part) => sum + part, 0);
+      return { id, score, missing: ideas.length - own.length };
+    });
+  }
+
+  /** Each document's score for the best of an idea's wordings. */
+  #scoresOf({ typed, synonyms }: Idea): Map<number, number> {
+    const scores = new Map<number, number>();
+    for (const words of [typed, ...synonyms]) {
+      const weight = words === typed ? 1 : SYNONYM_WEIGHT;
+      for (const { id, score } of this.#index.search(words, { processTerm: stemOf }))
+        scores.set(Number(id), Math.max(weight * score, scores.get(Number(id)) ?? 0));
+    }
+    return scores;
+  }
+
+  #ranked(matches: readonly Match[], query: string): Subject[] {
+    const phrase = phraseOf(query);
+    return matches
+      .flatMap(({ id, score, missing }) => {
+        const document = this.#documents[id];
+        return document ? { ...document, missing, score: score * boostOf(document, phrase) } : [];
+      })
+      .toSorted((a, b) => a.missing - b.missing || b.score - a.score)
+      .map(({ subject }) => subject);
   }
 }
 

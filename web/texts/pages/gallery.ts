@@ -4,7 +4,7 @@ import { counted } from "../en/counts.js";
 
 export const galleryHeading = "All scenarios";
 export const searchLabel = "Search";
-export const searchPlaceholder = "Try “split brain” or “vector clock”";
+export const searchPlaceholder = "Try “split brain” or “cache dies”";
 export const scenarioCount = (all: number) => counted(all, "scenario", "scenarios");
 export const resultCount = (scenarios: number, lessons: number, terms: number) =>
   `Found ${scenarioCount(scenarios)}, ${counted(lessons, "lesson", "lessons")} and ${counted(terms, "term", "terms")}`;
@@ -15,4 +15,5 @@ export const scenariosLabel = "Scenarios";
 export const variantCount = (variants: number) =>
   counted(variants, "more scenario", "more scenarios");
 export const nothingFound = (query: string) => `Nothing matches “${query}”. Try fewer words.`;
+export const closestMatches = "No scenario has all of these words. These are the closest matches.";
 export const clearSearch = "Clear the search";
