@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { Engine, loadEngine } from "../../web/engine/engine.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { proseOf } from "../../web/site/course/model.js";
 import { codeOf } from "../../web/site/course/saved-code.js";
 
 /** A name, the code of the solution that is replaced, its replacement, and the expected verdict. */
@@ -181,8 +182,8 @@ const failure = (verdict: RegExp) => ({ isPassed: false, verdict: expect.stringM
 
 test("the course has every challenge, each with its native command", () => {
   expect(steps.map(({ name }) => name)).toEqual(Object.keys(CHALLENGES).toSorted());
-  for (const { name, introduction } of steps)
-    expect(introduction.join("")).toContain(`maelstrom test --challenge ${name} --bin`);
+  for (const step of steps)
+    expect(proseOf(step).join("")).toContain(`maelstrom test --challenge ${step.name} --bin`);
 });
 
 describe.each(steps.filter(({ name }) => isLong || !HEAVY.has(name)))(

@@ -19,7 +19,12 @@ test("a lesson is compiled into prose, a prediction and steps", () => {
   expect(chapters.map(({ title }) => title)).toEqual(["Failover"]);
   const [lesson, challenge] = chapters[0]?.lessons ?? [];
   expect(lesson).toMatchObject({ name: "elections", terms: ["leader", "timeout"] });
-  expect(lesson?.prediction).toMatchObject({ answer: 1, options: { length: 2 } });
+  expect(lesson?.prediction).toMatchObject({
+    step: 0,
+    answer: 1,
+    options: ["They wait for it to come back", "They elect a new leader"],
+    was: [[], ["They vote"]],
+  });
   expect(lesson?.body[0]).toContain('data-term="timeout">timeouts</a>');
   expect(lesson?.body[0]).toContain('<a href="#course/failover-challenge">challenge</a>');
   expect(lesson?.body[1]).toContain("&lt;b&gt;this&lt;/b&gt;");
@@ -30,11 +35,15 @@ test("a lesson is compiled into prose, a prediction and steps", () => {
   });
 
   const [own, included] = lesson?.steps ?? [];
+  expect(own?.passages.map(({ timeUs }) => timeUs)).toEqual([20_000, 400_000]);
+  expect(own?.closing).toEqual(["<p>A cluster of three survives one crash.</p>"]);
+  expect(own?.tasks[1]).toMatchObject({ was: ["Crash a server/Stop a server."] });
+  expect(JSON.stringify(own)).not.toMatch(/pause n1|crash n2/);
   expect(own?.tasks[1]).toMatchObject({ hints: { length: 1 }, solution: "at 10ms crash n1" });
   expect(own?.text).toMatch(/^scenario "Crash a server"\n/);
   expect(included?.scenarios).toEqual(["leader-dies"]);
   expect(included?.text).toMatch(/^scenario "/);
-  expect(`${own?.text}${included?.text}`).not.toMatch(/# (?:hint|solution|summary|digest):/);
+  expect(`${own?.text}${included?.text}`).not.toMatch(/^#/m);
 });
 
 test("a step keeps the comments about its picture, except buttons that could solve a task", () => {
@@ -55,14 +64,19 @@ test("a step keeps the comments about its picture, except buttons that could sol
 test.each([
   [LESSON, "**timeouts**", "**alarms**", ':4: the bold term "alarms" is not in the glossary'],
   [LESSON, "(99-failover", "(98-failover", ":4: the link's target 98-failover-challenge.md"],
-  [LESSON, "- [ ]", "- [x]", ":12: a prediction needs a list"],
-  [LESSON, "# solution: at 10ms crash n1", "", ':29: the task "Crash a server." has no solution'],
-  [LESSON, "leader-dies.hb", "gone.hb", ":37: cannot include"],
-  [LESSON, "at 10ms crash n1", "program gone.js", ":29: cannot read the program gone.js"],
-  [LESSON, "# solution: watch", "# program: glossary.md", ":28: cannot read the program glossary"],
-  [LESSON, "```happens-before", "```", ":19: a step needs one happens-before block"],
-  [LESSON, "## Sources", "## Reading", ':42: unexpected section "Reading"'],
-  ["99-failover-challenge.md", "# hint: Cut", "# Cut", ':18: the task "Make two primaries." needs'],
+  [LESSON, "- [ ]", "- [x]", ":20: a prediction needs a list"],
+  [LESSON, "### Predict", "### Guess", ':16: a step has no heading but "### Predict"'],
+  [LESSON, "at 400ms", "at 2s", ":14: this passage's moment, 2s, is after the run's end at 1s"],
+  [LESSON, "at 400ms", "at noon", ':14: the moment "noon" is not a time'],
+  [LESSON, "A cluster of three", "<!-- at 1s -->\nIt", ":43: only a passage before"],
+  [LESSON, "(menu n1)", "(click n1)", ':35: the task "Crash a server." links to "click n1"'],
+  [LESSON, "# solution: at 10ms crash n1", "", ':32: the task "Crash a server." has no solution'],
+  [LESSON, "leader-dies.hb", "gone.hb", ":50: cannot include"],
+  [LESSON, "at 10ms crash n1", "program gone.js", ":32: cannot read the program gone.js"],
+  [LESSON, "# solution: watch", "# program: glossary.md", ":30: cannot read the program glossary"],
+  [LESSON, "```happens-before", "```", ":8: a step needs one happens-before block"],
+  [LESSON, "## Sources", "## Reading", ':1: the section "## Sources" is missing'],
+  ["99-failover-challenge.md", "# hint: Cut", "# Cut", ':16: the task "Make two primaries." needs'],
   ["glossary.md", "leader-dies", "leader-lives", ':9: there is no scenario called "leader-lives"'],
   ["glossary.md", "## Timeout", "## Leaders", ':11: the term "Leaders" is already defined at'],
 ])("a mistake is reported with its file and line: %s, %s", (file, right, wrong, message) => {

@@ -7,6 +7,8 @@ import type { Token } from "markdown-it";
 
 export const markdown = new MarkdownIt({ html: true });
 
+const MOMENT = /^<!--\s*at\s+(.*?)\s*-->/;
+
 /** A top-level element, such as a paragraph, a list or a fenced block. */
 export interface Block {
   /** The HTML tag, such as `h2` or `ul`, or `code` for a fenced block. */
@@ -14,6 +16,8 @@ export interface Block {
   /** From 1. */
   readonly line: number;
   readonly tokens: readonly Token[];
+  /** The TIME of an `<!-- at TIME -->` comment just before it. */
+  readonly moment: string | undefined;
 }
 
 export interface Section {
@@ -54,12 +58,17 @@ export class Source {
 }
 
 function blocksOf(tokens: readonly Token[]): Block[] {
-  const blocks: { tag: string; line: number; tokens: Token[] }[] = [];
+  const blocks: (Block & { tokens: Token[] })[] = [];
+  let moment: string | undefined;
   for (const token of tokens) {
-    if (token.type === "html_block" && token.content.startsWith("<!--")) continue;
+    if (token.type === "html_block" && token.content.startsWith("<!--")) {
+      moment = MOMENT.exec(token.content)?.[1] ?? moment;
+      continue;
+    }
     if (token.level === 0 && token.nesting >= 0)
-      blocks.push({ tag: token.tag, line: (token.map?.[0] ?? 0) + 1, tokens: [] });
+      blocks.push({ tag: token.tag, line: (token.map?.[0] ?? 0) + 1, tokens: [], moment });
     blocks.at(-1)?.tokens.push(token);
+    moment = undefined;
   }
   return blocks;
 }

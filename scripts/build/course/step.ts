@@ -1,22 +1,28 @@
-// Turns a lesson's scenario block into what the player gets: the included files without their
-// headers, the starter code, and the tasks apart from the text.
+// Reads one step of a lesson: its passages, and its scenario as the player gets it, with the included
+// files and the starter code, and with the tasks apart from the text.
 
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
+import { controlOf, hintParts, timeOf } from "../../../web/player/panels/hints.js";
 import {
   isButtonNote,
   isTaskNote,
+  notesIn,
   tasksIn,
   WATCH,
   withoutTaskNote,
 } from "../../../web/player/panels/tasks.js";
-import type { Step } from "../../../web/site/course/model.js";
+import type { Passage, Step } from "../../../web/site/course/model.js";
 import { programLines, solutionFileOf, starterFileOf } from "./programs.mjs";
 import type { Prose } from "./prose.js";
+import { sectionsOf } from "./source.js";
 import type { Block, Section, Source } from "./source.js";
 
 const INCLUDE = /^\s*<!--\s*@include:\s*(.*?)\s*-->\s*$/;
 const CHALLENGE_HINTS = 2;
+const CONTROLS = "set, bug, setting, menu, tell, partition, request, at, tab or compare";
+/** Whether moments, explanations and wrong answers are required. */
+const IS_STRICT = process.env["COURSE_STRICT"] !== undefined;
 
 export interface StepContext {
   readonly source: Source;
@@ -35,25 +41,45 @@ interface Line {
 const isScenario = ({ tokens: [first] }: Block): boolean =>
   first?.type === "fence" && /^happens-before\b/.test(first.info);
 
-export function stepOf({ title, line, blocks }: Section, context: StepContext): Step {
-  const { source, prose, isChallenge } = context;
+/** A step's blocks, in the order in which they are written. */
+export interface StepParts {
+  readonly title: string;
+  readonly line: number;
+  readonly passages: readonly Block[];
+  readonly predict: Section | undefined;
+  readonly fence: Block | undefined;
+  readonly closing: readonly Block[];
+}
+
+export function partsOf({ title, line, blocks }: Section, source: Source): StepParts {
   const fences = blocks.filter(isScenario);
   if (fences.length !== 1)
     source.report(line, `a step needs one happens-before block, but this has ${fences.length}.`);
-  const { lines, scenarios } = expand(fences[0], context);
-  const tasks = tasksIn(lines.map(({ text }) => text).join("\n")).map((task) => {
+  const [fence] = fences;
+  const place = fence ? blocks.indexOf(fence) : blocks.length;
+  const { before, sections } = sectionsOf(blocks.slice(0, place), "h3");
+  const predict = sections.find((section) => section.title === "Predict");
+  const closing = blocks.slice(place + 1);
+  for (const block of blocks) {
+    if (block.tag === "h3" && block.line !== predict?.line)
+      source.report(block.line, 'a step has no heading but "### Predict", before its scenario.');
+    if (block.moment !== undefined && !before.includes(block))
+      source.report(block.line, "only a passage before the prediction and scenario has a moment.");
+  }
+  return { title, line, passages: before, predict, fence, closing };
+}
+
+export function stepOf(parts: StepParts, context: StepContext): Step {
+  const { title, line } = parts;
+  const { lines, scenarios } = expand(parts.fence, context);
+  const written = lines.map(({ text }) => text).join("\n");
+  const originOf = (number: number): number => lines[number - 1]?.origin ?? line;
+  checkTasks(written, originOf, context);
+  const tasks = tasksIn(written).map((task) => {
     const file = solutionFileOf(task.solution);
     if (file === undefined) return task;
-    return { ...task, program: readProgram(file, lines[task.line - 1]?.origin ?? line, context) };
+    return { ...task, program: readProgram(file, originOf(task.line), context) };
   });
-  for (const [place, { goal, hints, solution, line: number }] of tasks.entries()) {
-    const report = (problem: string): void =>
-      source.report(lines[number - 1]?.origin ?? line, `the task "${goal}" ${problem}`);
-    if (solution === "") report('has no solution. Add a "# solution:" comment under its goal.');
-    if (isChallenge && hints.length < CHALLENGE_HINTS)
-      report(`needs at least ${CHALLENGE_HINTS} hints, because it is part of a challenge.`);
-    if (tasks.findIndex((task) => task.goal === goal) < place) report("is in this step twice.");
-  }
   // A button's line often spells out the solution, and the reader would see it in the editor.
   const hasWork = tasks.some(({ solution }) => solution !== WATCH);
   const isSpoiler = (text: string): boolean => isTaskNote(text) || (hasWork && isButtonNote(text));
@@ -62,13 +88,55 @@ export function stepOf({ title, line, blocks }: Section, context: StepContext): 
     kept.unshift(`scenario ${JSON.stringify(title)}`);
   const text = `${kept.join("\n").trim()}\n`;
   const numbers = tasksIn(text).map((task) => task.line);
+  const end = /^\s*end\s+(\S+)/m.exec(text)?.[1];
   return {
     title,
-    introduction: prose.render(blocks.filter((block) => !isScenario(block))),
+    passages: parts.passages.map((block) => passageOf(block, end, context)),
     text,
     scenarios,
     tasks: tasks.map((task, place) => ({ ...task, line: numbers[place] ?? 0 })),
+    closing: context.prose.render(parts.closing),
   };
+}
+
+function passageOf(block: Block, end: string | undefined, context: StepContext): Passage {
+  const { moment, line } = block;
+  const timeUs = timeOf(moment ?? "0");
+  const report = (problem: string): void => context.source.report(line, problem);
+  if (moment === undefined && IS_STRICT)
+    report('this passage has no moment. Put a comment such as "<!-- at 250ms -->" above it.');
+  if (timeUs === undefined) report(`the moment "${moment}" is not a time such as 250ms or 1.5s.`);
+  else if (timeUs > (timeOf(end ?? "") ?? Infinity))
+    report(`this passage's moment, ${moment}, is after the run's end at ${end}.`);
+  return { html: context.prose.render([block]).join(""), timeUs: timeUs ?? 0 };
+}
+
+function checkTasks(
+  written: string,
+  originOf: (line: number) => number,
+  { source, isChallenge }: StepContext,
+): void {
+  const goals = notesIn(written);
+  for (const [place, { goal, line, notes }] of goals.entries()) {
+    const report = (problem: string, at = line): void =>
+      source.report(originOf(at), `the task "${goal}" ${problem}`);
+    const all = (wanted: string) => notes.filter(({ kind }) => kind === wanted);
+    const solution = all("solution").at(-1)?.text ?? "";
+    if (solution === "") report('has no solution. Add a "# solution:" comment under its goal.');
+    else if (solution !== WATCH && all("wrong").length === 0 && IS_STRICT)
+      report('has no wrong answer. Add a "# wrong:" comment with one that must not count.');
+    const [explanation, second] = all("explanation");
+    if (!explanation?.text && IS_STRICT)
+      report('has no explanation. Add an "# explanation:" comment under its goal.');
+    if (second) report('has a second "# explanation:". Join the two.', second.line);
+    if (isChallenge && all("hint").length < CHALLENGE_HINTS)
+      report(`needs at least ${CHALLENGE_HINTS} hints, because it is part of a challenge.`);
+    if (goals.findIndex((other) => other.goal === goal) < place) report("is in this step twice.");
+    for (const hint of all("hint"))
+      for (const { target } of hintParts(hint.text))
+        if (target !== undefined && controlOf(target) === undefined)
+          report(`links to "${target}", which is not a control (${CONTROLS}).`, hint.line);
+  }
 }
 
 function readProgram(file: string, line: number, { source, included }: StepContext): string {

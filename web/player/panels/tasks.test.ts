@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { withoutSpoilers } from "./script-lines.js";
-import { asksForViolation, isTaskNote, tasksIn, withSolution } from "./tasks.js";
+import { asksForViolation, exerciseSource, isTaskNote, tasksIn, withSolution } from "./tasks.js";
 
 test("hints and solutions belong to the goal above them", () => {
   const text = `# hint: of no goal
@@ -12,13 +12,29 @@ goal "Say \\"# hint: no\\"" after 1 crash
 goal "Watch" violated linearizable # solution: watch
 end 2s
 # hint: of no goal either`;
-  expect(tasksIn(text)).toEqual([
+  expect(tasksIn(text)).toMatchObject([
     { goal: 'Say "# hint: no"', line: 2, hints: ["First.", "Second."], solution: "at 1s crash n1" },
     { goal: "Watch", line: 7, hints: [], solution: "watch" },
   ]);
   const lines = text.split("\n");
   expect(lines.filter(isTaskNote)).toHaveLength(5);
   expect(lines.filter(asksForViolation)).toEqual([lines[6]]);
+});
+
+test("the engine gets a task's rules and explanations back, but not its answers", () => {
+  const forEngine = `# requires: crash, kill
+# explanation if kill: Gone: for good.
+# explanation: It is down.`;
+  const others = "# hint: Click.\n# also: at 1s kill n1\n# wrong: loss 5%\n# was: Old/Stop it.";
+  const written = `goal "Stop n1." after 1 crash\n${others}\n${forEngine}\n# solution: watch\nend 2s`;
+  const tasks = tasksIn(written);
+  expect(tasks[0]).toMatchObject({ explanation: "It is down.", was: ["Old/Stop it."] });
+  expect(JSON.stringify(tasks)).not.toMatch(/kill n1|loss/);
+  const shown = written.split("\n").filter((line) => !isTaskNote(line));
+  expect(shown).toHaveLength(2);
+  expect(exerciseSource({ text: shown.join("\n"), tasks })).toBe(
+    `goal "Stop n1." after 1 crash\n${forEngine}\n# solution: watch\nend 2s`,
+  );
 });
 
 test("a solution replaces settings, adds actions and removes lines by whole words", () => {

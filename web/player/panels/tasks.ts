@@ -1,5 +1,5 @@
-// Reads the hints and solutions under a scenario's goals, and applies a solution. The format is in
-// docs/lessons.md; `cli/src/solutions.rs` tests solutions by the same rules.
+// Reads the notes under a scenario's goals, and applies a solution. The format is in docs/lessons.md;
+// `happens-before test` reads it by the same rules.
 
 export interface Task {
   /** The words of the `goal` line. */
@@ -11,37 +11,85 @@ export interface Task {
   readonly solution: string;
   /** The code of a solution that replaces the nodes' program. Only the course's tasks have it. */
   readonly program?: string;
+  /** What is shown once the task is done, unless a rule has another for the run. May be empty. */
+  readonly explanation: string;
+  /** The notes that only the engine reads, such as `requires: crash` or `explanation if bug: …`. */
+  readonly rules: readonly string[];
+  /** The task's former names, each as `STEP TITLE/GOAL`. */
+  readonly was: readonly string[];
+}
+
+/** A comment under a goal, such as `# hint: TEXT`. */
+export interface Note {
+  readonly kind: string;
+  readonly text: string;
+  readonly line: number;
 }
 
 /** The solution of a goal that the scenario reaches by itself. */
 export const WATCH = "watch";
 
 const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"(.*)$/;
-const NOTE = /(?:#|\/\/)\s*(hint|solution):(.*)$/;
+const NOTE =
+  /(?:#|\/\/)\s*(hint|solution|also|wrong|was|requires|forbids|allows|explanation(?: if [^:]+)?):(.*)$/;
+const RULE = /^(?:requires|forbids|allows|explanation if )/;
 const COMMENT_OR_BLANK = /^\s*(?:#|\/\/|$)/;
 
-export function tasksIn(text: string): Task[] {
-  const tasks: Task[] = [];
-  let task: { goal: string; line: number; hints: string[]; solution: string } | undefined;
+/** Each goal with the notes under it. */
+export function notesIn(text: string): { goal: string; line: number; notes: Note[] }[] {
+  const goals: ReturnType<typeof notesIn> = [];
+  let notes: Note[] | undefined;
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     const [, words, rest = line] = GOAL.exec(line) ?? [];
     if (words !== undefined) {
-      task = {
-        goal: words.replaceAll(/\\(["\\])/g, "$1"),
-        line: index + 1,
-        hints: [],
-        solution: "",
-      };
-      tasks.push(task);
-    } else if (!COMMENT_OR_BLANK.test(line)) task = undefined;
+      notes = [];
+      goals.push({ goal: words.replaceAll(/\\(["\\])/g, "$1"), line: index + 1, notes });
+    } else if (!COMMENT_OR_BLANK.test(line)) notes = undefined;
     const [, kind, note = ""] = NOTE.exec(rest) ?? [];
-    if (kind === "hint") task?.hints.push(note.trim());
-    if (kind === "solution" && task) task.solution = note.trim();
+    if (kind) notes?.push({ kind, text: note.trim(), line: index + 1 });
   }
-  return tasks;
+  return goals;
 }
 
-/** Whether a line is nothing but a hint or a solution. */
+export function tasksIn(source: string): Task[] {
+  return notesIn(source).map(({ goal, line, notes }) => {
+    const all = (wanted: string): string[] =>
+      notes.filter(({ kind }) => kind === wanted).map(({ text }) => text);
+    return {
+      goal,
+      line,
+      hints: all("hint"),
+      solution: all("solution").at(-1) ?? "",
+      explanation: all("explanation").at(-1) ?? "",
+      rules: notes
+        .filter(({ kind }) => RULE.test(kind))
+        .map(({ kind, text }) => `${kind}: ${text}`),
+      was: all("was"),
+    };
+  });
+}
+
+/** What the engine judges a run by: the scenario, with each task's rules and explanations under its
+ * goal. `text` is a scenario without notes, such as a step's. */
+export function exerciseSource(exercise: {
+  readonly text: string;
+  readonly tasks: readonly Task[];
+}): string {
+  const lines = exercise.text.split("\n").flatMap((line, index) => {
+    const task = exercise.tasks.find((known) => known.line === index + 1);
+    if (task === undefined) return [line];
+    const { rules, explanation, solution } = task;
+    const notes = [
+      ...rules,
+      ...(explanation === "" ? [] : [`explanation: ${explanation}`]),
+      ...(solution === WATCH ? [`solution: ${WATCH}`] : []),
+    ];
+    return [line, ...notes.map((note) => `# ${note}`)];
+  });
+  return lines.join("\n");
+}
+
+/** Whether a line is nothing but a task's note. */
 export function isTaskNote(line: string): boolean {
   return COMMENT_OR_BLANK.test(line) && NOTE.test(line);
 }
@@ -51,7 +99,7 @@ export function isButtonNote(line: string): boolean {
   return /^\s*(?:#|\/\/)\s*button:\s*["“]/.test(line);
 }
 
-/** A line without the hint or solution that follows its goal. */
+/** A line without the note that follows its goal. */
 export function withoutTaskNote(line: string): string {
   const rest = GOAL.exec(line)?.[2];
   return rest ? line.slice(0, -rest.length) + rest.replace(NOTE, "").trimEnd() : line;

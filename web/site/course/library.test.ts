@@ -18,8 +18,7 @@ const lesson = (name: string, ...scenarios: string[]): Lesson => ({
   isChallenge: false,
   minutes: 1,
   body: [],
-  beforeSteps: [],
-  steps: [{ title: "", introduction: [], text: "", scenarios, tasks: [] }],
+  steps: [{ title: "", passages: [], text: "", scenarios, tasks: [], closing: [] }],
   sources: [],
   terms: [],
 });

@@ -23,9 +23,9 @@ export interface Lesson {
   readonly isChallenge: boolean;
   /** An estimate from the number of words and tasks. */
   readonly minutes: number;
+  /** The opening, which poses the problem. */
   readonly body: readonly string[];
   readonly prediction?: Prediction;
-  readonly beforeSteps: readonly string[];
   readonly steps: readonly Step[];
   readonly sources: readonly string[];
   /** The names of the terms that it sets in bold. */
@@ -33,22 +33,39 @@ export interface Lesson {
 }
 
 export interface Prediction {
+  /** The index of the step that asks it, between its passages and its tasks. */
+  readonly step: number;
   readonly question: readonly string[];
   /** Plain text. */
   readonly options: readonly string[];
+  /** For each option, the words that it had in earlier releases. */
+  readonly was: readonly (readonly string[])[];
   /** The index of the right option. */
   readonly answer: number;
   readonly explanation: readonly string[];
 }
 
+/** A paragraph or list that describes one moment of its step's unedited run. */
+export interface Passage {
+  readonly html: string;
+  readonly timeUs: number;
+}
+
 export interface Step {
   readonly title: string;
-  readonly introduction: readonly string[];
-  /** The scenario, without hints and solutions. */
+  readonly passages: readonly Passage[];
+  /** The scenario, without its tasks' notes. `exerciseSource` puts back those that the engine needs. */
   readonly text: string;
   /** The names of the gallery's scenarios that it includes. */
   readonly scenarios: readonly string[];
   readonly tasks: readonly Task[];
+  /** The text below the tasks. */
+  readonly closing: readonly string[];
+}
+
+/** A step's passages and closing text. */
+export function proseOf({ passages, closing }: Step): string[] {
+  return [...passages.map(({ html }) => html), ...closing];
 }
 
 export interface Term {

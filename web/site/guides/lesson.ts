@@ -137,7 +137,6 @@ class LessonGuide implements Guide {
         <span class="summary">${texts.lessonsDone(done, tasks)}</span>
       </div>
       <section aria-label=${texts.tryIt}>
-        ${prose.template(lesson.beforeSteps)}
         <ol class="steps">
           ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
         </ol>
@@ -179,7 +178,7 @@ class LessonGuide implements Guide {
     }
     return html`<li class="step current" aria-current="step">
       <h4 class="step-head">${heading}</h4>
-      ${this.#prose.template(step.introduction)} ${goals.list()}
+      ${this.#prose.template(step.passages.map((passage) => passage.html))} ${goals.list()}
       <p class="guide-tools">
         <button class="button" @click=${() => this.#play()}>
           ${icons.play}${texts.playThisStep}

@@ -2,6 +2,7 @@
 
 import type { CatalogueEntry } from "../../engine/interface.js";
 import type { Library } from "../course/library.js";
+import { proseOf } from "../course/model.js";
 import type { Lesson, Term } from "../course/model.js";
 import { captionsOf, protocolOf } from "../scenario-text.js";
 import { phraseOf } from "./words.js";
@@ -69,11 +70,7 @@ export function documentsOf(library: Library): SearchDocument[] {
     title: lesson.title,
     keywords: terms.filter(({ name }) => lesson.terms.includes(name)).flatMap(namesOf),
     summary: lesson.steps.map(({ title }) => title).join(" "),
-    body: withoutMarkup([
-      ...lesson.body,
-      ...lesson.steps.flatMap(({ introduction }) => introduction),
-      ...lesson.sources,
-    ]),
+    body: withoutMarkup([...lesson.body, ...lesson.steps.flatMap(proseOf), ...lesson.sources]),
     isCore: false,
   });
   return [

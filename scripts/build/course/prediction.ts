@@ -1,0 +1,40 @@
+// Reads a lesson's prediction: a question, a list of answers, and an explanation.
+
+import type { Prediction } from "../../../web/site/course/model.js";
+import { markdown, textOf } from "./source.js";
+import type { Section } from "./source.js";
+import type { StepContext } from "./step.js";
+
+const OPTION = /^\[([ xX])\]\s+([^]*)/;
+const WAS = /\s*<!--\s*was:\s*([^]*?)\s*-->/g;
+
+// An answer is a button, which cannot hold links.
+const plain = (words: string): string => textOf(markdown.parseInline(words.trim(), {}));
+
+export function predictionOf(
+  { line, blocks }: Section,
+  step: number,
+  { source, prose }: StepContext,
+): Prediction {
+  const lists = blocks.map(({ tag, tokens }) =>
+    tokens.flatMap(({ type, content }) => {
+      const [, mark, words = ""] =
+        (tag === "ul" && type === "inline" && OPTION.exec(content)) || [];
+      return mark ? [{ isRight: mark !== " ", words }] : [];
+    }),
+  );
+  const place = lists.findIndex((list) => list.length > 0);
+  const options = lists[place] ?? [];
+  if (options.length < 2 || options.filter(({ isRight }) => isRight).length !== 1) {
+    const form = 'a list of at least two answers, "- [ ] …", of which exactly one is "- [x] …"';
+    source.report(blocks[place]?.line ?? line, `a prediction needs ${form}.`);
+  }
+  return {
+    step,
+    question: prose.render(blocks.slice(0, Math.max(0, place))),
+    options: options.map(({ words }) => plain(words.replaceAll(WAS, ""))),
+    was: options.map(({ words }) => [...words.matchAll(WAS)].map(([, old = ""]) => plain(old))),
+    answer: options.findIndex(({ isRight }) => isRight),
+    explanation: prose.render(blocks.slice(place + 1)),
+  };
+}
