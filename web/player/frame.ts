@@ -4,7 +4,6 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Goals } from "./panels/goals.js";
 import type { SidePanel } from "./panels/side-panel.js";
 import type { Preferences } from "./preferences.js";
 import type { Shell } from "./shell.js";
@@ -12,7 +11,6 @@ import type { Shell } from "./shell.js";
 export interface FrameDeps {
   readonly shell: Shell;
   readonly panel: SidePanel;
-  readonly goals: Goals;
   readonly preferences: Preferences;
 }
 
@@ -31,19 +29,19 @@ export interface Regions {
 }
 
 export function frameTemplate(
-  { shell, panel, goals, preferences }: FrameDeps,
+  { shell, panel, preferences }: FrameDeps,
   regions: Regions,
 ): TemplateResult {
   const classes = [
     "frame",
     shell.phone && "phone",
     panel.isOpen && "panel-open",
+    panel.guide?.foot && "led",
     preferences.showsLanes && "with-lanes",
-    goals.isWon && "won",
   ];
   const hasPanel = shell.lab || shell.element.panel;
   return html`<div class=${classes.filter(Boolean).join(" ")} tabindex="-1" lang=${texts.language}>
-    ${shell.lab ? regions.header() : nothing}
+    ${shell.lab ? html`${skipTemplate(shell, panel)}${regions.header()}` : nothing}
     ${(panel.isOpen && panel.guide?.outline?.()) || nothing} ${regions.stage()}
     ${regions.comparison()} ${hasPanel ? regions.panel() : nothing} ${regions.dock()}
     ${regions.toast()}
@@ -51,4 +49,27 @@ export function frameTemplate(
     <div class="probe" aria-hidden="true"></div>
     ${regions.overlays()}
   </div>`;
+}
+
+/** The header, the outline and the picture's nodes are dozens of tab stops. */
+function skipTemplate(shell: Shell, panel: SidePanel): TemplateResult {
+  const focus = (selector: string): void =>
+    [...shell.root.querySelectorAll<HTMLElement>(selector)]
+      .find((element) => element.checkVisibility())
+      ?.focus();
+  const toGuide = (): void => {
+    if (shell.hasRoomForPanel) panel.open("guide");
+    shell.renderNow();
+    focus(".primary");
+  };
+  return html`<button class="button skip" @click=${() => focus(".dock .round.main")}>
+      ${texts.skipToControls}
+    </button>
+    ${
+      panel.guide?.foot
+        ? html`<button class="button skip" @click=${toGuide}>
+            ${texts.skipToGuide(panel.guide.label)}
+          </button>`
+        : nothing
+    }`;
 }

@@ -17,20 +17,40 @@ export interface Exercise {
   readonly text: string;
   readonly tasks: readonly Task[];
   isDone(goal: string): boolean;
-  markDone(goal: string): void;
+  /** Whether it has only ever been done with "Run the solution". */
+  usedSolution?(goal: string): boolean;
+  /** `scenario` is the text whose run has reached the goal. */
+  markDone(goal: string, how: { readonly scenario: string; readonly usedSolution: boolean }): void;
+}
+
+/** How the run up to the cursor stands with one task. */
+export interface TaskState {
+  readonly goal: string;
+  /** When the task was done, in virtual µs. */
+  readonly reached: number | undefined;
+  /** Why the run does not count although it has reached the goal; otherwise empty. */
+  readonly objection: string;
+  readonly explanation: string;
 }
 
 /** The scenario's goals, for a guide to place. */
 export interface GoalTemplates {
+  readonly states: readonly TaskState[];
+  /** The goal that was last reached or objected to. It is a new object each time. */
+  readonly latest: { readonly goal: string } | undefined;
+  /** Whether the run differs from the exercise's. */
+  readonly isEdited: boolean;
   /** The goals with a heading, or nothing if there are none. */
   section(): unknown;
-  list(): TemplateResult;
+  /** These goals, or else all. */
+  list(goals?: readonly string[]): unknown;
+  startOver(): void;
 }
 
 export interface Guide {
   /** The name of its tab. */
   readonly label: string;
-  /** The line that stands in for the panel on a narrow screen, unless a goal is open. */
+  /** The line that stands in for the panel on a narrow screen. */
   readonly summary: string;
   /** The run makes little sense without it, so the panel opens where it fits beside the picture. */
   readonly opensPanel?: boolean;
@@ -45,5 +65,12 @@ export interface Guide {
   /** Replaces the hints and solutions in the scenario's comments. */
   readonly exercise?: Exercise;
   content(goals: GoalTemplates): TemplateResult;
+  /** Buttons that replace Back and Next below the content. */
+  foot?(): unknown;
+  /** What stands in for the content: below the picture on a narrow screen, or pinned below another
+   * tab. Without it, the goals at hand do. */
+  card?(isPinned: boolean): unknown;
+  /** The goal that the reader is working on, if it is not simply the first open one. */
+  readonly currentGoal?: string | undefined;
   outline?(): unknown;
 }

@@ -36,6 +36,7 @@ import { Preview } from "./input/preview.js";
 import { Tools } from "./input/tools.js";
 import { Opener } from "./opener.js";
 import { Goals } from "./panels/goals.js";
+import { currentGoal } from "./panels/guide-pane.js";
 import { PanelContent } from "./panels/panel-content.js";
 import { ScriptPane } from "./panels/script.js";
 import { SidePanel } from "./panels/side-panel.js";
@@ -60,6 +61,8 @@ export interface Parts {
   readonly preferences: Preferences;
   readonly dialogs: Dialogs;
   readonly opener: Opener;
+  readonly edits: Edits;
+  readonly goals: Goals;
   readonly views: Views;
   readonly projector: Projector;
   readonly loop: RenderLoop;
@@ -110,7 +113,8 @@ export function createParts(shell: Shell): Parts {
   const focusReturn = new FocusReturn(shell);
   const menus = new Menus({ shell, run, preview, focusReturn });
   const factoryOf = (kind: DialogKind): BodyFactory => dialogBodies[kind];
-  const dialogs = new Dialogs({ shell, run, toast, drawings, focusReturn, factoryOf });
+  const task = (): string | undefined => currentGoal(panel, goals);
+  const dialogs = new Dialogs({ shell, run, toast, drawings, focusReturn, factoryOf, task });
 
   // What the user can do.
 
@@ -160,7 +164,7 @@ export function createParts(shell: Shell): Parts {
     edits,
     fork,
     projector,
-    showPane: (name) => panes.show(name),
+    showPane: (name, subject) => panes.show(name, subject),
   });
 
   // Input, panes and dialogs.
@@ -197,8 +201,29 @@ export function createParts(shell: Shell): Parts {
     actions,
     tools,
   });
-  const goals = new Goals({ shell, run, toast, panel, playback, edits, actions });
-  const bar = new ActionBar({ shell, run, preview, playback, opener, views, actions, goals });
+  const goals: Goals = new Goals({
+    shell,
+    run,
+    toast,
+    panel,
+    dialogs,
+    menus,
+    contextMenus,
+    playback,
+    edits,
+    actions,
+  });
+  const bar = new ActionBar({
+    shell,
+    run,
+    panel,
+    preview,
+    playback,
+    opener,
+    views,
+    actions,
+    goals,
+  });
   const script = new ScriptPane({
     shell,
     run,
@@ -326,12 +351,11 @@ export function createParts(shell: Shell): Parts {
       ),
     toast: () => toast.template(() => edits.undo()),
     overlays: () =>
-      html`${projector.template(goals.isWon)} ${menus.template()} ${dialogs.template()}`,
+      html`${projector.template(goals.isComplete)} ${menus.template()} ${dialogs.template()}`,
   };
 
   function render(): TemplateResult {
-    const content =
-      loader.placeholder() ?? frameTemplate({ shell, panel, goals, preferences }, regions);
+    const content = loader.placeholder() ?? frameTemplate({ shell, panel, preferences }, regions);
     return html`${content}${loader.progress()}`;
   }
 
@@ -401,6 +425,8 @@ export function createParts(shell: Shell): Parts {
     preferences,
     dialogs,
     opener,
+    edits,
+    goals,
     views,
     projector,
     loop,

@@ -12,7 +12,7 @@ import type { Moved } from "../engine/places.js";
 import type { View } from "../engine/view.js";
 import { speakAs } from "../texts/speech.js";
 import type { Controller } from "./controller.js";
-import type { Guide, Link } from "./guide.js";
+import type { GoalTemplates, Guide, Link } from "./guide.js";
 import type { Tab } from "./panels/side-panel.js";
 import { createParts } from "./parts.js";
 import type { Parts } from "./parts.js";
@@ -79,6 +79,16 @@ export class HappensBefore extends LitElement {
     this.controller.apply(action);
   }
 
+  /** Replaces the scenario and stays at the same instant. Undo brings the old one back. */
+  edit(scenario: string): void {
+    this.#parts.edits.replace(scenario);
+  }
+
+  /** How the run stands with its tasks. */
+  get goals(): GoalTemplates {
+    return this.#parts.goals;
+  }
+
   get session(): LiveSession | undefined {
     return this.controller.session;
   }
@@ -141,7 +151,7 @@ export class HappensBefore extends LitElement {
     this.controller.stepBack();
   }
 
-  /** Shows the same instant as the player that this one is compared with. */
+  /** Shows an instant that another clock dictates, such as that of the player it is compared with. */
   follow(timeUs: number, isMoving: boolean): void {
     this.#parts.loop.follow(timeUs, isMoving);
   }

@@ -48,7 +48,7 @@ export class Projector {
   }
 
   /** The clock and the verdict in the upper right corner, and the blank screen over everything. */
-  template(isWon: boolean): TemplateResult | typeof nothing {
+  template(hasReachedGoals: boolean): TemplateResult | typeof nothing {
     if (!this.#isOn) return nothing;
     const { guide } = this.#deps.panel;
     const checks = this.#deps.run.view?.checks ?? [];
@@ -57,9 +57,9 @@ export class Projector {
     return html`<div class="talk-state">
         <p class="talk-clock mono"><span class="clock-value"></span> s</p>
         <p class=${bad ? "talk-verdict violated-word" : "talk-verdict"}>
-          ${STATUS_ICONS[isWon ? "holds" : bad ? "violated" : status]}
-          ${isWon ? texts.wonBadge : text}
+          ${STATUS_ICONS[bad ? "violated" : status]} ${text}
         </p>
+        ${hasReachedGoals ? html`<p class="talk-place">${texts.wonBadge}</p>` : nothing}
         ${guide?.place ? html`<p class="talk-place">${guide.place}</p>` : nothing}
       </div>
       <p class="talk-how" role="status">${texts.projectorKeys}</p>

@@ -2,7 +2,6 @@
 // frames. There are three steps, from the most frequent to the least: `draw` paints the current
 // instant, `#refresh` fetches changed drawings from the engine, and `read` fetches what is text.
 
-import * as texts from "#texts";
 import { readView } from "../engine/view.js";
 import type { View } from "../engine/view.js";
 import { clockText } from "../shared/format.js";
@@ -169,7 +168,7 @@ export class RenderLoop {
 
   /** Paints the current instant. With `busy`, whatever can wait for the next frame does. */
   draw(busy = false): void {
-    const { run, surroundings, drawings, views, fork, goals, pointer, grabber } = this.#deps;
+    const { run, surroundings, drawings, views, fork, pointer, grabber } = this.#deps;
     if (run.session === undefined || drawings.surface === undefined) return;
     fork.follow();
     drawings.surface.draw(run.session, {
@@ -178,7 +177,6 @@ export class RenderLoop {
       hovered: pointer.hovered,
       held: grabber.held,
       stage: views.mode === "stage",
-      isViolationWanted: goals.isViolationWanted,
       busy,
     });
     views.draw();
@@ -210,7 +208,7 @@ export class RenderLoop {
 
   #report(view: View): void {
     const { controller, goals } = this.#deps;
-    for (const goal of goals.see(view)) controller.announcer.announce(texts.goalReached(goal));
+    for (const news of goals.see(view)) controller.announcer.announce(news);
     controller.report(view);
   }
 

@@ -42,6 +42,7 @@ export * from "./en/side-by-side.js";
 export * from "./en/site.js";
 export * from "./en/spacetime.js";
 export * from "./en/stage.js";
+export * from "./en/tasks.js";
 export * from "./en/traces.js";
 export * from "./en/units.js";
 export * from "./en/widget.js";

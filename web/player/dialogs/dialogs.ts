@@ -15,7 +15,6 @@ const titles = () => ({
   help: texts.keysAndHelp,
   new: texts.newScenario,
   settings: texts.settings,
-  parameters: texts.controlsTab,
   traces: texts.traces,
   reference: texts.languageReference,
   signs: texts.legend,
@@ -62,6 +61,8 @@ export interface DialogsDeps {
   readonly drawings: Drawings;
   readonly focusReturn: FocusReturn;
   readonly factoryOf: (kind: DialogKind) => BodyFactory;
+  /** The words of the task that the reader is working on. */
+  readonly task: () => string | undefined;
 }
 
 /** These change, replay or share the scenario, which is not possible with a recording. */
@@ -76,6 +77,8 @@ const NOT_FOR_RECORDINGS: readonly DialogKind[] = [
 ];
 /** These need no run, so they also open when the scenario has an error. */
 const WITHOUT_RUN: readonly DialogKind[] = ["new", "reference"];
+/** A task is solved with these, and they may cover it, so they repeat it. */
+const FOR_TASKS: readonly DialogKind[] = ["settings", "partition", "clients", "chaos"];
 const HOLD = "dialog";
 
 export class Dialogs {
@@ -115,6 +118,7 @@ export class Dialogs {
     const dialog = this.#dialog;
     if (dialog === undefined) return nothing;
     const { kind, subject } = dialog;
+    const task = FOR_TASKS.includes(kind) ? this.#deps.task() : undefined;
     return html`<dialog
       class=${kind}
       aria-labelledby="dialog-title"
@@ -132,6 +136,7 @@ export class Dialogs {
           <button class="icon-button quiet" aria-label=${texts.close} @click=${() => this.close()}>
             ${icons.close}
           </button>
+          ${task ? html`<p class="dialog-task"><b>${texts.yourTask}</b> ${task}</p>` : nothing}
         </div>
         ${this.#body?.template(dialog) ?? nothing}
       </div>
@@ -157,8 +162,9 @@ export class Dialogs {
       return;
     }
     focusReturn.save();
-    // The controls are for changing a run while it plays.
-    if (dialog.kind === "parameters") run.clock?.release(HOLD);
+    // Some parameters are for changing while the run plays.
+    if (dialog.kind === "settings" && run.view?.description.has_live_parameters)
+      run.clock?.release(HOLD);
     else run.clock?.hold(HOLD);
     const factory = factoryOf(dialog.kind);
     // From one explanation to the next, the old body serves until the new one is there.

@@ -29,14 +29,13 @@ export interface EditingDeps {
   readonly pointer: Pointer;
 }
 
-type Kind =
-  "partition" | "settings" | "parameters" | "explore" | "clients" | "chaos" | "new" | "protocols";
+type Kind = "partition" | "settings" | "explore" | "clients" | "chaos" | "new" | "protocols";
 
 export function editingDialogs(deps: EditingDeps): Record<Kind, BodyFactory> {
   return {
     partition: () => new PartitionForm(deps),
-    settings: async () => new (await import("../playground/settings.js")).Settings(deps),
-    parameters: async () => new (await import("../load/controls.js")).Controls(deps),
+    settings: async (subject) =>
+      new (await import("../playground/settings.js")).Settings(deps, subject),
     explore: async () => new (await import("../search/explore.js")).Exploration(deps),
     clients: async (subject) =>
       new (await import("../playground/request-form.js")).RequestForm(deps, subject),

@@ -104,6 +104,7 @@ export function placeMenu(root: ShadowRoot, menu: MenuState, phone: boolean): vo
   // The menu needs one tab stop, so that a list that scrolls is accessible by keyboard.
   first.tabIndex = 0;
   first.focus({ preventScroll: true });
+  if (from) from.scrollIntoView({ block: "nearest" });
 }
 
 /** Shows the line that an entry would write, and what the fault models. */

@@ -83,7 +83,7 @@ export class Menus {
   }
 
   /** Replaces the open menu with an entry's submenu. */
-  openSubmenu(entry: Entry): void {
+  openSubmenu(entry: Entry, focused = entry.steps?.[0]): void {
     if (this.#menu === undefined || entry.steps === undefined) return;
     const back = { ...this.#menu, focus: entry.label };
     const goBack = { label: texts.stepBackInMenu, note: "", ghost: "", run: () => this.open(back) };
@@ -93,8 +93,17 @@ export class Menus {
       kind: "actions",
       entries: [goBack, ...entry.steps],
       back,
-      focus: entry.steps[0]?.label ?? "",
+      focus: focused?.label ?? "",
     });
+  }
+
+  /** Gives the focus to an entry of the open menu, and opens the submenu that has it. */
+  pointAt(isWanted: (entry: Entry) => boolean): void {
+    const menu = this.#menu;
+    const entry = menu?.entries.find((it) => isWanted(it) || it.steps?.some(isWanted));
+    if (menu === undefined || entry === undefined) return;
+    if (entry.steps) this.openSubmenu(entry, entry.steps.find(isWanted));
+    else this.open({ ...menu, focus: entry.label });
   }
 
   close(): void {

@@ -9,6 +9,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Opener } from "../opener.js";
 import type { Goals } from "../panels/goals.js";
 import { isPredictionPending, questionTemplate } from "../panels/question.js";
+import type { SidePanel } from "../panels/side-panel.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
 import type { Views } from "../views.js";
@@ -19,6 +20,7 @@ import {
   isRewrite,
   ranked,
   usualActions,
+  withoutMadeUpRequest,
   withoutRepeats,
 } from "./main-actions.js";
 import type { Preview } from "./preview.js";
@@ -26,6 +28,7 @@ import type { Preview } from "./preview.js";
 export interface ActionBarDeps {
   readonly shell: Shell;
   readonly run: CurrentRun;
+  readonly panel: SidePanel;
   readonly preview: Preview;
   readonly playback: Playback;
   readonly opener: Opener;
@@ -63,12 +66,18 @@ export class ActionBar {
     this.#deps = deps;
   }
 
+  /** A lesson leads the reader with a main button of its own. */
+  get #isLed(): boolean {
+    return this.#deps.panel.guide?.foot !== undefined;
+  }
+
   /** The engine's actions at this instant. Those that could give away the answer to a task or a
    * question are held back. */
   available(): readonly ActionView[] {
     const { run, goals } = this.#deps;
     if (run.view === undefined) return [];
-    const { actions, text } = run.view;
+    const { actions: all, text } = run.view;
+    const actions = this.#isLed ? withoutMadeUpRequest(all, text) : all;
     if (goals.hasUnaidedTask) return usualActions(actions, text);
     const isHeld = actions.some(isRewrite) && isPredictionPending(run.view);
     return isHeld ? actions.filter((action) => !isRewrite(action)) : actions;
@@ -101,11 +110,10 @@ export class ActionBar {
     const actions = this.actions();
     const rewrites = actions.filter(isRewrite);
     const replay = command(texts.fromTheStart, "!from-start");
+    const goOn = command(this.#isLed ? texts.runLonger : texts.playOn, "!beyond-end");
     if (view?.ended && view.violation === undefined && !clock?.playing)
-      return session?.recorded
-        ? [replay]
-        : [...rewrites, command(texts.playOn, "!beyond-end"), replay];
-    if (isAtSharedInstant && !clock?.playing)
+      return session?.recorded ? [replay] : [...rewrites, goOn, replay];
+    if (isAtSharedInstant && !this.#isLed && !clock?.playing)
       return [command(texts.playFromHere, "!play"), replay, ...rewrites];
     return ranked(actions, loadActions(this.#deps.run), view?.text);
   }
@@ -162,7 +170,8 @@ export class ActionBar {
           action.key === "" ? texts.pressEnter : texts.pressKey(action.key),
         );
     };
-    const filled = first ? (action.action === "!why" ? "button bad" : "button filled") : "button";
+    const main = this.#isLed ? "button" : "button filled";
+    const filled = first ? (action.action === "!why" ? "button bad" : main) : "button";
     return html`<button
       class=${filled}
       data-action=${action.action}

@@ -13,6 +13,7 @@ import type { Playback } from "../playback.js";
 import type { Projector } from "../projector.js";
 import type { Drawings } from "../stage/drawings.js";
 import type { Edits } from "./edits.js";
+import { withoutEnd } from "./run-end.js";
 
 export interface ActionsDeps {
   readonly run: CurrentRun;
@@ -23,7 +24,7 @@ export interface ActionsDeps {
   readonly edits: Edits;
   readonly fork: Fork;
   readonly projector: Projector;
-  readonly showPane: (name: PaneName) => void;
+  readonly showPane: (name: PaneName, subject?: string) => void;
 }
 
 export class Actions {
@@ -40,8 +41,8 @@ export class Actions {
     // A dialog waits for the run by itself.
     else if (action.startsWith("!partition")) dialogs.open("partition");
     else {
-      const [name = "", argument = ""] = action.slice(1).split(" ");
-      run.whenOpen((session) => COMMANDS[name]?.(this.#deps, session, argument));
+      const [name = "", ...words] = action.slice(1).split(" ");
+      run.whenOpen((session) => COMMANDS[name]?.(this.#deps, session, words.join(" ")));
     }
   }
 }
@@ -59,8 +60,8 @@ const COMMANDS: Record<string, Command> = {
   text: ({ showPane }) => showPane("editor"),
   transcript: ({ showPane }) => showPane("transcript"),
   counters: ({ showPane }) => showPane("counters"),
-  controls: ({ showPane }) => showPane("controls"),
-  settings: ({ showPane }) => showPane("settings"),
+  controls: ({ showPane }, _session, setting) => showPane("settings", `now ${setting}`),
+  settings: ({ showPane }, _session, setting) => showPane("settings", setting),
   play: ({ playback }) => playback.toggle(),
   talk: ({ projector }) => projector.toggle(),
   fork: ({ fork }) => (fork.other ? fork.leave() : fork.start()),
@@ -103,8 +104,3 @@ const COMMANDS: Record<string, Command> = {
       copyReport(toast, session),
     ),
 };
-
-/** Removes the scenario's `end` line, so that the run can continue. */
-function withoutEnd(scenario: string): string {
-  return scenario.replace(/^\s*end\s.*\n?/m, "");
-}

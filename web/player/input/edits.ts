@@ -2,14 +2,18 @@
 
 import * as texts from "#texts";
 import { Engine, guarded, isEngineLoaded, Refused } from "../../engine/engine.js";
+import type { Edit } from "../../engine/interface.js";
 import { clockText } from "../../shared/format.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Opener } from "../opener.js";
 import { warning } from "../panels/fault-notes.js";
 import type { Preview } from "./preview.js";
+import { withEnd } from "./run-end.js";
 
 const SEEDS = 9999;
+/** How much longer an action at the end makes the run, in seconds of playback. */
+const EXTENSION_S = 10;
 
 export interface EditsDeps {
   readonly run: CurrentRun;
@@ -34,8 +38,8 @@ export class Edits {
     preview.hideLine();
     if (this.#refuseRecording()) return;
     try {
-      const ended = run.session?.read((engine) => engine.ended());
-      const done = run.session?.act(action);
+      const isAtEnd = run.session?.read((engine) => engine.ended() && engine.end() !== undefined);
+      const done = isAtEnd ? this.#actAtEnd(action) : run.session?.act(action);
       if (done === undefined) return;
       dropDraft();
       const time = clockText(done.edit.at);
@@ -44,12 +48,24 @@ export class Edits {
       const message = done.rewrites
         ? texts.writtenInThePast(action, time)
         : texts.labelAtTime(action, time);
-      toast.show(`${ended ? texts.writtenAfterTheEnd(action) : message}${suffix}`, true);
+      toast.show(`${isAtEnd ? texts.writtenAtTheEnd(action, time) : message}${suffix}`, true);
       scrollToLine(done.edit.line);
       run.isAtSharedInstant = false;
     } catch (error: unknown) {
       this.#showRefusal(error);
     }
+  }
+
+  /** The action would never happen, so the same edit moves the end, and the run plays on. */
+  #actAtEnd(action: string): { edit: Edit; rewrites: boolean } | undefined {
+    const { session } = this.#deps.run;
+    const edit = session?.ghost(action);
+    if (session === undefined || edit === undefined) return undefined;
+    const { clock } = session;
+    session.edit(withEnd(edit.replaced, edit.at + EXTENSION_S * clock.defaultPaceUs), edit);
+    session.seek(edit.at);
+    clock.play();
+    return { edit, rewrites: false };
   }
 
   /** Moves a line's action to another time. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ActionView } from "../../engine/interface.js";
-import { fitting, ranked, usualActions } from "./main-actions.js";
+import { fitting, ranked, usualActions, withoutMadeUpRequest } from "./main-actions.js";
 
 const view = (label: string, action: string, key = ""): ActionView => ({
   label,
@@ -52,4 +52,12 @@ test("there are at most three buttons, only those that fit, and always the first
   expect(fitting(actions, 2000)).toEqual([OWN, PARTITION, CRASH]);
   expect(fitting(actions, 280)).toEqual([OWN, CRASH]);
   expect(fitting(actions, 0)).toEqual([OWN]);
+});
+
+test("a lesson offers a request only if its scenario has a button for it", () => {
+  const [own, usual] = [
+    view("Go off call", "c1 put bob off"),
+    view("Write x = 9", "c1 put x 9", "W"),
+  ];
+  expect(withoutMadeUpRequest([own, usual, CRASH], "")).toEqual([own, CRASH]);
 });

@@ -33,6 +33,14 @@ export function usualActions(actions: readonly ActionView[], scenario: string): 
   });
 }
 
+/** Without the usual request, whose key and value are made up and mean nothing in a lesson's story. */
+export function withoutMadeUpRequest(
+  actions: readonly ActionView[],
+  scenario: string,
+): ActionView[] {
+  return actions.filter((view) => isOwn(view, scenario) || !/^c\d+ /.test(view.action));
+}
+
 /** Whether a usual action does the same as one of the scenario's own buttons. */
 function isRepeatOf(own: ActionView, usual: ActionView): boolean {
   const named = usual.resolved === "" ? "" : usual.action.replace("leader", usual.resolved);

@@ -52,7 +52,6 @@ export class Controls {
     const parameters = session?.read((engine) => engine.live_parameters()) ?? [];
     const nodes = view?.description.nodes ?? [];
     if (!nodes.includes(this.#node)) this.#node = "";
-    const measured = session?.read((engine) => engine.measurements(false));
     const choose = (place: number): void => {
       this.#writeMoved();
       this.#node = nodes[place - 1] ?? "";
@@ -69,10 +68,13 @@ export class Controls {
         ({ parameter }) => `${this.#node} ${parameter.name}`,
         (parameter) => this.#control(parameter),
       )}
-      <div class="controls-foot">
-        ${readingsTemplate(texts.inTheLastSecond, latestReadings(), measured)}
-      </div>
     </div>`;
+  }
+
+  /** The latest measurements, which show what a change has done. */
+  readings(): unknown {
+    const measured = this.#deps.run.session?.read((engine) => engine.measurements(false));
+    return readingsTemplate(texts.inTheLastSecond, latestReadings(), measured);
   }
 
   #control({ parameter, value: shared, exceptions }: LiveParameter): TemplateResult {
@@ -90,7 +92,7 @@ export class Controls {
       .slice(0, EXCEPTIONS_SHOWN)
       .map(([node, own]) => `${node}: ${formatParameter(parameter, own)}`);
     const more = exceptions.length > EXCEPTIONS_SHOWN ? ", …" : "";
-    return html`<div class="setting" role="group" aria-label=${name}>
+    return html`<div class="setting" data-setting="set ${name}" role="group" aria-label=${name}>
       <span class="setting-name mono">${name}</span>
       ${unit === "Count" || unit === "Duration" ? this.#slider(parameter, value[0], moved) : nothing}
       <span class="setting-control">${field}</span>

@@ -1,81 +1,35 @@
-// A scenario's goals: which of them are reached, their hints and solutions, and whether the reader
-// has won.
+// Judges the run by its tasks: which of them count, which break a rule, and which were done before.
+// What shows them is in `task-list.ts`, which is fetched once a scenario has goals.
 
 import * as texts from "#texts";
-import { html, nothing } from "lit";
-import type { TemplateResult } from "lit";
-import { Engine } from "../../engine/engine.js";
-import { Refused } from "../../engine/guard.js";
-import type { GoalView } from "../../engine/interface.js";
+import { nothing } from "lit";
+import { Refused } from "../../engine/engine.js";
+import type { Engine } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
-import { clockText } from "../../shared/format.js";
-import * as icons from "../../shared/icons.js";
-import { recall, remember } from "../../shared/theme-choice.js";
-import { runToVerdict } from "../code/judging.js";
-import type { Exercise, GoalTemplates } from "../guide.js";
-import { asksForViolation, solutionLines, tasksIn, WATCH, withSolution } from "./tasks.js";
-import type { Task } from "./tasks.js";
-import type { CurrentRun } from "../current-run.js";
-import type { Toast } from "../dialogs/toast.js";
-import type { Actions } from "../input/actions.js";
-import type { Edits } from "../input/edits.js";
-import type { Playback } from "../playback.js";
-import type { Shell } from "../shell.js";
-import type { SidePanel } from "./side-panel.js";
-
-export interface GoalsDeps {
-  readonly shell: Shell;
-  readonly run: CurrentRun;
-  readonly toast: Toast;
-  readonly panel: SidePanel;
-  readonly playback: Playback;
-  readonly edits: Edits;
-  readonly actions: Actions;
-}
-
-const STORAGE_KEY = "goals";
-/** The browser remembers this many reached goals, the latest. */
-const MOST_REMEMBERED = 500;
-
-function rememberedGoals(): string[] {
-  try {
-    const list: unknown = JSON.parse(recall(STORAGE_KEY) ?? "[]");
-    return Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
-  } catch {
-    return [];
-  }
-}
-
-/** The exercise of a scenario outside the course, whose hints are in its own comments. */
-function ownExercise(original: string, view: View): Exercise {
-  const keyOf = (goal: string): string => `${view.description.title}: ${goal}`;
-  const done = new Set(rememberedGoals());
-  return {
-    text: original,
-    tasks: tasksIn(view.text),
-    isDone: (goal) => done.has(keyOf(goal)),
-    markDone(goal) {
-      done.add(keyOf(goal));
-      const all = new Set([...rememberedGoals(), keyOf(goal)]);
-      remember(STORAGE_KEY, JSON.stringify([...all].slice(-MOST_REMEMBERED)));
-    },
-  };
-}
+import type { Exercise, GoalTemplates, TaskState } from "../guide.js";
+import { withEnd } from "../input/run-end.js";
+import { whenFetched } from "../lazy.js";
+import { ownExercise } from "./own-exercise.js";
+import type { TaskList, TaskListDeps } from "./task-list.js";
+import { exerciseSource, givenSolutionIn, tasksIn, WATCH, withSolution } from "./tasks.js";
 
 export class Goals implements GoalTemplates {
-  /** Whether the run has violated a check that a goal asked it to violate. */
-  isViolationWanted = false;
+  states: readonly TaskState[] = [];
+  latest: { readonly goal: string } | undefined;
+  /** For each goal, how many hints are shown. The solution counts as the last. */
+  readonly revealed = new Map<string, number>();
 
-  readonly #deps: GoalsDeps;
+  readonly #deps: TaskListDeps;
+  #list: TaskList | undefined;
+  #isListAskedFor = false;
   /** The scenario as it was opened. */
   #original = "";
   #own: { readonly text: string; readonly exercise: Exercise } | undefined;
-  /** The goals that were reached when the run was last read. */
-  #reached: readonly string[] = [];
-  /** For each goal, how many hints are shown. The solution counts as the last. */
-  readonly #revealed = new Map<string, number>();
+  #compared: { readonly text: string; readonly isEdited: boolean } | undefined;
+  /** The scenarios for which the engine has been asked whether a later end would help. */
+  readonly #extended = new Set<string>();
 
-  constructor(deps: GoalsDeps) {
+  constructor(deps: TaskListDeps) {
     this.#deps = deps;
   }
 
@@ -83,172 +37,181 @@ export class Goals implements GoalTemplates {
   open(text: string): void {
     this.#original = text;
     this.#own = undefined;
-    this.#reached = [];
-    this.#revealed.clear();
-    this.isViolationWanted = false;
+    this.#compared = undefined;
+    this.#isListAskedFor = false;
+    this.states = [];
+    this.latest = undefined;
+    this.revealed.clear();
+    this.#extended.clear();
   }
 
-  /** Records the goals that have been reached since the last call, and returns them. */
-  see(view: View): string[] {
-    if (view.goals.length > 0 && this.#own?.text !== view.text)
-      this.#own = { text: view.text, exercise: ownExercise(this.#original, view) };
-    const reached = view.goals.filter((goal) => goal.reached !== undefined);
-    const fresh = reached.map(({ text }) => text).filter((goal) => !this.#reached.includes(goal));
-    this.#reached = reached.map(({ text }) => text);
-    this.isViolationWanted = reached.some(({ line }) =>
-      asksForViolation(view.text.split("\n")[line - 1] ?? ""),
-    );
-    for (const goal of fresh) {
-      this.#exercise?.markDone(goal);
-      this.#deps.toast.show(texts.goalReached(goal));
-    }
-    return fresh;
-  }
-
-  get #exercise(): Exercise | undefined {
+  get exercise(): Exercise | undefined {
     return this.#deps.panel.guide?.exercise ?? this.#own?.exercise;
   }
 
-  get #goals(): readonly GoalView[] {
-    return this.#deps.run.view?.goals ?? [];
+  /** Records what has happened to the tasks since the last call, and returns it as sentences. */
+  see(view: View): string[] {
+    if (view.goals.length > 0 && this.#own?.text !== view.text)
+      this.#own = { text: view.text, exercise: ownExercise(this.#original, view) };
+    const before = this.states;
+    this.states = this.#assess(view, before);
+    if (this.states.length === 0) return [];
+    this.#fetchList();
+    const news = this.states.flatMap(({ goal, reached, objection, explanation }) => {
+      const old = before.find((state) => state.goal === goal);
+      const isFresh = reached !== undefined && old?.reached === undefined;
+      if (isFresh) {
+        const usedSolution = this.#isGivenSolution(goal, view.text);
+        this.exercise?.markDone(goal, { scenario: view.text, usedSolution });
+        return { goal, isFresh, sentence: `${texts.goalReached(goal)} ${explanation}`.trim() };
+      }
+      const isNew = objection !== "" && objection !== old?.objection;
+      return isNew ? { goal, isFresh, sentence: objection } : [];
+    });
+    const first = news.find(({ isFresh }) => isFresh) ?? news[0];
+    if (first) this.#bringUp(first);
+    if (view.ended) this.#extendIfNeeded(view.text);
+    return news.map(({ sentence }) => sentence);
+  }
+
+  get isEdited(): boolean {
+    const { scenario: text, session } = this.#deps.run;
+    if (session === undefined || this.exercise === undefined) return false;
+    if (this.#compared?.text !== text)
+      this.#compared = { text, isEdited: this.#changesFrom(this.exercise.text).length > 0 };
+    return this.#compared.isEdited;
+  }
+
+  isDone(goal: string): boolean {
+    return this.exercise?.isDone(goal) ?? false;
   }
 
   /** The first goal that has never been reached. */
   get firstOpen(): string | undefined {
-    return this.#goals.find(({ text }) => !this.#exercise?.isDone(text))?.text;
+    return this.states.find(({ goal }) => !this.isDone(goal))?.goal;
   }
 
   /** Whether the reader still has to work out a task: it is open, it takes more than watching, and
    * they have not asked for all of its hints. */
   get hasUnaidedTask(): boolean {
-    return this.#goals.some(({ text }) => {
-      const task = this.#exercise?.tasks.find(({ goal }) => goal === text);
-      const isAided = (this.#revealed.get(text) ?? 0) >= Math.max(1, task?.hints.length ?? 0);
-      return !this.#exercise?.isDone(text) && task?.solution !== WATCH && !isAided;
+    return this.states.some(({ goal }) => {
+      const task = this.exercise?.tasks.find((known) => known.goal === goal);
+      const isAided = (this.revealed.get(goal) ?? 0) >= Math.max(1, task?.hints.length ?? 0);
+      return !this.isDone(goal) && task?.solution !== WATCH && !isAided;
     });
   }
 
   /** Whether this run has reached a goal, and none is left open. */
   get isComplete(): boolean {
-    return this.#reached.length > 0 && this.firstOpen === undefined;
+    return this.firstOpen === undefined && this.states.some(({ reached }) => reached !== undefined);
   }
 
-  /** Whether the run is to look like a success. */
-  get isWon(): boolean {
-    return (
-      this.isViolationWanted || (this.isComplete && this.#deps.run.view?.violation === undefined)
-    );
+  section(): unknown {
+    return this.#list?.section() ?? nothing;
   }
 
-  /** The last goal that a won run has reached; empty if the run is not won. */
-  get wonGoal(): string {
-    return this.isWon ? (this.#reached.at(-1) ?? "") : "";
+  list(goals = this.states.map(({ goal }) => goal)): unknown {
+    return this.#list?.list(goals) ?? nothing;
   }
 
-  section(): TemplateResult | typeof nothing {
-    const { length } = this.#goals;
-    if (length === 0) return nothing;
-    return html`<section class="goals" aria-label=${texts.goals}>
-      <div class="panel-head">
-        <h2>${length === 1 ? texts.yourGoal : texts.yourGoals}</h2>
-        <span class="summary">${texts.goalsReached(this.#reached.length, length)}</span>
-      </div>
-      ${this.list()}
-      ${this.isComplete ? successTemplate(texts.allGoalsReached, texts.allGoalsReachedNote) : nothing}
-    </section>`;
+  /** Returns to the scenario as it was set. Undo brings the reader's run back. */
+  startOver(): void {
+    const { run, edits, panel, toast } = this.#deps;
+    const { isEdited, exercise } = this;
+    run.clock?.pause();
+    run.session?.seek(0);
+    if (exercise) edits.replace(exercise.text);
+    panel.uncoverPicture();
+    toast.show(texts.startedOver, isEdited);
   }
 
-  list(): TemplateResult {
-    return html`<ul class="tasks">
-      ${this.#goals.map((goal) => this.#goalTemplate(goal))}
-    </ul>`;
+  /** The scenario with the notes that the engine judges by. */
+  get #source(): string {
+    const given = this.#deps.panel.guide?.exercise;
+    return given ? exerciseSource(given) : this.#original;
   }
 
-  #goalTemplate({ text, reached }: GoalView): TemplateResult {
-    const isDone = this.#exercise?.isDone(text) ?? false;
-    const task = this.#exercise?.tasks.find(({ goal }) => goal === text);
-    return html`<li class=${isDone ? "task done" : "task"}>
-      <span class="task-mark">${isDone ? icons.tick : nothing}</span>
-      <p class="task-text">
-        ${text}<span class="unseen"> (${isDone ? texts.goalDone : texts.goalOpen})</span>
-      </p>
-      ${
-        reached === undefined
-          ? html`${isDone ? html`<p class="task-note">${texts.reachedBefore}</p>` : nothing}
-            ${task ? this.#helpTemplate(task) : nothing}`
-          : html`<button class="task-note link" @click=${() => this.#deps.playback.seek(reached)}>
-              ${texts.reachedAt(clockText(reached))}
-            </button>`
-      }
-    </li>`;
+  #assess(view: View, before: readonly TaskState[]): TaskState[] {
+    const given = this.#deps.panel.guide?.exercise;
+    const goals = given?.tasks.map(({ goal }) => goal) ?? view.goals.map(({ text }) => text);
+    const isAnyReached = view.goals.some(({ reached }) => reached !== undefined);
+    const source = isAnyReached ? this.#source : "";
+    const ruled = this.#deps.run.session?.recorded ? [] : tasksIn(source).map(({ goal }) => goal);
+    const assessed = ruled.length > 0 ? this.#ask((engine) => engine.assess?.(source)) : [];
+    return goals.map((goal) => {
+      // A recording, and a goal that the reader has written, have no rules.
+      const verdict = ruled.includes(goal) ? assessed?.find((it) => it.goal === goal) : undefined;
+      const bare = ruled.includes(goal) ? undefined : view.goals.find(({ text }) => text === goal);
+      const { reached } = verdict ?? bare ?? {};
+      const explanation =
+        (reached === undefined ? undefined : verdict?.explanation) ||
+        before.find((state) => state.goal === goal)?.explanation ||
+        (this.exercise?.tasks.find((task) => task.goal === goal)?.explanation ?? "");
+      return { goal, reached, objection: verdict?.objection ?? "", explanation };
+    });
   }
 
-  /** One button reveals each hint, then the solution, and then runs it, so it keeps the focus. */
-  #helpTemplate(task: Task): TemplateResult {
-    const { goal, hints, solution } = task;
-    const shown = this.#revealed.get(goal) ?? 0;
-    const isSolutionShown = shown > hints.length;
-    const hintLabel = shown === 0 ? texts.showAHint : texts.showAnotherHint;
-    const solutionLabel = isSolutionShown ? texts.runTheSolution : texts.showTheSolution;
-    const press = (): void => {
-      if (isSolutionShown) this.#run(task);
-      else this.#revealed.set(goal, shown + 1);
-      this.#deps.shell.requestUpdate();
-    };
-    return html`<div class="hints" aria-live="polite">
-        ${hints.slice(0, shown).map((hint, k) => html`<p><b>${texts.hintNumber(k + 1)}</b> ${hint}</p>`)}
-        ${isSolutionShown ? solutionTemplate(task) : nothing}
-      </div>
-      ${
-        shown < hints.length || solution !== ""
-          ? html`<button class="task-note link" @click=${press}>
-              ${shown < hints.length ? hintLabel : solutionLabel}
-            </button>`
-          : nothing
-      }`;
-  }
-
-  #run({ solution, program }: Task): void {
-    const deps = this.#deps;
-    if (deps.run.session?.recorded) {
-      deps.toast.show(texts.recordingIsReadOnly);
-      return;
-    }
+  /** Undefined for a recording, and if the engine cannot read the scenario to compare with. */
+  #ask<T>(question: (engine: Engine) => T): T | undefined {
+    const { session } = this.#deps.run;
     try {
-      // An edit replays the run up to the cursor, which a new program would do in vain.
-      if (program) deps.run.session?.seek(0);
-      const text = this.#exercise?.text ?? "";
-      deps.edits.replace(
-        program ? Engine.with_program(text, program) : withSolution(text, solution),
-      );
+      return session?.recorded ? undefined : session?.read(question);
     } catch (error: unknown) {
-      if (!(error instanceof Refused)) throw error;
-      deps.toast.show(texts.solutionFails(error.diagnostics[0]?.message ?? error.message));
-      return;
+      if (error instanceof Refused) return undefined;
+      throw error;
     }
-    deps.panel.uncoverPicture();
-    if (program && deps.run.session) runToVerdict(deps.run.session);
-    else deps.actions.perform("!from-start");
-    deps.toast.show(program ? texts.solutionIsInCodeTab : texts.solutionRuns, solution !== WATCH);
   }
-}
 
-function solutionTemplate({ solution, program }: Task): TemplateResult {
-  const isWatch = solution === WATCH;
-  const introduction = program ? texts.solutionIsThisProgram : texts.solutionIsTheseLines;
-  const code = program ?? solutionLines(solution).join("\n");
-  return html`<p>
-      <b>${texts.solutionHeading}</b>
-      ${isWatch ? texts.solutionIsToWatch : introduction}
-    </p>
-    ${isWatch ? nothing : html`<pre class="mono">${code}</pre>`}`;
-}
+  #changesFrom(source: string): readonly { before: string; after: string }[] {
+    return this.#ask((engine) => engine.changes?.(source)) ?? [];
+  }
 
-/** The card that congratulates the reader. */
-export function successTemplate(heading: string, note: string): TemplateResult {
-  return html`<div class="success" role="status">
-    <span class="task-mark">${icons.tick}</span>
-    <strong>${heading}</strong>
-    <p>${note}</p>
-  </div>`;
+  /** A given solution may reach other goals than its own. Those count as the reader's work only if
+   * the reader has added something. */
+  #isGivenSolution(goal: string, scenario: string): boolean {
+    const { tasks = [], text = "" } = this.exercise ?? {};
+    const given = tasks.find((task) => task.goal === givenSolutionIn(scenario));
+    if (!given || tasks.find((task) => task.goal === goal)?.solution === WATCH) return false;
+    if (given.goal === goal || given.program !== undefined) return true;
+    const changes = this.#changesFrom(withSolution(text, given.solution));
+    return changes.every(({ after }) => after.startsWith("end "));
+  }
+
+  /** Puts a task's explanation or objection where the reader can see it. */
+  #bringUp({ goal, sentence }: { goal: string; sentence: string }): void {
+    const { shell, panel, toast } = this.#deps;
+    this.latest = { goal };
+    if (shell.isTwin) return;
+    if (!shell.lab) {
+      if (!shell.element.panel || !shell.hasRoomForPanel) toast.show(sentence);
+    } else if (shell.hasRoomForPanel && !panel.isOpen) panel.open("guide");
+  }
+
+  /** A right answer may need more time than the scenario's `end` leaves. */
+  #extendIfNeeded(text: string): void {
+    const { shell, run, edits, toast } = this.#deps;
+    const isOpen = this.states.some(({ reached }) => reached === undefined);
+    // An edit would close the editor under the reader's hands.
+    const isTyping = Boolean(shell.root.activeElement?.closest(".cm-editor"));
+    if (!isOpen || isTyping || shell.isTwin || this.#extended.has(text) || !this.isEdited) return;
+    this.#extended.add(text);
+    // The run is being read, so it must not change just now.
+    queueMicrotask(() => {
+      if (run.scenario !== text || run.session?.runsProgram) return;
+      const neededUs = this.#ask((engine) => engine.end_needed?.(this.#source));
+      if (neededUs === undefined) return;
+      edits.replace(withEnd(text, neededUs + 1));
+      toast.show(texts.runExtended);
+      run.clock?.play();
+    });
+  }
+
+  #fetchList(): void {
+    if (this.#list || this.#isListAskedFor) return;
+    this.#isListAskedFor = true;
+    whenFetched(this.#deps.toast, import("./task-list.js"), ({ TaskList }) => {
+      this.#list ??= new TaskList(this.#deps, this);
+      this.#deps.shell.requestUpdate();
+    });
+  }
 }

@@ -1,5 +1,5 @@
-// Shows a guide: its pane with Back and Next, what leads to it while the panel is closed, and
-// the offer to move on at the end of a run.
+// Shows a guide: its pane with Back and Next, the card that stands in for that pane while it is out
+// of view, and the offer to move on at the end of a run.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -20,21 +20,15 @@ export interface GuidePaneDeps {
 
 export function guidePaneTemplate({ guide }: SidePanel, goals: Goals): TemplateResult {
   const { previous, next } = guide?.hasOwnNext ? {} : (guide ?? {});
+  const back = previous
+    ? html`<a class="button" href=${previous.href} title=${previous.title}
+        >${texts.previousShort}</a
+      >`
+    : nothing;
+  const links = previous || next ? html`${back}${next ? nextTemplate(next) : nothing}` : undefined;
+  const foot = guide?.foot?.() ?? links;
   return html`<div class="guide">${guide ? guide.content(goals) : goals.section()}</div>
-    ${
-      previous || next
-        ? html`<div class="guide-foot">
-            ${
-              previous
-                ? html`<a class="button" href=${previous.href} title=${previous.title}
-                    >${texts.previousShort}</a
-                  >`
-                : nothing
-            }
-            ${next ? nextTemplate(next) : nothing}
-          </div>`
-        : nothing
-    }`;
+    ${foot ? html`<div class="guide-foot">${foot}</div>` : nothing}`;
 }
 
 function nextTemplate(next: Link): TemplateResult {
@@ -53,7 +47,8 @@ function nextTemplate(next: Link): TemplateResult {
 function offerOf(deps: GuidePaneDeps, goals: Goals): Link | undefined {
   const { view, clock } = deps.run;
   const { guide } = deps.panel;
-  if (view === undefined) return undefined;
+  // A guide with its own buttons decides when it is time to move on.
+  if (view === undefined || guide?.foot) return undefined;
   const isStopped = !clock?.playing;
   const { position, total } = view.beats;
   const isStoryOver = (total > 0 && position >= total) || (isStopped && view.showsViolation);
@@ -62,49 +57,60 @@ function offerOf(deps: GuidePaneDeps, goals: Goals): Link | undefined {
   return isFinished ? guide?.next : undefined;
 }
 
-/** Beside the caption: the badge for a reached goal and, unless the guide is in view, the link to
- * what comes next or a button that opens the guide. */
-export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): TemplateResult {
-  const { run, panel } = deps;
+/** Beside the caption, unless the guide is in view: the link to what comes next, or a button that
+ * opens the guide. */
+export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): unknown {
+  const { shell, panel } = deps;
   const isGuideShown = panel.isOpen && panel.selectedTab === "guide";
-  const count = run.view?.goals.length ?? 0;
+  const count = goals.states.length;
   const hasGoals = count > 0 && !goals.isComplete;
   const invitation = panel.guide?.invitation ?? (hasGoals ? texts.showTheGoals(count) : undefined);
   const next = isGuideShown ? undefined : offerOf(deps, goals);
-  const invite = (): unknown =>
-    invitation === undefined || panel.isOpen || !deps.shell.lab
-      ? nothing
-      : html`<button class="button invitation" @click=${() => panel.choose("guide")}>
-          ${invitation}
-        </button>`;
-  return html`${goals.isWon ? html`<span class="won-badge">${icons.tick}${wonText(goals)}</span>` : nothing}
-  ${next ? nextTemplate(next) : invite()}`;
+  if (next) return nextTemplate(next);
+  if (invitation === undefined || panel.isOpen || !shell.lab) return nothing;
+  return html`<button class="button invitation" @click=${() => panel.choose("guide")}>
+    ${invitation}
+  </button>`;
 }
 
-function wonText(goals: Goals): string {
-  return goals.isComplete ? texts.allGoalsReached : texts.wonBadge;
+/** The goal that the reader is working on. */
+export function currentGoal({ guide }: SidePanel, goals: Goals): string | undefined {
+  return guide?.currentGoal ?? goals.firstOpen;
+}
+
+/** The goal that has just been reached, with its explanation, and the one that is next. */
+function goalsAtHand(panel: SidePanel, goals: Goals): unknown {
+  const shown = [goals.latest?.goal, currentGoal(panel, goals)].flatMap((goal) => goal ?? []);
+  if (shown.length === 0) return undefined;
+  return html`<div class="card-body" tabindex="0">${goals.list(shown)}</div>`;
+}
+
+/** Keeps the current task in view below another tab of the panel. */
+export function pinnedTaskTemplate({ panel }: GuidePaneDeps, goals: Goals): unknown {
+  if (!panel.isOpen || panel.selectedTab === "guide") return nothing;
+  const card = panel.guide?.card?.(true) ?? goalsAtHand(panel, goals);
+  if (card === undefined) return nothing;
+  return html`<section class="guide-card pinned" aria-label=${texts.currentTask}>${card}</section>`;
 }
 
 /** Stands in for the guide's pane where the panel is a drawer, if the reader should not miss it. */
-export function guidePeekTemplate(
-  deps: GuidePaneDeps,
-  goals: Goals,
-): TemplateResult | typeof nothing {
-  const { shell, run, panel } = deps;
+export function guidePeekTemplate(deps: GuidePaneDeps, goals: Goals): unknown {
+  const { shell, panel } = deps;
   const { guide } = panel;
-  const hasGoals = (run.view?.goals.length ?? 0) > 0;
-  if (!hasGoals && !guide?.opensPanel && guide?.invitation === undefined) return nothing;
-  const line = goals.isWon ? wonText(goals) : (goals.firstOpen ?? guide?.summary ?? "");
+  const isMissed = goals.states.length > 0 || guide?.opensPanel || guide?.invitation !== undefined;
+  if (!isMissed || panel.isOpen || shell.hasRoomForPanel) return nothing;
+  const label = tabLabel(panel, "guide");
+  const own = guide?.card?.(false);
+  if (own) return html`<section class="guide-card" aria-label=${label}>${own}</section>`;
   const next = shell.phone ? offerOf(deps, goals) : undefined;
-  return html`<div class="peek-row ${goals.isWon ? "won" : ""}">
-    <button
-      class="peek"
-      aria-expanded=${panel.isOpen}
-      @click=${() => panel.choose(panel.isOpen ? undefined : "guide")}
-    >
-      ${goals.isWon ? icons.tick : nothing}<span class="peek-summary">${line}</span>
-      <span class="peek-text">${tabLabel(panel, "guide")} ${icons.chevronUp}</span>
+  const row = html`<div class="peek-row">
+    <button class="peek" aria-expanded="false" @click=${() => panel.choose("guide")}>
+      <span class="peek-summary">${goals.isComplete ? texts.allGoalsReached : guide?.summary}</span>
+      <span class="peek-text">${label} ${icons.chevronUp}</span>
     </button>
     ${next ? nextTemplate(next) : nothing}
   </div>`;
+  const tasks = goalsAtHand(panel, goals);
+  if (tasks === undefined) return row;
+  return html`<section class="guide-card" aria-label=${texts.currentTask}>${tasks}${row}</section>`;
 }

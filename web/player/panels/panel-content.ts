@@ -11,14 +11,13 @@ import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
-import { ControlsPane } from "../load/controls-pane.js";
 import type { Playback } from "../playback.js";
 import { SettingsPane } from "../playground/settings-pane.js";
 import type { Shell } from "../shell.js";
 import { checksTemplate } from "./checks.js";
 import { Counters } from "./counters.js";
 import type { Goals } from "./goals.js";
-import { guidePaneTemplate, guidePeekTemplate } from "./guide-pane.js";
+import { guidePaneTemplate, guidePeekTemplate, pinnedTaskTemplate } from "./guide-pane.js";
 import { peekTemplate } from "./peek.js";
 import { playheadLine } from "./script-lines.js";
 import type { ScriptPane } from "./script.js";
@@ -27,7 +26,7 @@ import { panesTemplate, tabsTemplate } from "./tabs.js";
 import { Transcript } from "./transcript.js";
 
 /** The panes that a command can bring into view. */
-export type PaneName = "editor" | "transcript" | "counters" | "controls" | "settings";
+export type PaneName = "editor" | "transcript" | "counters" | "settings";
 
 export interface PanelContentDeps {
   readonly shell: Shell;
@@ -46,7 +45,6 @@ export interface PanelContentDeps {
 export class PanelContent {
   readonly #deps: PanelContentDeps;
   readonly #code: CodeTab;
-  readonly #controls: ControlsPane;
   readonly #settings: SettingsPane;
   readonly #counters: Counters;
   readonly #transcript: Transcript;
@@ -55,16 +53,15 @@ export class PanelContent {
     const { shell, run, toast, panel, dialogs, playback, edits, fork, actions } = deps;
     this.#deps = deps;
     this.#code = new CodeTab({ shell, run, toast, panel, dialogs, edits });
-    this.#controls = new ControlsPane({ shell, run, toast, actions });
-    this.#settings = new SettingsPane({ shell, run, toast, playback, edits });
+    this.#settings = new SettingsPane({ shell, run, toast, playback, edits, actions });
     this.#counters = new Counters({ shell, run, fork });
     this.#transcript = new Transcript({ shell, run, playback });
   }
 
-  /** Brings a pane into view and gives it the focus. */
-  show(name: PaneName): void {
+  /** Brings a pane into view and gives it the focus. `subject` is what the settings are to show. */
+  show(name: PaneName, subject = ""): void {
     if (name === "editor") this.#showEditor();
-    else if (name === "controls" || name === "settings") this.#showForm(name);
+    else if (name === "settings") this.#showSettings(subject);
     else {
       const { panel, shell } = this.#deps;
       panel.open("checks");
@@ -110,10 +107,10 @@ export class PanelContent {
     const guide = guidePaneTemplate(panel, goals);
     const isShown = (tab: Tab): boolean => panel.isOpen && panel.selectedTab === tab;
     const code = this.#code.template(isShown("code"));
-    const controls = this.#controls.template(isShown("controls"));
     const settings = this.#settings.template(isShown("settings"));
     return html`${shell.phone ? tabsTemplate(this.#deps) : nothing}
-    ${panesTemplate(panel, { guide, code, scenario, controls, settings, checks })}`;
+    ${panesTemplate(panel, { guide, code, scenario, settings, checks })}
+    ${pinnedTaskTemplate(this.#deps, goals)}`;
   }
 
   /** Opens the editor on the line before the playhead. */
@@ -124,13 +121,14 @@ export class PanelContent {
     script.open(Math.max(0, playhead - 1));
   }
 
-  /** Unless the panel fits beside the picture, a form opens in a sheet that leaves it in view. */
-  #showForm(name: "controls" | "settings"): void {
+  /** Unless the panel fits beside the picture, the settings open in a sheet that leaves it in view. */
+  #showSettings(subject: string): void {
     const { shell, panel, dialogs } = this.#deps;
-    const tab = shell.root.querySelector<HTMLElement>(`#tab-${name}`);
+    const tab = shell.root.querySelector<HTMLElement>("#tab-settings");
     if (shell.hasRoomForPanel && tab?.checkVisibility()) {
-      panel.open(name);
+      panel.open("settings");
       tab.focus();
-    } else dialogs.open(name === "controls" ? "parameters" : name);
+      this.#settings.show(subject);
+    } else dialogs.open("settings", subject);
   }
 }

@@ -6,7 +6,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Guide } from "../guide.js";
 import type { Shell } from "../shell.js";
 
-export const TABS = ["guide", "code", "scenario", "controls", "settings", "checks"] as const;
+export const TABS = ["guide", "code", "scenario", "settings", "checks"] as const;
 export type Tab = (typeof TABS)[number];
 
 /** The storage key of the tab that the user has left open. */
@@ -41,8 +41,9 @@ export class SidePanel {
     this.#isOpen = open;
     shell.requestUpdate();
     if (open || !hadFocus) return;
+    shell.renderNow();
     // The focus goes back to a button that opens the panel.
-    const opener = [`.head #tab-${this.selectedTab}`, ".peek", ".more"]
+    const opener = [`.head #tab-${this.selectedTab}`, ".peek", ".read-all", ".more"]
       .map((selector) => shell.root.querySelector<HTMLElement>(selector))
       .find((button) => button?.checkVisibility());
     opener?.focus();
@@ -91,7 +92,6 @@ export class SidePanel {
     const has: Partial<Record<Tab, boolean>> = {
       guide: this.#guide !== undefined || (view?.goals.length ?? 0) > 0,
       code: session?.runsProgram ?? false,
-      controls: view?.description.has_live_parameters ?? false,
       // A phone has the settings in a sheet, which leaves some of the picture in view.
       settings: !this.#deps.shell.phone && !session?.recorded,
     };

@@ -22,7 +22,6 @@ export function tabLabel(panel: SidePanel, tab: Tab): string {
     guide: panel.guide?.label ?? texts.goals,
     code: texts.codeTab,
     scenario: texts.scenarioTab,
-    controls: texts.controlsTab,
     settings: texts.settings,
     checks: texts.checks,
   };

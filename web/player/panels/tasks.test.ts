@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
 import { withoutSpoilers } from "./script-lines.js";
-import { asksForViolation, exerciseSource, isTaskNote, tasksIn, withSolution } from "./tasks.js";
+import {
+  asGivenSolution,
+  exerciseSource,
+  givenSolutionIn,
+  isTaskNote,
+  tasksIn,
+  withSolution,
+} from "./tasks.js";
 
 test("hints and solutions belong to the goal above them", () => {
   const text = `# hint: of no goal
@@ -18,7 +25,8 @@ end 2s
   ]);
   const lines = text.split("\n");
   expect(lines.filter(isTaskNote)).toHaveLength(5);
-  expect(lines.filter(asksForViolation)).toEqual([lines[6]]);
+  expect(givenSolutionIn(text)).toBeUndefined();
+  expect(givenSolutionIn(asGivenSolution(text, "Watch"))).toBe("Watch");
 });
 
 test("the engine gets a task's rules and explanations back, but not its answers", () => {

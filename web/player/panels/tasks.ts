@@ -70,21 +70,21 @@ export function tasksIn(source: string): Task[] {
 }
 
 /** What the engine judges a run by: the scenario, with each task's rules and explanations under its
- * goal. `text` is a scenario without notes, such as a step's. */
+ * goal in place of any other notes. */
 export function exerciseSource(exercise: {
   readonly text: string;
   readonly tasks: readonly Task[];
 }): string {
   const lines = exercise.text.split("\n").flatMap((line, index) => {
     const task = exercise.tasks.find((known) => known.line === index + 1);
-    if (task === undefined) return [line];
+    if (task === undefined) return isTaskNote(line) ? [] : [line];
     const { rules, explanation, solution } = task;
     const notes = [
       ...rules,
       ...(explanation === "" ? [] : [`explanation: ${explanation}`]),
       ...(solution === WATCH ? [`solution: ${WATCH}`] : []),
     ];
-    return [line, ...notes.map((note) => `# ${note}`)];
+    return [withoutTaskNote(line), ...notes.map((note) => `# ${note}`)];
   });
   return lines.join("\n");
 }
@@ -105,9 +105,18 @@ export function withoutTaskNote(line: string): string {
   return rest ? line.slice(0, -rest.length) + rest.replace(NOTE, "").trimEnd() : line;
 }
 
-/** Whether a line is a goal that is reached by violating a check. */
-export function asksForViolation(line: string): boolean {
-  return /^\s*violated\b/.test(GOAL.exec(line)?.[2] ?? "");
+/** The mark of a run that "Run the solution" has made. It is a comment in the scenario, so that it
+ * lasts through undo, a reload and a link. */
+const GIVEN = "# The given solution of: ";
+
+export function asGivenSolution(scenario: string, goal: string): string {
+  return `${GIVEN}${goal}\n${scenario}`;
+}
+
+/** The goal whose given solution this scenario began as, if any. */
+export function givenSolutionIn(scenario: string): string | undefined {
+  const line = scenario.split(/\r?\n/).find((known) => known.startsWith(GIVEN));
+  return line?.slice(GIVEN.length);
 }
 
 export function solutionLines(solution: string): string[] {

@@ -6,9 +6,14 @@ import type { TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import type { Range } from "./setting-lines.js";
 
-/** One setting: its name, its control and a sentence about it. */
-export function row(name: unknown, control: TemplateResult, about = ""): TemplateResult {
-  return html`<div class="setting">
+/** One setting: its name, its control and a sentence about it. `setting` is how its line begins. */
+export function row(
+  setting: string,
+  name: unknown,
+  control: TemplateResult,
+  about = "",
+): TemplateResult {
+  return html`<div class="setting" data-setting=${setting}>
     <span class="setting-name">${name}</span>
     <span class="setting-control">${control}</span>
     ${about === "" ? nothing : html`<p class="setting-about">${about}</p>`}

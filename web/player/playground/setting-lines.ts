@@ -5,8 +5,23 @@ import type { Parameter } from "../../engine/interface.js";
 /** The lowest and highest value of a range, which are equal for a single value. */
 export type Range = readonly [low: number, high: number];
 
+/** The settings that every protocol has. */
+export const GENERAL_SETTINGS = [
+  "nodes",
+  "seed",
+  "latency",
+  "loss",
+  "duplicate",
+  "reorder",
+  "bandwidth",
+  "order",
+  "disk",
+  "timing",
+  "failures",
+];
+
 /** The usual order of a scenario's first lines. */
-const ORDER = ["scenario", "protocol", "nodes", "seed", "latency", "loss", "set", "client"];
+const ORDER = ["scenario", "protocol", ...GENERAL_SETTINGS, "set", "client"];
 
 /** Matches a setting's line, but not the line for one link such as `loss n1->n2 5%`. */
 function lineOf(setting: string): RegExp {

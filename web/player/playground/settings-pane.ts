@@ -18,9 +18,15 @@ export class SettingsPane {
   #isAskedFor = false;
   /** The form, and the session that it was made for. */
   #form: { readonly settings: Settings; readonly session: unknown } | undefined;
+  /** What the form is to show once it is there. */
+  #subject = "";
 
   constructor(deps: SettingsPaneDeps) {
     this.#deps = deps;
+  }
+
+  show(subject: string): void {
+    this.#subject = subject;
   }
 
   template(isShown: boolean): TemplateResult | typeof nothing {
@@ -35,6 +41,8 @@ export class SettingsPane {
     if (!isShown || this.#form?.session !== run.session) this.#form = undefined;
     if (!isShown || this.#kind === undefined) return nothing;
     this.#form ??= { settings: new this.#kind(this.#deps), session: run.session };
+    if (this.#subject !== "") this.#form.settings.show(this.#subject);
+    this.#subject = "";
     return html`<div class="settings">
       <div class="dialog-body">
         <div class="dialog-head"><h2>${texts.settings}</h2></div>

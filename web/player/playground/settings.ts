@@ -1,5 +1,6 @@
 // The settings, in the panel or a dialog: controls for the cluster, the network, and the parameters and
-// bugs that the protocol declares. Each change edits the scenario at once, and is one step of undo.
+// bugs that the protocol declares. Each change edits the scenario at once, and is one step of undo. A
+// parameter is set for the whole run or, where the protocol allows it, from the current time on.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -10,6 +11,7 @@ import { Refused } from "../../engine/engine.js";
 import type { Declaration, Parameter } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
 import { withBug } from "../compare/bugs.js";
+import { Controls } from "../load/controls.js";
 import { choiceField, durationFields, numberField, row, stepper, whenValid } from "./fields.js";
 import { withoutRemovedNodes } from "./removed-nodes.js";
 import {
@@ -21,7 +23,9 @@ import {
   writeSetting,
 } from "./setting-lines.js";
 import type { Range } from "./setting-lines.js";
+import { environmentTemplate } from "./settings-environment.js";
 import type { CurrentRun } from "../current-run.js";
+import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
@@ -31,6 +35,7 @@ export interface SettingsDeps {
   readonly run: CurrentRun;
   readonly playback: Playback;
   readonly edits: Edits;
+  readonly actions: Actions;
 }
 
 const DEFAULT_LATENCY = "20ms..40ms";
@@ -48,10 +53,25 @@ export class Settings {
   /** Counts undos. The controls are recreated after each, which discards whatever was typed. */
   #undos = 0;
   #declaration: Declaration | undefined;
+  readonly #controls: Controls;
+  /** Whether parameters change from the current time on, where they can. */
+  #isFromNow = false;
+  /** The selector of what gets the focus after the next render. */
+  #wanted = "";
 
-  constructor(deps: SettingsDeps) {
+  constructor(deps: SettingsDeps, subject = "") {
     this.#deps = deps;
     this.#original = deps.run.session?.text ?? "";
+    this.#controls = new Controls(deps);
+    if (subject !== "") this.show(subject);
+  }
+
+  /** Brings a setting such as `loss`, `set r` or `bug own-value` into view. With `now` before it,
+   * changes apply from the current time on. `now` alone stands for all parameters. */
+  show(subject: string): void {
+    const [, now, setting = ""] = /^(now\b)?\s*(.*)/.exec(subject) ?? [];
+    this.#isFromNow = now !== undefined;
+    this.#wanted = setting === "" ? ".applies" : `[data-setting="${CSS.escape(setting)}"]`;
   }
 
   template(): TemplateResult {
@@ -61,25 +81,69 @@ export class Settings {
       this.#declaration = session?.read((engine) => engine.declaration());
     const declaration = this.#declaration;
     if (view === undefined || declaration === undefined) return html`<p>${texts.nothingToSet}</p>`;
-    const { parameters, bugs } = declaration;
+    if (this.#wanted !== "") queueMicrotask(() => this.#point());
+    this.#isFromNow &&= view.description.has_live_parameters;
     const controls = html`${section(texts.clusterAndNetwork, this.#general(view, declaration))}
-    ${section(
-      texts.parameters,
-      parameters.map((parameter) => this.#parameter(view.text, parameter)),
-    )}
+    ${section(texts.parameters, this.#parameters(view, declaration))}
     ${section(
       texts.bugs,
-      bugs.map((bug) => this.#bug(bug, view.description.bugs.includes(bug.name))),
+      declaration.bugs.map((bug) => this.#bug(bug, view.description.bugs.includes(bug.name))),
     )}`;
+    const help = this.#isFromNow ? "" : texts.settingsHelp;
     return html`${this.#shortcuts(declaration)}${keyed(this.#undos, controls)}
       <div class="settings-foot">
-        <p role="status" class=${this.#isRefused ? "refused" : ""}>
-          ${this.#status || texts.settingsHelp}
-        </p>
+        ${this.#isFromNow ? html`<div class="settings-readings">${this.#controls.readings()}</div>` : nothing}
+        <p role="status" class=${this.#isRefused ? "refused" : ""}>${this.#status || help}</p>
         <button class="button" aria-disabled=${!session?.canUndo} @click=${() => this.#undo()}>
           ${texts.undo}
         </button>
       </div>`;
+  }
+
+  #point(): void {
+    const { root } = this.#deps.shell;
+    const form = root.querySelector("dialog.settings") ?? root.querySelector(".settings");
+    const target = this.#wanted === "" ? undefined : form?.querySelector(this.#wanted);
+    this.#wanted = "";
+    if (!target) return;
+    target.closest("details")?.setAttribute("open", "");
+    form?.querySelector(".pointed")?.classList.remove("pointed");
+    const isRow = target.matches(".setting");
+    if (isRow) target.classList.add("pointed");
+    const field = 'input:not([type="range"]), select, [aria-pressed="true"]';
+    target.querySelector<HTMLElement>(field)?.focus({ preventScroll: true });
+    if (isRow) target.scrollIntoView({ block: "center" });
+    else target.closest("section")?.scrollIntoView();
+  }
+
+  #parameters({ text, description }: View, { parameters }: Declaration): TemplateResult[] {
+    const fields = (some: readonly Parameter[]): TemplateResult[] =>
+      some.map((parameter) => this.#parameter(text, parameter));
+    if (!description.has_live_parameters) return fields(parameters);
+    const option = (label: string, isFromNow: boolean): TemplateResult => {
+      const choose = (): void => {
+        this.#isFromNow = isFromNow;
+        this.#report("");
+      };
+      return html`<button aria-pressed=${isFromNow === this.#isFromNow} @click=${choose}>
+        ${label}
+      </button>`;
+    };
+    const choice = html`<div class="applies" role="group" aria-label=${texts.whenChangesApply}>
+      ${option(texts.forTheWholeRun, false)}${option(texts.fromNowOn, true)}
+    </div>`;
+    if (!this.#isFromNow) return [choice, ...fields(parameters)];
+    const movable = this.#deps.run.session?.read((engine) => engine.live_parameters()) ?? [];
+    const fixed = parameters.filter(
+      ({ name }) => !movable.some((it) => it.parameter.name === name),
+    );
+    const note = html`<p class="fixed-note">${texts.onlyForTheWholeRun}</p>`;
+    return [
+      choice,
+      this.#controls.template(),
+      ...(fixed.length > 0 ? [note] : []),
+      ...fields(fixed),
+    ];
   }
 
   /** The list of parameters can be long, and the bugs come after it. */
@@ -105,12 +169,14 @@ export class Settings {
     };
     return [
       row(
+        "nodes",
         texts.nodeCount,
         stepper(texts.nodeCount, description.servers, nodes, (count) =>
           this.#set("nodes", String(count), false, count > MOST_NODES_REPLAYED),
         ),
       ),
       row(
+        "seed",
         texts.seedLabel,
         html`<input
             class="mono"
@@ -124,6 +190,7 @@ export class Settings {
         texts.seedHelp,
       ),
       row(
+        "latency",
         texts.latency,
         durationFields(texts.latency, parseDurations(latency), LATENCY_LIMITS_US, true, (range) => {
           const value = formatDurations(range) + distribution;
@@ -131,10 +198,14 @@ export class Settings {
         }),
       ),
       row(
+        "loss",
         texts.messageLoss,
         html`${numberField(texts.messageLossPercent, loss, [0, 100], "any", (percent) =>
             this.#set("loss", `${percent}%`, percent === 0),
           )}<span class="setting-unit">%</span>`,
+      ),
+      environmentTemplate(text, (setting, value, isDefault) =>
+        this.#set(setting, value, isDefault),
       ),
     ];
   }
@@ -152,7 +223,7 @@ export class Settings {
     else if (typeof unit === "object")
       control = choiceField(name, value[0], unit.Choice, setNumber);
     else control = durationFields(name, value, range, unit === "DurationRange", set);
-    return row(html`<span class="mono">${name}</span>`, control, about);
+    return row(`set ${name}`, html`<span class="mono">${name}</span>`, control, about);
   }
 
   #bug({ name, about, source }: Declaration["bugs"][number], isOn: boolean): TemplateResult {
@@ -162,7 +233,7 @@ export class Settings {
         : withBug(this.#annotated(), name);
       if (text !== undefined) this.#apply(text, isOn ? texts.bugIsOff(name) : texts.bugIsOn(name));
     };
-    return html`<div class="setting bug">
+    return html`<div class="setting bug" data-setting="bug ${name}">
       <label class="switch">
         <input type="checkbox" aria-description=${about} .checked=${live(isOn)} @change=${toggle} />
         <span class="setting-name mono">${name}</span>
@@ -182,10 +253,12 @@ export class Settings {
 
   /** A default value needs no line, but a line that the author wrote keeps its place. */
   #set(setting: string, value: string, isDefault: boolean, restarts = false): void {
-    const needsLine = !isDefault || readSetting(this.#original, setting) !== undefined;
+    const isAuthors = value !== "" && readSetting(this.#original, setting) !== undefined;
+    const needsLine = !isDefault || isAuthors;
     const text = writeSetting(this.#annotated(), setting, needsLine ? value : undefined);
     const line = `${setting} ${value}`;
     if (restarts) this.#apply(text, texts.settingWrittenFromStart(line), true);
+    else if (value === "") this.#apply(text, texts.settingRemoved(setting));
     else this.#apply(text, needsLine ? texts.settingWritten(line) : texts.settingIsDefault(line));
   }
 

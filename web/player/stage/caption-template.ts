@@ -31,7 +31,7 @@ export function captionTemplate(deps: CaptionDeps, state: StageState): TemplateR
   const isWaiting = help === state.waits;
   // A tip is shown if it fits beside the second line. A notice is laid over the picture's corner.
   const isNotice = notice !== undefined || (isWaiting && !phone);
-  const verdict = state.won ? texts.wonHeadline : texts.violatedWord;
+  const verdict = texts.violatedWord;
   const length = state.caption.length + (state.violated ? verdict.length : 0);
   return html`<div class=${state.violated ? "caption-box explains" : "caption-box"}>
     ${keyed(

@@ -38,8 +38,6 @@ export interface StageState {
   readonly awaitsEngine: boolean;
   /** The caption states the violation. */
   readonly violated: boolean;
-  /** The reader has reached a goal, which may have been to cause the violation. */
-  readonly won: boolean;
   /** What the guide and the goals show beside the caption. */
   readonly offers: unknown;
   readonly help: string;
@@ -57,7 +55,7 @@ export function stageState(deps: StageStateDeps): StageState {
   const hasFailed = failure !== "";
   const asked = playback.questions.open;
   const verdict = view ? playback.questions.verdict(view.beats) : "";
-  const { caption, under, violated } = captionOf(view, verdict, goals.wonGoal);
+  const { caption, under, violated } = captionOf(view, verdict);
   const isEmpty = opener.suggestions.length > 0 && (session?.empty ?? true) && !hasFailed;
   const headline = hasFailed ? texts.engineStoppedHeadline : caption;
   return {
@@ -66,7 +64,6 @@ export function stageState(deps: StageStateDeps): StageState {
     isAsking: asked !== undefined,
     awaitsEngine: !session && !hasFailed && !isEngineLoaded(run.scenario),
     violated: violated && !hasFailed,
-    won: goals.isWon,
     offers: guideOffersTemplate(deps, goals),
     help:
       pointer.help || tools.help || preview.note || (session?.isComputing ? texts.programRuns : ""),

@@ -16,7 +16,7 @@ export interface StageDeps extends CaptionDeps {
 
 export function stageTemplate(deps: StageDeps, state: StageState): TemplateResult {
   const violated = deps.run.view?.violation !== undefined;
-  const look = state.won ? "stage won" : violated ? "stage violated" : "stage";
+  const look = violated ? "stage violated" : "stage";
   return html`<section class=${look} aria-busy=${state.awaitsEngine} aria-label=${texts.stage}>
     ${captionTemplate(deps, state)}
     <div

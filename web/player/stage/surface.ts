@@ -28,8 +28,6 @@ export interface Drawing {
   readonly held: { readonly id: number; readonly at: Point } | undefined;
   /** Whether the stage is visible. */
   readonly stage: boolean;
-  /** The violation was a goal, so the timeline does not mark it in red. */
-  readonly isViolationWanted: boolean;
   /** The frame is short of time, so whatever can wait for the next one should. */
   readonly busy: boolean;
 }
@@ -158,7 +156,7 @@ export class Surface {
       now,
       head: Math.max(now, known?.head ?? 0),
       end: known?.end,
-      violation: drawing.isViolationWanted ? undefined : known?.violation,
+      violation: known?.violation,
       partingUs: drawing.partingUs,
       moves,
       busy: drawing.busy,

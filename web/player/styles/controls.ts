@@ -592,9 +592,8 @@ export const controlStyles = css`
       max-width: max(300px, 100% - 76px - 470px);
     }
   }
-  /* It goes over the side panel instead, if that is beside the picture. */
+  /* An embedded player has no title, so it goes over the side panel if that is beside the picture. */
   @container hb (min-width: 1100px) {
-    :host([lab]:not([data-talk])) .panel-open .toast,
     :host([panel]:not([data-talk])) .frame:not(:has(> .fork)) .toast {
       grid-area: panel;
       inset: auto 8px 6px;

@@ -1,4 +1,4 @@
-// The panel's tabs, the guide's pane, goals, and how a win looks.
+// The panel's tabs, the guide's pane, and the card that stands in for it.
 
 import { css } from "lit";
 
@@ -54,11 +54,11 @@ export const guideStyles = css`
   }
   /* A rule with :has() must end in a class. Otherwise Chromium restyles the whole player whenever the
      picture changes. */
-  .panel:not(.tabbed) :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
+  .panel:not(.tabbed) :is(.guide > :first-child, .guide > .eyebrow + *) {
     padding-right: 28px;
   }
   @container hb (min-width: 700px) {
-    .panel.tabbed :is(.guide > :first-child, .guide > .eyebrow + *, .controls > :first-child) {
+    .panel.tabbed :is(.guide > :first-child, .guide > .eyebrow + *) {
       padding-right: 28px;
     }
   }
@@ -113,15 +113,6 @@ export const guideStyles = css`
   .guide-foot .next {
     flex: 1;
   }
-  @container hb (min-width: 1100px) {
-    :host(:not([data-talk])) .panel:has(.pane:not([hidden]) .guide-foot) ~ .toast.toast {
-      margin-bottom: 62px;
-    }
-    /* Above the verdict. */
-    :host(:not([data-talk])) .panel:has(#pane-code:not([hidden])) ~ .toast.toast {
-      margin-bottom: 170px;
-    }
-  }
 
   .panel > .goals {
     max-height: 200px;
@@ -129,112 +120,36 @@ export const guideStyles = css`
     padding: 8px 20px 12px;
     border-top: 1px solid var(--hb-line);
   }
-  .task {
-    position: relative;
-    padding: 5px 0 5px 28px;
-  }
-  .task-mark {
-    position: absolute;
-    left: 0;
-    display: grid;
-    place-items: center;
-    width: 18px;
-    height: 18px;
-    margin-top: 1px;
-    border: 1.5px solid var(--hb-edge);
-    border-radius: 50%;
-  }
-  .task-mark .icon {
-    width: 12px;
-    height: 12px;
-  }
-  :is(.done, .success) > .task-mark {
-    border-color: var(--hb-good);
-    background: var(--hb-good);
-    color: var(--hb-bg);
-  }
-  .task-text {
-    font-weight: 600;
-  }
-  .done .task-text {
-    color: var(--hb-ink-2);
-    font-weight: 400;
-  }
-  .task-note {
-    display: block;
-    min-height: 24px;
-    color: var(--hb-ink-3);
-    font-size: 13px;
-    line-height: 24px;
-  }
-  .hints > * {
-    margin: 6px 0;
-    color: var(--hb-ink-2);
-    font-size: 13px;
-  }
-  .hints b {
-    margin-right: 2px;
-    color: var(--hb-ink);
-    font-weight: 600;
-  }
-  .hints pre {
-    padding: 6px 10px;
-    border-radius: 5px;
-    background: var(--hb-sunken);
-    color: var(--hb-ink);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .success {
-    position: relative;
-    margin-top: 12px;
-    padding: 12px 14px 12px 42px;
-    border: 1px solid var(--hb-good);
-    border-radius: 8px;
-    background: var(--hb-good-tint);
-  }
-  .success .task-mark {
-    left: 14px;
-  }
-  .success strong {
-    font-size: 15px;
-    font-weight: 640;
-  }
-  .success p {
-    color: var(--hb-ink-2);
-    font-size: 13px;
-  }
-
-  .stage.won::after {
-    content: "";
-    position: absolute;
-    inset: 0;
-    border: 3px solid var(--hb-good);
-    pointer-events: none;
-  }
-  /* The violation was the goal, so the words and buttons around it do not raise an alarm. */
-  .frame.won :is(.stage, .talk-state) .violated-word {
-    color: var(--hb-good);
-  }
-  .frame.won .button.bad {
-    border-color: var(--hb-edge);
-    background: var(--hb-stage);
-    color: inherit;
-  }
-  .frame.won .verdict-icon .icon {
-    color: var(--hb-ink-2);
-  }
-  .won-badge {
+  .guide-card {
+    grid-area: peek;
     display: flex;
     flex: none;
-    align-items: center;
-    gap: 6px;
-    height: 28px;
-    padding: 0 12px 0 8px;
-    border-radius: 14px;
-    background: var(--hb-good);
-    color: var(--hb-bg);
-    font-weight: 640;
+    flex-direction: column;
+    min-width: 0;
+    max-height: max(200px, 38svh);
+    border-top: 2px solid var(--hb-ink);
+    background: var(--hb-bg);
+  }
+  .card-body {
+    position: relative;
+    flex: 1 1 auto;
+    overflow: hidden auto;
+    padding: 6px 16px;
+    outline-offset: -2px;
+    scrollbar-width: thin;
+  }
+  .guide-card .peek-row {
+    flex: none;
+  }
+  .skip {
+    position: absolute;
+    z-index: 50;
+    top: 6px;
+    left: 8px;
+  }
+  .skip:not(:focus) {
+    clip-path: inset(50%);
+    pointer-events: none;
   }
   .peek-summary {
     display: -webkit-box;
@@ -243,10 +158,6 @@ export const guideStyles = css`
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     line-height: 16px;
-  }
-  .peek-row.won {
-    background: var(--hb-good-tint);
-    font-weight: 640;
   }
   .peek-row .next.next {
     flex: none;
@@ -268,10 +179,9 @@ export const guideStyles = css`
       display: inline;
     }
   }
-  /* The peek leads to the guide, and shows a win. */
+  /* The peek leads to the guide. */
   @container hb (max-width: 1099px) {
-    .caption-tools .invitation,
-    :host([lab]) .won-badge {
+    .caption-tools .invitation {
       display: none;
     }
   }
@@ -279,9 +189,6 @@ export const guideStyles = css`
     .panel.tabbed {
       top: 0;
       border-top: 0;
-    }
-    .task-note.link {
-      min-height: 36px;
     }
   }
 `;

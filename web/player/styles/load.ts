@@ -10,12 +10,6 @@ export const loadStyles = css`
     font-size: 13px;
     line-height: 18px;
   }
-  .pane .controls {
-    overflow: hidden auto;
-    padding: 12px 20px 0;
-    scrollbar-width: thin;
-    scroll-padding-bottom: 130px;
-  }
   .controls-head {
     display: flex;
     align-items: center;
@@ -56,13 +50,11 @@ export const loadStyles = css`
     color: var(--hb-ink);
     font-weight: 560;
   }
-  .pane .controls-foot:has(dl) {
-    position: sticky;
-    bottom: 0;
-    margin: auto -20px 0;
-    padding: 8px 20px;
-    border-top: 1px solid var(--hb-line);
-    background: var(--hb-bg);
+  .settings-readings {
+    flex-basis: 100%;
+  }
+  .settings-readings:not(:has(dl)) {
+    display: none;
   }
   .readings-title.readings-title {
     margin: 0 0 2px;

@@ -92,7 +92,7 @@ export const playgroundStyles = css`
 
   /* These dialogs are about the picture, so they leave it in view: as a sheet over the dock, or in
      the place of the side panel. */
-  dialog:is(.settings, .parameters, .why, .why-not, .inspect):modal {
+  dialog:is(.settings, .why, .why-not, .inspect):modal {
     width: 100vw;
     max-width: none;
     max-height: max(34svh, 240px);
@@ -101,14 +101,14 @@ export const playgroundStyles = css`
     border-radius: 8px 8px 0 0;
   }
   dialog.settings:modal {
-    max-height: 70svh;
-    scroll-padding: 56px 0 72px;
+    max-height: 62svh;
+    scroll-padding: 112px 0 72px;
   }
-  dialog:is(.settings, .parameters, .why, .why-not, .inspect)::backdrop {
+  dialog:is(.settings, .why, .why-not, .inspect)::backdrop {
     opacity: 0;
   }
   @media (min-width: 1100px) {
-    dialog:is(.settings, .parameters, .why, .why-not, .inspect):modal {
+    dialog:is(.settings, .why, .why-not, .inspect):modal {
       width: 396px;
       max-height: calc(100vh - var(--hb-head));
       margin: var(--hb-head) 0 auto auto;
@@ -149,17 +149,87 @@ export const playgroundStyles = css`
   .settings-foot {
     bottom: 0;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    justify-content: space-between;
-    gap: 12px;
+    justify-content: flex-end;
+    gap: 0 12px;
     margin-top: auto;
     border-top: 1px solid var(--hb-edge);
     font-size: 13px;
     line-height: 18px;
     overflow-wrap: anywhere;
   }
+  .settings-foot > p {
+    flex: 1 1 0;
+  }
   .settings-foot .button {
     flex: none;
+  }
+  /* Beside the measurements there is no room for more, and each change has a toast with Undo. */
+  .settings-foot:has(dl):has(> p:empty) > .button {
+    display: none;
+  }
+  /* A sheet has no room for the measurements, and the picture above it shows them. */
+  @media (max-width: 1099px) {
+    dialog .settings-readings {
+      display: none;
+    }
+    dialog .settings-foot:has(dl):has(> p:empty) > .button {
+      display: inline-flex;
+    }
+    dialog.settings:modal:has(.controls) {
+      max-height: 50svh;
+    }
+  }
+  .dialog-head:has(.dialog-task) {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+  .dialog-task {
+    flex-basis: 100%;
+    font-size: 13px;
+    line-height: 18px;
+  }
+  .applies {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    padding: 2px;
+    border: 1px solid var(--hb-edge);
+    border-radius: 8px;
+    background: var(--hb-stage);
+  }
+  .applies button {
+    min-height: 32px;
+    border-radius: 6px;
+    font-weight: 560;
+  }
+  .applies [aria-pressed="true"] {
+    background: var(--hb-ink);
+    color: var(--hb-bg);
+  }
+  .fixed-note {
+    margin-top: 6px;
+    font-weight: 600;
+  }
+  .more-settings summary {
+    padding: 4px 0;
+    color: var(--hb-ink-2);
+    font-size: 13px;
+    cursor: pointer;
+  }
+  .more-settings .setting {
+    margin-top: 10px;
+  }
+  .dialog-body .setting .setting-control input.words {
+    width: 190px;
+  }
+  /* The setting that a hint has pointed at. */
+  .setting.pointed {
+    margin-inline: -10px;
+    padding: 6px 10px;
+    border-radius: 8px;
+    background: var(--hb-sunken);
+    box-shadow: inset 3px 0 0 var(--hb-ink);
   }
   .to-bugs {
     align-self: flex-end;

@@ -15,7 +15,7 @@ export const projectorStyles = css`
     min-height: 0;
     padding: 0;
   }
-  :host([data-talk]) .frame.frame :is(.head, .panel, .peek-row, .outline),
+  :host([data-talk]) .frame.frame :is(.head, .panel, .peek-row, .guide-card, .skip, .outline),
   :host([data-talk]) :is(.caption-tools, .help-box, .action-box, .more, .touch-hint) {
     display: none;
   }

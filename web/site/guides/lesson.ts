@@ -1,13 +1,15 @@
-// The panel beside a lesson's scenario: its text, prediction, steps and sources.
+// A lesson as a guide: its text beside the picture, or the current part of it below the picture.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
+import { keyed } from "lit/directives/keyed.js";
 import { Engine, loadEngine } from "../../engine/engine.js";
 import type { Exercise, GoalTemplates, Guide, Link } from "../../player/guide.js";
-import { successTemplate } from "../../player/panels/goals.js";
+import { successTemplate } from "../../player/panels/task-list.js";
 import type { HappensBefore } from "../../player/player.js";
 import { PROJECTOR } from "../../player/stage/surface.js";
+import { clockText } from "../../shared/format.js";
 import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import * as siteTexts from "../../texts/site.js";
@@ -23,9 +25,16 @@ import STYLE from "./lesson.css?inline";
 import { outlineTemplate } from "./outline.js";
 import { predictionTemplate } from "./prediction.js";
 import { Prose } from "./prose.js";
+import { buttonsTemplate, focusVisible, noticeTemplate } from "./reading-buttons.js";
+import type { ButtonDeps } from "./reading-buttons.js";
+import { Reading } from "./reading.js";
+import type { Stop } from "./sequence.js";
 
-/** A lesson opens paused, so that nothing is missed while its text is read. A step that the reader
- * goes to from there plays at once. */
+/** What does something of its own when it is pressed inside a stop. */
+const CONTROLS = 'a, button, [role="button"], .definition';
+
+/** A step opens paused at its first passage. A projector shows no passages, so there it opens at the
+ * start. */
 export async function lessonVisit(
   lab: HappensBefore,
   name: string,
@@ -37,18 +46,15 @@ export async function lessonVisit(
   const step = lesson?.steps[place];
   if (!lesson || !step) return siteTexts.noSuchLesson(name);
   adopt(lab.root, STYLE);
-  const isWithin = lab.guide instanceof LessonGuide && lab.guide.lesson === lesson && !lab.hidden;
+  const guide = new LessonGuide(lab, course, lesson, step);
   const arrived = (): void =>
     lab.whenOpen(() => {
       document.title = siteTexts.pageTitle(lesson.title);
-      // On a narrow screen the panel is a drawer, and a new step has to be read first.
-      if (!lab.hasRoomForPanel) lab.togglePanel(true);
-      if (isWithin || place > 0) void showStep(lab);
+      guide.begin();
     });
-  const guide = new LessonGuide(lab, course, lesson, step);
-  const playing = isWithin && lab.hasRoomForPanel && !lab.hasAttribute(PROJECTOR);
-  lab.addEventListener("update", saveEditedCode);
-  return { guide, scenario: await withSavedCode(lesson, step), opening: { playing }, arrived };
+  const timeUs = lab.hasAttribute(PROJECTOR) ? 0 : (step.passages[0]?.timeUs ?? 0);
+  lab.addEventListener("update", followRun);
+  return { guide, scenario: await withSavedCode(lesson, step), opening: { timeUs }, arrived };
 }
 
 async function withSavedCode(lesson: Lesson, step: Step): Promise<string> {
@@ -58,21 +64,15 @@ async function withSavedCode(lesson: Lesson, step: Step): Promise<string> {
   return Engine.with_program(step.text, code);
 }
 
-function saveEditedCode(this: HappensBefore): void {
-  if (this.guide instanceof LessonGuide) this.guide.saveEditedCode();
-}
-
-async function showStep(lab: HappensBefore): Promise<void> {
-  await lab.updateComplete;
-  const step = lab.root.querySelector<HTMLElement>(".step.current");
-  lab.root.querySelector(".guide")?.scrollTo(0, (step?.offsetTop ?? 0) - 96);
+function followRun(this: HappensBefore): void {
+  if (this.guide instanceof LessonGuide) this.guide.follow();
 }
 
 class LessonGuide implements Guide {
-  readonly lesson: Lesson;
   readonly label: string;
   readonly summary: string;
   readonly opensPanel = true;
+  readonly invitation = texts.showTheLesson;
   readonly place: string;
   readonly previous: Link;
   readonly next: Link;
@@ -80,17 +80,22 @@ class LessonGuide implements Guide {
 
   readonly #lab: HappensBefore;
   readonly #course: Course;
+  readonly #lesson: Lesson;
   readonly #step: Step;
   readonly #prose: Prose;
+  readonly #reading: Reading;
   /** The scenario that was on stage at the last update. */
   #seen: string | undefined;
+  /** What the current stop was last scrolled into view for. */
+  #scrolledFor = "";
 
   constructor(lab: HappensBefore, course: Course, lesson: Lesson, step: Step) {
     this.#lab = lab;
     this.#course = course;
+    this.#lesson = lesson;
     this.#step = step;
     this.#prose = new Prose(lab, course.terms);
-    this.lesson = lesson;
+    this.#reading = new Reading(lab, lesson, step, () => void this.#moved());
     this.label = lesson.isChallenge ? texts.challengeTab : texts.lessonTab;
     this.summary = step.title;
     const place = lesson.steps.indexOf(step);
@@ -101,59 +106,139 @@ class LessonGuide implements Guide {
       text: step.text,
       tasks: step.tasks,
       isDone: (goal) => progress.hasTask(lesson, step, goal),
-      markDone: (goal) => progress.addTask(lesson, step, goal),
+      usedSolution: (goal) => progress.usedSolution(lesson, step, goal),
+      markDone: (goal, how) => progress.addTask(lesson, step, goal, how),
     };
   }
 
-  /** Only edits are saved, because an earlier entry of the browser's history may hold older code. */
-  saveEditedCode(): void {
-    const [before, now] = [this.#seen, this.#lab.scenario];
-    this.#seen = now;
-    if (before === undefined || before === now || codeOf(before) === codeOf(now)) return;
-    saveCode(this.lesson, this.#step, codeOf(now));
+  get currentGoal(): string | undefined {
+    const { stop } = this.#reading;
+    return stop?.kind === "task" ? stop.task.goal : undefined;
+  }
+
+  /** The step's run is on stage. */
+  begin(): void {
+    this.#reading.begin();
     this.#lab.requestUpdate();
   }
 
+  /** Call this after each update of the player. */
+  follow(): void {
+    this.#saveEditedCode();
+    this.#reading.follow();
+    this.#scrollToStop();
+  }
+
   outline(): unknown {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     return guard([lesson, progress.revision], () => outlineTemplate(this.#course, lesson));
   }
 
   content(goals: GoalTemplates): TemplateResult {
-    const { lesson } = this;
-    const prose = this.#prose;
-    const tasks = lesson.steps.flatMap((step) => step.tasks).length;
-    const done = lesson.steps.reduce((sum, step) => sum + progress.tasksDone(lesson, step), 0);
+    const lesson = this.#lesson;
+    const { done, all } = this.#tasksDone();
     return html`<p class="eyebrow">
-        <a href="#course">${this.#position()}</a> · ${texts.lessonLength(lesson.minutes)}
+        <a href="#course">${this.#position()}</a> · ${texts.lessonLength(lesson.minutes)} ·
+        ${texts.lessonsDone(done, all)}
       </p>
       <h2 class="guide-title">${lesson.title}</h2>
-      ${prose.template(lesson.body)}
-      ${predictionTemplate(lesson, prose, () => this.#lab.requestUpdate())}
-      <div class="panel-head try-it">
-        <h3>
-          <button @click=${() => void showStep(this.#lab)}>${texts.tryIt}${icons.chevron}</button>
-        </h3>
-        <span class="summary">${texts.lessonsDone(done, tasks)}</span>
-      </div>
-      <section aria-label=${texts.tryIt}>
-        <ol class="steps">
-          ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
-        </ol>
-        ${done === tasks ? this.#successTemplate() : nothing}
-      </section>
+      ${this.#step === lesson.steps[0] ? this.#prose.template(lesson.body) : nothing}
+      <ol class="steps lesson-steps">
+        ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
+      </ol>
+      ${this.#successTemplate()}
       ${
         lesson.sources.length === 0
           ? nothing
           : html`<section class="sources">
               <h3>${texts.sources}</h3>
-              ${prose.template(lesson.sources)}
+              ${this.#prose.template(lesson.sources)}
             </section>`
       }`;
   }
 
+  foot(): TemplateResult {
+    return html`${noticeTemplate(this.#buttonDeps)}${buttonsTemplate(this.#buttonDeps)}`;
+  }
+
+  card(isPinned: boolean): TemplateResult | undefined {
+    const lab = this.#lab;
+    const { stop, place, stops, next } = this.#reading;
+    if (stop === undefined || (isPinned && stop.kind !== "task")) return undefined;
+    const readAll = html`<button
+      class="read-all"
+      aria-label=${texts.readAll(this.label, place + 1, stops.length)}
+      @click=${() => {
+        lab.showTab("guide");
+        lab.togglePanel(true);
+      }}
+    >
+      <span>${this.label}</span
+      ><span class="summary">${place + 1}/${stops.length}</span>${icons.chevronUp}
+    </button>`;
+    const title = stop.kind === "opening" ? this.#lesson.title : this.#step.title;
+    const body = html`<div class="card-body ${isPinned ? "" : "roomy"}" tabindex="0">
+      ${place === 0 && stop.kind !== "task" ? html`<h2 class="card-title">${title}</h2>` : nothing}
+      ${this.#stopContent(stop, lab.goals)}
+      ${next === undefined && !isPinned ? this.#successTemplate() : nothing}
+    </div>`;
+    return html`${keyed(stop, body)} ${noticeTemplate(this.#buttonDeps)}
+    ${buttonsTemplate(this.#buttonDeps, isPinned ? nothing : readAll)}`;
+  }
+
+  get #buttonDeps(): ButtonDeps {
+    return { lab: this.#lab, reading: this.#reading, previous: this.previous, next: this.next };
+  }
+
+  /** Only edits are saved, because an earlier entry of the browser's history may hold older code. */
+  #saveEditedCode(): void {
+    const [before, now] = [this.#seen, this.#lab.scenario];
+    this.#seen = now;
+    if (before === undefined || before === now || codeOf(before) === codeOf(now)) return;
+    saveCode(this.#lesson, this.#step, codeOf(now));
+    this.#lab.requestUpdate();
+  }
+
+  /** Tells a screen reader the new stop, and keeps the focus on the buttons, which may be replaced. */
+  async #moved(): Promise<void> {
+    const lab = this.#lab;
+    const hadFocus = lab.root.activeElement?.closest(".reading-buttons, .run-notice");
+    await lab.updateComplete;
+    if (!hadFocus) return;
+    if (!lab.root.activeElement?.closest(".reading-buttons")) focusVisible(lab, ".primary");
+    const shown = lab.root.querySelector(".card-body") ?? lab.root.querySelector(".stop.current");
+    lab.controller.announcer.announce(shown?.textContent ?? "");
+  }
+
+  /** Scrolls when the stop changes, grows by an answer or an explanation, or comes back into view. */
+  #scrollToStop(): void {
+    const { root, goals } = this.#lab;
+    const { place } = this.#reading;
+    const isShown = root.querySelector("#pane-guide:not([hidden])") !== null;
+    const state = goals.states.find(({ goal }) => goal === this.currentGoal);
+    const reason = [place, isShown, progress.revision, state?.objection].join();
+    const isFirst = this.#scrolledFor === "";
+    if (reason === this.#scrolledFor) return;
+    this.#scrolledFor = reason;
+    root.querySelector(".card-body [aria-live] .verdict")?.scrollIntoView({ block: "start" });
+    // A lesson begins with its title and opening.
+    if (!isShown || (isFirst && this.#step === this.#lesson.steps[0] && place <= 1)) return;
+    const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    root
+      .querySelector(".stop.current")
+      ?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
+  }
+
+  #tasksDone(): { done: number; all: number } {
+    const lesson = this.#lesson;
+    return {
+      done: lesson.steps.reduce((sum, step) => sum + progress.tasksDone(lesson, step), 0),
+      all: lesson.steps.flatMap((step) => step.tasks).length,
+    };
+  }
+
   #position(): string {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     const chapter = this.#course.chapters.find(({ lessons }) => lessons.includes(lesson));
     const all = lessonsOf(this.#course);
     return lesson.isChallenge
@@ -162,7 +247,7 @@ class LessonGuide implements Guide {
   }
 
   #stepTemplate(step: Step, place: number, goals: GoalTemplates): TemplateResult {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     const done = progress.tasksDone(lesson, step);
     const { length } = step.tasks;
     const heading = html`<span class="step-number">${place + 1}</span>
@@ -177,41 +262,67 @@ class LessonGuide implements Guide {
       </li>`;
     }
     return html`<li class="step current" aria-current="step">
-      <h4 class="step-head">${heading}</h4>
-      ${this.#prose.template(step.passages.map((passage) => passage.html))} ${goals.list()}
-      <p class="guide-tools">
-        <button class="button" @click=${() => this.#play()}>
-          ${icons.play}${texts.playThisStep}
-        </button>
-        <button class="plain link" @click=${() => this.#startOver()}>${texts.startOver}</button>
-        ${this.#restoreTemplate()}
-      </p>
+      <h3 class="step-head">${heading}</h3>
+      ${this.#reading.stops.map((stop, index) => this.#stopTemplate(stop, index, goals))}
+      ${this.#toolsTemplate(goals)}
     </li>`;
   }
 
-  #restoreTemplate(): TemplateResult | typeof nothing {
-    const code = savedCode(this.lesson, this.#step);
-    if (code === undefined || code === codeOf(this.#lab.scenario)) return nothing;
-    const restore = async (): Promise<void> =>
-      this.#lab.open(await withSavedCode(this.lesson, this.#step));
-    return html`<button class="plain link" @click=${restore}>${texts.restoreMyCode}</button>`;
+  #stopTemplate(stop: Stop, place: number, goals: GoalTemplates): TemplateResult | typeof nothing {
+    if (stop.kind === "opening") return nothing;
+    const reading = this.#reading;
+    const isCurrent = place === reading.place;
+    const choose = ({ target }: Event): void => {
+      const isControl = target instanceof Element && target.closest(CONTROLS) !== null;
+      // Whoever uses a task's hints is working on that task, with the run where it is.
+      if (isControl && stop.kind !== "passage") reading.turnTo(place);
+      if (isControl || !(window.getSelection()?.isCollapsed ?? true)) return;
+      if (!isCurrent || stop.kind === "passage") reading.go(place);
+    };
+    const moment =
+      stop.kind === "passage"
+        ? html`<button
+            class="moment"
+            aria-label=${texts.showMoment(clockText(stop.timeUs))}
+            @click=${() => reading.go(place)}
+          >
+            ${clockText(stop.timeUs)}
+          </button>`
+        : nothing;
+    return html`<div
+      class="stop stop-${stop.kind} ${isCurrent ? "current" : ""}"
+      aria-current=${isCurrent ? "true" : nothing}
+      @click=${choose}
+    >
+      ${moment}${this.#stopContent(stop, goals)}
+    </div>`;
   }
 
-  #play(): void {
+  #stopContent(stop: Stop, goals: GoalTemplates): unknown {
+    if (stop.kind === "task") return goals.list([stop.task.goal]);
+    if (stop.kind !== "prediction") return this.#prose.template(stop.prose);
+    return predictionTemplate(this.#lesson, this.#prose, () => this.#lab.requestUpdate());
+  }
+
+  #toolsTemplate(goals: GoalTemplates): TemplateResult | typeof nothing {
     const lab = this.#lab;
-    lab.uncoverPicture();
-    if (lab.ended) lab.seek(0);
-    lab.play();
+    const code = savedCode(this.#lesson, this.#step);
+    const canRestore = code !== undefined && code !== codeOf(lab.scenario);
+    if (!goals.isEdited && !canRestore) return nothing;
+    const restore = async (): Promise<void> =>
+      lab.open(await withSavedCode(this.#lesson, this.#step));
+    const button = (label: string, press: () => unknown): TemplateResult =>
+      html`<button class="plain link" @click=${press}>${label}</button>`;
+    return html`<p class="guide-tools">
+      ${goals.isEdited ? button(texts.startOver, () => goals.startOver()) : nothing}
+      ${canRestore ? button(texts.restoreMyCode, restore) : nothing}
+    </p>`;
   }
 
-  #startOver(): void {
-    this.#lab.uncoverPicture();
-    this.#lab.open(this.#step.text, { playing: true });
-  }
-
-  #successTemplate(): TemplateResult {
+  #successTemplate(): TemplateResult | typeof nothing {
+    if (!progress.isDone(this.#lesson)) return nothing;
     const all = lessonsOf(this.#course);
-    const heading = this.lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
+    const heading = this.#lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
     return successTemplate(heading, texts.completeNote(progress.lessonsDone(all), all.length));
   }
 }

@@ -40,8 +40,8 @@ export function predictionTemplate(
     </button>`;
   };
   const verdict = chosen === answer ? texts.predictionRight : texts.predictionWrong;
-  return html`<section aria-label=${texts.predict}>
-    <h3>${texts.predict}</h3>
+  return html`<div role="group" aria-label=${texts.predict}>
+    <p class="stop-label">${texts.predict}</p>
     ${prose.template(question)}
     <div class="options">${options.map(optionTemplate)}</div>
     <div aria-live="polite">
@@ -52,5 +52,5 @@ export function predictionTemplate(
           : nothing
       }
     </div>
-  </section>`;
+  </div>`;
 }

@@ -7,6 +7,7 @@ import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import type { Term } from "../course/model.js";
 import { pageAddress } from "../routes.js";
+import { focusVisible } from "./reading-buttons.js";
 
 export class Prose {
   readonly #lab: HappensBefore;
@@ -80,7 +81,7 @@ export class Prose {
   async #focusDefinition(): Promise<void> {
     this.#lab.requestUpdate();
     await this.#lab.updateComplete;
-    this.#lab.root.querySelector<HTMLElement>(".definition")?.focus();
+    focusVisible(this.#lab, ".definition");
   }
 
   #close(): void {

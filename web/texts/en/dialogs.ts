@@ -39,5 +39,4 @@ export const partitionCounts = (one: number, all: number, other: number) =>
   `Partition: ${one} of ${all} against ${other}`;
 export const drawTheLineInstead = "Draw a line instead";
 export const dialogNotFetched = "Could not load this feature. Check your connection and try again.";
-export const controlsTab = "Controls";
 export const traces = "Traces";

@@ -27,7 +27,8 @@ export const lineRemoved = "The line was removed.";
 export const lastChangeUndone = "The last change was undone.";
 export const changeRedone = "The change was redone.";
 export const seedFromTheStart = (seed: number) => `Restarted with seed ${seed}.`;
-export const writtenAfterTheEnd = (action: string) =>
-  `${action} comes after the end of the run. Continue to see it`;
+export const writtenAtTheEnd = (action: string, time: string) =>
+  `Added ${action} at ${time}, and made the run longer to show what follows`;
+export const runLonger = "Run longer";
 export const writtenInThePast = (action: string, time: string) =>
   `Added ${action} at ${time}. The run after that will be replayed`;

@@ -1,0 +1,80 @@
+// Opens the control that a hint's link names, and gives it the focus.
+
+import type { CurrentRun } from "../current-run.js";
+import type { ContextMenus } from "../dialogs/context-menus.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+import type { Menus } from "../dialogs/menus.js";
+import type { Actions } from "../input/actions.js";
+import type { Shell } from "../shell.js";
+import { givesCommand } from "./hints.js";
+import type { Control } from "./hints.js";
+import type { SidePanel } from "./side-panel.js";
+import { solutionLines } from "./tasks.js";
+import type { Task } from "./tasks.js";
+
+export interface ControlDeps {
+  readonly shell: Shell;
+  readonly run: CurrentRun;
+  readonly panel: SidePanel;
+  readonly dialogs: Dialogs;
+  readonly menus: Menus;
+  readonly contextMenus: ContextMenus;
+  readonly actions: Actions;
+}
+
+/** What a link leaves open, such as the node or the time of a change, is taken from the solution. */
+export function openControl(deps: ControlDeps, control: Control, { solution }: Task): void {
+  const { shell, run, panel, dialogs, contextMenus, actions } = deps;
+  const lines = solutionLines(solution);
+  const timed = lines.flatMap((line) => /^at \S+ (.*)/.exec(line)?.[1] ?? []);
+  if (control.kind !== "tab") panel.uncoverPicture();
+  switch (control.kind) {
+    case "set": {
+      const isLive = timed.some((it) => it.startsWith("set ") && it.includes(` ${control.name} `));
+      return actions.perform(`!${isLive ? "controls" : "settings"} set ${control.name}`);
+    }
+    case "bug":
+      return actions.perform(`!settings bug ${control.name}`);
+    case "setting":
+      return actions.perform(control.name === "chaos" ? "!chaos" : `!settings ${control.name}`);
+    case "menu":
+      return contextMenus.openNode(control.node);
+    case "tell":
+      return showCommand(deps, control, timed);
+    case "request": {
+      const request = timed.find((action) => action.startsWith(`${control.client} `));
+      return dialogs.open("clients", `operation ${request?.split(" ")[1] ?? ""} ${control.client}`);
+    }
+    case "at":
+      run.clock?.pause();
+      // An action is then written at this very time.
+      return run.session?.scrub(control.timeUs);
+    case "tab":
+      panel.open(control.tab);
+      shell.renderNow();
+      return shell.root.querySelector<HTMLElement>(`#tab-${control.tab}`)?.focus();
+    case "partition":
+      return dialogs.open("partition");
+    case "compare":
+      return dialogs.open("protocols");
+  }
+}
+
+function showCommand(
+  { run, menus, contextMenus }: ControlDeps,
+  { node, command }: Extract<Control, { kind: "tell" }>,
+  solution: readonly string[],
+): void {
+  const nodes = run.view?.description.nodes ?? [];
+  const gives = (action: string): boolean => givesCommand(action, command);
+  const told = solution.find(gives)?.split(" ")[1];
+  const name =
+    node ??
+    nodes.find((it) => it === told) ??
+    nodes.find((it) => run.session?.menu(it).some(({ action }) => gives(action))) ??
+    "n1";
+  contextMenus.openNode(name);
+  // A command that needs more input is an entry that opens a form.
+  const formLabel = `${command.replaceAll("-", " ")}…`;
+  menus.pointAt(({ ghost, label }) => gives(ghost) || label.toLowerCase() === formLabel);
+}

@@ -1,0 +1,232 @@
+// The reader's place in a step, and keeping it and the picture together: going to a stop moves the
+// run, and playing or changing the run moves the place.
+
+import { WATCH } from "../../player/panels/tasks.js";
+import type { Task } from "../../player/panels/tasks.js";
+import type { HappensBefore } from "../../player/player.js";
+import { clockText } from "../../shared/format.js";
+import * as texts from "../../texts/pages.js";
+import type { Lesson, Step } from "../course/model.js";
+import { progress } from "../course/progress.js";
+import { codeOf } from "../course/saved-code.js";
+import { Glide } from "./glide.js";
+import { momentOf, passageAt, startOf, stopsOf } from "./sequence.js";
+import type { Stop } from "./sequence.js";
+
+export class Reading {
+  readonly stops: readonly Stop[];
+  /** The reader writes the nodes' program in this step. */
+  readonly hasProgram: boolean;
+  /** The index of the current stop. */
+  place = 0;
+
+  readonly #lab: HappensBefore;
+  readonly #lesson: Lesson;
+  readonly #step: Step;
+  readonly #glide: Glide;
+  /** Called when the place has changed. */
+  readonly #moved: () => void;
+  /** The reader's own run, while the original is on stage in its place. */
+  #aside: { readonly scenario: string; readonly timeUs: number } | undefined;
+  /** Where the run was rewound to for the current task, until it moves on from there. */
+  #rewoundUs: number | undefined;
+  readonly #skipped = new Set<Stop>();
+  #seen: { readonly timeUs: number; readonly latest: unknown } | undefined;
+
+  constructor(lab: HappensBefore, lesson: Lesson, step: Step, moved: () => void) {
+    this.#lab = lab;
+    this.#lesson = lesson;
+    this.#step = step;
+    this.#moved = moved;
+    this.#glide = new Glide(lab);
+    this.stops = stopsOf(lesson, step);
+    this.hasProgram = codeOf(step.text) !== "";
+  }
+
+  /** The step's run is on stage. A reload may have brought back one that the reader was working on. */
+  begin(): void {
+    const lab = this.#lab;
+    const open = this.#firstOpenTask;
+    // Beside the picture, the opening is in view together with what follows it.
+    if (this.stop?.kind === "opening" && lab.hasRoomForPanel) this.place = 1;
+    if (lab.goals.isEdited && !this.hasProgram && open >= 0) this.place = open;
+    else if (momentOf(this.stop) !== undefined && !lab.goals.isEdited)
+      this.place = passageAt(this.stops, this.place, lab.time);
+    this.#remember();
+  }
+
+  get stop(): Stop | undefined {
+    return this.stops[this.place];
+  }
+
+  /** Whether the stop still asks something of the reader. */
+  isOpen(stop: Stop | undefined): boolean {
+    if (stop?.kind === "prediction") return progress.answerTo(this.#lesson) < 0;
+    return stop?.kind === "task" && !progress.hasTask(this.#lesson, this.#step, stop.task.goal);
+  }
+
+  /** Where Continue leads; undefined if the step is over. A reader who has solved a task out of turn
+   * is first led to what they have passed over. */
+  get next(): number | undefined {
+    const isMissed = (stop: Stop, place: number): boolean =>
+      place < this.place && this.isOpen(stop) && !this.#skipped.has(stop);
+    const missed = this.stops.findIndex(isMissed);
+    if (missed >= 0) return missed;
+    return this.place + 1 < this.stops.length ? this.place + 1 : undefined;
+  }
+
+  /** The current passage describes a run that the reader has changed. */
+  get differs(): boolean {
+    return this.stop?.kind === "passage" && this.#lab.goals.isEdited;
+  }
+
+  get hasRunAside(): boolean {
+    return this.#aside !== undefined;
+  }
+
+  /** What the reader should know about the run at the current task. */
+  get notice(): string {
+    const { stop } = this;
+    const { goals, time, view } = this.#lab;
+    if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return "";
+    if (this.#rewoundUs === time) {
+      if (time > 0) return texts.rewoundTo(clockText(time));
+      return goals.isEdited ? texts.rewoundWithChanges : texts.rewound;
+    }
+    const isObjected = goals.states.some((it) => it.goal === stop.task.goal && it.objection !== "");
+    if (!view?.ended || isObjected) return "";
+    return goals.isEdited ? texts.endedWithoutGoal : texts.endedUnchanged;
+  }
+
+  /** Makes a stop the current one, and brings the run to where it belongs. */
+  go(place: number): void {
+    const lab = this.#lab;
+    const stop = this.stops[place];
+    if (stop === undefined) return;
+    this.#glide.stop();
+    this.#moveTo(place);
+    lab.uncoverPicture();
+    if (stop.kind !== "task") lab.showTab("guide");
+    if (stop.kind === "task") this.#prepare(stop.task);
+    // A reader's program is the point of its step, so it stays unless they ask for the starter's run.
+    else if (!this.hasProgram || !lab.goals.isEdited) this.showOriginal();
+    this.#remember();
+  }
+
+  /** Makes a stop the current one, and leaves the run alone. */
+  turnTo(place: number): void {
+    if (place !== this.place) this.#moveTo(place);
+  }
+
+  skip(): void {
+    if (this.stop) this.#skipped.add(this.stop);
+    if (this.next !== undefined) this.go(this.next);
+  }
+
+  /** Shows the moment that the current passage describes. */
+  showOriginal(): void {
+    const timeUs = momentOf(this.stop);
+    if (timeUs === undefined) return;
+    if (this.#setAside()) this.#lab.seek(timeUs);
+    else this.#glide.to(timeUs);
+    this.#remember();
+  }
+
+  /** Brings back the run that was set aside, with the task that it was for. */
+  returnToOwnRun(): void {
+    if (this.#firstOpenTask >= 0) this.#moveTo(this.#firstOpenTask);
+    this.#restore();
+    this.#remember();
+  }
+
+  /** Follows the run. Call this after each update of the player. */
+  follow(): void {
+    const lab = this.#lab;
+    const seen = this.#seen;
+    if (lab.view === undefined || seen === undefined) return;
+    const { latest, isEdited } = lab.goals;
+    this.#remember();
+    if (isEdited && latest !== undefined && latest !== seen.latest) {
+      const place = this.stops.findIndex(
+        (it) => it.kind === "task" && it.task.goal === latest.goal,
+      );
+      if (place >= 0) this.turnTo(this.#withNews(place));
+    }
+    const isMoved = lab.time !== seen.timeUs && !this.#glide.isMoving;
+    if (isMoved && !isEdited && momentOf(this.stop) !== undefined)
+      this.turnTo(passageAt(this.stops, this.place, lab.time));
+  }
+
+  /** The first task that is not done, or else the last one; -1 if the step has none. */
+  get #firstOpenTask(): number {
+    const open = this.stops.findIndex((stop) => stop.kind === "task" && this.isOpen(stop));
+    return open < 0 ? this.stops.findLastIndex(({ kind }) => kind === "task") : open;
+  }
+
+  /** The place to show news about a task at. News about another must not take the current one away
+   * from a reader who is working on it, unless they have just solved that other one. */
+  #withNews(place: number): number {
+    const { stop } = this;
+    const other = this.stops[place];
+    if (stop?.kind !== "task" || other?.kind !== "task") return place;
+    const own = this.#lab.goals.states.find(({ goal }) => goal === stop.task.goal);
+    const hasOwnNews = own?.reached !== undefined || Boolean(own?.objection);
+    const isSolvedAhead =
+      place > this.place && !this.isOpen(other) && other.task.solution !== WATCH;
+    return isSolvedAhead && !hasOwnNews ? place : this.place;
+  }
+
+  #prepare(task: Task): void {
+    const lab = this.#lab;
+    const isOpen = this.isOpen(this.stop);
+    if (task.solution === WATCH && isOpen) {
+      // Without rules of its own, it counts only in the unchanged run.
+      if (task.rules.length === 0) this.#setAside();
+      return;
+    }
+    if (task.solution === WATCH) return;
+    if (!lab.goals.isEdited) this.#restore();
+    if (!isOpen || this.hasProgram) return;
+    const startUs = startOf(task, this.#step.text, lab.scenario);
+    const hasMoved = lab.time !== startUs;
+    lab.pause();
+    lab.seek(startUs);
+    if (hasMoved) this.#rewoundUs = startUs;
+  }
+
+  /** Puts the original run on stage, at its start. Returns false if it already is on stage. */
+  #setAside(): boolean {
+    const lab = this.#lab;
+    if (!lab.goals.isEdited) return false;
+    this.#aside = { scenario: lab.scenario, timeUs: lab.time };
+    this.#swap(this.#step.text, 0);
+    return true;
+  }
+
+  #restore(): void {
+    const aside = this.#aside;
+    this.#aside = undefined;
+    if (aside) this.#swap(aside.scenario, aside.timeUs);
+  }
+
+  #swap(scenario: string, timeUs: number): void {
+    const lab = this.#lab;
+    this.#glide.stop();
+    lab.pause();
+    // An edit replays the run up to the cursor, which would be in vain.
+    lab.seek(0);
+    lab.edit(scenario);
+    lab.seek(timeUs);
+  }
+
+  #moveTo(place: number): void {
+    this.place = place;
+    this.#rewoundUs = undefined;
+    this.#lab.requestUpdate();
+    this.#moved();
+  }
+
+  #remember(): void {
+    this.#seen = { timeUs: this.#lab.time, latest: this.#lab.goals.latest };
+  }
+}

@@ -1,0 +1,68 @@
+// The order in which a step is read, and the instants of the run that go with it.
+
+import { timeOf } from "../../player/panels/hints.js";
+import { solutionLines } from "../../player/panels/tasks.js";
+import type { Task } from "../../player/panels/tasks.js";
+import type { Lesson, Step } from "../course/model.js";
+
+/** One thing that the reader attends to. */
+export type Stop =
+  | {
+      readonly kind: "opening" | "passage";
+      readonly prose: readonly string[];
+      readonly timeUs: number;
+    }
+  | { readonly kind: "prediction" }
+  | { readonly kind: "task"; readonly task: Task }
+  | { readonly kind: "closing"; readonly prose: readonly string[] };
+
+export function stopsOf(lesson: Lesson, step: Step): Stop[] {
+  const place = lesson.steps.indexOf(step);
+  const stops: Stop[] = [];
+  if (place === 0 && lesson.body.length > 0)
+    stops.push({ kind: "opening", prose: lesson.body, timeUs: step.passages[0]?.timeUs ?? 0 });
+  for (const { html, timeUs } of step.passages)
+    stops.push({ kind: "passage", prose: [html], timeUs });
+  if (lesson.prediction?.step === place) stops.push({ kind: "prediction" });
+  for (const task of step.tasks) stops.push({ kind: "task", task });
+  if (step.closing.length > 0) stops.push({ kind: "closing", prose: step.closing });
+  return stops;
+}
+
+export const momentOf = (stop: Stop | undefined): number | undefined =>
+  stop && "timeUs" in stop ? stop.timeUs : undefined;
+
+/** The passage for an instant: the one whose moment has last gone by. Of several with that moment,
+ * the current one stays. */
+export function passageAt(stops: readonly Stop[], current: number, timeUs: number): number {
+  const moments = stops.flatMap((stop) => momentOf(stop) ?? []);
+  // The timeline stops 1 µs before a whole millisecond, which it already shows as that millisecond.
+  const past = moments.filter((moment) => moment <= timeUs + 1);
+  const moment = past.length > 0 ? Math.max(...past) : Math.min(...moments);
+  if (momentOf(stops[current]) === moment) return current;
+  const found = stops.findIndex((stop) => stop.kind === "passage" && stop.timeUs === moment);
+  return found < 0 ? current : found;
+}
+
+function actionsIn(lines: readonly string[]): { timeUs: number; action: string }[] {
+  return lines.flatMap((line) => {
+    const [, time = "", action = ""] = /^\s*at (\S+) ([^#]*)/.exec(line) ?? [];
+    const timeUs = timeOf(time);
+    return timeUs === undefined ? [] : { timeUs, action: action.trim() };
+  });
+}
+
+/** Where a run should stand for the reader to begin a task. That is the start, unless the task's
+ * solution begins with actions that the reader has already taken: then it goes on from those. */
+export function startOf({ solution }: Task, original: string, scenario: string): number {
+  const known = new Set(original.split("\n"));
+  const taken = actionsIn(scenario.split("\n").filter((line) => !known.has(line)));
+  let startUs = 0;
+  for (const { action } of actionsIn(solutionLines(solution))) {
+    const same = taken.find((own) => own.action === action);
+    if (same === undefined) return startUs;
+    startUs = same.timeUs;
+  }
+  // The reader has taken them all, so it is their timing or a setting that has to change.
+  return 0;
+}
