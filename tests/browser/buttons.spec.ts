@@ -92,7 +92,7 @@ test("a lesson offers no fix while that is the task", async ({ page }) => {
   expect(await scenario(page)).toContain("with bug");
   await expect(page.locator(".actions button").first()).toBeVisible();
   await expect(main(page, "Fix it")).toHaveCount(0);
-  await page.getByRole("button", { name: "Try it" }).click();
+  await page.locator(".task-text").first().click();
   await expect(page.locator(".task").first()).toBeInViewport();
   const hint = page.getByRole("button", { name: /^Show (a|another) hint$/ });
   while ((await hint.count()) > 0) await hint.first().click();

@@ -8,10 +8,18 @@ const { course } = compileCourse("tests/browser/course");
 
 const player = (page: Page) => page.locator("happens-before");
 const button = (page: Page, name: string) => page.getByRole("button", { name });
+const current = (page: Page) => page.locator(".stop.current");
+const time = (page: Page) => player(page).evaluate((element: Player) => element.time);
+const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
+const boxOf = (page: Page, selector: string) =>
+  page.locator(selector).evaluate((element) => {
+    const { y, height } = element.getBoundingClientRect();
+    return { y, height };
+  });
 const playTo = (page: Page, timeUs: number) =>
-  player(page).evaluate((element: Player, time) => {
+  player(page).evaluate((element: Player, to) => {
     element.pause();
-    element.time = time;
+    element.time = to;
   }, timeUs);
 
 test.beforeEach(({ page }) =>
@@ -37,24 +45,35 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await button(page, "They wait for it").press("Space");
   await expect(lesson).toContainText(/Not quite\.\s*A majority is still up/);
 
+  await playTo(page, 999_000);
+  await expect(lesson).toContainText("The first server to time out got a majority");
+  await button(page, "Continue").click();
+  await button(page, "Continue").click();
+  await expect(lesson).toContainText("The run is back at its start");
+  expect(await time(page)).toBe(0);
+  await expect(lesson).not.toContainText("The other two are still a majority.");
   await player(page).evaluate((element: Player) => element.apply("crash n2"));
   await playTo(page, 999_000);
   await expect(lesson).toContainText("2 of 3 done");
+  await expect(current(page)).toContainText("The other two are still a majority.");
+  await expect(page.getByText("All goals reached")).toHaveCount(0);
+  await expect(page.locator(".toast")).not.toContainText("Crash a server");
+  await button(page, "Continue").click();
+  await expect(current(page)).toContainText("A cluster of three survives one crash.");
   await lesson.getByRole("link", { name: "Next step: The leader dies" }).click();
   await expect(page).toHaveURL(/#course\/elections\/2$/);
   await expect(lesson).toContainText("Watch the leader crash.");
   await playTo(page, 5_000_000);
   await expect(lesson).toContainText("Lesson complete");
-  // The stage offers what is next only while the lesson, which has the same link, is out of view.
-  const offer = page.locator(".stage").getByRole("link");
-  await expect(offer).toHaveCount(0);
-  await page.getByRole("tab", { name: "Lesson" }).click();
-  await expect(offer).toHaveAccessibleName("Next: Two primaries");
+  await button(page, "Continue").click();
+  await expect(lesson.getByRole("link", { name: "Next: Two primaries" })).toBeFocused();
 
   await page.reload();
   const outline = page.getByRole("navigation", { name: "Course outline" });
   await expect(outline).toContainText("1 of 2 done");
+  await lesson.getByRole("link", { name: /^1 Crash a server/ }).click();
   await expect(lesson).toContainText("Not quite.");
+  await expect(lesson).toContainText("The other two are still a majority.");
   await outline.getByRole("link", { name: "Course" }).click();
   await expect(page.getByRole("link", { name: "Continue: Two primaries" })).toBeVisible();
   await button(page, "Reset progress").click();
@@ -62,24 +81,122 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await expect(page.getByRole("link", { name: "Start: Elections" })).toBeVisible();
 });
 
-test("on a phone, a challenge gives hints and a solution, and its violation is a win", async ({
+test("passages move the picture, and follow it", async ({ page }) => {
+  await openPage(page, "./#course/elections");
+  await expect(current(page)).toContainText("Three servers are running.");
+  expect(await time(page)).toBe(20_000);
+  await expect(page.getByRole("link", { name: /^Next step/ })).toHaveCount(0);
+  await button(page, "Continue").press("Enter");
+  await expect(current(page)).toContainText("One of them has won the election.");
+  await expect.poll(() => time(page)).toBe(400_000);
+  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await expect(button(page, "Continue")).toBeFocused();
+
+  await page.getByText("Three servers are running.").click();
+  expect(await time(page)).toBe(20_000);
+  await playTo(page, 390_000);
+  await expect(current(page)).toContainText("Three servers are running.");
+  await player(page).evaluate((element: Player) => element.play());
+  await expect(current(page)).toContainText("One of them has won the election.");
+});
+
+test("a passage shows the original run, and the reader's own is kept", async ({ page }) => {
+  await openPage(page, "./#course/elections");
+  await player(page).evaluate((element: Player) => element.apply("pause n1"));
+  await expect(page.getByText("this passage may not match the picture")).toBeVisible();
+  await button(page, "Show the run at 0.400 s").click();
+  await expect.poll(() => time(page)).toBe(400_000);
+  expect(await scenario(page)).not.toContain("pause n1");
+  await button(page, "Back to my run").click();
+  expect(await scenario(page)).toContain("pause n1");
+  await expect(current(page)).toContainText("Crash a server.");
+});
+
+test("the task stays in view beside the settings, clear of toasts", async ({ page }) => {
+  await openPage(page, "./#course/failover-challenge");
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const task = page.getByRole("region", { name: "Current task" });
+  await expect(task.getByText("Make two primaries.")).toBeInViewport({ ratio: 1 });
+  await player(page).evaluate((element: Player) => element.apply("crash n3"));
+  const [toast, panel] = [await boxOf(page, ".toast"), await boxOf(page, ".panel")];
+  expect(toast.y + toast.height).toBeLessThanOrEqual(panel.y);
+  await expect(page.locator(".actions")).not.toContainText("Write");
+});
+
+test("a skip link leads to the player's controls", async ({ page }) => {
+  await openPage(page, "./#course/elections");
+  await page.keyboard.press("Tab");
+  await expect(button(page, "Skip to the player's controls")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeFocused();
+});
+
+test("on a phone, the current passage or task is below the picture, whole", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openPage(page, "./#course/elections");
+  const card = page.getByRole("region", { name: "Lesson" });
+  const expectBelowPicture = async (words: string) => {
+    await expect(card.getByText(words)).toBeInViewport({ ratio: 1 });
+    const [picture, text] = [await boxOf(page, ".picture"), await boxOf(page, ".guide-card")];
+    expect(picture.height).toBeGreaterThan(240);
+    expect(picture.y + picture.height).toBeLessThanOrEqual(text.y);
+  };
+  await expectBelowPicture("A cluster has one");
+  await expect(page.locator(".panel")).toBeHidden();
+  await button(page, "Continue").click();
+  await expectBelowPicture("Three servers are running.");
+  await button(page, "Continue").click();
+  await expect.poll(() => time(page)).toBe(400_000);
+  await button(page, "Continue").click();
+  await button(page, "They elect a new leader").click();
+  await expectBelowPicture("A majority is still up");
+  await button(page, "Continue").click();
+  await expectBelowPicture("The first server to time out");
+  await button(page, "Continue").click();
+  await expectBelowPicture("Crash a server.");
+  await page.keyboard.press("s");
+  await expect(page.getByRole("dialog")).toContainText("Your task: Crash a server.");
+  await page.keyboard.press("Escape");
+  await button(page, "Show a hint").click();
+  await button(page, "a server's menu").click();
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await playTo(page, 999_000);
+  await expectBelowPicture("The other two are still a majority.");
+  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
+  expect(violations.map(({ id, nodes }) => [id, nodes[0]?.html])).toEqual([]);
+});
+
+test("on a phone, a challenge gives hints and a solution, which is recorded as such", async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#course/failover-challenge");
-  const challenge = page.getByRole("tabpanel", { name: "Challenge" });
-  expect(await player(page).evaluate(({ scenario }: Player) => scenario)).not.toContain("hint");
+  const challenge = page.getByRole("region", { name: "Challenge" });
+  expect(await scenario(page)).not.toMatch(/hint|wrong|explanation/);
+  await button(page, "Continue").click();
   await button(page, "Show a hint").click();
   await expect(challenge).toContainText("A backup takes over");
   await expect(challenge).not.toContainText("Cut n1 off");
   for (const name of ["Show another hint", "Show the solution", "Run the solution"])
     await button(page, name).click();
-  await expect(challenge).toBeHidden();
   await playTo(page, 3_000_000);
-  await expect(page.locator(".caption")).toContainText("Goal reached:");
-  await expect(page.locator(".stage.violated")).toHaveCount(0);
-  await button(page, "All goals reached").click();
+  await expect(challenge).toContainText("n2 heard nothing and took over");
   await expect(challenge).toContainText("Challenge complete");
+  // The task is done, but the system has failed.
+  await expect(page.locator(".stage.violated")).toBeVisible();
+  await expect(challenge).toContainText("with the given solution");
+  await expect.poll(() => page.evaluate(() => window.history.state?.timeUs)).toBe(3_000_000);
+  await page.reload();
+  await expect(challenge).toContainText(/reached at .* with the given solution/s);
+
+  await button(page, "show all of the text").click();
+  await button(page, "Start over").click();
+  await expect(challenge).toContainText("not yet on your own");
+  await playTo(page, 1_000_000);
+  await player(page).evaluate((element: Player) => element.apply("partition n1 c1 | n2 n3"));
+  await playTo(page, 3_000_000);
+  await expect(challenge).toContainText("reached at");
+  await expect(challenge).not.toContainText("given solution");
 });
 
 test("a scenario outside the course has hints too, and its source gives nothing away", async ({

@@ -1,7 +1,7 @@
 // A question holds the clock until somebody guesses or plays on, and the run says which guess it
 // bears out; a goal is reached by a line of one's own, and that is kept.
 import { expect, test, type Page } from "@playwright/test";
-import { openPage, type Player } from "./player.js";
+import { openPage, PHONE, WIDE, type Player } from "./player.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const seek = (page: Page, timeUs: number) =>
@@ -68,3 +68,104 @@ test("a goal is reached by a line of one's own, and that is kept", async ({ page
   await expect(goals).toContainText("0 of 1 reached");
   await expect(goals).toContainText("reached in an earlier run");
 });
+
+const STORE = `protocol dynamo
+nodes 2
+set n 2
+set r 2
+set w 2
+client c1 at n1 every 400ms put x
+client c2 at n2 every 400ms get x
+end 3s
+goal "Partition n1 from n2." after 1 too-few
+# requires: partition, cut
+# explanation: It gives up availability.
+# explanation if cut: One cut link is a partition too.
+`;
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const apply = (page: Page, action: string) =>
+  player(page).evaluate((element: Player, it) => element.apply(it), action);
+const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
+
+async function openScenario(page: Page, text: string) {
+  await openPage(page, "./#leader-dies");
+  await player(page).evaluate((element: Player, it) => void (element.scenario = it), text);
+  await expect(page.locator(".task").first()).toBeAttached();
+}
+
+test("a crash does not count as a partition, and the explanation follows the run", async ({
+  page,
+}) => {
+  await openScenario(page, STORE);
+  await seek(page, 600_000);
+  await apply(page, "crash n2");
+  await seek(page, 2_900_000);
+  const goals = page.getByRole("region", { name: "Goals" });
+  await expect(goals).toContainText(/This run does not count\..*partition/s);
+  await expect(goals).toContainText("0 of 1 reached");
+  await expect(goals).not.toContainText("It gives up availability.");
+  await button(page, "Start over").click();
+  expect(await scenario(page)).toBe(STORE);
+  await seek(page, 600_000);
+  await apply(page, "cut n1--n2");
+  await seek(page, 2_900_000);
+  await expect(goals).toContainText("1 of 1 reached");
+  await expect(goals).toContainText("One cut link is a partition too.");
+});
+
+test("a right answer that comes late is ticked, because the run goes on by itself", async ({
+  page,
+}) => {
+  await openScenario(page, STORE);
+  await seek(page, 2_950_000);
+  await apply(page, "partition n1 c1 | n2 c2");
+  await player(page).evaluate((element: Player) => element.play());
+  await expect(page.getByText("It gives up availability.").first()).toBeVisible({
+    timeout: 60_000,
+  });
+  expect(await time(page)).toBeGreaterThan(3_000_000);
+});
+
+const LINKS = `protocol raft
+nodes 3
+client c1
+end 2s
+goal "Try the links." after 9 crash
+# hint: [A](set heartbeat) [B](bug forget-vote) [C](setting duplicate) [D](tell n2 transfer) [E](partition) [F](request c1) [G](at 250ms) [H](tab checks)
+`;
+
+for (const size of [WIDE, PHONE])
+  test(`a hint's link opens the control that it names, ${size.width} px wide`, async ({ page }) => {
+    await page.setViewportSize(size);
+    await openScenario(page, LINKS);
+    if (size === WIDE) await button(page, "Show the goal").click();
+    await button(page, "Show a hint").click();
+    const focused = page.locator("happens-before :focus");
+    for (const [link, name] of [
+      ["A", /^heartbeat/],
+      ["B", /^forget-vote/],
+      ["C", /^Duplicated messages/],
+      ["D", /transfer/i],
+    ] as const) {
+      await button(page, link).click();
+      await expect(focused).toHaveAccessibleName(name);
+      await expect(focused).toBeInViewport();
+      if (size === PHONE || link === "D") await page.keyboard.press("Escape");
+    }
+    if (await page.getByRole("menu").isVisible()) await page.keyboard.press("Escape");
+    for (const [link, name] of [
+      ["E", /^Partition/],
+      ["F", /^Operations/],
+    ] as const) {
+      await button(page, link).press("Enter");
+      await expect(page.getByRole("dialog", { name })).toContainText("Try the links.");
+      await page.keyboard.press("Escape");
+    }
+    await button(page, "G").click();
+    await apply(page, "crash n1");
+    expect(await scenario(page)).toContain("at 250ms crash n1");
+    await button(page, "H").click();
+    await expect(page.getByRole("tab", { name: "Checks", selected: true })).toBeFocused();
+    await expect(page.getByRole("region", { name: "Current task" })).toBeInViewport();
+  });

@@ -53,10 +53,26 @@ test("a control shows the value at the cursor and writes a line", async ({ page 
   await expect.poll(() => scenario(page)).toMatch(/set n2 service-time 5ms\n/);
 
   await seek(page, 4_000_000);
-  await expect(page.locator(".controls .readings")).toContainText(/Load\s*60\/s/);
+  await expect(page.locator(".settings .readings")).toContainText(/Load\s*60\/s/);
   await seek(page, 1_000_000);
   await expect(rate).toHaveAttribute("aria-valuetext", "50");
   await expect(serviceTime).toHaveValue("40");
+});
+
+test("Change parameters is the settings, with the parameters that cannot change on the way", async ({
+  page,
+}) => {
+  await openAt(page, "protocol sharding\nend 10s\n", 999_999);
+  await button(page, "Change parameters").click();
+  const settings = page.getByRole("tabpanel", { name: "Settings" });
+  await expect(button(page, "From now on")).toBeFocused();
+  await expect(page.getByRole("tab", { name: "Controls" })).toHaveCount(0);
+  await settings.getByRole("combobox", { name: "placement" }).selectOption("modulo");
+  await expect.poll(() => scenario(page)).toMatch(/^set placement modulo$/m);
+  await expect(settings.getByRole("slider").first()).toBeVisible();
+  await button(page, "For the whole run").click();
+  await expect(settings.getByRole("slider")).toHaveCount(0);
+  await expect(settings.getByRole("combobox", { name: "placement" })).toHaveValue("modulo");
 });
 
 test("a traced request is shown as collected and as it happened", async ({ page }) => {

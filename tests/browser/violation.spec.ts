@@ -67,7 +67,7 @@ test("the rule can be switched on again", async ({ page }) => {
   await expect.poll(text).toContain("with bug");
 });
 
-test("at the end an unmet expectation is told, and that a line comes too late", async ({
+test("at the end an unmet expectation is told, and an action makes the run longer", async ({
   page,
 }) => {
   await openPage(page);
@@ -80,5 +80,11 @@ test("at the end an unmet expectation is told, and that a line comes too late", 
   await expect(page.locator(".checks .summary")).toContainText("1 test failed");
   await expect(page.getByText("not met at 1.000 s")).toBeInViewport({ ratio: 1 });
   await player(page).evaluate((element: Player) => element.apply("crash n1"));
-  await expect(page.locator(".toast")).toContainText("crash n1 comes after the end of the run");
+  await expect(page.locator(".toast")).toContainText("made the run longer");
+  await expect(page.getByRole("button", { name: /^n1, .*(down|crashed)/ })).toBeVisible();
+  const time = () => player(page).evaluate((element: Player) => element.time);
+  await expect.poll(time).toBeGreaterThan(1_010_000);
+  await page.keyboard.press("Control+z");
+  const scenario = await player(page).evaluate((element: Player) => element.scenario);
+  expect(scenario).toBe("protocol raft\nnodes 3\nend 1s\nexpect no leader\n");
 });

@@ -9,6 +9,7 @@ const LONGEST_MS = 3500;
 export class Glide {
   readonly #lab: HappensBefore;
   #frame: number | undefined;
+  #targetUs = 0;
 
   constructor(lab: HappensBefore) {
     this.#lab = lab;
@@ -22,6 +23,7 @@ export class Glide {
   to(targetUs: number): void {
     const lab = this.#lab;
     this.stop();
+    this.#targetUs = targetUs;
     lab.pause();
     const { session, time: fromUs } = lab;
     const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -49,6 +51,13 @@ export class Glide {
       }
     };
     this.#frame = window.requestAnimationFrame(advance);
+  }
+
+  /** Arrives at once, if it is on its way. */
+  finish(): void {
+    if (!this.isMoving) return;
+    this.stop();
+    this.#lab.seek(this.#targetUs);
   }
 
   stop(): void {

@@ -127,6 +127,7 @@ class LessonGuide implements Guide {
     this.#saveEditedCode();
     this.#reading.follow();
     this.#scrollToStop();
+    this.#keepCardHeight();
   }
 
   outline(): unknown {
@@ -177,7 +178,10 @@ class LessonGuide implements Guide {
       ><span class="summary">${place + 1}/${stops.length}</span>${icons.chevronUp}
     </button>`;
     const title = stop.kind === "opening" ? this.#lesson.title : this.#step.title;
-    const body = html`<div class="card-body ${isPinned ? "" : "roomy"}" tabindex="0">
+    const body = html`<div
+      class="card-body ${isPinned ? "" : "roomy"} for-${stop.kind}"
+      tabindex="0"
+    >
       ${place === 0 && stop.kind !== "task" ? html`<h2 class="card-title">${title}</h2>` : nothing}
       ${this.#stopContent(stop, lab.goals)}
       ${next === undefined && !isPinned ? this.#successTemplate() : nothing}
@@ -229,6 +233,16 @@ class LessonGuide implements Guide {
       ?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
   }
 
+  /** While a stop is current its card does not shrink, because each change lays the picture out anew. */
+  #keepCardHeight(): void {
+    const card = this.#lab.root.querySelector<HTMLElement>(".guide-card:not(.pinned)");
+    if (card === null) return;
+    const key = `${this.#step.title} ${this.#reading.place} ${window.innerWidth}`;
+    if (card.dataset["for"] !== key) card.style.minHeight = "";
+    card.dataset["for"] = key;
+    card.style.minHeight = `${card.offsetHeight}px`;
+  }
+
   #tasksDone(): { done: number; all: number } {
     const lesson = this.#lesson;
     return {
@@ -274,7 +288,6 @@ class LessonGuide implements Guide {
     const isCurrent = place === reading.place;
     const choose = ({ target }: Event): void => {
       const isControl = target instanceof Element && target.closest(CONTROLS) !== null;
-      // Whoever uses a task's hints is working on that task, with the run where it is.
       if (isControl && stop.kind !== "passage") reading.turnTo(place);
       if (isControl || !(window.getSelection()?.isCollapsed ?? true)) return;
       if (!isCurrent || stop.kind === "passage") reading.go(place);

@@ -103,7 +103,7 @@ export class Reading {
     const lab = this.#lab;
     const stop = this.stops[place];
     if (stop === undefined) return;
-    this.#glide.stop();
+    if (momentOf(stop) === undefined) this.#glide.finish();
     this.#moveTo(place);
     lab.uncoverPicture();
     if (stop.kind !== "task") lab.showTab("guide");
@@ -113,9 +113,15 @@ export class Reading {
     this.#remember();
   }
 
-  /** Makes a stop the current one, and leaves the run alone. */
+  /** The reader has used a stop's own controls, such as its hints, which must stay in view. */
   turnTo(place: number): void {
-    if (place !== this.place) this.#moveTo(place);
+    const stop = this.stops[place];
+    if (place === this.place) return;
+    this.#moveTo(place);
+    if (stop?.kind !== "task" || !this.isOpen(stop) || this.#lab.goals.isEdited) return;
+    this.#glide.finish();
+    this.#prepare(stop.task);
+    this.#remember();
   }
 
   skip(): void {
@@ -150,11 +156,11 @@ export class Reading {
       const place = this.stops.findIndex(
         (it) => it.kind === "task" && it.task.goal === latest.goal,
       );
-      if (place >= 0) this.turnTo(this.#withNews(place));
+      if (place >= 0) this.#moveTo(this.#withNews(place));
     }
     const isMoved = lab.time !== seen.timeUs && !this.#glide.isMoving;
     if (isMoved && !isEdited && momentOf(this.stop) !== undefined)
-      this.turnTo(passageAt(this.stops, this.place, lab.time));
+      this.#moveTo(passageAt(this.stops, this.place, lab.time));
   }
 
   /** The first task that is not done, or else the last one; -1 if the step has none. */
@@ -220,6 +226,7 @@ export class Reading {
   }
 
   #moveTo(place: number): void {
+    if (place === this.place) return;
     this.place = place;
     this.#rewoundUs = undefined;
     this.#lab.requestUpdate();

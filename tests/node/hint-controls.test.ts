@@ -1,0 +1,69 @@
+// Every link in a hint of the course names a control that its step really has.
+import { expect, test } from "vitest";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
+import type { Engine as Run } from "../../web/engine/interface.js";
+import { controlOf, givesCommand, hintParts } from "../../web/player/panels/hints.js";
+import type { Control } from "../../web/player/panels/hints.js";
+import { GENERAL_SETTINGS } from "../../web/player/playground/setting-lines.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { codeOf } from "../../web/site/course/saved-code.js";
+
+const Engine = await loadEngine();
+
+function exists(control: Control | undefined, run: Run): boolean {
+  const { parameters, bugs, orders, operations } = run.declaration();
+  const { nodes } = run.describe();
+  switch (control?.kind) {
+    case "set":
+      return parameters.some(({ name }) => name === control.name);
+    case "bug":
+      return bugs.some(({ name }) => name === control.name);
+    case "setting":
+      return [...GENERAL_SETTINGS, "chaos"].includes(control.name);
+    case "menu":
+      return nodes.includes(control.node);
+    case "tell": {
+      const { node, command } = control;
+      const offers = (name: string): boolean =>
+        run.menu(name).some(({ action }) => givesCommand(action, command));
+      const isDeclared = orders.some(({ name }) => name === command);
+      return nodes.some((name) => (node ?? name) === name && (isDeclared || offers(name)));
+    }
+    case "request":
+      return operations.length > 0 && nodes.includes(control.client);
+    case "at":
+      return control.timeUs <= (run.end() ?? Infinity);
+    case "tab":
+      return control.tab !== "code" || codeOf(run.text()) !== "";
+    default:
+      return control !== undefined;
+  }
+}
+
+function missing(text: string, hints: readonly string[]): string[] {
+  const targets = hints.flatMap(hintParts).flatMap(({ target }) => target ?? []);
+  // Creating a run with a program would need the JavaScript engine.
+  if (codeOf(text) !== "") return targets.filter((target) => !target.startsWith("tab "));
+  const run: Run = new Engine(text);
+  const absent = targets.filter((target) => !exists(controlOf(target), run));
+  run.free();
+  return absent;
+}
+
+test("a link to something that the scenario lacks is found", () => {
+  const good = ["set heartbeat", "setting loss", "menu n3", "tell n1 transfer", "at 1s", "compare"];
+  const bad = ["set r", "bug none", "setting heat", "menu n4", "tell leave", "request c1", "at 2s"];
+  const hints = [...good, ...bad, "tab code"].map((target) => `Use [this](${target}) or a[0](b).`);
+  expect(missing("protocol raft\nnodes 3\nend 1s\n", hints)).toEqual([...bad, "tab code"]);
+});
+
+test("every hint's control exists in its step", () => {
+  const absent = lessonsOf(compileCourse().course).flatMap(({ name, steps }) =>
+    steps.flatMap(({ title, text, tasks }) => {
+      const hints = tasks.flatMap((task) => task.hints);
+      return missing(text, hints).map((target) => `${name}, "${title}": ${target}`);
+    }),
+  );
+  expect(absent).toEqual([]);
+});
