@@ -14,6 +14,8 @@ export interface Opening {
   readonly fromHere?: boolean;
   /** Nodes that a hand has moved on the picture. */
   readonly places?: Moved;
+  /** The scenario with goals that this one was made from, which its tasks are judged against. */
+  readonly original?: string;
   /** Digest that the run should have there, those on the way, and the version that says so. */
   readonly made?: { readonly digest: string; readonly way: string; readonly version: string };
 }
@@ -31,3 +33,5 @@ export function textOfChild(element: HTMLElement): string | undefined {
 export function holdsRun(fragment: string): boolean {
   return /^\d+=/.test(fragment);
 }
+
+export const hasGoals = (scenario: string): boolean => /^[ \t]*goal\s/m.test(scenario);

@@ -27,6 +27,9 @@ export interface GoalTemplates {
   list(): TemplateResult;
 }
 
+/** The task that a run answers: a step of the course, as `LESSON/NUMBER`, or a scenario with goals. */
+export type Origin = { readonly step: string } | { readonly text: string };
+
 export interface Guide {
   /** The name of its tab. */
   readonly label: string;
@@ -44,6 +47,8 @@ export interface Guide {
   readonly place?: string;
   /** Replaces the hints and solutions in the scenario's comments. */
   readonly exercise?: Exercise;
+  /** What a link to the run is an answer to. */
+  readonly origin?: Origin;
   content(goals: GoalTemplates): TemplateResult;
   outline?(): unknown;
 }

@@ -5,6 +5,7 @@ import { runsProgram } from "../engine/builds.js";
 import { loadCatalogue } from "../engine/catalogue.js";
 import { Engine, Refused } from "../engine/engine.js";
 import type { CatalogueEntry, Diagnostic, Engine as Simulation } from "../engine/interface.js";
+import { hasGoals } from "../engine/opening.js";
 import type { Opening } from "../engine/opening.js";
 import { chooseFile, isRecording, readRecording, textIn } from "../engine/recording.js";
 import { firstDifference } from "../engine/replay.js";
@@ -13,6 +14,7 @@ import type { Controller } from "./controller.js";
 import type { Dialogs } from "./dialogs/dialogs.js";
 import type { Menus } from "./dialogs/menus.js";
 import type { Toast } from "./dialogs/toast.js";
+import type { Origin } from "./guide.js";
 import { whenFetched } from "./lazy.js";
 import type { SidePanel } from "./panels/side-panel.js";
 import type { Shell } from "./shell.js";
@@ -41,6 +43,9 @@ export class Opener {
   /** Scenarios to start from when there is no run. */
   suggestions: readonly CatalogueEntry[] = [];
 
+  /** The scenario before the user's edits, if it has goals. Otherwise it is empty. */
+  original = "";
+
   readonly #deps: OpenerDeps;
   /** Counts requests, so that a file that is still being read gives way to a later request. */
   #requests = 0;
@@ -49,7 +54,15 @@ export class Opener {
     this.#deps = deps;
   }
 
+  /** The task that the run answers, if any. A scenario without edits is a task, not an answer. */
+  get origin(): Origin | undefined {
+    const { panel, controller } = this.#deps;
+    const isAnswer = this.original !== "" && this.original !== controller.scenario;
+    return panel.guide?.origin ?? (isAnswer ? { text: this.original } : undefined);
+  }
+
   open(text: string, opening: Opening = {}): void {
+    this.original = opening.original ?? (hasGoals(text) ? text : "");
     this.#requests += 1;
     this.recording = undefined;
     this.failure = "";
@@ -85,6 +98,7 @@ export class Opener {
       }
       if (opening.playing) this.#deps.shell.emit("choose", { name: "" });
       this.recording = file;
+      this.original = "";
       this.failure = "";
       this.#deps.replaceRun(recording.text(), opening, recording);
     } catch (error: unknown) {

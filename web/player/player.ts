@@ -12,7 +12,7 @@ import type { Moved } from "../engine/places.js";
 import type { View } from "../engine/view.js";
 import { speakAs } from "../texts/speech.js";
 import type { Controller } from "./controller.js";
-import type { Guide, Link } from "./guide.js";
+import type { Guide, Link, Origin } from "./guide.js";
 import type { Tab } from "./panels/side-panel.js";
 import { createParts } from "./parts.js";
 import type { Parts } from "./parts.js";
@@ -90,6 +90,16 @@ export class HappensBefore extends LitElement {
   /** The file of the run, if it is a recording. */
   get recording(): File | undefined {
     return this.#parts.opener.recording;
+  }
+
+  /** The task that the run answers, if any. */
+  get origin(): Origin | undefined {
+    return this.#parts.opener.origin;
+  }
+
+  /** The scenario before the user's edits, if it has goals. Otherwise it is empty. */
+  get original(): string {
+    return this.#parts.opener.original;
   }
 
   /** The run's digest at the current instant, as 16 hex digits. */

@@ -4,12 +4,13 @@
 import { applyTheme } from "./theme.js";
 import type { Theme } from "./theme.js";
 
+export const STORAGE_PREFIX = "happens-before.";
 const THEMES: readonly Theme[] = ["auto", "light", "dark"];
 
 /** Reads a remembered choice; nothing when there is none or storage is forbidden. */
 export function recall(name: string): string | undefined {
   try {
-    return window.localStorage.getItem(`happens-before.${name}`) ?? undefined;
+    return window.localStorage.getItem(STORAGE_PREFIX + name) ?? undefined;
   } catch {
     return undefined;
   }
@@ -18,7 +19,7 @@ export function recall(name: string): string | undefined {
 /** Remembers a choice where that is possible. */
 export function remember(name: string, value: string): void {
   try {
-    window.localStorage.setItem(`happens-before.${name}`, value);
+    window.localStorage.setItem(STORAGE_PREFIX + name, value);
   } catch {
     // Forbidden here: the choice lasts as long as the page.
   }

@@ -5,7 +5,7 @@
 import * as texts from "#texts";
 import { runsProgram } from "../engine/builds.js";
 import { HERO, loadCatalogue } from "../engine/catalogue.js";
-import { holdsRun } from "../engine/opening.js";
+import { hasGoals, holdsRun } from "../engine/opening.js";
 import type { Opening } from "../engine/opening.js";
 import { unpackPlaces } from "../engine/places.js";
 import type { Guide } from "../player/guide.js";
@@ -88,7 +88,9 @@ async function fetchVisit(
   const served = decoded(fragment.slice(SERVED.length));
   // A test keeps its report beside the run.
   if (isServed && served.startsWith(STORE)) return servedVisit(lab, served);
-  if (kept && (isOwn || holdsRun(fragment))) return ownVisit(lab, kept.text, {});
+  // Someone's answer keeps its guide, which the link supplies.
+  const isOwnWork = isOwn || (holdsRun(fragment) && kept?.original !== "");
+  if (kept && isOwnWork) return ownVisit(lab, kept.text, {});
   if (holdsRun(fragment)) return linkVisit(lab, fragment);
   if (isServed) return servedVisit(lab, served);
   return fragment === "" ? heroVisit() : namedVisit(lab, decoded(fragment));
@@ -101,18 +103,17 @@ async function resumed(visit: Visit, kept: Kept): Promise<Visit> {
   if (scenario === undefined)
     return { ...heroVisit(), notice: texts.firstRunInstead(texts.recordingNotKept) };
   const opening = { timeUs, paceUs, places: unpackPlaces(kept.places), fromHere: true };
-  return { ...visit, scenario, opening, notice: "" };
+  const task = kept.original === "" ? {} : { original: kept.original };
+  return { ...visit, scenario, opening: { ...opening, ...task }, notice: "" };
 }
-
-const GOAL = /^\s*goal\s/m;
 
 /** A scenario from outside the catalogue has no summary, so its overview has little to show unless it
  * has goals. Goals and a program are the point of such a scenario, so they open the panel. */
 export function showSourceUnlessGoals(lab: HappensBefore): void {
-  const hasGoals = GOAL.test(lab.scenario);
+  const hasTasks = hasGoals(lab.scenario);
   const hasProgram = runsProgram(lab.scenario);
-  lab.showTab(hasGoals ? "guide" : hasProgram ? "code" : "scenario");
-  if ((hasGoals || hasProgram) && lab.hasRoomForPanel) lab.togglePanel(true);
+  lab.showTab(hasTasks ? "guide" : hasProgram ? "code" : "scenario");
+  if ((hasTasks || hasProgram) && lab.hasRoomForPanel) lab.togglePanel(true);
 }
 
 function ownVisit(lab: HappensBefore, scenario: string | File, opening: Opening): Visit {
@@ -122,9 +123,13 @@ function ownVisit(lab: HappensBefore, scenario: string | File, opening: Opening)
 async function linkVisit(lab: HappensBefore, fragment: string): Promise<Visit | string> {
   const { BadLink, unpackFragment } = await import("../player/export/share.js");
   try {
-    const { text, timeUs, paceUs, places, digest, way, version } = await unpackFragment(fragment);
-    const made = { digest, way, version };
-    return ownVisit(lab, text, { timeUs, paceUs, places, fromHere: true, made });
+    const { text, origin, timeUs, paceUs, places, ...made } = await unpackFragment(fragment);
+    const opening = { timeUs, paceUs, places, fromHere: true, made };
+    const answer =
+      origin || hasGoals(text)
+        ? await (await import("./answers/guide.js")).answerVisit(lab, text, origin, opening)
+        : undefined;
+    return answer ?? ownVisit(lab, text, opening);
   } catch (error: unknown) {
     if (!(error instanceof BadLink)) throw error;
     return error.message;
@@ -157,7 +162,7 @@ async function namedVisit(lab: HappensBefore, name: string): Promise<Visit> {
   const entry = catalogue.find((known) => known.name === name);
   if (entry) {
     const arrived = (): void => {
-      if (GOAL.test(entry.text)) showSourceUnlessGoals(lab);
+      if (hasGoals(entry.text)) showSourceUnlessGoals(lab);
     };
     return {
       guide: new Overview(lab, name),

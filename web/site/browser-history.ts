@@ -19,6 +19,8 @@ export interface Kept {
   readonly places: string;
   /** The key under which a recording is stored; empty for a scenario. */
   readonly recording: string;
+  /** The user's own task before their edits; empty if there is none, or if a guide supplies it. */
+  readonly original: string;
 }
 
 /** The interval between saves. Browsers allow only a few changes to the history per second. */
@@ -35,7 +37,7 @@ export function keptHere(): Kept | undefined {
 export function readKept(state: unknown): Kept | undefined {
   const fields: Record<string, unknown> =
     typeof state === "object" && state !== null ? { ...state } : {};
-  const { text, timeUs, paceUs, mode, places, recording } = fields;
+  const { text, timeUs, paceUs, mode, places, recording, original } = fields;
   if (typeof text !== "string" || text.trim() === "" || text.length > LONGEST_TEXT)
     return undefined;
   return {
@@ -45,6 +47,7 @@ export function readKept(state: unknown): Kept | undefined {
     mode: mode === "space-time" ? mode : "stage",
     places: typeof places === "string" ? places : "",
     recording: typeof recording === "string" ? recording : "",
+    original: typeof original === "string" ? original : "",
   };
 }
 
@@ -69,7 +72,7 @@ export class BrowserHistory {
   /** Saves at once. Call this before another entry becomes the current one. */
   save(): void {
     this.cancelSave();
-    const { session, scenario, time, clock, mode, hidden, places } = this.#player;
+    const { session, scenario, time, clock, mode, hidden, places, guide, original } = this.#player;
     if (hidden || session === undefined) return;
     const recording = this.#recordingKept();
     if (recording === undefined) return;
@@ -80,6 +83,7 @@ export class BrowserHistory {
       mode,
       places: packPlaces(places),
       recording,
+      original: guide?.origin ? "" : original,
     };
     try {
       window.history.replaceState(kept, "");

@@ -29,9 +29,10 @@ export class EditedAddress {
 
   /** Updates the address if the scenario has changed. It adds no entry to the browser's history. */
   async follow(): Promise<void> {
-    const { scenario: text, recording } = this.#player;
+    const { scenario: text, recording, guide } = this.#player;
     const { href, hash, pathname, search } = window.location;
-    const isReplaceable = REPLACEABLE.test(hash.slice(1)) || holdsRun(hash.slice(1));
+    // The link to someone's answer must not take on the viewer's edits.
+    const isReplaceable = !guide?.origin && (REPLACEABLE.test(hash.slice(1)) || holdsRun(hash.slice(1)));
     if (text === this.#linked || recording !== undefined || !isReplaceable) return;
     this.#linked = text;
     try {
@@ -47,13 +48,14 @@ export class EditedAddress {
 
   /** A link's fragment; empty if the scenario is too long for one. */
   async #pack(text: string): Promise<string> {
-    const { digest, time: timeUs, places } = this.#player;
+    const { digest, time: timeUs, places, origin } = this.#player;
     const { LONGEST_FRAGMENT, packFragment } = await import("../player/export/share.js");
     const fragment = await packFragment({
       text,
       timeUs,
       digest,
       places,
+      origin,
       version: Engine.version(),
     });
     return fragment.length > LONGEST_FRAGMENT ? "" : fragment;

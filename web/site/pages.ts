@@ -29,6 +29,7 @@ const MODULES: Record<PageName, () => Promise<PageModule>> = {
   glossary: () => import("./pages/glossary.js"),
   about: () => import("./pages/about.js"),
   playlist: () => import("./pages/playlist.js"),
+  teachers: () => import("./pages/teachers.js"),
 };
 
 export class Pages {

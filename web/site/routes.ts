@@ -2,9 +2,11 @@
 
 /** The address of the history checker. */
 export const HISTORY = "history";
-const PAGES = ["course", "scenarios", "glossary", "about", "playlist"] as const;
+const PAGES = ["course", "scenarios", "glossary", "about", "playlist", "teachers"] as const;
 /** The name of the scenario in which users write their own node. */
 export const OWN_NODE = "own-node";
+/** The detail of the course page's address that opens its export form. No lesson has this name. */
+export const EXPORT = "export";
 const PLAYLIST = "playlist=";
 
 export type PageName = (typeof PAGES)[number];
@@ -25,7 +27,7 @@ export function routeOf(hash: string): Route {
   const fragment = hash.replace(/^#\/?/, "");
   const [first = "", second = "", third = ""] = fragment.split("/");
   if (hash === `#${HISTORY}`) return { kind: "history" };
-  if (first === "course" && second !== "")
+  if (first === "course" && second !== "" && second !== EXPORT)
     return { kind: "lesson", name: decoded(second), place: placeOf(third) };
   if (first.startsWith(PLAYLIST))
     return { kind: "playlist", packed: first.slice(PLAYLIST.length), place: placeOf(second) };

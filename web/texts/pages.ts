@@ -2,8 +2,11 @@
 // only. Each file is bundled with the code that uses it.
 
 export * from "./pages/about.js";
+export * from "./pages/answers.js";
 export * from "./pages/course.js";
 export * from "./pages/gallery.js";
 export * from "./pages/glossary.js";
 export * from "./pages/playlist.js";
+export * from "./pages/progress.js";
+export * from "./pages/teachers.js";
 export * from "./pages/test-report.js";

@@ -17,6 +17,7 @@ import { cargoTest, embedTags } from "./snippets.js";
 import { Camera, pngFile, svgFile } from "./image.js";
 import { exportStyles } from "./styles.js";
 import type { CurrentRun } from "../current-run.js";
+import type { Opener } from "../opener.js";
 import type { Shell } from "../shell.js";
 import type { Drawings } from "../stage/drawings.js";
 import type { Views } from "../views.js";
@@ -26,6 +27,7 @@ export interface ExportDeps {
   readonly run: CurrentRun;
   readonly drawings: Drawings;
   readonly views: Views;
+  readonly opener: Pick<Opener, "origin">;
 }
 
 /** The offline page has no site around it, so it offers no link, embed code or further offline
@@ -40,6 +42,8 @@ export class ExportDialog {
   readonly #session: Session;
   readonly #film: FilmForm;
   #link: string | undefined = "";
+  /** Someone who edits a task of their own shares it as a new task instead. */
+  #isAnswer = true;
   #status = "";
   /** The HTML of the embed preview; empty while the preview is hidden. */
   #preview = "";
@@ -54,8 +58,12 @@ export class ExportDialog {
   /** Creates the share link. */
   async start(): Promise<void> {
     if (IS_OFFLINE_PAGE) return;
-    this.#link = await linkOf(this.#session, this.#deps.drawings.places, this.#deps.shell.lab);
-    this.#deps.shell.requestUpdate();
+    const { drawings, shell, opener } = this.#deps;
+    const isAnswer = this.#isAnswer;
+    const origin = isAnswer ? opener.origin : undefined;
+    const link = await linkOf(this.#session, drawings.places, shell.lab, origin);
+    if (isAnswer === this.#isAnswer) this.#link = link;
+    shell.requestUpdate();
   }
 
   /** Cancels the animation that is being created, if any. */
@@ -75,6 +83,7 @@ export class ExportDialog {
     if (this.#link === undefined) {
       return html`<section class="take" aria-label=${texts.linkHeading}>
         <p role="alert">${texts.linkTooLong}</p>
+        ${this.#answerTemplate()}
         <div class="dialog-tools">${this.#saveText(true)}</div>
       </section>`;
     }
@@ -82,6 +91,7 @@ export class ExportDialog {
     return html`<section class="take" aria-label=${texts.linkHeading}>
       <h3>${texts.aLink}</h3>
       <p>${texts.linkExplained} ${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : nothing}</p>
+      ${this.#answerTemplate()}
       <input
         class="link-field mono"
         aria-label=${texts.linkOfThisRun}
@@ -102,6 +112,20 @@ export class ExportDialog {
         ${this.#saveText(false)}
       </div>
     </section>`;
+  }
+
+  #answerTemplate(): TemplateResult | typeof nothing {
+    const { origin } = this.#deps.opener;
+    if (origin === undefined) return nothing;
+    if ("step" in origin) return html`<p>${texts.linkIsAnswer}</p>`;
+    const toggle = (): void => {
+      this.#isAnswer = !this.#isAnswer;
+      this.#link = "";
+      void this.start();
+    };
+    return html`<p>
+      <label><input type="checkbox" .checked=${this.#isAnswer} @change=${toggle} /> ${texts.shareAsAnswer}</label>
+    </p>`;
   }
 
   #textTemplate(): TemplateResult {

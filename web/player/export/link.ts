@@ -5,6 +5,7 @@ import { Engine } from "../../engine/engine.js";
 import type { Moved } from "../../engine/places.js";
 import { digestsOnTheWay } from "../../engine/replay.js";
 import type { Session } from "../../engine/session.js";
+import type { Origin } from "../guide.js";
 import { LONGEST_FRAGMENT, packFragment } from "./share.js";
 
 /** A run with more events than this is not replayed to compute its intermediate digests. */
@@ -16,6 +17,7 @@ export async function linkOf(
   session: Session,
   places: Moved,
   inLab: boolean,
+  origin: Origin | undefined,
 ): Promise<string | undefined> {
   const fragment = await packFragment({
     text: session.text,
@@ -25,6 +27,7 @@ export async function linkOf(
     version: Engine.version(),
     way: await wayOf(session),
     places,
+    origin,
   });
   if (fragment.length > LONGEST_FRAGMENT) return undefined;
   return `${inLab ? (window.location.href.split("#", 1)[0] ?? "") : playground()}#${fragment}`;

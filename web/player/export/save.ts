@@ -2,6 +2,7 @@
 
 import * as texts from "#texts";
 import type { ExportForm } from "../../engine/interface.js";
+import { download } from "../../shared/download.js";
 import type { CurrentRun } from "../current-run.js";
 
 /** The formats for other tools. `name` is for the dialog and `label` for the command palette. */
@@ -32,9 +33,6 @@ export const exportForms = (): readonly {
   },
 ];
 
-/** Safari reads the blob some time after the click, so its URL must stay valid for a while. */
-const READ_WITHIN_MS = 60_000;
-
 /** Saves a file named after the run's title. Returns a message for the user. */
 export function saveRun(run: CurrentRun, content: BlobPart, extension: string): string {
   const title = run.view?.description.title ?? "";
@@ -43,12 +41,9 @@ export function saveRun(run: CurrentRun, content: BlobPart, extension: string): 
     .replaceAll(/[^a-z0-9]+/g, "-")
     .replaceAll(/^-|-$/g, "");
   const file = content instanceof Blob ? content : new Blob([content], { type: "text/plain" });
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(file);
-  link.download = `${name === "" ? "run" : name}.${extension}`;
-  link.click();
-  window.setTimeout(() => URL.revokeObjectURL(link.href), READ_WITHIN_MS);
-  return texts.savedAs(link.download);
+  const fileName = `${name === "" ? "run" : name}.${extension}`;
+  download(file, fileName);
+  return texts.savedAs(fileName);
 }
 
 /** Saves the run up to the current instant in another tool's format. Returns a message for the

@@ -4,6 +4,7 @@
 import * as texts from "#texts";
 import { packPlaces, unpackPlaces } from "../../engine/places.js";
 import type { Moved } from "../../engine/places.js";
+import type { Origin } from "../guide.js";
 
 /** What a link carries. */
 export interface Shared {
@@ -21,6 +22,8 @@ export interface Shared {
   way: string;
   /** The nodes that the user has moved. */
   places: Moved;
+  /** The task that the scenario answers, if it is an answer. */
+  origin?: Origin | undefined;
 }
 
 /** Why a fragment cannot be opened, in words for the visitor. */
@@ -36,13 +39,15 @@ type Carried = Pick<Shared, "text" | "timeUs" | "digest"> & Partial<Shared>;
 
 /** The fragment, without its `#`. */
 export async function packFragment(shared: Carried): Promise<string> {
-  const { text, timeUs, paceUs = 0, digest, version = "", way = "", places } = shared;
+  const { text, timeUs, paceUs = 0, digest, version = "", way = "", places, origin } = shared;
   const packed = await packText(text);
   const fields = [`t=${Math.round(timeUs)}`];
   if (paceUs > 0) fields.push(`p=${Math.round(paceUs)}`);
   if (places?.size) fields.push(`n=${packPlaces(places)}`);
   fields.push(`d=${digest}`, `v=${encodeURIComponent(version)}`);
   if (way !== "") fields.push(`w=${way}`);
+  if (origin && "step" in origin) fields.push(`a=${encodeURIComponent(origin.step)}`);
+  if (origin && "text" in origin) fields.push(`o=${await packText(origin.text)}`);
   return `${PREFIX}${packed}&${fields.join("&")}`;
 }
 
@@ -61,7 +66,14 @@ export async function unpackFragment(fragment: string): Promise<Shared> {
     version: fields.get("v") ?? "",
     way: /^[0-9a-f]+$/.exec(fields.get("w") ?? "")?.[0] ?? "",
     places: unpackPlaces(fields.get("n") ?? ""),
+    ...(await originIn(fields)),
   };
+}
+
+async function originIn(fields: URLSearchParams): Promise<{ origin?: Origin }> {
+  const [step, original] = [fields.get("a"), fields.get("o")];
+  if (step) return { origin: { step } };
+  return original ? { origin: { text: await unpackText(original) } } : {};
 }
 
 /** Compresses a text into characters that an address can hold. */

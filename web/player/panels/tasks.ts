@@ -137,7 +137,7 @@ const SETTINGS = [
 ];
 
 /** The words that name a setting which a scenario can have only once, such as `set n3 pre-vote`. */
-function settingOf(line: string): string | undefined {
+export function settingOf(line: string): string | undefined {
   const words = line.trim().replaceAll(/\s+/g, " ");
   return SETTINGS.map((setting) => setting.exec(words)?.[0]).find(Boolean);
 }

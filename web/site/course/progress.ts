@@ -1,9 +1,11 @@
 // The reader's answers and completed tasks. They stay in this browser, or last only as long as the
 // page where storage is forbidden.
 
+import { taskKeys } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
-import { proofOf } from "./proof.js";
-import { readJson, write } from "./store.js";
+import { proofOf, readProof } from "./proof.js";
+import type { Proof } from "./proof.js";
+import { erase, readJson, write } from "./store.js";
 
 const STORAGE_KEY = "course";
 
@@ -18,9 +20,13 @@ export interface Solved {
   readonly usedSolution: boolean;
 }
 
-// Keys hold words, not positions, so that progress survives when lessons are reordered.
-const taskKey = (lesson: Lesson, step: Step, goal: string): string =>
-  `${lesson.name}/${step.title}/${goal}`;
+const proofKey = (taskKey: string): string => `proof.${taskKey}`;
+
+/** The index of the prediction's option that has these words, or once had them; or -1. */
+export function optionCalled({ prediction }: Lesson, words: string): number {
+  const present = prediction?.options.indexOf(words) ?? -1;
+  return present >= 0 ? present : (prediction?.was.findIndex((was) => was.includes(words)) ?? -1);
+}
 
 class Progress {
   #entries = stored();
@@ -40,25 +46,34 @@ class Progress {
   }
 
   hasTask(lesson: Lesson, step: Step, goal: string): boolean {
-    return this.#entries.has(taskKey(lesson, step, goal));
+    return taskKeys(lesson, step, goal).some((key) => this.#entries.has(key));
   }
 
   addTask(lesson: Lesson, step: Step, goal: string, solved?: Solved): void {
-    const key = taskKey(lesson, step, goal);
-    if (solved?.usedSolution && this.hasTask(lesson, step, goal)) return;
+    const proof = solved && proofOf(step.text, solved.scenario, solved.usedSolution);
+    this.addProof(lesson, step, goal, proof);
+  }
+
+  /** Marks a task as done. Only an answer of the learner's own replaces what is known about it. */
+  addProof(lesson: Lesson, step: Step, goal: string, proof: Proof | undefined): void {
+    if (this.hasTask(lesson, step, goal) && (proof === undefined || proof.usedSolution)) return;
+    const [key] = taskKeys(lesson, step, goal);
     this.#entries.set(key, "");
     this.#save();
-    if (solved)
-      write(
-        `proof.${key}`,
-        JSON.stringify(proofOf(step.text, solved.scenario, solved.usedSolution)),
-      );
+    // Each proof has a key of its own, so that a full store cannot take the ticks with it.
+    if (proof) write(proofKey(key), JSON.stringify(proof));
+    else erase(proofKey(key));
+  }
+
+  /** How a task was done. Progress from before proofs were kept has none. */
+  proofOf(lesson: Lesson, step: Step, goal: string): Proof | undefined {
+    const key = taskKeys(lesson, step, goal).find((it) => this.#entries.has(it));
+    return key === undefined ? undefined : readProof(readJson(proofKey(key)));
   }
 
   /** Whether the task has only ever been done with "Run the solution". */
   usedSolution(lesson: Lesson, step: Step, goal: string): boolean {
-    const proof = readJson(`proof.${taskKey(lesson, step, goal)}`);
-    return this.hasTask(lesson, step, goal) && Reflect.get(Object(proof), "usedSolution") === true;
+    return this.proofOf(lesson, step, goal)?.usedSolution ?? false;
   }
 
   tasksDone(lesson: Lesson, step: Step): number {
@@ -74,8 +89,8 @@ class Progress {
   }
 
   /** The index of the option that the reader predicted, or -1. */
-  answerTo({ name, prediction }: Lesson): number {
-    return prediction?.options.indexOf(this.#entries.get(name) ?? "") ?? -1;
+  answerTo(lesson: Lesson): number {
+    return optionCalled(lesson, this.#entries.get(lesson.name) ?? "");
   }
 
   answer({ name }: Lesson, option: string): void {
@@ -91,6 +106,7 @@ class Progress {
   }
 
   reset(): void {
+    for (const key of this.#entries.keys()) erase(proofKey(key));
     this.#entries.clear();
     this.#save();
   }

@@ -2,6 +2,7 @@
 // The patch ignores all prose, so it still applies once captions, goals or hints have been reworded.
 
 import { isProgramLine, programOf } from "../../player/code/program.js";
+import { settingOf } from "../../player/panels/tasks.js";
 
 export interface Proof {
   /** Lines as in a unified diff: "+" adds one, "-" removes one, and " " says where. */
@@ -13,14 +14,13 @@ export interface Proof {
 }
 
 const STRING_OR_COMMENT = /("(?:[^"\\]|\\.)*"|“[^”]*”)|(?:#|\/\/)(?!\d).*/g;
-/** The title, captions and expectations, which have no effect on a run. */
-const PROSE = /^(?:(?:scenario|expect)\s|(?:at|when)\s[^"“]*\b(?:say\s+["“]|expect\s))/;
+const CAPTION_OR_EXPECTATION = /^\s*(?:expect\s|(?:at|when)\s[^"“]*\bsay\s+["“])/;
+const TITLE = /^\s*scenario\s/;
 
 /** A line without its comment; empty if it has no effect on the run. */
 function essenceOf(line: string): string {
-  if (isProgramLine(line)) return "";
-  const code = line.replace(STRING_OR_COMMENT, "$1").trim();
-  return PROSE.test(code) ? "" : code;
+  if (isProgramLine(line) || CAPTION_OR_EXPECTATION.test(line) || TITLE.test(line)) return "";
+  return line.replace(STRING_OR_COMMENT, "$1").trim();
 }
 
 const essentialLines = (text: string): string[] =>
@@ -43,12 +43,60 @@ function patchBetween(before: readonly string[], after: readonly string[]): stri
       diff.push(`+${line}`);
       continue;
     }
-    diff.push(...before.slice(next, place).map((gone) => `-${gone}`), ` ${line}`);
+    diff.push(...before.slice(next, place).map((gone) => `-${gone}`));
+    // A goal's words may change, so it is no landmark.
+    if (!line.startsWith("goal ")) diff.push(` ${line}`);
     next = place + 1;
   }
   diff.push(...before.slice(next).map((gone) => `-${gone}`));
   const isRepeated = (line: string): boolean => before.indexOf(line) !== before.lastIndexOf(line);
   const isNeeded = (entry: string, place: number): boolean =>
-    !entry.startsWith(" ") || isRepeated(entry.slice(1)) || /^\+/.test(diff[place + 1] ?? "");
+    !entry.startsWith(" ") || isRepeated(entry.slice(1)) || (diff[place + 1] ?? "").startsWith("+");
   return diff.some((entry) => !entry.startsWith(" ")) ? diff.filter(isNeeded) : [];
+}
+
+export const changesNothing = ({ patch, program }: Proof): boolean =>
+  patch.length === 0 && program === undefined;
+
+/** The scenario that a proof stands for, given the step's scenario as it is now. */
+export function scenarioOf(original: string, proof: Proof): string {
+  if (changesNothing(proof)) return original;
+  const { patch, program } = proof;
+  const added = patch.filter((entry) => entry.startsWith("+"));
+  // A setting can appear only once, and the step's own value may have changed since.
+  const settings = new Set(added.flatMap((entry) => settingOf(entry.slice(1)) ?? []));
+  const isKept = (line: string): boolean =>
+    !CAPTION_OR_EXPECTATION.test(line) && (program === undefined || !isProgramLine(line));
+  const lines = original.trimEnd().split(/\r?\n/).filter(isKept);
+  const essences = lines.map(essenceOf);
+  const result: string[] = [];
+  let next = 0;
+  const copyUpTo = (end: number): void => {
+    result.push(...lines.slice(next, end).filter((line) => !settings.has(settingOf(line) ?? "")));
+    next = end;
+  };
+  for (const entry of patch) {
+    const line = entry.slice(1);
+    if (entry.startsWith("+")) {
+      result.push(line);
+      continue;
+    }
+    const place = essences.indexOf(line, next);
+    if (place < 0) continue;
+    copyUpTo(entry.startsWith("-") ? place : place + 1);
+    next = place + 1;
+  }
+  copyUpTo(lines.length);
+  const code = program?.split("\n").map((line) => (line === "" ? "|" : `| ${line}`)) ?? [];
+  return `${[...result, ...code].join("\n")}\n`;
+}
+
+/** The proof in a JSON value, or undefined if it is not one. */
+export function readProof(value: unknown): Proof | undefined {
+  const { patch, program, usedSolution }: Record<string, unknown> = { ...Object(value) };
+  if (!Array.isArray(patch) || typeof usedSolution !== "boolean") return undefined;
+  if (!patch.every((entry): entry is string => typeof entry === "string" && /^[-+ ]./.test(entry)))
+    return undefined;
+  if (program === undefined) return { patch, usedSolution };
+  return typeof program === "string" ? { patch, program, usedSolution } : undefined;
 }

@@ -2,30 +2,32 @@
 // only as long as the page where storage is forbidden.
 
 import { programOf } from "../../player/code/program.js";
-import { recall, remember } from "../../shared/theme-choice.js";
+import { stepKeys } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
-
-/** What storage has refused to keep. */
-const unstored = new Map<string, string>();
-
-const keyOf = (lesson: Lesson, step: Step): string => `code.${lesson.name}/${step.title}`;
+import { read, write } from "./store.js";
 
 /** The program in a scenario; empty if it has none. */
 export const codeOf = (text: string): string => programOf(text).source.trimEnd();
 
+/** The code that is saved for this very step, under its present title or a former one. */
+export const codeOfStep = (lesson: Lesson, step: Step): string | undefined =>
+  stepKeys(lesson, step)
+    .map((key) => read(`code.${key}`))
+    .find(Boolean);
+
+export function setCodeOfStep(lesson: Lesson, step: Step, code: string): void {
+  write(`code.${stepKeys(lesson, step)[0]}`, code);
+}
+
 /** The reader's code for this step, or else for the nearest step before it. */
 export function savedCode(lesson: Lesson, step: Step): string | undefined {
   if (codeOf(step.text) === "") return undefined;
-  const keys = lesson.steps.slice(0, lesson.steps.indexOf(step) + 1).map((it) => keyOf(lesson, it));
-  return keys.map((key) => unstored.get(key) ?? recall(key)).findLast(Boolean);
+  const steps = lesson.steps.slice(0, lesson.steps.indexOf(step) + 1);
+  return steps.map((it) => codeOfStep(lesson, it)).findLast(Boolean);
 }
 
 /** Saves a program, unless it is one of the step's own: those must not replace the reader's work. */
 export function saveCode(lesson: Lesson, step: Step, code: string): void {
   const given = ["", codeOf(step.text), ...step.tasks.map(({ program }) => program?.trimEnd())];
-  if (given.includes(code)) return;
-  const key = keyOf(lesson, step);
-  remember(key, code);
-  if (recall(key) === code) unstored.delete(key);
-  else unstored.set(key, code);
+  if (!given.includes(code)) setCodeOfStep(lesson, step, code);
 }

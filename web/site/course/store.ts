@@ -1,28 +1,26 @@
 // Where the learner's work is kept: the browser's storage, or memory for whatever that refuses.
 
-import { recall, remember } from "../../shared/theme-choice.js";
+import { recall, remember, STORAGE_PREFIX } from "../../shared/theme-choice.js";
+import { warnOfUnstoredWork } from "./storage-warning.js";
 
 /** What storage has refused to keep, because it is full or forbidden. */
 const unstored = new Map<string, string>();
-let refused: (() => void) | undefined;
 
 export const read = (key: string): string | undefined => unstored.get(key) ?? recall(key);
 
 export function write(key: string, value: string): void {
   remember(key, value);
-  if ((recall(key) ?? "") === value) {
+  if (recall(key) === value) {
     unstored.delete(key);
     return;
   }
   unstored.set(key, value);
-  refused?.();
+  warnOfUnstoredWork();
 }
 
-/** Whether some work will be gone once the page closes. */
-export const hasUnstoredWork = (): boolean => unstored.size > 0;
-
-export function whenRefused(listener: () => void): void {
-  refused = listener;
+export function erase(key: string): void {
+  unstored.delete(key);
+  if (recall(key) !== undefined) window.localStorage.removeItem(STORAGE_PREFIX + key);
 }
 
 /** The stored JSON value, or undefined if there is none or it is damaged. */

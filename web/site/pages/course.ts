@@ -9,12 +9,14 @@ import { loadCourse } from "../course/load.js";
 import type { Chapter, Lesson } from "../course/model.js";
 import { progress } from "../course/progress.js";
 import type { Page, PageHost } from "../pages.js";
-import { lessonAddress } from "../routes.js";
+import { EXPORT, lessonAddress, pageAddress } from "../routes.js";
 import { pageTemplate } from "./layout.js";
+import { Transfer } from "./transfer.js";
 
 export async function createPage(host: PageHost): Promise<Page> {
   const course = await loadCourse();
   const lessons = lessonsOf(course);
+  const transfer = new Transfer(host, lessons);
   let isConfirming = false;
   const confirm = (wanted: boolean): void => {
     isConfirming = wanted;
@@ -46,9 +48,17 @@ export async function createPage(host: PageHost): Promise<Page> {
         <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
       </div>
       <p class="reset dim">${progress.isEmpty ? texts.progressIsLocal : resetTemplate()}</p>
+      <p class="course-tools">
+        ${transfer.buttons()} <a href=${pageAddress("teachers")}>${texts.forTeachers}</a>
+      </p>
+      ${transfer.template()}
       <div class="course-chapters">${course.chapters.map(chapterTemplate)}</div>`;
   };
-  return { title: texts.courseHeading, template: () => pageTemplate("course", template()) };
+  return {
+    title: texts.courseHeading,
+    target: host.detail === EXPORT ? ".transfer input" : undefined,
+    template: () => pageTemplate("course", template()),
+  };
 }
 
 function startTemplate(lesson: Lesson | undefined): TemplateResult {

@@ -47,3 +47,18 @@ export function jumpTo(heading: HTMLElement | null | undefined): void {
   heading?.scrollIntoView();
   heading?.focus({ preventScroll: true });
 }
+
+/** A button that lets the user choose files. `kind` is its CSS class. */
+export function fileButton(
+  kind: string,
+  label: string,
+  multiple: boolean,
+  chosen: (files: readonly File[]) => void,
+): TemplateResult {
+  const choose = (): void => {
+    const input = Object.assign(document.createElement("input"), { type: "file", multiple });
+    input.addEventListener("change", () => chosen([...(input.files ?? [])]));
+    input.click();
+  };
+  return html`<button class=${kind} @click=${choose}>${label}</button>`;
+}

@@ -94,10 +94,10 @@ class Search {
       const results = this.#index.search(query, options);
       whole = results.map(({ id, score }) => ({ id: Number(id), score, missing: 0 }));
     }
-    const hasScenario = whole.some(({ id }) => this.#documents[id]?.subject.kind === "scenario");
+    const scenarios = whole.filter(({ id }) => this.#documents[id]?.subject.kind === "scenario");
     const isClose = ({ id, missing }: Match): boolean =>
       2 * missing <= ideas.length && !whole.some((match) => match.id === id);
-    const close = hasScenario ? [] : matches.filter(isClose);
+    const close = scenarios.length === 0 ? matches.filter(isClose) : [];
     return { found: this.#ranked([...whole, ...close], query), isPartial: close.length > 0 };
   }
 

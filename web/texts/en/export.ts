@@ -23,6 +23,10 @@ export const linkTooLong = "This scenario is too long for a link. Save it as a f
 export const aLink = "Link";
 export const linkExplained =
   "The link opens this exact run, paused at this moment. Nothing is uploaded, because the link itself contains the scenario.";
+export const linkIsAnswer =
+  "Whoever opens it sees what you changed in this step, and which of its tasks that solves.";
+export const shareAsAnswer =
+  "Share it as an answer, which shows what I changed in the task. Clear this to share a new task.";
 export const linkOfThisRun = "Link to this run";
 export const copyTheLink = "Copy the link";
 export const linkCopied = "The link was copied to the clipboard.";

@@ -1,7 +1,7 @@
 # chapter: A shop under load
 # position: 4700
 # summary: Two web servers serve pages and checkouts from a database and two other services.
-# keywords: shop, microservices, e-commerce, service dependencies, worker pool, load
+# keywords: shop, microservices, e-commerce, service dependencies, worker pool, load, web application, app server, database, cache, system design
 # digest: 1cb48b3b883a29d7 (world 3, shop 2)
 
 scenario "A shop on a good day"

@@ -1,0 +1,50 @@
+// Finds the step of the course that a shared scenario answers.
+
+import { tasksIn } from "../../player/panels/tasks.js";
+import type { Task } from "../../player/panels/tasks.js";
+import type { Lesson, Step } from "../course/model.js";
+import { changesNothing, proofOf } from "../course/proof.js";
+
+export interface CourseStep {
+  readonly lesson: Lesson;
+  readonly step: Step;
+}
+
+/** How a link names a step. */
+export const stepName = (lesson: Lesson, step: Step): string =>
+  `${lesson.name}/${lesson.steps.indexOf(step) + 1}`;
+
+const stepsOf = (lessons: readonly Lesson[]): CourseStep[] =>
+  lessons.flatMap((lesson) => lesson.steps.map((step) => ({ lesson, step })));
+
+export const stepCalled = (lessons: readonly Lesson[], name: string): CourseStep | undefined =>
+  stepsOf(lessons).find(({ lesson, step }) => stepName(lesson, step) === name);
+
+const taskCalled = ({ tasks }: Step, words: string): Task | undefined =>
+  tasks.find(({ goal }) => goal === words) ??
+  tasks.find(({ was }) => was.some((name) => name.endsWith(`/${words}`)));
+
+/** For a link that names no task, as older links do: the closest step that has all of its goals.
+ * A scenario that equals its step is a task that someone has passed on, and not an answer. */
+export function stepAnsweredBy(lessons: readonly Lesson[], scenario: string): CourseStep | undefined {
+  const goals = tasksIn(scenario).map(({ goal }) => goal);
+  const [closest] = stepsOf(lessons)
+    .filter(({ step }) => goals.length > 0 && goals.every((goal) => taskCalled(step, goal)))
+    .map((found) => {
+      const proof = proofOf(found.step.text, withPresentGoals(scenario, found.step), false);
+      return { found, proof };
+    })
+    .toSorted((a, b) => a.proof.patch.length - b.proof.patch.length);
+  return closest && !changesNothing(closest.proof) ? closest.found : undefined;
+}
+
+/** The scenario with the words that its goals have now. Their conditions stay as they are. */
+export function withPresentGoals(scenario: string, step: Step): string {
+  const lines = scenario.split("\n");
+  for (const { goal, line } of tasksIn(scenario)) {
+    const present = taskCalled(step, goal)?.goal ?? goal;
+    const reworded = lines[line - 1]?.replace(/"(?:[^"\\]|\\.)*"/, () => JSON.stringify(present));
+    if (present !== goal && reworded) lines[line - 1] = reworded;
+  }
+  return lines.join("\n");
+}

@@ -1,0 +1,38 @@
+// Matches the tasks in a progress file with those of this site's course.
+
+import type { Task } from "../../player/panels/tasks.js";
+import { taskKeys } from "./keys.js";
+import type { Lesson, Step } from "./model.js";
+import type { ProgressFile } from "./progress-file.js";
+import type { Proof } from "./proof.js";
+
+export interface CourseTask {
+  readonly lesson: Lesson;
+  readonly step: Step;
+  readonly task: Task;
+}
+
+/** A task that a file lists as done. */
+export interface Claim extends CourseTask {
+  readonly proof: Proof | undefined;
+}
+
+export const tasksOf = (lessons: readonly Lesson[]): CourseTask[] =>
+  lessons.flatMap((lesson) =>
+    lesson.steps.flatMap((step) => step.tasks.map((task) => ({ lesson, step, task }))),
+  );
+
+/** The file's claims, and how many of its tasks are not in these lessons. */
+export function claimsIn(
+  file: ProgressFile,
+  lessons: readonly Lesson[],
+): { claims: Claim[]; unknown: number } {
+  const unknown = new Set(file.tasks.keys());
+  const claims = tasksOf(lessons).flatMap((known) => {
+    const keys = taskKeys(known.lesson, known.step, known.task.goal);
+    for (const key of keys) unknown.delete(key);
+    const key = keys.find((it) => file.tasks.has(it));
+    return key === undefined ? [] : { ...known, proof: file.tasks.get(key) ?? undefined };
+  });
+  return { claims, unknown: unknown.size };
+}

@@ -1,0 +1,126 @@
+// The file that holds a learner's progress and code. Its format is in docs/teaching.md.
+
+import * as texts from "../../texts/pages.js";
+import { readProof } from "./proof.js";
+import type { Proof } from "./proof.js";
+
+export interface ProgressFile {
+  readonly name: string;
+  /** When it was exported, in ISO 8601; may be empty. */
+  readonly exported: string;
+  /** The words of the chosen option, by lesson. */
+  readonly predictions: ReadonlyMap<string, string>;
+  /** The completed tasks, by key. Those done before proofs were kept have none. */
+  readonly tasks: ReadonlyMap<string, Proof | null>;
+  /** Programs, by the step's key. */
+  readonly code: ReadonlyMap<string, string>;
+}
+
+/** Why a file cannot be used, in words for the user. */
+export class BadFile extends Error {}
+
+const FORMAT = "happens-before progress";
+const VERSION = 1;
+/** More than a browser's storage can hold. */
+const LARGEST_MB = 10;
+const MOST_ENTRIES = 10_000;
+/** As for the scenario in a link. */
+const LONGEST_TEXT = 400_000;
+export const LONGEST_NAME = 100;
+const LONGEST_QUOTE = 80;
+
+export function progressText({ name, exported, predictions, tasks, code }: ProgressFile): string {
+  const file = {
+    format: FORMAT,
+    version: VERSION,
+    name,
+    exported,
+    predictions: Object.fromEntries(predictions),
+    tasks: Object.fromEntries(tasks),
+    code: Object.fromEntries(code),
+  };
+  return `${JSON.stringify(file, undefined, 2)}\n`;
+}
+
+/** Throws `BadFile`, whose message names the file and the cause. */
+export async function readProgressFile(file: File): Promise<ProgressFile> {
+  try {
+    if (file.size > LARGEST_MB * 1e6) throw new BadFile(texts.fileTooLarge(LARGEST_MB));
+    return progressIn(decoded(new Uint8Array(await file.arrayBuffer())));
+  } catch (error: unknown) {
+    const cause = error instanceof BadFile ? error.message : texts.fileUnreadable;
+    throw new BadFile(texts.badFile(file.name, cause));
+  }
+}
+
+/** JSON begins with an ASCII character, so UTF-16 shows in the first two bytes even without a BOM. */
+function decoded(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
+  const isBig = (first === 0xfe && second === 0xff) || first === 0;
+  const encoding = isLittle ? "utf-16le" : isBig ? "utf-16be" : "utf-8";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    const isOurs = new TextDecoder().decode(bytes).includes(FORMAT);
+    throw new BadFile(isOurs ? texts.fileNotUnicode : texts.notAProgressFile);
+  }
+}
+
+function progressIn(text: string): ProgressFile {
+  const { format, version, name, exported, predictions, tasks, code } = fieldsOf(text);
+  if (format !== FORMAT) throw new BadFile(texts.notAProgressFile);
+  if (typeof version === "number" && version > VERSION) throw new BadFile(texts.fileIsNewer);
+  if (version !== VERSION) throw new BadFile(texts.badField("version"));
+  if (typeof name !== "string" || name.length > LONGEST_NAME)
+    throw new BadFile(texts.badName(LONGEST_NAME));
+  const isDate = typeof exported === "string" && /^\d{4}-\d\d-\d\dT[\d:.]{5,12}Z$/.test(exported);
+  return {
+    name: name.trim(),
+    exported: isDate ? exported : "",
+    predictions: mapOf("predictions", predictions, readText),
+    tasks: mapOf("tasks", tasks, readTask),
+    code: mapOf("code", code, readText),
+  };
+}
+
+const isRecord = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+function fieldsOf(text: string): Record<string, unknown> {
+  if (text.trim() === "") throw new BadFile(texts.fileIsEmpty);
+  try {
+    const value: unknown = JSON.parse(text.trim());
+    return isRecord(value) ? value : {};
+  } catch (error: unknown) {
+    if (!text.includes(FORMAT)) return {};
+    throw new BadFile(texts.fileIsDamaged(error instanceof Error ? error.message : ""));
+  }
+}
+
+const readText = (value: unknown): string | undefined =>
+  typeof value === "string" && value.length <= LONGEST_TEXT ? value : undefined;
+
+function readTask(value: unknown): Proof | null | undefined {
+  if (value === null) return null;
+  const proof = readProof(value);
+  const isSmall = proof && proof.patch.length <= MOST_ENTRIES;
+  return isSmall && JSON.stringify(proof).length <= LONGEST_TEXT ? proof : undefined;
+}
+
+function mapOf<T>(
+  field: string,
+  value: unknown,
+  read: (entry: unknown) => T | undefined,
+): Map<string, T> {
+  if (!isRecord(value)) throw new BadFile(texts.badField(field));
+  const keys = Object.keys(value);
+  if (keys.length > MOST_ENTRIES) throw new BadFile(texts.tooManyEntries(field, MOST_ENTRIES));
+  return new Map(
+    keys.map((key) => {
+      const entry = read(value[key]);
+      if (entry === undefined) throw new BadFile(texts.badEntry(field, key.slice(0, LONGEST_QUOTE)));
+      return [key, entry];
+    }),
+  );
+}

@@ -1,0 +1,55 @@
+// The gradebook as CSV, with a row for each learner and lesson, or for each learner and task.
+
+import { stringify } from "csv-stringify/browser/esm/sync";
+import * as texts from "../../texts/pages.js";
+import type { Replayed } from "../answers/replay.js";
+import { tasksOf } from "../course/claims.js";
+import type { Chapter, Lesson } from "../course/model.js";
+import { tallyOf } from "./gradebook.js";
+import type { Learner } from "./gradebook.js";
+
+type Row = (string | number)[];
+
+/** The BOM makes Excel read UTF-8. Quotes keep a cell whole where the separator is a semicolon. */
+const csvOf = (rows: Row[]): string =>
+  stringify(rows, { bom: true, escape_formulas: true, quoted_string: true, record_delimiter: "windows" });
+
+function rowsOf(
+  learners: readonly Learner[],
+  chapters: readonly Chapter[],
+  endings: (learner: Learner, lesson: Lesson) => Row[],
+): Row[] {
+  return learners.flatMap((learner) =>
+    chapters.flatMap(({ number, lessons }) =>
+      lessons.flatMap((lesson) => {
+        const start = [learner.name, learner.fileName.trim(), number, lesson.title];
+        return endings(learner, lesson).map((ending) => start.concat(ending));
+      }),
+    ),
+  );
+}
+
+export function lessonsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
+  const rows = rowsOf(learners, chapters, (learner, lesson) => {
+    const { all, verified, solution, failed, unproven } = tallyOf(learner, [lesson]);
+    return [[all, verified, solution, failed, unproven]];
+  });
+  const { verified, solution, failed, unproven } = texts.statusNames;
+  return csvOf([[...texts.csvColumns, texts.csvTasks, verified, solution, failed, unproven], ...rows]);
+}
+
+export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
+  const rows = rowsOf(learners, chapters, ({ entries }, lesson) =>
+    tasksOf([lesson]).map(({ step, task }) => {
+      const { status, reason = "", changes = [] } = entries.get(task)?.grade ?? {};
+      const result = status ? texts.statusNames[status] : texts.notDone;
+      return [step.title, task.goal, result, reason, changes.map(changeText).join("; ")];
+    }),
+  );
+  return csvOf([[...texts.csvColumns, ...texts.csvTaskColumns], ...rows]);
+}
+
+function changeText({ before, after }: Replayed["changes"][number]): string {
+  if (before === "") return after;
+  return after === "" ? texts.removedLine(before) : `${before} → ${after}`;
+}

@@ -1,0 +1,116 @@
+// The learners whose files a teacher has added, and what the replay of each claimed task has shown.
+
+import { exerciseSource } from "../../player/panels/tasks.js";
+import type { Task } from "../../player/panels/tasks.js";
+import * as texts from "../../texts/pages.js";
+import type { Answer, Replayed } from "../answers/replay.js";
+import type { Outcome } from "../answers/replayer.js";
+import { claimsIn, tasksOf } from "../course/claims.js";
+import type { Claim } from "../course/claims.js";
+import type { Lesson } from "../course/model.js";
+import type { ProgressFile } from "../course/progress-file.js";
+import { scenarioOf } from "../course/proof.js";
+
+export const STATUSES = ["verified", "solution", "failed", "unproven", "waiting"] as const;
+export type Status = (typeof STATUSES)[number];
+
+export interface Grade {
+  readonly status: Status;
+  /** Why the replay failed. */
+  readonly reason?: string;
+  readonly reachedUs?: number;
+  readonly changes?: Replayed["changes"];
+}
+
+export interface Entry {
+  readonly claim: Claim;
+  grade: Grade;
+}
+
+export interface Learner {
+  readonly name: string;
+  readonly fileName: string;
+  readonly exported: string;
+  readonly entries: ReadonlyMap<Task, Entry>;
+  /** How many of the file's tasks are not in this course. */
+  readonly unknown: number;
+}
+
+export type Tally = Record<Status | "all", number>;
+
+export class Gradebook {
+  /** In the order of their names. */
+  learners: readonly Learner[] = [];
+
+  readonly #lessons: readonly Lesson[];
+  /** Many learners give the same answer, which is replayed only once. */
+  readonly #outcomes = new Map<string, Outcome>();
+
+  constructor(lessons: readonly Lesson[]) {
+    this.#lessons = lessons;
+  }
+
+  /** Adds a learner. The same export, added again, replaces itself. */
+  add(fileName: string, file: ProgressFile): void {
+    const { name, exported } = file;
+    const { claims, unknown } = claimsIn(file, this.#lessons);
+    const entries = new Map<Task, Entry>(
+      claims.map((claim) => [claim.task, { claim, grade: { status: claim.proof ? "waiting" : "unproven" } }]),
+    );
+    const others = this.learners.filter(
+      (it) => it.name !== name || it.exported !== exported || it.fileName !== fileName,
+    );
+    this.learners = [...others, { name, fileName, exported, entries, unknown }].toSorted((a, b) =>
+      a.name.localeCompare(b.name),
+    );
+  }
+
+  remove(learner: Learner): void {
+    this.learners = this.learners.filter((it) => it !== learner);
+  }
+
+  /** How many tasks have a proof, and how many of those have been replayed. */
+  get replays(): { done: number; all: number } {
+    const all = this.learners.flatMap(({ entries }) => [...entries.values()]).filter(({ claim }) => claim.proof);
+    return { done: all.filter(({ grade }) => grade.status !== "waiting").length, all: all.length };
+  }
+
+  /** Grades one waiting task. Returns false if there is none. */
+  async gradeNext(replay: (answer: Answer) => Promise<Outcome>): Promise<boolean> {
+    const entry = this.#firstWaiting();
+    if (!entry?.claim.proof) return false;
+    const { step, task, proof } = entry.claim;
+    const scenario = scenarioOf(step.text, proof);
+    const answer = { scenario, source: exerciseSource(step), goals: [task.goal] };
+    const key = JSON.stringify(answer);
+    const outcome = this.#outcomes.get(key) ?? (await replay(answer));
+    this.#outcomes.set(key, outcome);
+    entry.grade = gradeOf(outcome, proof.usedSolution);
+    return true;
+  }
+
+  #firstWaiting(): Entry | undefined {
+    for (const { entries } of this.learners)
+      for (const entry of entries.values()) if (entry.grade.status === "waiting") return entry;
+    return undefined;
+  }
+}
+
+function gradeOf(outcome: Outcome, usedSolution: boolean): Grade {
+  if ("problem" in outcome) return { status: "failed", reason: outcome.problem };
+  const { assessments, changes } = outcome;
+  const { reached, objection = "" } = assessments[0] ?? {};
+  if (reached === undefined)
+    return { status: "failed", reason: objection || texts.goalNotReached, changes };
+  return { status: usedSolution ? "solution" : "verified", reachedUs: reached, changes };
+}
+
+export function tallyOf({ entries }: Learner, lessons: readonly Lesson[]): Tally {
+  const tally = { verified: 0, solution: 0, failed: 0, unproven: 0, waiting: 0, all: 0 };
+  for (const { task } of tasksOf(lessons)) {
+    const status = entries.get(task)?.grade.status;
+    if (status) tally[status] += 1;
+    tally.all += 1;
+  }
+  return tally;
+}

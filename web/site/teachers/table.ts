@@ -1,0 +1,83 @@
+// The table of learners, with a column for each chapter or for each lesson of one chapter.
+
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import * as texts from "../../texts/pages.js";
+import type { Lesson } from "../course/model.js";
+import { STATUSES, tallyOf } from "./gradebook.js";
+import type { Learner, Status, Tally } from "./gradebook.js";
+
+export interface Column {
+  readonly title: string;
+  readonly lessons: readonly Lesson[];
+}
+
+/** A cell of the table. */
+export interface Selection {
+  readonly learner: Learner;
+  readonly column: Column;
+}
+
+/** Each status has a symbol, so that it does not depend on colour. */
+const SYMBOLS: Record<Status, string> = { verified: "✓", solution: "S", failed: "✕", unproven: "?", waiting: "…" };
+
+export const statusTemplate = (status: Status, words: string | number): TemplateResult =>
+  html`<span class="status ${status}"><b aria-hidden="true">${SYMBOLS[status]}</b>${words}</span>`;
+
+export function tableTemplate(
+  learners: readonly Learner[],
+  columns: readonly Column[],
+  selected: Selection | undefined,
+  select: (selection: Selection) => void,
+): TemplateResult {
+  const cell = (learner: Learner, column: Column): TemplateResult => {
+    const tally = tallyOf(learner, column.lessons);
+    const isSelected = selected?.learner === learner && selected.column === column;
+    const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
+    return html`<td>
+      <button
+        aria-label=${texts.cellLabel(learner.name, column.title, tallyText(tally))}
+        aria-current=${isSelected}
+        @click=${() => select({ learner, column })}
+      >
+        <span class=${tally.verified === tally.all ? "complete" : tally.verified > 0 ? "" : "dim"}>${tally.verified}/${tally.all}</span>
+        ${others.map((status) => statusTemplate(status, tally[status]))}
+      </button>
+    </td>`;
+  };
+  return html`<div class="grades-box" role="region" aria-label=${texts.resultsTable} tabindex="0">
+      <table class="grades">
+        <thead>
+          <tr>
+            <th scope="col">${texts.learnerColumn}</th>
+            ${columns.map(({ title }) => html`<th scope="col">${title}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${learners.map(
+            (learner) =>
+              html`<tr>
+                <th scope="row">
+                  <bdi>${learner.name || learner.fileName}</bdi>
+                  ${isAmbiguous(learner, learners) ? html`<bdi class="dim">${learner.fileName}</bdi>` : nothing}
+                </th>
+                ${columns.map((column) => cell(learner, column))}
+              </tr>`,
+          )}
+        </tbody>
+      </table>
+    </div>
+    <p class="legend dim">
+      <span>${texts.tableLegend}</span>
+      ${(["solution", "failed", "unproven"] as const).map((status) => statusTemplate(status, texts.statusNames[status]))}
+    </p>`;
+}
+
+const isAmbiguous = (learner: Learner, all: readonly Learner[]): boolean =>
+  all.some((other) => other !== learner && other.name === learner.name);
+
+function tallyText(tally: Tally): string {
+  const others = STATUSES.filter((status) => status !== "verified" && tally[status] > 0);
+  const counts = others.map((status) => `${texts.statusNames[status]}: ${tally[status]}`);
+  return [texts.verifiedOf(tally.verified, tally.all), ...counts].join(". ");
+}
