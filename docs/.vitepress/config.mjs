@@ -23,6 +23,7 @@ const GUIDES = [
   item("Write a protocol", "/tutorial"),
   item("Draw your protocol", "/diagrams"),
   item("Write a lesson", "/lessons"),
+  item("Teach with the course", "/teaching"),
 ];
 
 const LIBRARY = [
@@ -83,7 +84,7 @@ const site = defineConfig({
       {
         text: "Guides",
         items: GUIDES,
-        activeMatch: "^/(understand|write|build|tutorial|diagrams|lessons)",
+        activeMatch: "^/(understand|write|build|tutorial|diagrams|lessons|teaching)",
       },
       { text: "Course", items: CHAPTER_LINKS, activeMatch: "^/course/" },
       item("Language", "/scenario"),

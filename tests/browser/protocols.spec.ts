@@ -75,3 +75,18 @@ test("a partition's cost is shown for each protocol and side", async ({ page }) 
   const counts = await dynamo.allTextContents();
   expect(Number(counts[1]) + Number(counts[4])).toBeGreaterThan(0);
 });
+
+test("Compare starts with the protocols that the scenario names", async ({ page }) => {
+  const text =
+    "protocol dynamo\nnodes 3\nclient c1 every 200ms put x or get x\nat 500ms partition n1 c1 | n2 n3\nend 1s\n# compare: raft abd\n";
+  await openPage(page);
+  await player(page).evaluate((element: Player, own) => void (element.scenario = own), text);
+  await expect.poll(() => player(page).evaluate((element: Player) => element.digest)).not.toBe("");
+  await chooseFromMore(page, "Compare");
+  const rows = page.getByRole("region", { name: "During the partition" }).getByRole("rowheader");
+  const more = page.getByRole("button", { name: "Add the other comparable protocols" });
+  await expect(more).toBeVisible();
+  await expect(rows).toHaveText([/^Dynamo/, /^Raft/, /ABD/]);
+  await more.click();
+  await expect(rows.filter({ hasText: "Zab" })).toHaveCount(1);
+});

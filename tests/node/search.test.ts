@@ -120,7 +120,7 @@ test.each([
   expect(namesFound(query)).toContain(name);
 });
 
-test("the closest matches are shown, and marked, only if no scenario has every word", () => {
+test("the closest matches are marked as such if no scenario has every word", () => {
   expect(search(library, "cache stampede").isPartial).toBe(false);
   expect(search(library, "cache stampede zzzz").isPartial).toBe(true);
   expect(namesFound("cache stampede zzzz")[0]).toBe("cache-stampede");

@@ -370,7 +370,7 @@ export function createParts(shell: Shell): Parts {
 
   /** Clears whatever belongs to the current run, and opens another. */
   function replaceRun(scenario: string, opening: Opening, recording?: Engine): void {
-    goals.open(scenario);
+    goals.open(opening.original ?? scenario);
     // The toast's Undo button would apply to the wrong run.
     toast.hide();
     playback.questions.forget(undefined);

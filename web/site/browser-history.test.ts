@@ -12,6 +12,7 @@ test("what was kept is read again", () => {
     mode: "space-time",
     places: "n1-100-200",
     recording: "recording/1/run.jsonl",
+    original: `${TEXT}goal "Elect a leader." leader\n`,
   };
   expect(readKept(kept)).toEqual(kept);
 });
@@ -28,6 +29,7 @@ test("what no version of the page would have written is not believed", () => {
     mode: "stage",
     places: "",
     recording: "",
+    original: "",
   };
   expect(readKept(odd)).toEqual(even);
 });

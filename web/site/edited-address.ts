@@ -32,7 +32,8 @@ export class EditedAddress {
     const { scenario: text, recording, guide } = this.#player;
     const { href, hash, pathname, search } = window.location;
     // The link to someone's answer must not take on the viewer's edits.
-    const isReplaceable = !guide?.origin && (REPLACEABLE.test(hash.slice(1)) || holdsRun(hash.slice(1)));
+    const isReplaceable =
+      !guide?.origin && (REPLACEABLE.test(hash.slice(1)) || holdsRun(hash.slice(1)));
     if (text === this.#linked || recording !== undefined || !isReplaceable) return;
     this.#linked = text;
     try {

@@ -8,6 +8,7 @@ test("an address is read as it was written", () => {
   const detail = "R+W>N / 100%";
   expect(routeOf(pageAddress("scenarios", detail))).toMatchObject({ name: "scenarios", detail });
   expect(routeOf("#course/")).toEqual({ kind: "page", name: "course", detail: "" });
+  expect(routeOf("#course/export")).toEqual({ kind: "page", name: "course", detail: "export" });
   expect(routeOf("#course/%/-1")).toEqual({ kind: "lesson", name: "%", place: 0 });
 });
 

@@ -124,7 +124,10 @@ export class ExportDialog {
       void this.start();
     };
     return html`<p>
-      <label><input type="checkbox" .checked=${this.#isAnswer} @change=${toggle} /> ${texts.shareAsAnswer}</label>
+      <label
+        ><input type="checkbox" .checked=${this.#isAnswer} @change=${toggle} />
+        ${texts.shareAsAnswer}</label
+      >
     </p>`;
   }
 

@@ -12,13 +12,15 @@ export function changesTemplate(changes: Replayed["changes"]): TemplateResult {
   if (changes.length === 0) return html`<p class="no-changes">${texts.nothingChanged}</p>`;
   const hidden = changes.length - MOST_SHOWN;
   return html`<ul class="changes" aria-label=${texts.changesHeading}>
-    ${changes.slice(0, MOST_SHOWN).map(
-      ({ before, after }) =>
-        html`<li>
-          ${before === "" ? nothing : html`<del><b role="img" aria-label=${texts.lineRemoved}>−</b>${before}</del>`}
-          ${after === "" ? nothing : html`<ins><b role="img" aria-label=${texts.lineAdded}>+</b>${after}</ins>`}
-        </li>`,
-    )}
+    ${changes
+      .slice(0, MOST_SHOWN)
+      .map(
+        ({ before, after }) =>
+          html`<li>
+            ${before === "" ? nothing : html`<del><b role="img" aria-label=${texts.lineRemoved}>−</b>${before}</del>`}
+            ${after === "" ? nothing : html`<ins><b role="img" aria-label=${texts.lineAdded}>+</b>${after}</ins>`}
+          </li>`,
+      )}
     ${hidden > 0 ? html`<li>${texts.moreChanges(hidden)}</li>` : nothing}
   </ul>`;
 }

@@ -45,7 +45,8 @@ export async function answerVisit(
   origin: Origin | undefined,
   opening: Opening,
 ): Promise<Visit | string | undefined> {
-  if (origin && "text" in origin) return visitOf(lab, text, await ownOriginal(origin.text), opening);
+  if (origin && "text" in origin)
+    return visitOf(lab, text, await ownOriginal(origin.text), opening);
   const lessons = lessonsOf(await loadCourse());
   const found = origin ? stepCalled(lessons, origin.step) : stepAnsweredBy(lessons, text);
   if (found === undefined) return origin && texts.unknownStep(origin.step.slice(0, 80));
@@ -66,7 +67,12 @@ const courseOriginal = ({ lesson, step }: CourseStep): Original => ({
   href: lessonAddress(lesson.name, lesson.steps.indexOf(step)),
 });
 
-function visitOf(lab: HappensBefore, scenario: string, original: Original, opening: Opening): Visit {
+function visitOf(
+  lab: HappensBefore,
+  scenario: string,
+  original: Original,
+  opening: Opening,
+): Visit {
   adopt(lab.root, CHANGES_STYLE);
   adopt(lab.root, STYLE);
   const guide = new AnswerGuide(lab, scenario, original, opening);
@@ -101,7 +107,8 @@ class AnswerGuide implements Guide {
     this.exercise = {
       text: original.text,
       tasks: original.tasks,
-      isDone: (goal) => this.#assessments.some((it) => it.goal === goal && it.reached !== undefined),
+      isDone: (goal) =>
+        this.#assessments.some((it) => it.goal === goal && it.reached !== undefined),
       // Someone else's answer is not the viewer's progress.
       markDone: () => undefined,
     };
@@ -181,8 +188,12 @@ class AnswerGuide implements Guide {
         <p>${goal}</p>
         ${
           reached === undefined
-            ? html`<p class="answer-note">${texts.notSolved} ${objection || texts.goalNotReached}</p>`
-            : html`<button class="plain link answer-note" @click=${show}>${texts.solvedAt(clockText(reached))}</button>`
+            ? html`<p class="answer-note">
+                ${texts.notSolved} ${objection || texts.goalNotReached}
+              </p>`
+            : html`<button class="plain link answer-note" @click=${show}>
+                ${texts.solvedAt(clockText(reached))}
+              </button>`
         }
       </div>
     </li>`;

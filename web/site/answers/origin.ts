@@ -26,7 +26,10 @@ const taskCalled = ({ tasks }: Step, words: string): Task | undefined =>
 
 /** For a link that names no task, as older links do: the closest step that has all of its goals.
  * A scenario that equals its step is a task that someone has passed on, and not an answer. */
-export function stepAnsweredBy(lessons: readonly Lesson[], scenario: string): CourseStep | undefined {
+export function stepAnsweredBy(
+  lessons: readonly Lesson[],
+  scenario: string,
+): CourseStep | undefined {
   const goals = tasksIn(scenario).map(({ goal }) => goal);
   const [closest] = stepsOf(lessons)
     .filter(({ step }) => goals.length > 0 && goals.every((goal) => taskCalled(step, goal)))

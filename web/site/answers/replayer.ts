@@ -30,7 +30,10 @@ export class Replayer {
       timer = window.setTimeout(expire, LIMIT_SECONDS * 1000);
     });
     try {
-      const { replayed, refusal = "" } = await Promise.race([worker.ask({ ...engine, answer }), late]);
+      const { replayed, refusal = "" } = await Promise.race([
+        worker.ask({ ...engine, answer }),
+        late,
+      ]);
       return replayed ?? { problem: texts.answerIsInvalid(refusal) };
     } catch (error: unknown) {
       // The worker is still busy, or its engine is in an unknown state.

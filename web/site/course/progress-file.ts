@@ -119,7 +119,8 @@ function mapOf<T>(
   return new Map(
     keys.map((key) => {
       const entry = read(value[key]);
-      if (entry === undefined) throw new BadFile(texts.badEntry(field, key.slice(0, LONGEST_QUOTE)));
+      if (entry === undefined)
+        throw new BadFile(texts.badEntry(field, key.slice(0, LONGEST_QUOTE)));
       return [key, entry];
     }),
   );

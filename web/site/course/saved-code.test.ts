@@ -1,28 +1,14 @@
 import { afterEach, expect, test, vi } from "vitest";
-import type { Lesson, Step } from "./model.js";
+import { lessonWith, stepWith, taskWith } from "../../../tests/course-parts.js";
 import { codeOf, saveCode, savedCode } from "./saved-code.js";
 
-const stepCalled = (title: string): Step => ({
-  title,
-  introduction: [],
-  text: "protocol maelstrom\n| starter();\n",
-  scenarios: [],
-  tasks: [{ goal: "Pass.", line: 1, hints: [], solution: "program a.js", program: "solved();\n" }],
-});
+const stepCalled = (title: string, was: string[] = []) =>
+  stepWith(title, "protocol maelstrom\n| starter();\n", [
+    { ...taskWith("Pass.", was), solution: "program a.js", program: "solved();\n" },
+  ]);
 
 const [first, second, third] = [stepCalled("a"), stepCalled("b"), stepCalled("c")];
-
-const lessonCalled = (name: string): Lesson => ({
-  name,
-  title: name,
-  isChallenge: false,
-  minutes: 1,
-  body: [],
-  beforeSteps: [],
-  steps: [first, second, third],
-  sources: [],
-  terms: [],
-});
+const lessonCalled = (name: string) => lessonWith(name, [first, second, third]);
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -49,4 +35,16 @@ test("without storage, code lasts as long as the page", () => {
   const lesson = lessonCalled("forbidden");
   saveCode(lesson, first, "mine();");
   expect(savedCode(lesson, first)).toBe("mine();");
+});
+
+test("code that was saved under a step's former title opens, and stays stored", () => {
+  const stored = new Map([["happens-before.code.renamed/Read/write", "old();"]]);
+  const localStorage = { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) };
+  vi.stubGlobal("window", { localStorage });
+  const step = stepCalled("Registers", ["Read/write/Pass and/or fail."]);
+  const lesson = lessonWith("renamed", [step]);
+  expect(savedCode(lesson, step)).toBe("old();");
+  saveCode(lesson, step, "mine();");
+  expect(savedCode(lesson, step)).toBe("mine();");
+  expect([...stored.values()]).toEqual(["old();", "mine();"]);
 });

@@ -6,6 +6,7 @@ import { version } from "../../../package.json";
 import { REPOSITORY } from "../../shared/addresses.js";
 import * as texts from "../../texts/pages.js";
 import type { Page, PageHost } from "../pages.js";
+import { pageAddress } from "../routes.js";
 import { pageTemplate } from "./layout.js";
 
 export function createPage({ detail }: PageHost): Page {
@@ -26,6 +27,7 @@ function template(): TemplateResult {
     <p>${texts.teachersPlaylists} ${texts.teachersProjector}</p>
     <p><a class="button filled" href="#playlist">${texts.playlistHeading}</a></p>
     <p>${texts.teachersLessons} ${texts.teachersHomework}</p>
+    <p><a class="button" href=${pageAddress("teachers")}>${texts.classResultsHeading}</a></p>
     <p>${texts.teachersExercises}</p>
     <pre>${texts.exampleExercise}</pre>
     <p>${texts.teachersProtocols}</p>

@@ -40,7 +40,10 @@ interface Scope {
 }
 
 function scopesOf(course: Course): Scope[] {
-  const chapters = course.chapters.map(({ number, title, lessons }) => ({ title: `${number} ${title}`, lessons }));
+  const chapters = course.chapters.map(({ number, title, lessons }) => ({
+    title: `${number} ${title}`,
+    lessons,
+  }));
   const total = { title: texts.wholeCourse, lessons: lessonsOf(course) };
   return [
     { title: texts.allChapters, columns: [total, ...chapters] },
@@ -55,7 +58,7 @@ function scopesOf(course: Course): Scope[] {
 }
 
 class Teachers implements Page {
-  readonly title = texts.teachersHeading;
+  readonly title = texts.classResultsHeading;
 
   readonly #course: Course;
   readonly #gradebook: Gradebook;
@@ -123,7 +126,7 @@ class Teachers implements Page {
   template(): TemplateResult {
     return pageTemplate(
       "teachers",
-      html`<h1 tabindex="-1">${texts.teachersHeading}</h1>
+      html`<h1 tabindex="-1">${texts.classResultsHeading}</h1>
         <p class="lead">${texts.teachersIntroduction}</p>
         <div class="drop-area">
           ${fileButton("button filled", texts.chooseFiles, true, (files) => void this.#add(files))}
@@ -137,7 +140,8 @@ class Teachers implements Page {
 
   #resultsTemplate(): TemplateResult {
     const { learners } = this.#gradebook;
-    const selected = this.#selected && learners.includes(this.#selected.learner) ? this.#selected : undefined;
+    const selected =
+      this.#selected && learners.includes(this.#selected.learner) ? this.#selected : undefined;
     const focus = (selector: string): void => {
       this.#host.update();
       this.#host.element.querySelector<HTMLElement>(selector)?.focus();
@@ -166,7 +170,9 @@ class Teachers implements Page {
         const csv = csvOf(this.#gradebook.learners, this.#course.chapters);
         download(new Blob([csv], { type: "text/csv" }), name);
       };
-      return html`<button class="button" ?disabled=${this.#replays !== "idle"} @click=${save}>${label}</button>`;
+      return html`<button class="button" ?disabled=${this.#replays !== "idle"} @click=${save}>
+        ${label}
+      </button>`;
     };
     return html`<div class="grades-tools">
       <select class="button" aria-label=${texts.chapterShown} @change=${choose}>
@@ -185,7 +191,9 @@ class Teachers implements Page {
     if (this.#replays === "failed")
       return html`<p class="problem" role="alert">
         ${texts.cannotReplay}
-        <button class="text-button" @click=${() => void this.#replayAll()}>${texts.replayAgain}</button>
+        <button class="text-button" @click=${() => void this.#replayAll()}>
+          ${texts.replayAgain}
+        </button>
       </p>`;
     const isRunning = this.#replays === "running";
     return html`<p class="dim" role="status" aria-busy=${isRunning}>

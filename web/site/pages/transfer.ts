@@ -56,7 +56,8 @@ export class Transfer {
   #show(state: State): void {
     this.#state = state;
     this.#host.update();
-    const focus = state.kind === "closed" ? ".course-tools button" : ".transfer input, .transfer[tabindex]";
+    const focus =
+      state.kind === "closed" ? ".course-tools button" : ".transfer input, .transfer[tabindex]";
     this.#host.element.querySelector<HTMLElement>(focus)?.focus();
   }
 

@@ -33,6 +33,8 @@ const SHORTEST_PREFIX = 4;
 const SHORTEST_MISSPELLING = 6;
 const LONGEST_QUERY = 200;
 
+/** If fewer scenarios than this have every word, those with most of the words follow them. */
+const FEW_SCENARIOS = 4;
 /** A synonym counts for less than the word that was typed. */
 const SYNONYM_WEIGHT = 0.6;
 
@@ -95,10 +97,13 @@ class Search {
       whole = results.map(({ id, score }) => ({ id: Number(id), score, missing: 0 }));
     }
     const scenarios = whole.filter(({ id }) => this.#documents[id]?.subject.kind === "scenario");
+    // Beside full matches, one word in common would only be noise.
+    const fewest = Math.max(ideas.length / 2, scenarios.length > 0 ? 2 : 1);
     const isClose = ({ id, missing }: Match): boolean =>
-      2 * missing <= ideas.length && !whole.some((match) => match.id === id);
-    const close = scenarios.length === 0 ? matches.filter(isClose) : [];
-    return { found: this.#ranked([...whole, ...close], query), isPartial: close.length > 0 };
+      ideas.length - missing >= fewest && !whole.some((match) => match.id === id);
+    const close = scenarios.length < FEW_SCENARIOS ? matches.filter(isClose) : [];
+    const isPartial = scenarios.length === 0 && close.length > 0;
+    return { found: this.#ranked([...whole, ...close], query), isPartial };
   }
 
   #matchesOf(ideas: readonly Idea[]): Match[] {

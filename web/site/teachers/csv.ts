@@ -12,7 +12,12 @@ type Row = (string | number)[];
 
 /** The BOM makes Excel read UTF-8. Quotes keep a cell whole where the separator is a semicolon. */
 const csvOf = (rows: Row[]): string =>
-  stringify(rows, { bom: true, escape_formulas: true, quoted_string: true, record_delimiter: "windows" });
+  stringify(rows, {
+    bom: true,
+    escape_formulas: true,
+    quoted_string: true,
+    record_delimiter: "windows",
+  });
 
 function rowsOf(
   learners: readonly Learner[],
@@ -35,7 +40,10 @@ export function lessonsCsv(learners: readonly Learner[], chapters: readonly Chap
     return [[all, verified, solution, failed, unproven]];
   });
   const { verified, solution, failed, unproven } = texts.statusNames;
-  return csvOf([[...texts.csvColumns, texts.csvTasks, verified, solution, failed, unproven], ...rows]);
+  return csvOf([
+    [...texts.csvColumns, texts.csvTasks, verified, solution, failed, unproven],
+    ...rows,
+  ]);
 }
 
 export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {

@@ -15,9 +15,13 @@ import type { Entry, Learner } from "./gradebook.js";
 import { statusTemplate } from "./table.js";
 import type { Selection } from "./table.js";
 
-export function detailsTemplate({ learner, column }: Selection, remove: () => void): TemplateResult {
+export function detailsTemplate(
+  { learner, column }: Selection,
+  remove: () => void,
+): TemplateResult {
   const { name, fileName, exported, unknown, entries } = learner;
-  const isBegun = (lesson: Lesson): boolean => tasksOf([lesson]).some(({ task }) => entries.has(task));
+  const isBegun = (lesson: Lesson): boolean =>
+    tasksOf([lesson]).some(({ task }) => entries.has(task));
   const begun = column.lessons.filter(isBegun);
   const others = column.lessons.length - begun.length;
   return html`<section class="learner" aria-labelledby="learner-heading">

@@ -55,7 +55,10 @@ export class Gradebook {
     const { name, exported } = file;
     const { claims, unknown } = claimsIn(file, this.#lessons);
     const entries = new Map<Task, Entry>(
-      claims.map((claim) => [claim.task, { claim, grade: { status: claim.proof ? "waiting" : "unproven" } }]),
+      claims.map((claim) => [
+        claim.task,
+        { claim, grade: { status: claim.proof ? "waiting" : "unproven" } },
+      ]),
     );
     const others = this.learners.filter(
       (it) => it.name !== name || it.exported !== exported || it.fileName !== fileName,
@@ -71,7 +74,9 @@ export class Gradebook {
 
   /** How many tasks have a proof, and how many of those have been replayed. */
   get replays(): { done: number; all: number } {
-    const all = this.learners.flatMap(({ entries }) => [...entries.values()]).filter(({ claim }) => claim.proof);
+    const all = this.learners
+      .flatMap(({ entries }) => [...entries.values()])
+      .filter(({ claim }) => claim.proof);
     return { done: all.filter(({ grade }) => grade.status !== "waiting").length, all: all.length };
   }
 

@@ -19,7 +19,13 @@ export interface Selection {
 }
 
 /** Each status has a symbol, so that it does not depend on colour. */
-const SYMBOLS: Record<Status, string> = { verified: "✓", solution: "S", failed: "✕", unproven: "?", waiting: "…" };
+const SYMBOLS: Record<Status, string> = {
+  verified: "✓",
+  solution: "S",
+  failed: "✕",
+  unproven: "?",
+  waiting: "…",
+};
 
 export const statusTemplate = (status: Status, words: string | number): TemplateResult =>
   html`<span class="status ${status}"><b aria-hidden="true">${SYMBOLS[status]}</b>${words}</span>`;
@@ -40,7 +46,9 @@ export function tableTemplate(
         aria-current=${isSelected}
         @click=${() => select({ learner, column })}
       >
-        <span class=${tally.verified === tally.all ? "complete" : tally.verified > 0 ? "" : "dim"}>${tally.verified}/${tally.all}</span>
+        <span class=${tally.verified === tally.all ? "complete" : tally.verified > 0 ? "" : "dim"}
+          >${tally.verified}/${tally.all}</span
+        >
         ${others.map((status) => statusTemplate(status, tally[status]))}
       </button>
     </td>`;

@@ -11,9 +11,9 @@ export const teachersPlaylists =
 export const teachersProjector =
   "Press P in any scenario for projector mode. A presenter's remote steps through the captions, and then on to the playlist's next scenario.";
 export const teachersLessons =
-  "Every lesson has its own address, so you can assign it as homework. Progress stays in each student's browser, and you cannot see it.";
+  "Every lesson has its own address, so you can assign it as homework. Progress stays in each student's browser until they export it as a file.";
 export const teachersHomework =
-  "To collect solutions, ask students to press Share. Their link replays exactly what they did.";
+  "The teachers' page replays every task in those files. For a single answer, ask students to press Share: their link shows what they changed.";
 export const teachersExercises =
   "To set your own exercise, add a goal line to a scenario, put your hints under it, and share it:";
 export const exampleExercise =

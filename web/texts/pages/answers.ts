@@ -10,7 +10,8 @@ export const judgedByCourse =
   "It is judged against this site's own lesson, and does not count towards your progress.";
 export const judgedByLink =
   "It is judged against the original in the link. Check that this is the task that you set.";
-export const editedSinceOpened = "You have edited this run, so it is no longer the answer that was shared.";
+export const editedSinceOpened =
+  "You have edited this run, so it is no longer the answer that was shared.";
 export const backToTheAnswer = "Back to the shared answer";
 export const originalTask = "The original task";
 export const tryTheTask = "Try the task yourself";
@@ -21,7 +22,8 @@ export const changesHeading = "Changes from the original";
 export const nothingChanged = "Nothing was changed.";
 export const lineAdded = "Added:";
 export const lineRemoved = "Removed:";
-export const moreChanges = (changes: number) => `and ${counted(changes, "more change", "more changes")}`;
+export const moreChanges = (changes: number) =>
+  `and ${counted(changes, "more change", "more changes")}`;
 
 export const tasksHeading = "Tasks";
 export const solvedAt = (time: string) => `Solved at ${time}`;

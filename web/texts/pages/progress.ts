@@ -28,7 +28,8 @@ export const useImportedCode = "Replace it with the file's code";
 export const useLocalCode = "Go back to this browser's code";
 
 export const badFile = (file: string, cause: string) => `“${file}” cannot be used. ${cause}`;
-export const fileUnreadable = "The browser could not read it. If it is a folder, choose the files in it.";
+export const fileUnreadable =
+  "The browser could not read it. If it is a folder, choose the files in it.";
 export const fileTooLarge = (megabytes: number) =>
   `It is larger than ${megabytes} MB, which no progress file is.`;
 export const fileIsEmpty = "It is empty.";
@@ -38,8 +39,10 @@ export const fileNotUnicode =
   "It has been saved in an encoding other than UTF-8 or UTF-16. Export it again.";
 export const fileIsDamaged = (cause: string) =>
   `It is cut off or is no longer valid JSON (${cause}). Export it again.`;
-export const fileIsNewer = "It comes from a newer version of this site. Reload the page, or use that site.";
-export const badField = (field: string) => `Its field “${field}” is missing or invalid. Export it again.`;
+export const fileIsNewer =
+  "It comes from a newer version of this site. Reload the page, or use that site.";
+export const badField = (field: string) =>
+  `Its field “${field}” is missing or invalid. Export it again.`;
 export const badName = (longest: number) =>
   `Its field “name” must be text of at most ${longest} characters.`;
 export const tooManyEntries = (field: string, most: number) =>

@@ -3,7 +3,7 @@
 import { counted } from "../en/counts.js";
 
 export const forTeachers = "For teachers: check a class's results";
-export const teachersHeading = "Check a class's results";
+export const classResultsHeading = "Check a class's results";
 export const teachersIntroduction =
   "Ask your learners to choose “Export progress” on the course page, and add their files here. This page replays every task that a file claims, and judges it by the course's own rules. The files never leave your browser.";
 export const whatAReplayProves =

@@ -1,0 +1,275 @@
+// Progress files, the teachers' page and shared answers, with the real course.
+import { readFileSync } from "node:fs";
+import { deflateRawSync } from "node:zlib";
+import { AxeBuilder } from "@axe-core/playwright";
+import { expect, test, type Browser, type Page } from "@playwright/test";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { withSolution } from "../../web/player/panels/tasks.js";
+import { tasksOf, type CourseTask } from "../../web/site/course/claims.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { openPage, PHONE, type Player } from "./player.js";
+
+const tasks = tasksOf(lessonsOf(compileCourse().course));
+
+function taskAt(name: string, place: number): CourseTask {
+  const found = tasks.find(
+    ({ lesson, step }) => lesson.name === name && step === lesson.steps[place],
+  );
+  if (found === undefined) throw new Error(`${name} has no step ${place + 1}.`);
+  return found;
+}
+
+const DETECTOR = taskAt("networks-challenge", 1);
+const ECHO = taskAt("write-a-node", 0);
+const ZERO_LOSS = withSolution(DETECTOR.step.text, "loss 0%");
+const TUNED = withSolution(DETECTOR.step.text, DETECTOR.task.solution);
+
+const keyOf = ({ lesson, step, task }: CourseTask) => `${lesson.name}/${step.title}/${task.goal}`;
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const answerPanel = (page: Page) => page.getByRole("tabpanel", { name: "Answer" });
+const linkTo = (text: string) => `./#1=${deflateRawSync(text).toString("base64url")}`;
+const storedProgress = (page: Page) =>
+  page.evaluate(() =>
+    Object.keys(localStorage).filter((key) => /course|proof|goals|code/.test(key)),
+  );
+
+const fileOf = (name: string, content: string | Buffer) => ({
+  name,
+  mimeType: "application/json",
+  buffer: Buffer.from(content),
+});
+
+const progressOf = (name: string, claims: object, code: object = {}) =>
+  JSON.stringify({
+    format: "happens-before progress",
+    version: 1,
+    name,
+    predictions: {},
+    tasks: claims,
+    code,
+  });
+
+async function choose(page: Page, label: string, ...files: ReturnType<typeof fileOf>[]) {
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    button(page, label).click(),
+  ]);
+  await chooser.setFiles(files);
+}
+
+async function downloaded(page: Page, label: string) {
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    button(page, label).click(),
+  ]);
+  return fileOf(download.suggestedFilename(), readFileSync(await download.path()));
+}
+
+/** Edits the scenario, as the editor does, and plays it to its end. */
+const answerWith = (page: Page, text: string) =>
+  page
+    .locator("happens-before")
+    .evaluate((player: Player & { session: { edit(text: string): void } }, scenario) => {
+      player.pause();
+      player.session.edit(scenario);
+      player.time = 3_000_000;
+    }, text);
+
+async function sharedLink(page: Page) {
+  await button(page, "Share").click();
+  const field = page.getByRole("textbox", { name: "Link to this run" });
+  await expect(field).toHaveValue(/#1=/);
+  return field.inputValue();
+}
+
+async function inFreshBrowser(
+  browser: Browser,
+  address: string,
+  viewport = { width: 1280, height: 800 },
+) {
+  const page = await (await browser.newContext({ viewport })).newPage();
+  await page.goto(address);
+  return page;
+}
+
+async function expectAccessible(page: Page) {
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+}
+
+test("a solved task is exported, imported elsewhere, and verified for the teacher", async ({
+  page,
+  browser,
+}) => {
+  await openPage(page, "./#course/networks-challenge/2");
+  await answerWith(page, TUNED);
+  await expect.poll(() => storedProgress(page)).toHaveLength(2);
+  await page.goto("./#course");
+  await button(page, "Export progress").click();
+  await page.getByRole("textbox", { name: "Your name" }).fill("Zoë Ada");
+  const file = await downloaded(page, "Save the file");
+  expect(file.name).toBe("happens-before-zoë-ada.json");
+
+  const other = await inFreshBrowser(browser, page.url());
+  await choose(other, "Import progress", file);
+  await expect(other.getByRole("status")).toContainText("Added 1 task and 0 programs");
+  expect((await storedProgress(other)).toSorted()).toEqual((await storedProgress(page)).toSorted());
+  await other.getByRole("link", { name: /^For teachers:/ }).click();
+  await choose(other, "Choose files", file);
+  await expect(
+    other.getByRole("button", { name: /^Zoë Ada, Whole course: 1 of \d+ verified$/ }),
+  ).toBeVisible();
+});
+
+test("an import keeps this browser's code until the learner replaces it", async ({ page }) => {
+  const key = `${ECHO.lesson.name}/${ECHO.step.title}`;
+  const stored = () =>
+    page.evaluate((it) => localStorage.getItem(`happens-before.code.${it}`), key);
+  await page.goto("./#course");
+  await choose(page, "Import progress", fileOf("notes.txt", "Hello"));
+  await expect(page.getByRole("alert")).toContainText("“notes.txt” cannot be used. It is not a");
+  await choose(
+    page,
+    "Import progress",
+    fileOf("a.json", progressOf("Ada", {}, { [key]: "first();" })),
+  );
+  await expect.poll(stored).toBe("first();");
+  await choose(
+    page,
+    "Import progress",
+    fileOf("b.json", progressOf("Ada", {}, { [key]: "second();" })),
+  );
+  await expect(page.getByRole("status")).toContainText("different code for 1 step");
+  expect(await stored()).toBe("first();");
+  await expectAccessible(page);
+  await button(page, "Replace it with the file's code").click();
+  expect(await stored()).toBe("second();");
+  await button(page, "Go back to this browser's code").click();
+  expect(await stored()).toBe("first();");
+});
+
+test("a browser that cannot save says so, and the work can still be exported", async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  });
+  await openPage(page, "./#course/networks-challenge/2");
+  await answerWith(page, TUNED);
+  const warning = page.getByRole("alert").filter({ hasText: "did not save your latest work" });
+  await warning.getByRole("link", { name: "Export progress" }).click();
+  await page.getByRole("textbox", { name: "Your name" }).fill("Ada");
+  const { buffer } = await downloaded(page, "Save the file");
+  expect(JSON.parse(buffer.toString()).tasks[keyOf(DETECTOR)].patch).not.toEqual([]);
+});
+
+test("the teachers' table tells right answers from solutions, cheats and bare claims", async ({
+  page,
+}) => {
+  const tuned = DETECTOR.task.solution.split("; ").map((line) => `+${line}`);
+  const claims = (patch: string[], program: string | undefined, usedSolution = false) => ({
+    [keyOf(DETECTOR)]: { patch, usedSolution },
+    [keyOf(ECHO)]: program === undefined ? null : { patch: [], program, usedSolution },
+  });
+  const eve = "=1+1<img src=x onerror=alert(1)>";
+  await page.goto("./#teachers");
+  const dataTransfer = await page.evaluateHandle(
+    (content) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([content], "ada.json"));
+      return transfer;
+    },
+    progressOf("Ada", claims(tuned, ECHO.task.program)),
+  );
+  await page.locator(".drop-area").dispatchEvent("drop", { dataTransfer });
+  await choose(
+    page,
+    "Choose files",
+    fileOf("bob.json", progressOf("Bob", claims(tuned, undefined, true))),
+    fileOf("cut.json", progressOf("Cy", {}).slice(0, 60)),
+    fileOf("eve.json", progressOf(eve, claims(["+loss 0%"], "for (;;);"))),
+  );
+  await expect(page.getByRole("alert")).toContainText("“cut.json” cannot be used. It is cut off");
+  await expect(page.getByRole("status")).toHaveText("Replayed 5 tasks", { timeout: 120_000 });
+  const total = (name: string) => page.getByRole("button", { name: `${name}, Whole course` });
+  await expect(total("Ada")).toHaveAccessibleName(/: 2 of \d+ verified$/);
+  await expect(total("Bob")).toHaveAccessibleName(
+    /0 of .*Ran the solution: 1. Claimed without proof: 1$/,
+  );
+  await expect(total(eve)).toHaveAccessibleName(/0 of .*Failed on replay: 2$/);
+  await expect(page.locator(".teachers img")).toHaveCount(0);
+
+  await total(eve).click();
+  const result = page.locator(".results > li", { hasText: DETECTOR.task.goal });
+  await expect(result).toContainText(/Failed on replay.*loss 20%.*loss 0%/s);
+  await expectAccessible(page);
+  const [run] = await Promise.all([
+    page.waitForEvent("popup"),
+    result.getByRole("link", { name: "Open the run" }).click(),
+  ]);
+  await expect(answerPanel(run)).toContainText("solves 0 of 1 task");
+  await run.close();
+
+  await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 1 });
+  await expect(
+    page.getByRole("button", { name: `Ada, ${DETECTOR.lesson.title}: 1 of` }),
+  ).toBeVisible();
+  const csv = (await downloaded(page, "CSV by task")).buffer.toString().split("\r\n");
+  expect(csv).toHaveLength(3 * tasks.length + 2);
+  expect(
+    csv.filter((row) => row.startsWith(`"'${eve}"`) && row.includes("Failed on replay")),
+  ).toHaveLength(2);
+  expect(await storedProgress(page)).toEqual([]);
+});
+
+test("a shared answer that turns off the loss shows that, and does not count", async ({
+  page,
+  browser,
+}) => {
+  await openPage(page, "./#course/networks-challenge/2");
+  await answerWith(page, ZERO_LOSS);
+  const link = await sharedLink(page);
+  const teacher = await inFreshBrowser(browser, link, PHONE);
+  const panel = answerPanel(teacher);
+  await expect(panel).toContainText("This answer solves 0 of 1 task.");
+  await expect(panel.getByRole("deletion")).toContainText("loss 20%");
+  await expect(panel.getByRole("insertion")).toContainText("loss 0%");
+  await expect(panel.getByRole("insertion")).toBeInViewport();
+  await expect(teacher.getByText(/Well done|Goal reached/)).toHaveCount(0);
+  await expectAccessible(teacher);
+  await teacher.reload();
+  await expect(panel).toContainText("This answer solves 0 of 1 task.");
+});
+
+test("a link that names no task is judged too, and leaves the viewer's progress alone", async ({
+  page,
+}) => {
+  await openPage(page, `${linkTo(ZERO_LOSS)}&t=2600000`);
+  await expect(answerPanel(page)).toContainText("This answer solves 0 of 1 task.");
+  await expect(page.getByText(/Well done|Goal reached/)).toHaveCount(0);
+  await openPage(page, linkTo(TUNED));
+  await expect(answerPanel(page)).toContainText("This answer solves 1 of 1 task.");
+  await page.getByRole("button", { name: /^Solved at/ }).click();
+  await page.getByRole("link", { name: "Try the task yourself" }).click();
+  await expect(page).toHaveURL(/#course\/networks-challenge\/2$/);
+  expect(await storedProgress(page)).toEqual([]);
+});
+
+test("an answer to a teacher's own task carries the original, also after a reload", async ({
+  page,
+  browser,
+}) => {
+  const task =
+    'scenario "Homework"\nprotocol raft\nend 1s\ngoal "Stop a server." after 1 pause\n# forbids: nodes\n';
+  await openPage(page, linkTo(task));
+  await answerWith(page, `${task.replace("# forbids: nodes", "nodes 5")}at 5ms pause n1\n`);
+  await expect(page).toHaveURL(/&o=/);
+  await page.reload();
+  await expect(page.getByRole("tab", { name: "Overview" })).toBeVisible();
+  const teacher = await inFreshBrowser(browser, await sharedLink(page));
+  await expect(answerPanel(teacher)).toContainText(/solves 0 of 1 task.*nodes 5.*at 5ms pause n1/s);
+
+  await page.getByRole("checkbox", { name: /^Share it as an answer/ }).uncheck();
+  await expect(page.getByRole("textbox", { name: "Link to this run" })).toHaveValue(
+    /^(?!.*&o=).*#1=/,
+  );
+});

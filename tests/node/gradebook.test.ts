@@ -1,0 +1,161 @@
+// The teachers' gradebook and shared answers, with the real engine and the real course.
+import { expect, test } from "vitest";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { Engine, loadAllProtocols, loadEngine, Refused } from "../../web/engine/engine.js";
+import { withSolution } from "../../web/player/panels/tasks.js";
+import { stepAnsweredBy, stepCalled, withPresentGoals } from "../../web/site/answers/origin.js";
+import { replay } from "../../web/site/answers/replay.js";
+import type { Answer } from "../../web/site/answers/replay.js";
+import { tasksOf } from "../../web/site/course/claims.js";
+import type { CourseTask } from "../../web/site/course/claims.js";
+import { taskKeys } from "../../web/site/course/keys.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { proofOf } from "../../web/site/course/proof.js";
+import type { Proof } from "../../web/site/course/proof.js";
+import { lessonsCsv, tasksCsv } from "../../web/site/teachers/csv.js";
+import { Gradebook, tallyOf } from "../../web/site/teachers/gradebook.js";
+import { lessonWith, stepWith, taskWith } from "../course-parts.js";
+import { sample } from "../sample.js";
+
+await Promise.all([loadEngine(), loadAllProtocols()]);
+
+const TEXT = 'protocol raft\nend 1s\ngoal "Pause a server." after 1 pause\n';
+const task = {
+  ...taskWith("Pause a server.", ["Old/Pause one."]),
+  line: 3,
+  rules: ["forbids: loss"],
+};
+const step = stepWith("Pauses", TEXT, [task]);
+const lesson = lessonWith("faults", [step]);
+const KEY = "faults/Pauses/Pause a server.";
+const PAUSE = "+at 5ms pause n1";
+
+const fileOf = (name: string, tasks: [string, Proof | null][]) => ({
+  name,
+  exported: "",
+  predictions: new Map(),
+  tasks: new Map(tasks),
+  code: new Map(),
+});
+
+/** Grades everything, and returns how many replays that took. */
+async function gradeAll(gradebook: Gradebook): Promise<number> {
+  let replays = 0;
+  const play = async (answer: Answer) => {
+    replays += 1;
+    await loadEngine(answer.scenario);
+    try {
+      return replay(Engine, answer);
+    } catch (error: unknown) {
+      if (error instanceof Refused) return { problem: error.message };
+      throw error;
+    }
+  };
+  while (await gradebook.gradeNext(play));
+  return replays;
+}
+
+const own = (...patch: string[]): Proof => ({ patch, usedSolution: false });
+const EASIER = ['-goal "Pause a server." after 1 pause', '+goal "Pause a server." leader'];
+
+test.each([
+  [
+    "a right answer",
+    own(PAUSE),
+    { status: "verified", changes: [{ before: "", after: "at 5ms pause n1" }] },
+  ],
+  ["the given solution", { ...own(PAUSE), usedSolution: true }, { status: "solution" }],
+  ["older progress", null, { status: "unproven" }],
+  ["an empty claim", own(), { status: "failed", reason: "The run does not reach the goal." }],
+  [
+    "a forbidden change",
+    own("+loss 1%", PAUSE),
+    { status: "failed", reason: expect.stringMatching(/loss/) },
+  ],
+  [
+    "an easier goal",
+    own(...EASIER),
+    { status: "failed", reason: expect.stringMatching(/goal.*changed/) },
+  ],
+  ["a rule of one's own", own("+# allows: loss", "+loss 1%", PAUSE), { status: "failed" }],
+  ["nonsense", own("+explode n1"), { status: "failed", reason: expect.stringMatching(/explode/) }],
+])("the grade of %s", async (_, proof, grade) => {
+  const gradebook = new Gradebook([lesson]);
+  gradebook.add("a.json", fileOf("Ada", [[KEY, proof]]));
+  await gradeAll(gradebook);
+  expect(gradebook.learners[0]?.entries.get(task)?.grade).toMatchObject(grade);
+});
+
+test("equal answers are replayed once, former words count, and a file is added once", async () => {
+  const gradebook = new Gradebook([lesson]);
+  const bob = fileOf("Bob", [
+    ["faults/Old/Pause one.", own(PAUSE)],
+    ["x/y/z", null],
+  ]);
+  for (const file of [bob, fileOf("Ada", [[KEY, own(PAUSE)]]), bob]) gradebook.add("a.json", file);
+  expect(await gradeAll(gradebook)).toBe(1);
+  const rows = gradebook.learners.map((it) => [
+    it.name,
+    tallyOf(it, [lesson]).verified,
+    it.unknown,
+  ]);
+  expect(rows).toEqual([
+    ["Ada", 1, 0],
+    ["Bob", 1, 1],
+  ]);
+});
+
+test.each([
+  ['=HYPERLINK("x","y")', `"'=HYPERLINK(""x"",""y"")"`],
+  ["+1", `"'+1"`],
+  ["-1", `"'-1"`],
+  ["@SUM(A1)", `"'@SUM(A1)"`],
+  ["Ada;=1,\n=2", `"Ada;=1,\n=2"`],
+])("the name %j stays text in the CSV", async (name, cell) => {
+  const gradebook = new Gradebook([lesson]);
+  gradebook.add("=a.json", fileOf(name, [[KEY, own(PAUSE)]]));
+  await gradeAll(gradebook);
+  const chapters = [{ number: 1, title: "One", introduction: "", lessons: [lesson] }];
+  const start = `${cell},"'=a.json",1,"faults"`;
+  expect(lessonsCsv(gradebook.learners, chapters).split("\r\n")[1]).toBe(`${start},1,1,0,0,0`);
+  expect(tasksCsv(gradebook.learners, chapters).split("\r\n")[1]).toMatch(
+    `${start},"Pauses","Pause a server.","Verified",`,
+  );
+});
+
+test("a link without an origin is recognised by its goals, also by their former words", () => {
+  const old = `${TEXT.replace("Pause a server.", "Pause one.")}loss 1%\n`;
+  expect(stepAnsweredBy([lesson], old)).toEqual({ lesson, step });
+  expect(withPresentGoals(old, step)).toBe(`${TEXT}loss 1%\n`);
+  for (const other of [TEXT, "protocol raft\n", old.replace("one.", "two.")])
+    expect(stepAnsweredBy([lesson], other)).toBeUndefined();
+  expect(stepCalled([lesson], "faults/1")).toEqual({ lesson, step });
+  expect(stepCalled([lesson], "faults/2")).toBeUndefined();
+});
+
+const lessons = lessonsOf(compileCourse().course);
+
+function solved({
+  lesson: its,
+  step: at,
+  task: { goal, solution, program },
+}: CourseTask): [string, Proof] {
+  const proof =
+    program === undefined
+      ? proofOf(at.text, withSolution(at.text, solution), false)
+      : { ...own(), program };
+  return [taskKeys(its, at, goal)[0], proof];
+}
+
+test.each(sample(lessons, 8))(
+  "the solutions of $name are verified from their proofs",
+  async (real) => {
+    const gradebook = new Gradebook([real]);
+    gradebook.add("a.json", fileOf("Ada", tasksOf([real]).map(solved)));
+    await gradeAll(gradebook);
+    const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
+    expect(
+      entries.map(({ claim, grade }) => [claim.task.goal, grade.reason ?? grade.status]),
+    ).toEqual(tasksOf([real]).map((it) => [it.task.goal, "verified"]));
+  },
+);

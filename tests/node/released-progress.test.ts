@@ -1,0 +1,70 @@
+// The progress and the addresses of release 5bf15d32 still lead to the same places in the course.
+import { readFileSync } from "node:fs";
+import { afterEach, expect, test, vi } from "vitest";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { withSolution } from "../../web/player/panels/tasks.js";
+import { tasksOf } from "../../web/site/course/claims.js";
+import { taskKeys } from "../../web/site/course/keys.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { scenarioOf } from "../../web/site/course/proof.js";
+import { routeOf } from "../../web/site/routes.js";
+import { openBrowser } from "../course-parts.js";
+
+const json = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+const STORAGE: Record<string, string> = json("tests/compat/stored-5bf15d32/local-storage.json");
+const KEYS = Object.keys(JSON.parse(STORAGE["happens-before.course"] ?? ""));
+/** The titles of each released lesson's steps, in the order of their addresses. */
+const RELEASED: Record<string, string[]> = json("tests/node/released-steps.json");
+
+const lessons = lessonsOf(compileCourse().course);
+const tasks = tasksOf(lessons);
+const tasksWith = (key: string) =>
+  tasks.filter(({ lesson, step, task }) => taskKeys(lesson, step, task.goal).includes(key));
+
+afterEach(() => vi.unstubAllGlobals());
+
+test("all 96 lessons stay done, and reading them changes nothing that is stored", async () => {
+  const { progress, stored } = await openBrowser(new Map(Object.entries(STORAGE)));
+  const done = lessons.filter((lesson) => progress.isDone(lesson)).map(({ name }) => name);
+  expect(Object.keys(RELEASED)).toHaveLength(96);
+  expect(Object.keys(RELEASED).filter((name) => !done.includes(name))).toEqual([]);
+  expect(Object.fromEntries(stored)).toEqual(STORAGE);
+});
+
+test("every stored key leads to a task", () => {
+  expect(KEYS.filter((key) => tasksWith(key).length === 0)).toEqual([]);
+});
+
+test("the saved program opens", async () => {
+  const { savedCode } = await openBrowser(new Map(Object.entries(STORAGE)));
+  const first = tasks.find(({ lesson }) => lesson.name === "write-a-node");
+  expect(first && savedCode(first.lesson, first.step)).toContain("// my saved program");
+});
+
+test("every released address opens the step that has its tasks", () => {
+  const lost = Object.entries(RELEASED).flatMap(([name, titles]) =>
+    titles.flatMap((title, place) => {
+      const address = `#course/${name}/${place + 1}`;
+      const route = routeOf(address);
+      const lesson = lessons.find((it) => route.kind === "lesson" && it.name === route.name);
+      const step = route.kind === "lesson" ? lesson?.steps[route.place] : undefined;
+      const heirs = KEYS.filter((key) => key.startsWith(`${name}/${title}/`)).flatMap(tasksWith);
+      return step?.title === title || heirs.some((heir) => heir.step === step) ? [] : address;
+    }),
+  );
+  expect(lost).toEqual([]);
+});
+
+test("the proofs of the whole course take a tenth of a browser's storage at most", async () => {
+  const { progress, stored } = await openBrowser();
+  for (const { lesson, step, task } of tasks) {
+    const { goal, solution, program } = task;
+    const scenario =
+      program === undefined
+        ? withSolution(step.text, solution)
+        : scenarioOf(step.text, { patch: [], program, usedSolution: false });
+    progress.addTask(lesson, step, goal, { scenario, usedSolution: false });
+  }
+  expect(stored.size).toBe(tasks.length + 1);
+  expect([...stored].flat().join("").length).toBeLessThan(500_000);
+});

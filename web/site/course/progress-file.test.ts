@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { progressText, readProgressFile } from "./progress-file.js";
+import type { ProgressFile } from "./progress-file.js";
+
+const PROGRESS: ProgressFile = {
+  name: "Zoë 李",
+  exported: "2026-01-02T03:04:05.678Z",
+  predictions: new Map([["paxos", "X"]]),
+  tasks: new Map([
+    ["paxos/One round/Win.", { patch: ["+loss 1%"], program: "a();\nb();", usedSolution: false }],
+    ["__proto__", null],
+  ]),
+  code: new Map([["echo/Echo", "a();\n\tb();"]]),
+};
+const TEXT = progressText(PROGRESS);
+
+const read = (content: BlobPart) => readProgressFile(new File([content], "zoe.json"));
+const withField = (field: string, value: unknown) =>
+  JSON.stringify({ ...JSON.parse(TEXT), [field]: value });
+const utf16 = (text: string) => Buffer.from(text, "utf16le");
+
+test.each([
+  ["as exported", TEXT],
+  ["with a BOM", `\uFEFF${TEXT}`],
+  ["with CRLF", TEXT.replaceAll("\n", "\r\n")],
+  ["on one line", JSON.stringify(JSON.parse(TEXT))],
+  ["with tabs and blank lines", `\n${JSON.stringify(JSON.parse(TEXT), undefined, "\t")}\n\n`],
+  ["with another field", withField("comment", "Week 3")],
+  ["in UTF-16", utf16(`\uFEFF${TEXT}`)],
+  ["in UTF-16 without a BOM", utf16(TEXT)],
+  ["in big-endian UTF-16", utf16(`\uFEFF${TEXT}`).swap16()],
+])("a file reads the same %s", async (_, content) => {
+  expect(await read(content)).toEqual(PROGRESS);
+});
+
+const manyTasks = Object.fromEntries(Array.from({ length: 20_000 }, (_, k) => [k, null]));
+
+test.each([
+  ["is empty", " \n"],
+  ["not a progress file", "protocol raft\n"],
+  ["not a progress file", "null"],
+  ["not a progress file", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff])],
+  ["not a progress file", "[".repeat(1_000_000)],
+  ["cut off", TEXT.slice(0, 200)],
+  ["encoding", Buffer.from(TEXT, "latin1")],
+  ["newer version", withField("version", 2)],
+  ["“version”", withField("version", "one")],
+  ["“name”", withField("name", "x".repeat(101))],
+  ["“tasks” is missing", withField("tasks", [])],
+  ["“a/b/c” in its field “tasks”", withField("tasks", { "a/b/c": { patch: 1 } })],
+  ["“a/b” in its field “code”", withField("code", { "a/b": "x".repeat(500_000) })],
+  ["more than 10000 entries", withField("tasks", manyTasks)],
+  ["larger than 10 MB", new Uint8Array(11e6)],
+])("an error names the file, and says: %s", async (cause, content) => {
+  await expect(read(content)).rejects.toThrow(new RegExp(`^“zoe.json” cannot be used.*${cause}`));
+});
