@@ -49,7 +49,9 @@ test("every released address opens the step that has its tasks", () => {
       const lesson = lessons.find((it) => route.kind === "lesson" && it.name === route.name);
       const step = route.kind === "lesson" ? lesson?.steps[route.place] : undefined;
       const heirs = KEYS.filter((key) => key.startsWith(`${name}/${title}/`)).flatMap(tasksWith);
-      return step?.title === title || heirs.some((heir) => heir.step === step) ? [] : address;
+      // A step that had no tasks is held in its place by the steps around it.
+      const isSame = heirs.length === 0 || heirs.some((heir) => heir.step === step);
+      return step && isSame ? [] : address;
     }),
   );
   expect(lost).toEqual([]);

@@ -43,6 +43,9 @@ test("a proof holds only what matters to the run", () => {
     " protocol rpc",
     "+loss 0%",
     "-loss 20%",
+    // Equal lines are always listed, so that a patch cannot mistake one for the other.
+    " at 100ms c1 add 1",
+    " at 100ms c1 add 1",
   ]);
 });
 
