@@ -82,8 +82,7 @@ test("at the end an unmet expectation is told, and an action makes the run longe
   await player(page).evaluate((element: Player) => element.apply("crash n1"));
   await expect(page.locator(".toast")).toContainText("made the run longer");
   await expect(page.getByRole("button", { name: /^n1, .*(down|crashed)/ })).toBeVisible();
-  const time = () => player(page).evaluate((element: Player) => element.time);
-  await expect.poll(time).toBeGreaterThan(1_010_000);
+  await expect.poll(() => time(page)).toBeGreaterThan(1_010_000);
   await page.keyboard.press("Control+z");
   const scenario = await player(page).evaluate((element: Player) => element.scenario);
   expect(scenario).toBe("protocol raft\nnodes 3\nend 1s\nexpect no leader\n");

@@ -36,8 +36,11 @@ function exists(control: Control | undefined, run: Run): boolean {
       return control.timeUs <= (run.end() ?? Infinity);
     case "tab":
       return control.tab !== "code" || codeOf(run.text()) !== "";
-    default:
-      return control !== undefined;
+    case "partition":
+    case "compare":
+      return true;
+    case undefined:
+      return false;
   }
 }
 

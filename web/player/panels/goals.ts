@@ -137,7 +137,7 @@ export class Goals implements GoalTemplates {
     const isAnyReached = view.goals.some(({ reached }) => reached !== undefined);
     const source = isAnyReached ? this.#source : "";
     const ruled = this.#deps.run.session?.recorded ? [] : tasksIn(source).map(({ goal }) => goal);
-    const assessed = ruled.length > 0 ? this.#ask((engine) => engine.assess?.(source)) : [];
+    const assessed = ruled.length > 0 ? this.#ask((engine) => engine.assess(source)) : [];
     return goals.map((goal) => {
       // A recording, and a goal that the reader has written, have no rules.
       const verdict = ruled.includes(goal) ? assessed?.find((it) => it.goal === goal) : undefined;
@@ -163,7 +163,7 @@ export class Goals implements GoalTemplates {
   }
 
   #changesFrom(source: string): readonly { before: string; after: string }[] {
-    return this.#ask((engine) => engine.changes?.(source)) ?? [];
+    return this.#ask((engine) => engine.changes(source)) ?? [];
   }
 
   /** A given solution may reach other goals than its own. Those count as the reader's work only if
@@ -198,7 +198,7 @@ export class Goals implements GoalTemplates {
     // The run is being read, so it must not change just now.
     queueMicrotask(() => {
       if (run.scenario !== text || run.session?.runsProgram) return;
-      const neededUs = this.#ask((engine) => engine.end_needed?.(this.#source));
+      const neededUs = this.#ask((engine) => engine.end_needed(this.#source));
       if (neededUs === undefined) return;
       edits.replace(withEnd(text, neededUs + 1));
       toast.show(texts.runExtended);

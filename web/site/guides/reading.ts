@@ -59,6 +59,11 @@ export class Reading {
     return this.stops[this.place];
   }
 
+  /** The words of the current stop, if it is a task. */
+  get goal(): string | undefined {
+    return this.stop?.kind === "task" ? this.stop.task.goal : undefined;
+  }
+
   /** Whether the stop still asks something of the reader. */
   isOpen(stop: Stop | undefined): boolean {
     if (stop?.kind === "prediction") return progress.answerTo(this.#lesson) < 0;

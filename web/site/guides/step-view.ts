@@ -1,0 +1,163 @@
+// Shows the step that is on stage: all of its stops beside the picture, or the current one in a card.
+
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import { clockText } from "../../shared/format.js";
+import * as icons from "../../shared/icons.js";
+import * as texts from "../../texts/pages.js";
+import type { Lesson, Step } from "../course/model.js";
+import { progress } from "../course/progress.js";
+import { predictionTemplate } from "./prediction.js";
+import type { Prose } from "./prose.js";
+import { buttonsTemplate, focusVisible, noticeTemplate } from "./reading-buttons.js";
+import type { ButtonDeps } from "./reading-buttons.js";
+import { Reading } from "./reading.js";
+import type { Stop } from "./sequence.js";
+
+export interface StepViewDeps extends Omit<ButtonDeps, "reading"> {
+  readonly lesson: Lesson;
+  readonly step: Step;
+  readonly prose: Prose;
+  /** The name of the lesson's tab. */
+  readonly label: string;
+}
+
+/** What does something of its own when it is pressed inside a stop. */
+const CONTROLS = 'a, button, [role="button"], .definition';
+
+export class StepView {
+  readonly reading: Reading;
+
+  readonly #deps: StepViewDeps;
+  readonly #buttonDeps: ButtonDeps;
+  /** What the current stop was last scrolled into view for. */
+  #scrolledFor = "";
+
+  constructor(deps: StepViewDeps) {
+    this.#deps = deps;
+    this.reading = new Reading(deps.lab, deps.lesson, deps.step, () => void this.#moved());
+    this.#buttonDeps = { ...deps, reading: this.reading };
+  }
+
+  /** Call this after each update of the player. */
+  follow(): void {
+    this.reading.follow();
+    this.#scrollToStop();
+    this.#keepCardHeight();
+  }
+
+  stops(): unknown[] {
+    return this.reading.stops.map((stop, place) => this.#stopTemplate(stop, place));
+  }
+
+  foot(): TemplateResult {
+    return html`${noticeTemplate(this.#buttonDeps)}${buttonsTemplate(this.#buttonDeps)}`;
+  }
+
+  /** `success` follows the last stop. */
+  card(isPinned: boolean, success: unknown): TemplateResult | undefined {
+    const lab = this.#deps.lab;
+    const { stop, place, stops, next } = this.reading;
+    if (stop === undefined || (isPinned && stop.kind !== "task")) return undefined;
+    const readAll = html`<button
+      class="read-all"
+      aria-label=${texts.readAll(this.#deps.label, place + 1, stops.length)}
+      @click=${() => {
+        lab.showTab("guide");
+        lab.togglePanel(true);
+      }}
+    >
+      <span>${this.#deps.label}</span
+      ><span class="summary">${place + 1}/${stops.length}</span>${icons.chevronUp}
+    </button>`;
+    const title = stop.kind === "opening" ? this.#deps.lesson.title : this.#deps.step.title;
+    const body = html`<div
+      class="card-body ${isPinned ? "" : "roomy"} for-${stop.kind}"
+      tabindex="0"
+    >
+      ${place === 0 && stop.kind !== "task" ? html`<h2 class="card-title">${title}</h2>` : nothing}
+      ${this.#stopContent(stop)} ${next === undefined && !isPinned ? success : nothing}
+    </div>`;
+    return html`${keyed(stop, body)} ${noticeTemplate(this.#buttonDeps)}
+    ${buttonsTemplate(this.#buttonDeps, isPinned ? nothing : readAll)}`;
+  }
+
+  #stopTemplate(stop: Stop, place: number): TemplateResult | typeof nothing {
+    if (stop.kind === "opening") return nothing;
+    const reading = this.reading;
+    const isCurrent = place === reading.place;
+    const choose = ({ target }: Event): void => {
+      const isControl = target instanceof Element && target.closest(CONTROLS) !== null;
+      if (isControl && stop.kind !== "passage") reading.turnTo(place);
+      if (isControl || !(window.getSelection()?.isCollapsed ?? true)) return;
+      if (!isCurrent || stop.kind === "passage") reading.go(place);
+    };
+    const moment =
+      stop.kind === "passage"
+        ? html`<button
+            class="moment"
+            aria-label=${texts.showMoment(clockText(stop.timeUs))}
+            @click=${() => reading.go(place)}
+          >
+            ${clockText(stop.timeUs)}
+          </button>`
+        : nothing;
+    return html`<div
+      class="stop stop-${stop.kind} ${isCurrent ? "current" : ""}"
+      aria-current=${isCurrent ? "true" : nothing}
+      @click=${choose}
+    >
+      ${moment}${this.#stopContent(stop)}
+    </div>`;
+  }
+
+  #stopContent(stop: Stop): unknown {
+    if (stop.kind === "task") return this.#deps.lab.goals.list([stop.task.goal]);
+    if (stop.kind !== "prediction") return this.#deps.prose.template(stop.prose);
+    return predictionTemplate(this.#deps.lesson, this.#deps.prose, () =>
+      this.#deps.lab.requestUpdate(),
+    );
+  }
+
+  /** Tells a screen reader the new stop, and keeps the focus on the buttons, which may be replaced. */
+  async #moved(): Promise<void> {
+    const lab = this.#deps.lab;
+    const hadFocus = lab.root.activeElement?.closest(".reading-buttons, .run-notice");
+    await lab.updateComplete;
+    if (!hadFocus) return;
+    if (!lab.root.activeElement?.closest(".reading-buttons")) focusVisible(lab, ".primary");
+    const shown = lab.root.querySelector(".card-body") ?? lab.root.querySelector(".stop.current");
+    lab.controller.announcer.announce(shown?.textContent ?? "");
+  }
+
+  /** Scrolls when the stop changes, grows by an answer or an explanation, or comes back into view. */
+  #scrollToStop(): void {
+    const { root, goals } = this.#deps.lab;
+    const { place } = this.reading;
+    const isShown = root.querySelector("#pane-guide:not([hidden])") !== null;
+    const state = goals.states.find(({ goal }) => goal === this.reading.goal);
+    const reason = [place, isShown, progress.revision, state?.objection].join();
+    const isFirst = this.#scrolledFor === "";
+    if (reason === this.#scrolledFor) return;
+    this.#scrolledFor = reason;
+    root.querySelector(".card-body [aria-live] .verdict")?.scrollIntoView({ block: "start" });
+    // A lesson begins with its title and opening.
+    if (!isShown || (isFirst && this.#deps.step === this.#deps.lesson.steps[0] && place <= 1))
+      return;
+    const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    root
+      .querySelector(".stop.current")
+      ?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
+  }
+
+  /** While a stop is current its card does not shrink, because each change lays the picture out anew. */
+  #keepCardHeight(): void {
+    const card = this.#deps.lab.root.querySelector<HTMLElement>(".guide-card:not(.pinned)");
+    if (card === null) return;
+    const key = `${this.#deps.step.title} ${this.reading.place} ${window.innerWidth}`;
+    if (card.dataset["for"] !== key) card.style.minHeight = "";
+    card.dataset["for"] = key;
+    card.style.minHeight = `${card.offsetHeight}px`;
+  }
+}
