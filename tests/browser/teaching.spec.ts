@@ -209,6 +209,11 @@ test("the teachers' table tells right answers from solutions, cheats and bare cl
   await expect(answerPanel(run)).toContainText("solves 0 of 1 task");
   await run.close();
 
+  await total("Bob").click();
+  const [given] = await Promise.all([page.waitForEvent("popup"), result.getByRole("link").click()]);
+  await expect(answerPanel(given)).toContainText("It comes from pressing “Run the solution”");
+  await given.close();
+
   await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 1 });
   await expect(
     page.getByRole("button", { name: `Ada, ${DETECTOR.lesson.title}: 1 of` }),

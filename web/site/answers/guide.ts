@@ -5,7 +5,7 @@ import type { TemplateResult } from "lit";
 import type { Opening } from "../../engine/opening.js";
 import { packFragment } from "../../player/export/share.js";
 import type { Exercise, Guide, Origin } from "../../player/guide.js";
-import { exerciseSource, tasksIn } from "../../player/panels/tasks.js";
+import { exerciseSource, givenSolutionIn, tasksIn } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { HappensBefore } from "../../player/player.js";
 import { clockText } from "../../shared/format.js";
@@ -141,9 +141,11 @@ class AnswerGuide implements Guide {
   content(): TemplateResult {
     const { title, origin, text, href } = this.#original;
     const outcome = this.#outcome;
+    const given = givenSolutionIn(this.#scenario);
     return html`<p class="eyebrow">${texts.sharedAnswer}</p>
       <h2 class="guide-title">${title}</h2>
       <p class="answer-verdict" role="status">${this.summary}</p>
+      ${given === undefined ? nothing : html`<p class="guide-text">${texts.madeWithSolution(given)}</p>`}
       ${this.#lab.scenario === this.#scenario ? nothing : this.#editedTemplate()}
       ${
         outcome === undefined || "problem" in outcome

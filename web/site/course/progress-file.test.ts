@@ -26,6 +26,8 @@ test.each([
   ["on one line", JSON.stringify(JSON.parse(TEXT))],
   ["with tabs and blank lines", `\n${JSON.stringify(JSON.parse(TEXT), undefined, "\t")}\n\n`],
   ["with another field", withField("comment", "Week 3")],
+  ["with a time zone", withField("exported", "2026-01-02T04:04:05.678+01:00")],
+  ["with odd spaces in the name", withField("name", " Zoë\n李\0")],
   ["in UTF-16", utf16(`\uFEFF${TEXT}`)],
   ["in UTF-16 without a BOM", utf16(TEXT)],
   ["in big-endian UTF-16", utf16(`\uFEFF${TEXT}`).swap16()],

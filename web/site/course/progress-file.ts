@@ -74,10 +74,10 @@ function progressIn(text: string): ProgressFile {
   if (version !== VERSION) throw new BadFile(texts.badField("version"));
   if (typeof name !== "string" || name.length > LONGEST_NAME)
     throw new BadFile(texts.badName(LONGEST_NAME));
-  const isDate = typeof exported === "string" && /^\d{4}-\d\d-\d\dT[\d:.]{5,12}Z$/.test(exported);
+  const date = new Date(typeof exported === "string" ? exported : "");
   return {
-    name: name.trim(),
-    exported: isDate ? exported : "",
+    name: name.replaceAll(/[\s\p{Cc}]+/gu, " ").trim(),
+    exported: Number.isNaN(date.getTime()) ? "" : date.toISOString(),
     predictions: mapOf("predictions", predictions, readText),
     tasks: mapOf("tasks", tasks, readTask),
     code: mapOf("code", code, readText),

@@ -5,6 +5,7 @@ import type { TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { until } from "lit/directives/until.js";
 import { packFragment } from "../../player/export/share.js";
+import { asGivenSolution } from "../../player/panels/tasks.js";
 import * as texts from "../../texts/pages.js";
 import { changesTemplate } from "../answers/changes.js";
 import { stepName } from "../answers/origin.js";
@@ -55,10 +56,11 @@ function lessonTemplate({ entries }: Learner, lesson: Lesson): TemplateResult {
 }
 
 function evidenceTemplate({ claim, grade }: Entry): TemplateResult | typeof nothing {
-  const { lesson, step, proof } = claim;
+  const { lesson, step, task, proof } = claim;
   if (proof === undefined || grade.status === "waiting") return nothing;
+  const scenario = scenarioOf(step.text, proof);
   const link = packFragment({
-    text: scenarioOf(step.text, proof),
+    text: proof.usedSolution ? asGivenSolution(scenario, task.goal) : scenario,
     timeUs: grade.reachedUs ?? 0,
     digest: "",
     origin: { step: stepName(lesson, step) },

@@ -6,6 +6,8 @@ export const answerTab = "Answer";
 export const sharedAnswer = "A shared answer";
 export const answerSummary = (done: number, all: number) =>
   `This answer solves ${done} of ${counted(all, "task", "tasks")}.`;
+export const madeWithSolution = (goal: string) =>
+  `It comes from pressing “Run the solution” for the task “${goal}”`;
 export const judgedByCourse =
   "It is judged against this site's own lesson, and does not count towards your progress.";
 export const judgedByLink =
