@@ -76,7 +76,7 @@ const answerWith = (page: Page, text: string) =>
     }, text);
 
 async function sharedLink(page: Page) {
-  await button(page, "Share").click();
+  await page.getByRole("button", { name: /^Share/ }).click();
   const field = page.getByRole("textbox", { name: "Link to this run" });
   await expect(field).toHaveValue(/#1=/);
   return field.inputValue();
