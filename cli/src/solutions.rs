@@ -1,50 +1,110 @@
-//! Tests the `# solution:` comment under a `goal` line, so that an exercise is known to be solvable.
+//! Tests the answers in the comments under a `goal` line, so that an exercise is known to be
+//! solvable, and to be ticked for the right reason.
 
-use happens_before::run::Run;
-use happens_before::scenario::{Draft, Kind};
+use happens_before::run::{Assessment, Run};
+use happens_before::scenario::{Diagnostic, Draft, Kind};
 
-const MARK: &str = "solution:";
 /// The solution of a goal that the scenario reaches by itself.
 const WATCH: &str = "watch";
 
-/// What is wrong with the solutions in a finished run's scenario, each with its line.
-pub fn problems(text: &str, run: &Run) -> Vec<(u32, String)> {
-    let goals = run.goals();
-    let mut goal = None;
-    let mut problems = Vec::new();
-    for (line, statement) in (1..).zip(&run.scenario().statements) {
-        if statement.kind != Kind::Blank {
-            goal = goals.iter().find(|goal| goal.line == line);
-        }
-        let solution = statement.comment.as_deref().and_then(|comment| comment.strip_prefix(MARK));
-        let (Some(solution), Some(goal)) = (solution.map(str::trim), goal) else { continue };
-        let outcome = match (solution == WATCH, goal.reached.is_some()) {
-            (true, true) => Ok(()),
-            (true, false) => Err("the scenario does not reach this goal by itself".to_string()),
-            (false, true) => Err("the goal is reached even without this solution".to_string()),
-            (false, false) => try_solution(text, solution, &goal.text),
-        };
-        problems.extend(outcome.err().map(|why| (line, why)));
-    }
-    problems
+/// A `# solution:`, `# also:` or `# wrong:` comment.
+struct Answer<'a> {
+    line: u32,
+    goal: &'a str,
+    keyword: &'a str,
+    edits: &'a str,
 }
 
-fn try_solution(text: &str, solution: &str, goal: &str) -> Result<(), String> {
+/// What is wrong with the tasks in a finished run's scenario, each with its line.
+pub fn problems(text: &str, run: &Run) -> Vec<(u32, String)> {
+    let answers = answers_in(run);
+    // Under a goal without a solution, "also" and "wrong" are ordinary comments.
+    let has_solution =
+        |goal: &str| answers.iter().any(|it| it.goal == goal && it.keyword == "solution");
+    let tested = answers.iter().filter(|answer| has_solution(answer.goal));
+    let failed = tested.filter_map(|answer| Some((answer.line, test(text, run, answer).err()?)));
+    run.task_mistakes().into_iter().chain(failed).collect()
+}
+
+fn answers_in(run: &Run) -> Vec<Answer<'_>> {
+    let mut goal = None;
+    let mut answers = Vec::new();
+    for (line, statement) in (1..).zip(&run.scenario().statements) {
+        match &statement.kind {
+            Kind::Goal(stated) => goal = Some(&*stated.text),
+            Kind::Blank => {}
+            _ => goal = None,
+        }
+        let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
+        if let (Some(goal), Some((keyword @ ("solution" | "also" | "wrong"), edits))) = (goal, note)
+        {
+            answers.push(Answer { line, goal, keyword, edits: edits.trim() });
+        }
+    }
+    answers
+}
+
+fn test(text: &str, unedited: &Run, answer: &Answer) -> Result<(), String> {
+    let Answer { goal, keyword, edits, .. } = *answer;
+    if keyword == "solution" {
+        match (edits == WATCH, assessment(unedited, text, goal)?.reached.is_some()) {
+            (true, true) => return Ok(()),
+            (true, false) => return Err("the scenario does not reach this goal by itself".into()),
+            (false, true) => return Err("the goal is reached even without this solution".into()),
+            (false, false) => {}
+        }
+    }
+    let mut draft = edited(text, edits)?;
+    let mut run = played(&draft)?;
+    let has_effect = run.changes(text).map_err(invalid)?.iter().any(|it| it.time_us.is_some());
+    // The page lets a reader's answer play on past the end, but a solution is shown as it is.
+    if keyword != "solution" && assessment(&run, text, goal)?.reached.is_none() {
+        let limit_us = run.end_us().map(|end_us| end_us + unedited.end_us().unwrap_or(end_us));
+        while let Some(end_us) = run.end_needed(text).map_err(invalid)? {
+            draft.put(format!("end {end_us}us"));
+            run = played(&draft)?;
+            if assessment(&run, text, goal)?.reached.is_some() || Some(end_us) >= limit_us {
+                break;
+            }
+        }
+    }
+    let Assessment { reached, objection, .. } = assessment(&run, text, goal)?;
+    match (keyword, reached) {
+        ("wrong", Some(_)) => Err("this wrong answer counts; add a rule that excludes it".into()),
+        ("wrong", None) if !has_effect => Err("this wrong answer has no effect on the run".into()),
+        ("wrong", None) | (_, Some(_)) => Ok(()),
+        _ if objection.is_empty() => Err("this solution does not reach the goal".into()),
+        _ => Err(format!("this solution breaks a rule: {objection}")),
+    }
+}
+
+fn edited(text: &str, edits: &str) -> Result<Draft, String> {
     let mut draft = Draft::new(text);
-    for edit in solution.split(';').map(str::trim) {
+    for edit in edits.split(';').map(str::trim) {
         match edit.strip_prefix("remove ") {
             Some(words) if draft.remove(words) => {}
             Some(words) => return Err(format!("no line begins with `{words}`")),
             None => draft.put(edit),
         }
     }
-    let mut run = Run::new(&draft.to_string()).map_err(|errors| {
-        let causes: Vec<&str> = errors.iter().map(|error| &*error.message).collect();
-        format!("this solution makes the scenario invalid: {}", causes.join(" "))
-    })?;
+    Ok(draft)
+}
+
+fn played(draft: &Draft) -> Result<Run, String> {
+    let mut run = Run::new(&draft.to_string()).map_err(invalid)?;
+    run.keep_no_checkpoints();
     run.finish();
-    let is_reached = run.goals().iter().any(|it| it.text == goal && it.reached.is_some());
-    if is_reached { Ok(()) } else { Err("this solution does not reach the goal".to_string()) }
+    Ok(run)
+}
+
+fn assessment(run: &Run, original: &str, goal: &str) -> Result<Assessment, String> {
+    let found = run.assess(original).map_err(invalid)?.into_iter().find(|it| it.goal == goal);
+    found.ok_or_else(|| "this answer belongs to no goal".into())
+}
+
+fn invalid(errors: Vec<Diagnostic>) -> String {
+    let causes: Vec<String> = errors.into_iter().map(|error| error.message).collect();
+    format!("this answer makes the scenario invalid: {}", causes.join(" "))
 }
 
 #[cfg(test)]
@@ -72,6 +132,29 @@ mod tests {
             ("after 2 crash", "at 5ms crash n9", "there is no n9"),
         ] {
             assert!(problem(goal, solution).is_some_and(|why| why.contains(cause)), "{solution}");
+        }
+    }
+
+    #[test]
+    fn other_answers_are_held_against_the_rules() {
+        let with = |notes: &str| problem("after 1 pause", &format!("at 5ms pause n2\n{notes}"));
+        assert_eq!(with("# requires: pause n2\n# wrong: at 5ms pause n3"), None);
+        assert_eq!(with("# also: at 1500ms pause n2"), None, "it may play on past the end");
+        for (notes, cause) in [
+            ("# wrong: at 5ms pause n3", "wrong answer counts"),
+            ("# wrong: at 1500ms pause n3", "wrong answer counts"),
+            ("# wrong: at 5ms restart n3", "no effect"),
+            ("# also: at 5ms crash n3", "does not reach"),
+            ("# forbids: end\n# also: at 1500ms pause n2", "does not reach"),
+            ("# forbids: pause", "breaks a rule"),
+            ("# forbids: explode", "no change begins with"),
+            ("# forbids: set hartbeat", "no parameter called"),
+        ] {
+            assert!(
+                with(notes).is_some_and(|why| why.contains(cause)),
+                "{notes}: {:?}",
+                with(notes)
+            );
         }
     }
 }

@@ -13,6 +13,7 @@ mod panic;
 mod protocols;
 mod recording;
 mod shown;
+mod tasks;
 mod tools;
 
 use happens_before::declare::{Declaration, Family};

@@ -105,8 +105,8 @@ pub struct Beats {
 impl Beats {
     /// Of a run.
     pub fn of(run: &Run) -> Beats {
-        let (spoken, total) = run.beats();
-        // Each line counts once; the notice of an edit has no line.
+        let (spoken, total) = (run.story(), run.beats().1);
+        // Each line counts once; narration has no line.
         let is_first = |(place, beat): &(usize, &Beat)| {
             beat.line > 0 && spoken[..*place].iter().all(|earlier| earlier.line != beat.line)
         };
@@ -127,6 +127,7 @@ pub struct ViolationView {
     time: f64,
     event: u32,
     check: &'static str,
+    failure: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     former_name: Option<&'static str>,
     statement: String,
@@ -161,6 +162,7 @@ impl ViolationView {
             time: violation.time_us as f64,
             event: violation.event,
             check: check.plain,
+            failure: run.failure_of(check.plain),
             former_name: former_check_name(check.plain),
             statement: violation.statement.clone(),
             cause: cause.sentence,

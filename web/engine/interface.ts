@@ -96,6 +96,14 @@ export interface Engine extends Watching {
   event_text(event: number): string;
   /** Where this run and another of the same beginning part, as far as both are known. */
   parting(other: Engine): Parting | undefined;
+  /** How the run up to the cursor answers each task of the scenario that it was made from, which
+   * has the goals' rules in its comments. Throws `Diagnostic[]`. */
+  assess(original: string): Assessment[];
+  /** The lines that differ from the original. Throws `Diagnostic[]`. */
+  changes(original: string): Change[];
+  /** The time after the run's end at which one more task would be done. It plays a copy of the
+   * whole run. Throws `Diagnostic[]`. */
+  end_needed(original: string): number | undefined;
   /** Does it just after the cursor, by writing a line. Throws `Diagnostic[]`. */
   act(action: string): Edit;
   /** The line that `act` would write. Throws `Diagnostic[]`. */

@@ -141,7 +141,7 @@ fn network(stage: &StageView) -> String {
 /// The latest caption and actions.
 fn latest(run: &Run) -> String {
     let mut sentences = Vec::new();
-    if let Some(caption) = run.beats().0.pop() {
+    if let Some(caption) = run.story().pop() {
         sentences.push(format!("At {}: {}", seconds(caption.time), caption.text));
         sentences.push(caption.under);
     }

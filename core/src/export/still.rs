@@ -6,7 +6,8 @@ use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
 use crate::picture::{Shape, Size, Stage, Theme, Words};
-use crate::run::{PLAY_US, Run, seconds};
+use crate::run::{Beat, PLAY_US, Run, seconds};
+use crate::scenario::is_caption;
 use crate::view::{Flight, MovedNode, StageView, Status};
 use crate::world::TraceEventKind;
 use crate::world::jobs::Operations;
@@ -97,7 +98,10 @@ pub(super) fn title(run: &Run) -> &str {
 
 /// The caption at the cursor.
 fn caption(run: &Run) -> String {
-    let shown = run.beats().0.pop();
+    // The opening of the narration says less than a title, unless an edit has outdated that.
+    let is_worth_showing =
+        |it: &Beat| it.line > 0 || it.event > 0 || it.time > 0 || has_captions(run);
+    let shown = run.story().pop().filter(is_worth_showing);
     match run.violation() {
         // A violation replaces the caption, until a later caption continues the story.
         Some((violation, _)) if shown.as_ref().is_none_or(|it| it.time <= violation.time_us) => {
@@ -105,6 +109,10 @@ fn caption(run: &Run) -> String {
         }
         _ => shown.map_or_else(|| title(run).to_string(), |caption| caption.text),
     }
+}
+
+fn has_captions(run: &Run) -> bool {
+    run.scenario().lines().any(|(_, kind)| is_caption(kind))
 }
 
 /// Moves the cursor to the instant that best represents a run, and returns it in virtual µs. In

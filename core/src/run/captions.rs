@@ -5,8 +5,8 @@ use super::caption_pins::{Checksums, Validity};
 use super::event_fields::{fill_placeholders, raised_of};
 use crate::declare::Declaration;
 use crate::process::NodeId;
-use crate::scenario::CAPTIONS_MAX;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
+use crate::scenario::{CAPTIONS_MAX, RunNote, Runs};
 use crate::world::{Raised, TraceEvent, TraceEventKind, World, find, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -18,7 +18,8 @@ use happens_before_primitives::order::CompactSort;
 pub struct Beat {
     /// When it appeared, in virtual µs.
     pub time: u64,
-    /// Its line in the scenario, or 0 for the notice that the run has been edited.
+    /// Its line in the scenario. It is 0 for the [narration](Run::story), and for the notice that
+    /// the run has been edited.
     pub line: u32,
     /// The caption's main line.
     pub text: String,
@@ -58,6 +59,8 @@ struct ScriptedCaption {
     by_us: u64,
     caption: Caption,
     validity: Validity,
+    /// The runs that it is pinned to, if it is.
+    pinned: Option<Runs>,
     /// The first event that it fell due on, as (ID, µs), whether or not it was shown.
     first: Option<(u32, u64)>,
 }
@@ -148,6 +151,7 @@ impl Captions {
                 by_us: by_us.unwrap_or(u64::MAX),
                 caption: caption.clone(),
                 validity: checksums.validity(statement),
+                pinned: RunNote::of(statement).filter(|it| !it.pins.is_empty()).map(|it| it.runs),
                 first: None,
             });
         }
@@ -226,6 +230,32 @@ impl Captions {
             bears_out: String::new(),
         };
         (time <= now_us && last.until_us() <= time).then(|| (index, notice()))
+    }
+
+    /// The time from which these captions no longer tell the story of the run, if there is one.
+    /// `first_silent_fault` finds the first fault that has no caption.
+    pub fn covered_until(&self, first_silent_fault: impl FnOnce() -> Option<u64>) -> Option<u64> {
+        let is_exact = |it: &&ScriptedCaption| it.pinned.is_some_and(|runs| runs != Runs::Similar);
+        let exact = self.scripted.iter().filter(is_exact);
+        if exact.clone().next().is_none() {
+            let Some(similar) = self.scripted.iter().find(|it| it.pinned.is_some()) else {
+                // Captions without pins are the author's own story, and are always shown.
+                return self.scripted.is_empty().then_some(0);
+            };
+            let unhealthy_us = self.unhealthy.map(|(_, time_us)| time_us);
+            return match similar.validity {
+                Validity::OtherRun => Some(0),
+                _ => unhealthy_us.into_iter().chain(first_silent_fault()).min(),
+            };
+        }
+        let until_us = exact.clone().map(ScriptedCaption::until_us).max()?;
+        if until_us < u64::MAX {
+            return Some(until_us);
+        }
+        // The last actions may have been removed. The story then ends with its last true caption.
+        exact.clone().find(|it| it.validity == Validity::OtherRun)?;
+        let mut lasting = exact.filter(|it| it.until_us() == u64::MAX);
+        lasting.try_fold(0, |from_us, caption| Some(from_us.max(caption.first_us()? + 1)))
     }
 
     fn at_line(&self, line: u32) -> Option<&ScriptedCaption> {

@@ -140,6 +140,7 @@ impl Run {
                 if first + k < self.trace.len() {
                     self.diagram_cache.take();
                     self.stamps.take();
+                    self.narration.take();
                     self.trace.truncate(first + k);
                 }
                 self.trace.push(event);

@@ -209,6 +209,7 @@ impl Run {
             }
         }
         self.judge.before(self.head_us + 1, &world);
+        self.narration.take();
         self.index = TraceIndex::new(&self.scenario, declaration, &world);
         self.index.scan(world.kernel.events, &self.trace, &self.names, &world);
         if self.world.kernel.now_us > self.head_us {

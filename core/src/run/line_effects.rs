@@ -133,7 +133,7 @@ impl Run {
     }
 
     /// The state of every line, according to the trace up to the cursor.
-    fn line_views(&self) -> Vec<LineView> {
+    pub(super) fn line_views(&self) -> Vec<LineView> {
         let Run { scenario, world, names, now_us, .. } = self;
         let TraceIndex { captions, lines, .. } = &self.index;
         let (events, now_us) = (world.kernel.events, *now_us);
@@ -252,6 +252,23 @@ impl LineEffects {
             }
             _ => {}
         }
+    }
+
+    /// When lines have injected faults, in order.
+    pub fn fault_times(&self, world: &World) -> impl Iterator<Item = u64> {
+        let script = world.script();
+        let is_fault = |execution: &&Execution| {
+            let rank = execution.rank as usize;
+            let action = match execution.class {
+                class if class == LineClass::At as u8 => script.at.get(rank).map(|it| &it.action),
+                class if class == LineClass::When as u8 => {
+                    script.when.get(rank).map(|it| &it.action)
+                }
+                _ => return true,
+            };
+            execution.skip.is_none() && action.and_then(faults::of_action).is_some()
+        };
+        self.executions.iter().filter(is_fault).map(|execution| execution.time_us)
     }
 
     fn first_execution(&self, class: LineClass, rank: u32, events: u32) -> Option<&Execution> {

@@ -89,6 +89,7 @@ mod line_effects;
 mod lost_entries;
 mod measurements;
 mod menus;
+mod narration;
 mod operations;
 mod outages;
 #[cfg(test)]
@@ -104,6 +105,7 @@ mod stall;
 mod state_change;
 #[cfg(test)]
 mod switch_tests;
+mod tasks;
 #[cfg(test)]
 mod tests;
 mod timeline;
@@ -140,6 +142,7 @@ pub use menus::Choice;
 pub use operations::{OperationState, OperationView};
 pub use partition_report::{PartitionReport, Side};
 pub use state_change::{FieldChange, StateChange};
+pub use tasks::{Assessment, Change};
 pub use unjudged::why_unjudged;
 pub use verdict::{Outcome, Verdict, VerdictStatus};
 pub use yielding::StepGuard;
@@ -197,7 +200,8 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
 /// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage) |
-/// | Build a player | [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
+/// | Mark an answer | [`assess`](Self::assess), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
+/// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
 ///
 /// # Play and judge
 ///
@@ -301,6 +305,7 @@ pub struct Run {
     /// The logical timestamps of the trace's events, computed on demand.
     stamps: RefCell<Stamps>,
     diagram_cache: RefCell<diagram::DiagramCache>,
+    narration: RefCell<narration::NarrationCache>,
     picture_notes: OnceCell<picture_notes::PictureNotes>,
     yielding: Yielding,
 }
@@ -344,6 +349,7 @@ impl Run {
             lost_entry_cache: LostEntryCache::default(),
             stamps: RefCell::default(),
             diagram_cache: RefCell::default(),
+            narration: RefCell::default(),
             picture_notes: OnceCell::new(),
             yielding: Yielding::default(),
         };

@@ -608,6 +608,7 @@ pub(crate) mod members {
                 self: &Self, kernel: &Kernel, trace: &[TraceEvent], question: Question
             ) -> Vec<Reason>;
             fn waits as waits(self: &Self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot>;
+            fn narration as narration(self: &Self) -> &'static str = "";
             fn can_commit as can_commit(
                 self: &Self, leader: NodeId, servers: u16, reached: &[NodeId]
             ) -> bool;

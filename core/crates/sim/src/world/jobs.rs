@@ -193,6 +193,8 @@ pub trait Explanations {
     fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason>;
     /// See [`Protocol::waits`].
     fn waits(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot>;
+    /// See [`Protocol::narration`].
+    fn narration(&self) -> &'static str;
     /// See [`Protocol::can_commit`]. It is true of a leader that is down.
     fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool;
     /// See [`Protocol::suffices`].

@@ -325,6 +325,18 @@ pub trait Protocol: 'static {
         Vec::new()
     }
 
+    /// The captions for runs that have no written ones, and what each check's violation means.
+    /// `docs/narration.md` describes the format. Without it, a caption quotes the event's
+    /// [description](crate::declare::EventKind::about).
+    ///
+    /// ```text
+    /// leader again "{node} wins term {term}." "A majority voted for it."
+    /// violated "One leader per term" "Two leaders share a term"
+    /// ```
+    fn narration() -> &'static str {
+        ""
+    }
+
     // Pictures
 
     /// The protocol's picture at one instant. `past` has the notes that [`observe`](Self::observe)

@@ -21,6 +21,10 @@ impl<P: Protocol> Explanations for Processes<P> {
         P::waits(&WorldView::of_kernel(self, kernel, trace))
     }
 
+    fn narration(&self) -> &'static str {
+        P::narration()
+    }
+
     fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool {
         let Some(leader) = self.process(leader) else { return true };
         let mut running = Vec::with_capacity(reached.len());

@@ -1,0 +1,85 @@
+//! Narrates a run from its own events, wherever the scenario has no caption that is known to be
+//! true. Nothing is computed until a player asks for it.
+
+mod actions;
+mod narrator;
+mod sentences;
+mod table;
+#[cfg(test)]
+mod tests;
+
+use super::{Beat, Run};
+use crate::declare::CheckKind;
+use crate::world::jobs::Explanations;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
+use narrator::Narrator;
+use table::Table;
+
+/// The narration so far. It is dropped when the scenario changes.
+#[derive(Clone, Debug, Default)]
+pub(super) struct NarrationCache(Option<Narrator>);
+
+impl Run {
+    /// The captions to show up to the cursor. They are the scenario's own [beats](Run::beats) as
+    /// long as those are true of this run. After an edit, or if there are none, the run is narrated
+    /// from its events. Those captions have the line 0.
+    ///
+    /// ```
+    /// use happens_before::run::Run;
+    ///
+    /// let mut run = Run::new("protocol raft\nat 50ms crash n2").expect("a valid scenario");
+    /// run.seek(50_000);
+    /// assert_eq!(run.story().pop().expect("a caption").text, "n2 crashes.");
+    /// ```
+    pub fn story(&self) -> Vec<Beat> {
+        let mut story = self.beats().0;
+        story.retain(|beat| beat.line > 0);
+        let Some(from_us) = self.narrated_from(&story).filter(|&it| it <= self.now_us) else {
+            return story;
+        };
+        let mut cache = self.narration.borrow_mut();
+        cache.0.take_if(|narrator| narrator.from_us != from_us);
+        let narrator = cache.0.get_or_insert_with(|| Narrator::new(self, from_us));
+        let is_written = |time| story.binary_search_by_key(&time, |beat| beat.time).is_ok();
+        let narrated: Vec<Beat> =
+            narrator.beats(self).filter(|beat| !is_written(beat.time)).cloned().collect();
+        let mut ordered: Vec<(usize, Beat)> =
+            story.into_iter().chain(narrated).enumerate().collect();
+        ordered.order_by_key(|(index, beat)| (beat.time, *index));
+        ordered.into_iter().map(|(_, beat)| beat).collect()
+    }
+
+    /// When the written captions stop covering the run, given those that have been shown.
+    fn narrated_from(&self, shown: &[Beat]) -> Option<u64> {
+        self.index.captions.covered_until(|| {
+            let is_silent = |time_us: &u64| shown.iter().all(|beat| beat.time != *time_us);
+            self.index.lines.fault_times(&self.world).find(is_silent)
+        })
+    }
+
+    /// What has gone wrong if the check with this plain name is violated, such as "Two leaders
+    /// share a term". It has no full stop.
+    pub fn failure_of(&self, check: &str) -> String {
+        let declared = self.declaration().checks.iter().find(|known| known.plain == check);
+        let written = self.narration_table().failures.into_iter().find(|it| it.0 == check);
+        match (written, declared.map(|check| check.kind())) {
+            (Some((_, failure)), _) => failure.into(),
+            (None, Some(CheckKind::Assertions)) => "An assertion has failed".into(),
+            (None, Some(CheckKind::Linearizability)) => "The history is not linearizable".into(),
+            (None, _) => format!("The check “{check}” has failed"),
+        }
+    }
+
+    /// The lines of the protocol's [narration](crate::world::Protocol::narration) that cannot be
+    /// read and are ignored, as (line, why).
+    pub fn narration_mistakes(&self) -> Vec<(u32, String)> {
+        self.narration_table().mistakes
+    }
+
+    fn narration_table(&self) -> Table {
+        Table::parse(self.world.members.narration(), self.declaration())
+    }
+}

@@ -1,0 +1,331 @@
+//! Reads a trace and chooses the events that get a caption. What it says about an instant depends
+//! only on the run up to that instant, so seeking never changes a caption.
+
+use super::actions::{self, Effect};
+use super::sentences::{self, Health, Sentences};
+use super::table::{Condition, Entry, Table};
+use crate::measure::{INTERVALS, SAMPLE_US};
+use crate::process::NodeId;
+use crate::run::event_fields::fill_placeholders;
+use crate::run::{Beat, Run, parameters_at};
+use crate::scenario::CAPTIONS_MAX;
+use crate::scenario::ast::{Action, Name};
+use crate::world::jobs::{Operations, Pictures};
+use crate::world::{LineClass, Loss, TraceEvent, TraceEventKind};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// How often an event that is marked `again` gets a caption in one episode.
+const AGAIN_MAX: usize = 3;
+/// Of the requests between two other actions, this many start an episode.
+const REQUEST_EPISODES_MAX: u32 = 3;
+/// Of the clients that act by themselves, this many have a result narrated in one episode.
+const CLIENTS_MAX: usize = 2;
+/// The least time between two captions about the load.
+const LOAD_GAP_US: u64 = 2_000_000;
+/// A sample covers this much time.
+const WINDOW_US: u64 = INTERVALS * SAMPLE_US;
+
+/// A kind of event, as its [`TraceEventKind`] and a number that tells its variants apart.
+type Topic = (TraceEventKind, u16);
+
+/// The narration of a run so far. An *episode* lasts from one action of the scenario to the next.
+/// Within it, most kinds of event are narrated only the first time.
+#[derive(Clone, Debug)]
+pub(super) struct Narrator {
+    table: Table,
+    /// Each caption, with the number of events that must have happened for it to be due.
+    beats: Vec<(u32, Beat)>,
+    /// Nothing before this time gets a caption, or counts as having been narrated.
+    pub from_us: u64,
+    /// The number of events that have been read.
+    scanned: u32,
+    narrated: Vec<Topic>,
+    request_episodes: u32,
+    last_mark_us: Option<u64>,
+    is_down: Vec<bool>,
+    has_violation: bool,
+    has_disk_fault: bool,
+    /// The parameters that actions have set, as (node or all, index, value).
+    settings: Vec<(Option<Name>, usize, u64)>,
+    /// The clients that a line has given an operation which has not begun yet.
+    instructed: Vec<NodeId>,
+    /// The operations that lines started. Their ends are always narrated.
+    followed: Vec<u32>,
+    next_sample_us: u64,
+    /// When the effect of the latest action on the load will show in a whole sample.
+    load_due_us: Option<u64>,
+    /// The last caption about the load, and its time.
+    load: Option<(Health, u64)>,
+}
+
+impl Narrator {
+    pub fn new(run: &Run, from_us: u64) -> Narrator {
+        let mut narrator = Narrator {
+            table: run.narration_table(),
+            beats: Vec::new(),
+            from_us,
+            scanned: 0,
+            narrated: Vec::new(),
+            request_episodes: 0,
+            last_mark_us: None,
+            is_down: alloc::vec![false; run.names().len()],
+            has_violation: false,
+            has_disk_fault: false,
+            settings: Vec::new(),
+            instructed: Vec::new(),
+            followed: Vec::new(),
+            next_sample_us: SAMPLE_US,
+            load_due_us: Some(from_us + WINDOW_US),
+            load: None,
+        };
+        narrator.say(0, None, sentences::opening(run));
+        narrator
+    }
+
+    /// The captions up to the run's cursor.
+    pub fn beats(&mut self, run: &Run) -> impl Iterator<Item = &Beat> {
+        let (events, now_us) = (run.events(), run.time_us());
+        while let Some(event) = events.get(self.scanned as usize).filter(|_| !self.is_full()) {
+            self.sample_until(event.time_us, run);
+            self.read(self.scanned, event, run);
+            self.scanned += 1;
+        }
+        self.sample_until(now_us, run);
+        let is_due = move |(needed, beat): &&(u32, Beat)| {
+            *needed as usize <= events.len() && beat.time <= now_us
+        };
+        self.beats.iter().filter(is_due).map(|(_, beat)| beat)
+    }
+
+    fn is_full(&self) -> bool {
+        self.beats.len() > CAPTIONS_MAX
+    }
+
+    fn say(&mut self, time: u64, event: Option<u32>, (text, under): Sentences) {
+        if time < self.from_us || self.is_full() {
+            return;
+        }
+        let (text, under) = match self.beats.len() {
+            CAPTIONS_MAX => (
+                "The run goes on.".into(),
+                format!("Captions stop after the first {CAPTIONS_MAX}."),
+            ),
+            _ => (text, under),
+        };
+        let beat = Beat {
+            time,
+            line: 0,
+            text,
+            under,
+            event: event.unwrap_or(0),
+            question: String::new(),
+            answers: Vec::new(),
+            bears_out: String::new(),
+        };
+        self.beats.push((event.map_or(self.scanned, |id| id + 1), beat));
+    }
+
+    /// Counts an event towards its topic, unless the topic has had `most` captions in this episode.
+    fn admits(&mut self, event: &TraceEvent, variant: u16, most: usize) -> bool {
+        let topic = (event.what, variant);
+        let is_new = event.time_us >= self.from_us
+            && self.narrated.iter().filter(|other| **other == topic).count() < most;
+        self.narrated.extend(is_new.then_some(topic));
+        is_new
+    }
+
+    fn read(&mut self, id: u32, event: &TraceEvent, run: &Run) {
+        let node = run.names().get(event.node.index()).map_or("", String::as_str);
+        let cause = run.events().get(event.cause as usize);
+        let is_by_line = cause.is_some_and(|cause| cause.what == TraceEventKind::Line);
+        self.note_status(event);
+        let said = match event.what {
+            TraceEventKind::Line => self.line(id, event, run),
+            TraceEventKind::Mark => self.mark(event, run),
+            TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
+                self.operation(event, node, run)
+            }
+            TraceEventKind::Lost => {
+                let most = if event.sub == Loss::Dropped as u8 { 2 } else { 1 };
+                let send = cause.filter(|_| self.admits(event, event.sub.into(), most));
+                send.and_then(|it| sentences::lost(event, it, run.names(), run.declaration()))
+            }
+            TraceEventKind::Resume if !is_by_line => {
+                self.begin_episode(event.time_us);
+                Some(actions::resumed(&[node]))
+            }
+            TraceEventKind::Exit => {
+                let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
+                let reason = run.world().exit_reason(id).filter(|reason| !reason.is_empty());
+                let under = reason.map_or_else(String::new, |it| format!("Its reason: {it}."));
+                Some((format!("{node} {what}."), under.replace("..", ".")))
+            }
+            TraceEventKind::Violated => {
+                self.has_violation = true;
+                None
+            }
+            TraceEventKind::Disk | TraceEventKind::Wipe => {
+                self.has_disk_fault = true;
+                None
+            }
+            _ => None,
+        };
+        if let Some(said) = said {
+            self.say(event.time_us, Some(id), said);
+        }
+    }
+
+    fn note_status(&mut self, event: &TraceEvent) {
+        let is_down = match event.what {
+            TraceEventKind::Crash | TraceEventKind::Kill | TraceEventKind::Exit => true,
+            TraceEventKind::Boot => false,
+            _ => return,
+        };
+        if let Some(status) = self.is_down.get_mut(event.node.index()) {
+            *status = is_down;
+        }
+    }
+
+    fn begin_episode(&mut self, time_us: u64) {
+        self.narrated.clear();
+        self.request_episodes = 0;
+        self.load_due_us = Some(time_us.max(self.from_us) + WINDOW_US + SAMPLE_US);
+    }
+
+    /// A line of the scenario acts. Its effects follow in the same step.
+    fn line(&mut self, id: u32, event: &TraceEvent, run: &Run) -> Option<Sentences> {
+        let (script, rank) = (run.world().script(), event.a as usize);
+        let action = match event.sub {
+            class if class == LineClass::At as u8 => &script.at.get(rank)?.action,
+            class if class == LineClass::When as u8 => &script.when.get(rank)?.action,
+            _ => {
+                self.begin_episode(event.time_us);
+                let line = script.fates.get(rank)?;
+                return actions::fated(line.fate, &line.message);
+            }
+        };
+        let later = run.events()[id as usize + 1..].iter();
+        let later = later.take_while(|other| other.time_us == event.time_us);
+        let (skips, effects): (Vec<&TraceEvent>, Vec<&TraceEvent>) = later
+            .filter(|other| other.cause == id)
+            .partition(|effect| effect.what == TraceEventKind::Skipped);
+        if effects.is_empty() && !skips.is_empty() {
+            return None;
+        }
+        if let Action::Request(client, _) = action {
+            self.instructed.extend(crate::world::find(run.world().names(), *client));
+            if event.time_us >= self.from_us && self.request_episodes < REQUEST_EPISODES_MAX {
+                self.request_episodes += 1;
+                self.narrated.retain(|(what, _)| *what == TraceEventKind::Lost);
+            }
+            return None;
+        }
+        self.begin_episode(event.time_us);
+        self.note_setting(action, run);
+        let mut nodes: Vec<&str> = Vec::new();
+        for effect in effects {
+            self.note_status(effect);
+            let name = run.names().get(effect.node.index()).map(String::as_str);
+            nodes.extend(name.filter(|name| !nodes.contains(name)));
+        }
+        let servers = run.names().iter().zip(&self.is_down).take(run.scenario().nodes().into());
+        let up: Vec<&str> = servers.filter(|(_, down)| !**down).map(|(it, _)| &**it).collect();
+        let effect = Effect { nodes: &nodes, up: &up, are_disks_sound: !self.has_disk_fault };
+        actions::describe(run, action, &effect)
+    }
+
+    fn note_setting(&mut self, action: &Action, run: &Run) {
+        let Some((node, name, value)) = action.setting() else { return };
+        let mut parameters = run.declaration().parameters.iter().enumerate();
+        if let Some((index, parameter)) = parameters.find(|(_, it)| it.name == name) {
+            self.settings.push((node, index, value.numbers(parameter).0));
+        }
+    }
+
+    /// One of the protocol's own events.
+    fn mark(&mut self, event: &TraceEvent, run: &Run) -> Option<Sentences> {
+        let index = usize::from(event.sub);
+        let has_had_all = || self.narrated.iter().filter(|it| **it == (event.what, index as u16));
+        if self.last_mark_us == Some(event.time_us) || has_had_all().count() >= AGAIN_MAX {
+            return None;
+        }
+        let entry = if self.table.entries.is_empty() && !run.declaration().has_guests() {
+            let under = run.declaration().events.get(index)?.about;
+            Entry { event: index, again: false, conditions: Vec::new(), text: "", under }
+        } else {
+            let applies = |entry: &&Entry| {
+                entry.event == index && entry.conditions.iter().all(|it| self.holds(it, event, run))
+            };
+            self.table.entries.iter().find(applies).filter(|it| !it.text.is_empty())?.clone()
+        };
+        if !self.admits(event, index as u16, if entry.again { AGAIN_MAX } else { 1 }) {
+            return None;
+        }
+        self.last_mark_us = Some(event.time_us);
+        let fill = |text: &str| fill_placeholders(text, event, run.names(), run.world());
+        let text = match entry.text {
+            "" => fill(&format!("{{node}} reports “{}”.", run.declaration().events[index].name)),
+            text => fill(text),
+        };
+        // After a violation, what the protocol normally guarantees may no longer be true.
+        let is_about_bug = entry.conditions.iter().any(|it| matches!(it, Condition::Bug(_)));
+        let under = if self.has_violation && !is_about_bug { "" } else { entry.under };
+        Some((text, fill(under)))
+    }
+
+    fn holds(&self, condition: &Condition, event: &TraceEvent, run: &Run) -> bool {
+        match condition {
+            Condition::Bug(bug) => run.scenario().bugs().iter().any(|other| other == bug),
+            Condition::Choice(index, choices) => {
+                let node = run.world().names().get(event.node.index()).copied();
+                let applies = |(only, set, _): &&(Option<Name>, usize, u64)| {
+                    set == index && (only.is_none() || *only == node)
+                };
+                let initial = || parameters_at(run.scenario(), run.declaration(), node)[*index].0;
+                let changed = self.settings.iter().rev().find(applies).map(|(.., value)| *value);
+                choices.contains(&changed.unwrap_or_else(initial))
+            }
+        }
+    }
+
+    fn operation(&mut self, event: &TraceEvent, client: &str, run: &Run) -> Option<Sentences> {
+        let is_narrated = if event.what == TraceEventKind::Request {
+            let index = self.instructed.iter().position(|client| *client == event.node)?;
+            self.instructed.remove(index);
+            self.followed.push(event.a);
+            true
+        } else if let Some(index) = self.followed.iter().position(|it| *it == event.a) {
+            self.followed.remove(index);
+            true
+        } else {
+            let clients = self.narrated.iter().filter(|(what, _)| *what == event.what);
+            clients.count() < CLIENTS_MAX && self.admits(event, event.node.0, 1)
+        };
+        let operation = run.world().members.history().get(event.a as usize)?;
+        is_narrated.then(|| sentences::operation(event, client, operation))
+    }
+
+    /// Reads the samples of the load that are complete at this time.
+    fn sample_until(&mut self, time_us: u64, run: &Run) {
+        while self.next_sample_us <= time_us {
+            let sample_us = self.next_sample_us;
+            self.next_sample_us += SAMPLE_US;
+            let Some(meter) = run.world().members.meter() else { continue };
+            if sample_us < self.from_us.max(WINDOW_US) {
+                continue;
+            }
+            let Some((health, said)) = sentences::load(meter, sample_us) else { continue };
+            let is_due = self.load_due_us.is_some_and(|due_us| due_us <= sample_us);
+            let has_changed = self.load.is_some_and(|(before, said_us)| {
+                before != health && said_us + LOAD_GAP_US <= sample_us
+            });
+            if is_due || has_changed {
+                self.load_due_us = self.load_due_us.filter(|_| !is_due);
+                self.load = Some((health, sample_us));
+                self.say(sample_us, None, said);
+            }
+        }
+    }
+}

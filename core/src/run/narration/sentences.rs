@@ -1,0 +1,122 @@
+//! What the narration says about the start of a run, lost messages, clients and load.
+
+use crate::declare::Declaration;
+use crate::diagram::duration_text;
+use crate::measure::{Measure, Meter};
+use crate::run::Run;
+use crate::scenario::shorten;
+use crate::world::{Loss, Operation, TraceEvent, TraceEventKind};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// A caption's two lines: what happened, and why it matters.
+pub(super) type Sentences = (String, String);
+
+/// The most characters of a request or an answer that a caption quotes.
+const QUOTE_MAX: usize = 40;
+
+/// The first caption of a run that has no other.
+pub(super) fn opening(run: &Run) -> Sentences {
+    let (scenario, declaration) = (run.scenario(), run.declaration());
+    let nodes = scenario.nodes();
+    let plural = if nodes == 1 { "" } else { "s" };
+    let start = format!("{}: the run starts with {nodes} node{plural}", declaration.title);
+    match scenario.bugs() {
+        [] => (format!("{start}."), String::new()),
+        [name] => {
+            let bug = declaration.bugs.iter().find(|bug| bug.name == name);
+            (format!("{start} and the bug {name}."), bug.map_or("", |bug| bug.about).into())
+        }
+        names => (format!("{start} and several bugs."), format!("They are {}.", listed(names))),
+    }
+}
+
+/// "n1", "n1 and n2", or "n1, n2 and n3".
+pub(super) fn listed<T: ToString>(items: &[T]) -> String {
+    let mut words: Vec<String> = items.iter().map(ToString::to_string).collect();
+    match words.pop() {
+        Some(last) if !words.is_empty() => format!("{} and {last}", words.join(", ")),
+        last => last.unwrap_or_default(),
+    }
+}
+
+/// A lost message, given the event that sent it.
+pub(super) fn lost(
+    event: &TraceEvent,
+    send: &TraceEvent,
+    names: &[String],
+    declaration: &Declaration,
+) -> Option<Sentences> {
+    let (from, to) = (names.get(event.node.index())?, names.get(event.peer.index())?);
+    let kind = declaration.messages.get(usize::from(send.sub))?.name;
+    let under = match event.sub {
+        why if why == Loss::Down as u8 => format!("{to} is down, so nothing receives it."),
+        why if why == Loss::Cut as u8 => {
+            format!("The network does not deliver it, and {from} is not told.")
+        }
+        why if why == Loss::Full as u8 => "There is no room for it in the queue.".into(),
+        _ => format!("{to} never sees it, and {from} is not told."),
+    };
+    Some((format!("{from}'s “{kind}” message to {to} is lost."), under))
+}
+
+/// The beginning or the end of a client's operation.
+pub(super) fn operation(event: &TraceEvent, client: &str, operation: &Operation) -> Sentences {
+    let request = shorten(&operation.request, QUOTE_MAX);
+    let waited = duration_text(event.time_us - operation.invoked_us);
+    match event.what {
+        TraceEventKind::Request => {
+            (format!("{client} begins the operation “{request}”."), String::new())
+        }
+        TraceEventKind::Answer => (
+            format!("{client}'s “{request}” returns “{}”.", shorten(&operation.answer, QUOTE_MAX)),
+            format!("The client waited {waited} for this answer."),
+        ),
+        _ => (
+            format!("{client} gives up on “{request}” after {waited}."),
+            "Without an answer, the client cannot know whether the operation took effect.".into(),
+        ),
+    }
+}
+
+/// How much of the load succeeds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Health {
+    Good,
+    Degraded,
+    Collapsed,
+}
+
+/// The second before a sample, unless it had too few requests to say anything.
+pub(super) fn load(meter: &Meter, time_us: u64) -> Option<(Health, Sentences)> {
+    const REQUESTS_MIN: u64 = 10;
+    let read = |measure| meter.read(measure, time_us);
+    let load = read(Measure::Load).filter(|&load| load >= REQUESTS_MIN)?;
+    let goodput = read(Measure::Goodput)?;
+    let health = match goodput * 100 / load {
+        0..40 => Health::Collapsed,
+        40..85 => Health::Degraded,
+        _ => Health::Good,
+    };
+    let count = |measure, one: &str, many: &str| match read(measure)? {
+        0 => None,
+        1 => Some(format!("1 {one}")),
+        count => Some(format!("{count} {many}")),
+    };
+    let facts = [
+        count(Measure::Errors, "error", "errors"),
+        count(Measure::Retries, "extra attempt", "extra attempts"),
+        count(Measure::QueueDepth, "request in the queues", "requests in the queues"),
+        read(Measure::P99).map(|us| format!("a p99 latency of {}", duration_text(us))),
+    ];
+    let facts: Vec<String> = facts.into_iter().flatten().collect();
+    let only = if health == Health::Good || goodput == 0 { "" } else { "only " };
+    let text = format!("In the last second, {load} requests began and {only}{goodput} succeeded.");
+    let under = if facts.is_empty() {
+        String::new()
+    } else {
+        format!("The system had {}.", listed(&facts))
+    };
+    Some((health, (text, under)))
+}

@@ -1,0 +1,126 @@
+//! Judges a run as the answer to a task: a goal counts only if it was reached in a way that the
+//! comments under it permit. `docs/lessons.md` describes the comments.
+
+mod changes;
+mod notes;
+mod pattern;
+#[cfg(test)]
+mod tests;
+
+pub use changes::Change;
+
+use super::Run;
+use crate::scenario::ast::{Kind, Scenario};
+use crate::scenario::{Diagnostic, Draft, Span};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use notes::{Task, tasks_in};
+
+/// [`Run::end_needed`] plays on for the original's length, but for at least this long.
+const EXTENSION_MIN_US: u64 = 2_000_000;
+
+/// How a run answers one task of the scenario that it was made from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Assessment {
+    /// The goal's description.
+    pub goal: String,
+    /// When the goal was reached in a way that counts, in virtual µs.
+    pub reached: Option<u64>,
+    /// Why the run does not count although it reaches the goal. Otherwise it is empty.
+    pub objection: String,
+    /// What this answer shows. It is empty unless the task is done and has an explanation.
+    pub explanation: String,
+}
+
+impl Run {
+    /// How this run's scenario differs from the `original` that it was made from.
+    ///
+    /// # Errors
+    /// Returns a diagnostic for each mistake in the original.
+    pub fn changes(&self, original: &str) -> Result<Vec<Change>, Vec<Diagnostic>> {
+        Ok(changes::between(&self.parse_scenario(original)?, self))
+    }
+
+    /// Judges the run up to the cursor against each goal of the `original`. The goals and their
+    /// rules are read from the original, so an answer cannot rewrite them.
+    ///
+    /// ```
+    /// use happens_before::run::Run;
+    ///
+    /// let task = "protocol raft\nend 2s\nat 10ms timeout n1\n\
+    ///             goal \"Cut n1 off\" after 2 leader\n# requires: partition, cut\n";
+    /// let mut run = Run::new(&format!("{task}at 500ms crash n1")).expect("a valid scenario");
+    /// run.finish();
+    /// let answer = run.assess(task).expect("a valid scenario").remove(0);
+    /// assert_eq!(answer.reached, None);
+    /// assert_eq!(answer.objection, "This task needs a partition or a cut link.");
+    /// ```
+    ///
+    /// # Errors
+    /// Returns a diagnostic for each mistake in the original.
+    pub fn assess(&self, original: &str) -> Result<Vec<Assessment>, Vec<Diagnostic>> {
+        Ok(self.assess_against(&self.parse_scenario(original)?))
+    }
+
+    fn assess_against(&self, original: &Scenario) -> Vec<Assessment> {
+        let (changes, goals) = (changes::between(original, self), self.goals());
+        let assess = |task: &Task| {
+            let mut assessment = Assessment {
+                goal: task.goal.text.clone(),
+                reached: None,
+                objection: String::new(),
+                explanation: String::new(),
+            };
+            let reached = goals.iter().filter(|goal| goal.text == task.goal.text);
+            for (line, time_us) in reached.filter_map(|goal| Some((goal.line, goal.reached?))) {
+                let kind = &self.scenario.statements[line as usize - 1].kind;
+                if !matches!(kind, Kind::Goal(goal) if goal == task.goal) {
+                    assessment.objection = "The goal itself has been changed.".into();
+                    continue;
+                }
+                let is_earlier = |it: &&Change| it.time_us.is_some_and(|at_us| at_us <= time_us);
+                let earlier: Vec<&Change> = changes.iter().filter(is_earlier).collect();
+                assessment.objection = task.objection(&earlier);
+                if assessment.objection.is_empty() {
+                    assessment.reached = Some(time_us);
+                    assessment.explanation = task.explanation(&earlier).to_string();
+                }
+                break;
+            }
+            assessment
+        };
+        tasks_in(original).iter().map(assess).collect()
+    }
+
+    /// If the run ends before an answer has had its effect: the time at which one more task of the
+    /// `original` would be done, in virtual µs. It plays a copy of the run with a later end.
+    ///
+    /// # Errors
+    /// Returns a diagnostic for each mistake in the original.
+    pub fn end_needed(&self, original: &str) -> Result<Option<u64>, Vec<Diagnostic>> {
+        let original = self.parse_scenario(original)?;
+        // Users' programs may take any amount of work, and their goals wait for the clients anyway.
+        let Some(end_us) = self.end_us().filter(|_| !self.declaration().has_guests()) else {
+            return Ok(None);
+        };
+        let extension_us = original.end_us().unwrap_or(end_us).max(EXTENSION_MIN_US);
+        let mut draft = Draft::new(&self.text);
+        draft.put(format!("end {}", Span(end_us + extension_us)));
+        let Ok(mut longer) = Run::among(&draft.to_string(), self.known) else { return Ok(None) };
+        longer.keep_no_checkpoints();
+        longer.finish();
+        let reached = longer.assess_against(&original).into_iter().filter_map(|it| it.reached);
+        Ok(reached.filter(|&time_us| time_us > end_us).min())
+    }
+
+    /// The patterns in the rules of this scenario's goals that no change can match, as (line, why).
+    pub fn task_mistakes(&self) -> Vec<(u32, String)> {
+        let patterns = tasks_in(&self.scenario).into_iter().flat_map(|task| task.patterns);
+        let mistake =
+            |(line, it): (u32, pattern::Pattern)| Some((line, it.mistake(self.declaration())?));
+        patterns.filter_map(mistake).collect()
+    }
+}

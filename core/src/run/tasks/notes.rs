@@ -1,0 +1,124 @@
+//! The comments under a `goal` line that say how it may be reached and what that shows.
+
+use super::Change;
+use super::pattern::Pattern;
+use crate::scenario::ast::{Goal, Kind, Scenario};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A goal with its rules and explanations.
+pub(super) struct Task<'a> {
+    pub goal: &'a Goal,
+    /// Each list needs one matching change.
+    requires: Vec<Vec<Pattern<'a>>>,
+    forbids: Vec<Pattern<'a>>,
+    allows: Option<Vec<Pattern<'a>>>,
+    /// Each with the changes that it is for. The general one has none.
+    explanations: Vec<(Vec<Pattern<'a>>, &'a str)>,
+    is_watched: bool,
+    /// Every pattern with its line.
+    pub patterns: Vec<(u32, Pattern<'a>)>,
+}
+
+pub(super) fn tasks_in(scenario: &Scenario) -> Vec<Task<'_>> {
+    let mut tasks: Vec<Task> = Vec::new();
+    let mut is_under_goal = false;
+    for (line, statement) in (1..).zip(&scenario.statements) {
+        match &statement.kind {
+            Kind::Goal(goal) => {
+                tasks.push(Task::new(goal));
+                is_under_goal = true;
+            }
+            Kind::Blank => {}
+            _ => is_under_goal = false,
+        }
+        let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
+        if let (Some(task), Some((keyword, text)), true) = (tasks.last_mut(), note, is_under_goal) {
+            task.read(line, keyword.trim(), text.trim());
+        }
+    }
+    tasks
+}
+
+impl<'a> Task<'a> {
+    fn new(goal: &'a Goal) -> Task<'a> {
+        Task {
+            goal,
+            requires: Vec::new(),
+            forbids: Vec::new(),
+            allows: None,
+            explanations: Vec::new(),
+            is_watched: false,
+            patterns: Vec::new(),
+        }
+    }
+
+    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str) {
+        let mut list = |text: &'a str| {
+            let list = Pattern::list(text);
+            self.patterns.extend(list.iter().map(|pattern| (line, pattern.clone())));
+            list
+        };
+        match keyword {
+            "requires" => self.requires.push(list(text)),
+            "forbids" => self.forbids.extend(list(text)),
+            "allows" => self.allows.get_or_insert_default().extend(list(text)),
+            "explanation" => self.explanations.push((Vec::new(), text)),
+            "solution" => self.is_watched = text == "watch",
+            _ if let Some(patterns) = keyword.strip_prefix("explanation if ") => {
+                self.explanations.push((list(patterns), text));
+            }
+            _ => {}
+        }
+    }
+
+    /// Why a run that reaches the goal after these changes does not count. Empty if it does.
+    pub fn objection(&self, changes: &[&Change]) -> String {
+        let is_met = |any: &&Vec<Pattern>| changes.iter().any(|change| has_match(any, change));
+        let needs = self.requires.iter().find(|any| !is_met(any)).map(|any| {
+            let mut phrases: Vec<String> = any.iter().map(Pattern::phrase).collect();
+            phrases.dedup();
+            match &phrases[..] {
+                [first, second] => format!("needs {first} or {second}"),
+                [only] => format!("needs {only}"),
+                _ => format!("needs another kind of change, such as {}", phrases[0]),
+            }
+        });
+        let refuses = changes.iter().find(|change| !self.permits(change)).map(|change| {
+            match (&*change.before, &*change.after) {
+                (_, _) if change.words.starts_with("end") => "must be done in time".into(),
+                ("", after) => format!("does not allow “{after}”"),
+                (before, "") => format!("does not allow removing “{before}”"),
+                (before, after) => format!("does not allow changing “{before}” to “{after}”"),
+            }
+        });
+        match (needs, refuses) {
+            (None, None) => String::new(),
+            (Some(needs), Some(refuses)) => format!("This task {needs}, and it {refuses}."),
+            (Some(why), None) | (None, Some(why)) => format!("This task {why}."),
+        }
+    }
+
+    fn permits(&self, change: &Change) -> bool {
+        let has_rules = !self.requires.is_empty() || !self.forbids.is_empty();
+        let is_required = || self.requires.iter().any(|any| has_match(any, change));
+        match &self.allows {
+            _ if has_match(&self.forbids, change) => false,
+            _ if change.words.starts_with("end") => true,
+            Some(allows) => has_match(allows, change) || is_required(),
+            None => has_rules || !self.is_watched,
+        }
+    }
+
+    /// The first explanation that is for one of these changes, or else the general one.
+    pub fn explanation(&self, changes: &[&Change]) -> &'a str {
+        let mut all = self.explanations.iter();
+        let special = all.clone().find(|(any, _)| changes.iter().any(|it| has_match(any, it)));
+        special.or_else(|| all.find(|(any, _)| any.is_empty())).map_or("", |(_, text)| text)
+    }
+}
+
+fn has_match(patterns: &[Pattern], change: &Change) -> bool {
+    patterns.iter().any(|pattern| pattern.matches(change))
+}

@@ -1,0 +1,135 @@
+//! A pattern in a task's rule, such as `crash n1` or `set r`, which stands for a kind of change.
+
+use super::Change;
+use crate::declare::Declaration;
+use crate::scenario::name;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// The words that a change can begin with, and how a sentence refers to such a change.
+const VERBS: [(&str, &str); 40] = [
+    ("crash", "a crash"),
+    ("kill", "a killed process"),
+    ("restart", "a restart"),
+    ("pause", "a pause"),
+    ("suspend", "a suspended machine"),
+    ("resume", "a node that resumes"),
+    ("slow", "a slow node"),
+    ("wipe", "a wiped disk"),
+    ("disk", "a change to a disk"),
+    ("cut", "a cut link"),
+    ("heal", "a healed network"),
+    ("partition", "a partition"),
+    ("clog", "a clogged link"),
+    ("drift", "a drifting clock"),
+    ("step", "a clock that jumps"),
+    ("slew", "a clock that slews"),
+    ("timeout", "a forced timeout"),
+    ("tell", "a command"),
+    ("traitor", "a traitor"),
+    ("adversary", "an adversary"),
+    ("drop", "a dropped message"),
+    ("hold", "a held message"),
+    ("deliver", "a released message"),
+    ("delay", "a delayed message"),
+    ("duplicate", "a duplicated message"),
+    ("latency", "another latency"),
+    ("loss", "another loss rate"),
+    ("reorder", "another reordering rate"),
+    ("bandwidth", "another bandwidth"),
+    ("order", "another delivery order"),
+    ("request", "a client's request"),
+    ("set", "a changed parameter"),
+    ("bug", "a bug"),
+    ("fix", "a fixed bug"),
+    ("remove", "a removed action"),
+    ("program", "a program of your own"),
+    ("nodes", "another number of nodes"),
+    ("client", "a change to the clients"),
+    ("timing", "another timing model"),
+    ("chaos", "random faults"),
+];
+
+/// Settings for which "another" and the word itself will do.
+const NOUNS: [&str; 5] = ["protocol", "seed", "end", "log", "failures"];
+
+#[derive(Clone, Debug)]
+pub(super) struct Pattern<'a>(Vec<&'a str>);
+
+impl<'a> Pattern<'a> {
+    /// Reads a list of patterns that are separated by commas.
+    pub fn list(text: &'a str) -> Vec<Pattern<'a>> {
+        text.split(',').map(|words| Pattern(words.split_whitespace().collect())).collect()
+    }
+
+    /// Whether the change begins with the same word, and has the others in the same order.
+    pub fn matches(&self, change: &Change) -> bool {
+        let Some((&verb, rest)) = self.0.split_first() else { return false };
+        let mut words = change.words.split_whitespace();
+        let mut first = words.next();
+        // A request is also known by its client, as in `c1 put`.
+        if first == Some("request") && verb != "request" {
+            first = words.next();
+        }
+        let mut words = words.flat_map(spellings);
+        first == Some(verb) && rest.iter().all(|wanted| words.any(|word| word == *wanted))
+    }
+
+    /// A noun phrase for a change that matches. It leaves out which node, which is for the reader
+    /// to work out.
+    pub fn phrase(&self) -> String {
+        let mut nouns = self.0.iter().skip(1).filter(|word| name(word).is_none());
+        let is_place = |word: &&str| name(word).is_some() || word.contains("->");
+        let names_a_node = self.0.iter().skip(1).any(is_place);
+        match (self.0.first().copied().unwrap_or_default(), nouns.next()) {
+            ("set", Some(parameter)) if nouns.next().is_some() => {
+                format!("the right value for {parameter}")
+            }
+            ("set", Some(parameter)) => format!("another value for {parameter}"),
+            ("bug", Some(bug)) => format!("the bug {bug}"),
+            ("tell", Some(command)) => format!("the command “{command}”"),
+            ("traitor", Some(behaviour)) => format!("a traitor that {behaviour}"),
+            (client, _) if name(client).is_some() => format!("the request “{}”", self.0.join(" ")),
+            (verb, _) => match VERBS.iter().find(|(known, _)| *known == verb) {
+                Some((_, phrase)) if names_a_node => format!("{phrase} in the right place"),
+                Some((_, phrase)) => phrase.to_string(),
+                None => format!("another {verb}"),
+            },
+        }
+    }
+
+    /// Why no change can match, if that is plain from the words.
+    pub fn mistake(&self, declaration: &Declaration) -> Option<String> {
+        let Some((&verb, rest)) = self.0.split_first() else {
+            return Some("this rule has an empty pattern".into());
+        };
+        let noun = rest.iter().copied().find(|word| name(word).is_none());
+        let unknown = |what: &str, is_known: &dyn Fn(&str) -> bool| {
+            let noun = noun.filter(|noun| !is_known(noun))?;
+            Some(format!("{} has no {what} called “{noun}”", declaration.name))
+        };
+        match verb {
+            "set" => {
+                unknown("parameter", &|it| declaration.parameters.iter().any(|p| p.name == it))
+            }
+            "bug" | "fix" => {
+                unknown("bug", &|it| declaration.bugs.iter().any(|bug| bug.name == it))
+            }
+            _ if VERBS.iter().any(|(known, _)| *known == verb) => None,
+            _ if NOUNS.contains(&verb) || name(verb).is_some() => None,
+            _ => Some(format!("no change begins with “{verb}”; write an action or a setting")),
+        }
+    }
+}
+
+/// A link also answers to each of its ends, and a link in both directions to either spelling.
+fn spellings(word: &str) -> Vec<String> {
+    let mut all = alloc::vec![word.to_string()];
+    if let Some((a, b)) = word.split_once("--") {
+        all.extend([format!("{b}--{a}"), a.to_string(), b.to_string(), a.to_string()]);
+    } else if let Some((a, b)) = word.split_once("->") {
+        all.extend([a.to_string(), b.to_string()]);
+    }
+    all
+}

@@ -1,0 +1,36 @@
+//! Marks a run as the answer to the tasks of the scenario that it was made from.
+
+use super::{Engine, diagnostics};
+use crate::objects::object;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+#[wasm_bindgen]
+impl Engine {
+    /// How the run up to the cursor answers each task of the original.
+    ///
+    /// # Errors
+    /// The mistakes in the original.
+    pub fn assess(&self, original: &str) -> Result<JsValue, JsValue> {
+        Ok(object(&self.run.assess(original).map_err(|wrong| diagnostics(&wrong))?))
+    }
+
+    /// The lines that differ from the original.
+    ///
+    /// # Errors
+    /// The mistakes in the original.
+    pub fn changes(&self, original: &str) -> Result<JsValue, JsValue> {
+        Ok(object(&self.run.changes(original).map_err(|wrong| diagnostics(&wrong))?))
+    }
+
+    /// The time after the run's end at which one more task of the original would be done.
+    ///
+    /// # Errors
+    /// The mistakes in the original.
+    pub fn end_needed(&self, original: &str) -> Result<Option<f64>, JsValue> {
+        Ok(self
+            .run
+            .end_needed(original)
+            .map_err(|wrong| diagnostics(&wrong))?
+            .map(|time_us| time_us as f64))
+    }
+}
