@@ -22,6 +22,7 @@ const GUIDES = [
   item("Test your own system", "/build"),
   item("Write a protocol", "/tutorial"),
   item("Draw your protocol", "/diagrams"),
+  item("Narrate your protocol", "/narration"),
   item("Write a lesson", "/lessons"),
 ];
 
@@ -83,7 +84,7 @@ const site = defineConfig({
       {
         text: "Guides",
         items: GUIDES,
-        activeMatch: "^/(understand|write|build|tutorial|diagrams|lessons)",
+        activeMatch: "^/(understand|write|build|tutorial|diagrams|narration|lessons)",
       },
       { text: "Course", items: CHAPTER_LINKS, activeMatch: "^/course/" },
       item("Language", "/scenario"),

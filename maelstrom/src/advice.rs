@@ -27,6 +27,42 @@ pub struct Clues {
     pub has_server_messages: bool,
 }
 
+/// How a program in a sandbox is written, which decides the words of some cures.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Style {
+    /// It reads standard input itself, or its source is unknown.
+    #[default]
+    Plain,
+    /// It uses the library `./node`.
+    Library,
+    /// It uses the library, but never starts it.
+    LacksMain,
+}
+
+impl Style {
+    pub fn of(lines: &[&str]) -> Style {
+        let mut code = lines.iter().filter(|line| !line.trim_start().starts_with("//"));
+        if !code.clone().any(|line| line.contains("require(") && line.contains("./node")) {
+            Style::Plain
+        } else if code.any(|line| line.contains("main(")) {
+            Style::Library
+        } else {
+            Style::LacksMain
+        }
+    }
+}
+
+/// Words that follow a node's name.
+pub const FOR_MISSING_MAIN: &str = "never started reading its messages, so none of its handlers ran. \
+    At the end of the program, call node.main()";
+
+/// Words that follow "the handler must".
+pub fn for_forgotten_reply(kind: &str) -> String {
+    format!(
+        "call node.reply(request, {{ type: \"{kind}_ok\", … }}); returning a value sends nothing"
+    )
+}
+
 /// The cure for a line of standard output that is not a JSON object.
 pub fn for_line(line: &str) -> &'static str {
     let line = line.trim();
@@ -55,12 +91,14 @@ pub fn for_unfinished_line(text: &str) -> String {
 /// Sentences about the most common error in these lines, each after a space. `has_answered` says
 /// that some requests have succeeded.
 pub fn for_errors<'a>(
-    lines: impl Iterator<Item = &'a Line>,
+    lines: impl Iterator<Item = &'a Line> + Clone,
     has_answered: bool,
     clues: &Clues,
     config: &Config,
 ) -> String {
-    let Some(&(count, error)) = errors::by_frequency(lines).first() else { return String::new() };
+    let Some(&(count, error)) = errors::by_frequency(lines.clone()).first() else {
+        return String::new();
+    };
     let cure = match error {
         OperationError::WrongReplyId { .. } => {
             " Copy each request's msg_id into its reply's “in_reply_to”.".to_string()
@@ -74,6 +112,14 @@ pub fn for_errors<'a>(
         OperationError::Timeout if config.is_real() => {
             " Send a reply to each request's “src”, and flush standard output after each line."
                 .to_string()
+        }
+        OperationError::Timeout
+            if config.style != Style::Plain
+                && let Some(line) =
+                    lines.clone().find(|it| it.entry.error.as_ref() == Some(error)) =>
+        {
+            let kind = line.entry.request.kind();
+            format!(" On every path, the {kind} handler must {}.", for_forgotten_reply(kind))
         }
         OperationError::Timeout => " Send a reply to each request's “src”.".to_string(),
         OperationError::Reply { code: Some(10), .. } => {

@@ -1,5 +1,6 @@
 //! What the protocol declares, and a run's settings.
 
+use crate::advice::Style;
 use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
@@ -277,6 +278,7 @@ pub struct Config {
     pub names: Vec<String>,
     /// The scenario's line for each line of the program.
     pub program_lines: Vec<u32>,
+    pub style: Style,
 }
 
 impl Config {
@@ -311,6 +313,7 @@ impl Config {
             backend: Backend::Missing("the scenario has no program"),
             names: Vec::new(),
             program_lines: Vec::new(),
+            style: Style::Plain,
         }
     }
 

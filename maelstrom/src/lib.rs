@@ -20,6 +20,7 @@ mod history;
 mod judge;
 mod lag;
 mod live;
+mod loops;
 mod message;
 mod nemesis;
 mod node;

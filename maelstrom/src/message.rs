@@ -74,6 +74,16 @@ pub struct Message {
     pub src: NodeId,
     pub kind: Kind,
     pub body: Rc<Body>,
+    pub hops: Hops,
+}
+
+/// How many nodes in a row have forwarded a message on receiving it. No program can see this, so
+/// it is not part of the digest.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Hops(pub u32);
+
+impl Hash for Hops {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Message {
@@ -85,7 +95,7 @@ impl Message {
             body if body.is_reply => Kind::Response,
             _ => Kind::Message,
         };
-        Message { src, kind, body }
+        Message { src, kind, body, hops: Hops::default() }
     }
 }
 

@@ -1,9 +1,10 @@
 //! A node that runs the user's program: it starts the program, feeds it messages, and turns what it
 //! prints into effects.
 
-use crate::advice;
+use crate::advice::{self, Style};
 use crate::declare::{Backend, Config, Workload};
-use crate::message::{Body, Message, Mistake, Output, quoted, short};
+use crate::loops::LoopWatch;
+use crate::message::{Body, Hops, Message, Mistake, Output, quoted, short};
 use crate::process::{Cx, Maelstrom, Timer};
 use crate::tape::{Input, Step};
 use happens_before::process::{NodeId, WriteId};
@@ -55,6 +56,7 @@ pub struct Node {
     pub mistake: Option<Mistake>,
     /// In a sandbox, the start of what it has printed since its last line feed.
     pub unfinished: Option<Rc<str>>,
+    loops: LoopWatch,
     news: News,
 }
 
@@ -84,6 +86,7 @@ impl Node {
             log: VecDeque::new(),
             mistake: None,
             unfinished: None,
+            loops: LoopWatch::default(),
             news: News::default(),
         };
         if matches!(config.backend, Backend::Missing(_)) {
@@ -132,7 +135,14 @@ impl Node {
         if is_gossip && self.is_starting() {
             return self.held.push_back(message.clone());
         }
+        // A real process answers later, so nothing tells which message made it send another.
+        if message.src.0 < config.nodes && !config.is_real() {
+            self.loops.begin(message, config.nodes);
+        }
         self.deliver(config.name(message.src), &message.body, cx);
+        if let Some(what) = self.loops.end() {
+            self.fail(what.into(), cx);
+        }
     }
 
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Cx) {
@@ -141,6 +151,8 @@ impl Node {
             if !self.start(cx) {
                 self.tell(Input::Timer, cx);
             }
+        } else if self.awaited == Some(Setup::Init) && self.config.style == Style::LacksMain {
+            self.fail(advice::FOR_MISSING_MAIN.to_string().into(), cx);
         } else if let Some(setup) = self.awaited {
             let (kind, time) = (setup.kind(), Span(self.setup_timeout_us()));
             let advice = self.setup_advice(setup);
@@ -170,6 +182,9 @@ impl Node {
             }
             None if setup == Setup::Init => {
                 "call node.main(), or read standard input and reply yourself".to_string()
+            }
+            None if self.config.style != Style::Plain => {
+                format!("its handler must {}", advice::for_forgotten_reply(setup.kind()))
             }
             None => "reply to the request's “src”".to_string(),
         }
@@ -324,8 +339,12 @@ impl Node {
         self.awaited == Some(Setup::Init) && body.kind == "init_ok" && !is_peer
     }
 
-    fn send(&self, src: NodeId, dest: NodeId, body: &Rc<Body>, cx: &mut Cx) {
-        cx.send(dest, Message::new(src, body.clone(), self.config.is_client(dest)), WriteId::NONE);
+    fn send(&mut self, src: NodeId, dest: NodeId, body: &Rc<Body>, cx: &mut Cx) {
+        let mut message = Message::new(src, body.clone(), self.config.is_client(dest));
+        if dest.0 < self.config.nodes {
+            message.hops = Hops(self.loops.send(body, self.config.nodes));
+        }
+        cx.send(dest, message, WriteId::NONE);
     }
 
     fn unknown(&mut self, field: &str, name: &str, cx: &mut Cx) {

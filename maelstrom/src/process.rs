@@ -1,5 +1,6 @@
 //! The protocol as the simulator sees it: a node, a service or a client at each place.
 
+use crate::advice::Style;
 use crate::client::Client;
 use crate::declare::{Backend, Config, DECLARATION, usual_timeout_us};
 use crate::generator::FIRST_REQUEST_US;
@@ -188,6 +189,7 @@ impl Protocol for Maelstrom {
         config.names = kernel.nodes.iter().map(|node| node.name.to_string()).collect();
         let (lines, code): (Vec<u32>, Vec<&str>) = scenario.program().unzip();
         config.program_lines = lines;
+        config.style = Style::of(&code);
         if let Some(transcript) = live::transcript() {
             config
                 .names

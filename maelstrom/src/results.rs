@@ -102,11 +102,13 @@ fn missing_value<'a>(history: &'a History, config: &Config) -> Option<Verdict<'a
         let (added, value) = missing.next()?;
         let others = match missing.count() {
             0 => String::new(),
-            count => format!(" It lacks {count} more."),
+            1 => " One other value is missing too.".to_string(),
+            count => format!(" {count} other values are missing too."),
         };
         let (node, added) = (config.name(config.node_of(read.client)), describe(added, config));
-        let statement =
-            format!("The final read at {node} lacks {value}, although {added} succeeded.{others}");
+        let statement = format!(
+            "The final read at {node} lacks the value {value}, although {added} succeeded.{others}"
+        );
         Some(Verdict::Invalid(statement, Some(read)))
     })
 }

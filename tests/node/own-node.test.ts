@@ -113,6 +113,61 @@ test("common mistakes get a diagnosis that names the cure", async () => {
   }
 });
 
+const relay = (forward: string): string => `
+const node = require("./node");
+const seen = new Set();
+let neighbours = [];
+node.on("topology", (request) => {
+  neighbours = request.body.topology[node.nodeId()];
+  node.reply(request, { type: "topology_ok" });
+});
+node.on("read", (request) => node.reply(request, { type: "read_ok", messages: [...seen] }));
+node.on("broadcast", (request) => {
+  const { message } = request.body;
+  node.reply(request, { type: "broadcast_ok" });
+  seen.add(message);
+  for (const peer of neighbours) ${forward};
+});
+node.main();`;
+
+async function firstViolation(lines: string, program: string) {
+  const run = await Run.from(scenario(`${lines}\nend 9s`, program));
+  run.advance();
+  return run.violation?.statement;
+}
+
+test.each([
+  ["to everyone", 'node.send(peer, { type: "broadcast", message })'],
+  ["not back", 'if (peer !== request.src) node.send(peer, { type: "broadcast", message })'],
+  ["with retries", 'node.retryRPC(peer, { type: "broadcast", message })'],
+  ["with a sender", 'node.send(peer, { type: "broadcast", message, from: node.nodeId() })'],
+])("a message loop is named: forwarding %s", async (_, forward) => {
+  const lines = "nodes 5\nlatency 5ms\nset workload broadcast";
+  expect(await firstViolation(lines, relay(forward))).toMatch(/is in a message loop.*only new ones/);
+});
+
+test("a token that goes round for the whole run is no message loop", async () => {
+  const program = `
+const node = require("./node");
+const next = () => node.nodeIds()[(node.nodeIds().indexOf(node.nodeId()) + 1) % 3];
+node.on("init", () => node.nodeId() === "n0" && node.send(next(), { type: "token", laps: 0 }));
+node.on("token", ({ body }) => node.send(next(), { type: "token", laps: body.laps + 1 }));
+node.on("echo", (request) => node.reply(request, { type: "echo_ok", echo: request.body.echo }));
+node.main();`;
+  expect(await firstViolation("nodes 3\nlatency 2ms", program)).toBeUndefined();
+});
+
+test("a program that uses the library is told what it forgot, in the library's words", async () => {
+  const start = 'const node = require("./node");\n';
+  const returns = 'node.on("echo", ({ body }) => ({ type: "echo_ok", echo: body.echo }));\n';
+  for (const [program, cure] of [
+    [`${start}${returns}node.main();`, 'must call node.reply(request, { type: "echo_ok"'],
+    [`${start}${returns}// node.main();`, "At the end of the program, call node.main()"],
+    [`${start}node.on("echo", (request) => {\n  f(request);\n`, "bracket that is never closed"],
+  ])
+    expect(await firstViolation("nodes 1", program)).toContain(cure);
+});
+
 test("a node finds its records on the disk after a restart", async () => {
   const program = `
 const node = require("./node");

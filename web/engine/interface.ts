@@ -531,6 +531,7 @@ export interface CheckView {
 }
 export interface Beat {
   time: number;
+  /** Its line in the scenario, or 0 if the engine has narrated it from the run's events. */
   line: number;
   text: string;
   under: string;
@@ -546,6 +547,23 @@ export interface GoalView {
   line: number;
   /** When it was, virtual µs. */
   reached?: number | undefined;
+}
+/** How a run answers one task. */
+export interface Assessment {
+  goal: string;
+  /** When the goal was reached in a way that counts, virtual µs. */
+  reached?: number | undefined;
+  /** Why the run does not count although it reaches the goal; otherwise empty. */
+  objection: string;
+  /** Empty unless the task is done and has an explanation. */
+  explanation: string;
+}
+/** A line that differs from the original scenario. */
+export interface Change {
+  /** Empty if the line was added. */
+  before: string;
+  /** Empty if the line was removed. */
+  after: string;
 }
 export interface Beats {
   total: number;
@@ -593,6 +611,8 @@ export interface Violation {
   time: number;
   event: number;
   check: string;
+  /** What has gone wrong, in a few words: "A result is invalid". Recordings do not have it. */
+  failure?: string | undefined;
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   statement: string /* "Two leaders in term 2: n1 and n4." */;

@@ -19,6 +19,7 @@ export interface Narrated {
   beats(): readonly Beat[];
   /** The first violation up to the cursor. */
   violation(): Pick<Violation, "time" | "statement"> | undefined;
+  hasRandomFaults?(): boolean;
 }
 
 /** One headline: a caption, or the statement of the violation. */
@@ -30,6 +31,9 @@ export interface Headline {
 }
 
 const keyOf = ({ time, line, text }: Beat): string => `${time} ${line} ${text}`;
+
+/** Whether the engine has made this caption from the run's events. */
+export const isNarrated = ({ line }: Pick<Beat, "line">): boolean => line === 0;
 
 /** How long it takes to read these words, ms. */
 export function readingMs(words: string): number {
@@ -47,7 +51,8 @@ export class Narrator implements Reader {
   #queue: Headline[] = [];
   /** The keys of all headlines that have been shown or queued. */
   #known = new Set<string>();
-  #linesRead = new Set<number>();
+  /** The scenario's lines that have been read, and the second lines of the narration. */
+  #linesRead = new Set<number | string>();
   /** The run stands just before a headline. */
   #isNextDue = false;
 
@@ -91,7 +96,7 @@ export class Narrator implements Reader {
   told(beats: Beats): Beats {
     const queued = new Set(this.#queue.map(({ key }) => key));
     const spoken = beats.spoken.filter((beat) => !queued.has(keyOf(beat)));
-    // Each line counts once; the notice of an edit has no line.
+    // Each line counts once; narration has no line.
     const lines = new Set(spoken.map(({ line }) => line).filter((line) => line > 0));
     return { total: beats.total, position: Math.min(lines.size, beats.total), spoken };
   }
@@ -161,7 +166,16 @@ export class Narrator implements Reader {
       return;
     }
     const words = this.showsSecondLine ? beat.text + beat.under : beat.text;
-    this.unreadMs = this.#linesRead.has(beat.line) ? SHORTEST_MS : readingMs(words);
-    this.#linesRead.add(beat.line);
+    const source = isNarrated(beat) && beat.under !== "" ? beat.under : beat.line;
+    this.unreadMs = this.#linesRead.has(source) ? SHORTEST_MS : readingMs(words);
+    this.#linesRead.add(source);
+    // Random faults come too fast to wait for each, and a bare opening only stands in for a title.
+    const isBareOpening = beat.time === 0 && beat.under === "";
+    if (isNarrated(beat) && (isBareOpening || this.#run.hasRandomFaults?.())) this.#skip();
+  }
+
+  #skip(): void {
+    this.unreadMs = 0;
+    if (this.hasQueue) this.#show(this.#queue.shift());
   }
 }

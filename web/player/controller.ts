@@ -334,9 +334,10 @@ export class Controller {
     const { spoken } = now.beats;
     const current = spoken.at(-1);
     if (before) {
-      for (const { time, text } of spoken.slice(before.beats.spoken.length)) {
+      for (const { time, line, text } of spoken.slice(before.beats.spoken.length)) {
         this.announcer.announce(text);
-        this.#view.tell("event", { time, text });
+        // Programs that listen expect the scenario's own captions, and not the narration.
+        if (line > 0) this.#view.tell("event", { time, text });
       }
       for (const check of now.checks) {
         const { plain, former_name, state } = check;

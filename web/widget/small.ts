@@ -3,7 +3,7 @@
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
 import { playground } from "../shared/addresses.js";
-import { captionOf } from "../player/panels/caption.js";
+import { captionOrTitleOf } from "../player/panels/caption.js";
 import type { Clock } from "../engine/clock.js";
 import { Controller } from "../player/controller.js";
 import { Refused } from "../engine/guard.js";
@@ -285,7 +285,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     if (moment && story)
       words.showStory(this.#section("story"), moment, (timeUs) => this.seek(timeUs));
     if (moment && script) words.showScript(this.#section("script"), moment, time);
-    const { caption: usual, violated } = captionOf(moment);
+    const { caption: usual, violated } = captionOrTitleOf(moment);
     const limit = violated ? undefined : this.session?.limit;
     const caption = limit === undefined ? usual : texts.runStoppedAt(limit);
     const { theme = "auto", controls } = this.#settings ?? {};

@@ -214,7 +214,7 @@ pub struct End {
     pub violations: Vec<ViolationLine>,
     /// The verdict on each check and expectation.
     pub verdicts: Vec<Verdict>,
-    /// The captions that were shown.
+    /// The captions that were shown. Those of the [narration](crate::run::Run::story) have line 0.
     pub captions: Vec<Beat>,
     /// How many captions the scenario has.
     pub captions_total: usize,

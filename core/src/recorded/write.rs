@@ -371,7 +371,7 @@ fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> En
         cause: String::new(),
         cause_t: None,
     };
-    let (captions, captions_total) = run.beats();
+    let (captions, captions_total) = (run.story(), run.beats().1);
     End {
         end: until_us,
         digest: run.digest(),

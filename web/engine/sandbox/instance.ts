@@ -203,6 +203,9 @@ export class Instance implements Host {
       cause instanceof Thrown
         ? "The node threw a value that cannot be printed."
         : "The JavaScript engine failed while it ran the node.";
+    // The empty token is the end of the source.
+    if (message.endsWith("SyntaxError: unexpected token in expression: ''"))
+      message = "The program ends too early. Look for a bracket that is never closed.";
     return line === undefined ? { message } : { message, line: Math.min(line, this.#sourceLines) };
   }
 }

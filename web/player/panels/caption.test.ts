@@ -1,6 +1,6 @@
 // What stands over the stage when a caption and a violation share an instant.
 import { expect, test } from "vitest";
-import { captionOf } from "./caption.js";
+import { captionOf, captionOrTitleOf } from "./caption.js";
 
 const stays = {
   time: 600,
@@ -30,9 +30,12 @@ test("below the violation stands its cause, or else the caption", () => {
   expect(captionOf(view(true, "n1 has heard less.")).under).toBe("n1 has heard less.");
 });
 
-test("a goal that was won replaces the notice of an edit, but no real caption", () => {
-  const edited = { ...view(false), beats: { spoken: [{ ...stays, line: 0 }] } };
-  expect(captionOf(edited, "", "Win.")).toMatchObject({ caption: "Goal reached", under: "Win." });
-  expect(captionOf(edited).caption).toBe(stays.text);
-  expect(captionOf(view(false), "", "Win.").caption).toBe(stays.text);
+test("only the minimal player shows the title in place of the narration's opening", () => {
+  const opening = { ...stays, time: 0, line: 0, text: "The run starts." };
+  const description = { title: "Two generals", subtitle: "" };
+  const starting = { ...view(false), description, beats: { spoken: [opening] } };
+  expect(captionOf(starting).caption).toBe(opening.text);
+  expect(captionOrTitleOf(starting).caption).toBe(description.title);
+  const later = { ...starting, beats: { spoken: [opening, { ...stays, line: 0 }] } };
+  expect(captionOrTitleOf(later).caption).toBe(stays.text);
 });

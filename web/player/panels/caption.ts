@@ -1,10 +1,6 @@
 // The words over the stage: the latest caption that has been shown, or the violation.
 
-import * as texts from "#texts";
 import type { Beat, Description, Violation } from "../../engine/interface.js";
-
-/** The notice that a run has been edited is the only caption that no line of the scenario says. */
-const EDIT_NOTICE_LINE = 0;
 
 /** The parts of a view that the caption depends on. */
 export interface Captioned {
@@ -23,18 +19,23 @@ export interface CaptionText {
   readonly violated: boolean;
 }
 
-/** What to show of this view. `toTheGuess` says how the reader's prediction turned out.
- * `wonGoal` replaces the notice that the run has been edited, since the reader was asked to edit it. */
-export function captionOf(view: Captioned | undefined, toTheGuess = "", wonGoal = ""): CaptionText {
+/** What to show of this view. `toTheGuess` says how the reader's prediction turned out. */
+export function captionOf(view: Captioned | undefined, toTheGuess = ""): CaptionText {
   const beat = view?.beats.spoken.at(-1);
   if (view?.violation && view.showsViolation) {
     const { statement, cause, time } = view.violation;
     const below = cause || (beat?.time === time ? beat.text : "");
     return { caption: statement, under: `${toTheGuess} ${below}`.trim(), violated: true };
   }
-  if (wonGoal !== "" && beat?.line === EDIT_NOTICE_LINE)
-    return { caption: texts.wonBadge, under: wonGoal, violated: false };
   const { title = "", subtitle = "" } = view?.description ?? {};
   const { text = title || subtitle, under = "" } = beat ?? {};
   return { caption: text, under: `${toTheGuess} ${under}`.trim(), violated: false };
+}
+
+/** The same for a player that shows the title nowhere else, and in which no setting can change.
+ * The title then replaces the opening of the narration. */
+export function captionOrTitleOf(view: Captioned | undefined): CaptionText {
+  const beat = view?.beats.spoken.at(-1);
+  const isOpening = beat?.line === 0 && beat.time === 0 && view?.beats.spoken.length === 1;
+  return captionOf(isOpening ? { ...view, beats: { spoken: [] } } : view);
 }

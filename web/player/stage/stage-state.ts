@@ -57,7 +57,7 @@ export function stageState(deps: StageStateDeps): StageState {
   const hasFailed = failure !== "";
   const asked = playback.questions.open;
   const verdict = view ? playback.questions.verdict(view.beats) : "";
-  const { caption, under, violated } = captionOf(view, verdict, goals.wonGoal);
+  const { caption, under, violated } = captionOf(view, verdict);
   const isEmpty = opener.suggestions.length > 0 && (session?.empty ?? true) && !hasFailed;
   const headline = hasFailed ? texts.engineStoppedHeadline : caption;
   return {

@@ -202,7 +202,7 @@ export class Timeline {
       this.#operations.push({ node, invoked, returned });
     }
     this.#flags = engine.flags();
-    // The notice that a run has been edited has no line, and is not a caption.
+    // Narration has no line. Its captions are too many to mark.
     for (const { time, line } of engine.beats().spoken) if (line > 0) this.#captions.add(time);
     this.#version += 1;
   }
@@ -536,14 +536,14 @@ export class Timeline {
     if (broken && this.#frame.roomy) this.#drawViolationLabel(cx, palette, violation, x);
   }
 
-  /** Names the violated check beside its instant, clear of the playhead's knob. */
+  /** Says what went wrong beside its instant, clear of the playhead's knob. */
   #drawViolationLabel(
     cx: CanvasRenderingContext2D,
     palette: Palette,
     violation: Violation,
     knobX: number,
   ): void {
-    const text = texts.violatedStatement(violation.check);
+    const text = violation.failure ?? texts.checkFailed(violation.check);
     cx.font = `600 12px ${palette.sans}`;
     const { width } = cx.measureText(text);
     const at = this.#x(violation.time);

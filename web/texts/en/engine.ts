@@ -20,3 +20,4 @@ export const protocolNotFetched =
 export const recordingIsReadOnly = "This is a recording, so you can watch it but not change it.";
 export const errorInFile = (file: string, line: number, message: string) =>
   `${file}, line ${line}: ${message}`;
+export const checkFailed = (check: string) => `The check “${check}” has failed`;

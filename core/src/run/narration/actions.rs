@@ -144,7 +144,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
             let command = run.declaration().commands().find(|it| it.name == call.name)?;
             let line = action.to_string();
             let text = match line.find(&format!(" {}", call.name)) {
-                Some(start) if !line.starts_with(TRAITOR) => {
+                Some(start) if !call.name.starts_with(TRAITOR) => {
                     let command = format!("the command “{}”", &line[start + 1..]);
                     who.does(&format!("receives {command}"), &format!("receive {command}"))
                 }
@@ -219,4 +219,3 @@ pub(super) fn fated(fate: Fate, message: &MessageName) -> Option<Sentences> {
     };
     Some((format!("{} {what}.", named(message)), under.into()))
 }
-

@@ -4,6 +4,7 @@
 use super::actions::{self, Effect};
 use super::sentences::{self, Health, Sentences};
 use super::table::{Condition, Entry, Table};
+use crate::declare::Symbol;
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::run::event_fields::fill_placeholders;
@@ -18,6 +19,8 @@ use alloc::vec::Vec;
 
 /// How often an event that is marked `again` gets a caption in one episode.
 const AGAIN_MAX: usize = 3;
+/// How many messages that lines drop get a caption in one episode.
+const DROPS_MAX: usize = 2;
 /// Of the requests between two other actions, this many start an episode.
 const REQUEST_EPISODES_MAX: u32 = 3;
 /// Of the clients that act by themselves, this many have a result narrated in one episode.
@@ -148,8 +151,14 @@ impl Narrator {
                 self.operation(event, node, run)
             }
             TraceEventKind::Lost => {
-                let most = if event.sub == Loss::Dropped as u8 { 2 } else { 1 };
-                let send = cause.filter(|_| self.admits(event, event.sub.into(), most));
+                let is_dropped = event.sub == Loss::Dropped as u8;
+                let kind =
+                    cause.and_then(|send| run.declaration().messages.get(usize::from(send.sub)));
+                // Heartbeats are lost after every fault, which says nothing new.
+                let is_notable = is_dropped || kind.is_some_and(|kind| kind.sign != Symbol::Pulse);
+                let most = if is_dropped { DROPS_MAX } else { 1 };
+                let send =
+                    cause.filter(|_| is_notable && self.admits(event, event.sub.into(), most));
                 send.and_then(|it| sentences::lost(event, it, run.names(), run.declaration()))
             }
             TraceEventKind::Resume if !is_by_line => {
@@ -295,7 +304,8 @@ impl Narrator {
             let index = self.instructed.iter().position(|client| *client == event.node)?;
             self.instructed.remove(index);
             self.followed.push(event.a);
-            true
+            // In a long series of operations, each one's result says enough.
+            self.admits(event, 0, 1)
         } else if let Some(index) = self.followed.iter().position(|it| *it == event.a) {
             self.followed.remove(index);
             true

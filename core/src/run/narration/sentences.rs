@@ -49,7 +49,7 @@ pub(super) fn lost(
     declaration: &Declaration,
 ) -> Option<Sentences> {
     let (from, to) = (names.get(event.node.index())?, names.get(event.peer.index())?);
-    let kind = declaration.messages.get(usize::from(send.sub))?.name;
+    let kind = declaration.messages.get(usize::from(send.sub))?.label;
     let under = match event.sub {
         why if why == Loss::Down as u8 => format!("{to} is down, so nothing receives it."),
         why if why == Loss::Cut as u8 => {
@@ -58,7 +58,9 @@ pub(super) fn lost(
         why if why == Loss::Full as u8 => "There is no room for it in the queue.".into(),
         _ => format!("{to} never sees it, and {from} is not told."),
     };
-    Some((format!("{from}'s “{kind}” message to {to} is lost."), under))
+    let what =
+        if kind.ends_with("message") { kind.into() } else { format!("“{kind}” message") };
+    Some((format!("{from}'s {what} to {to} is lost."), under))
 }
 
 /// The beginning or the end of a client's operation.
