@@ -124,11 +124,11 @@ pub enum Message {
 message_kinds! {
     pub enum Kind {
         Alive = message("alive", Symbol::Pulse, "heartbeat"),
-        Metadata = message("metadata", Symbol::Grant, "LeaderAndIsr"),
-        AlterIsr = message("alter-isr", Symbol::Ask, "AlterIsr"),
-        EpochRequest = message("epoch-request", Symbol::Ask, "OffsetsForLeaderEpoch"),
+        Metadata = message("metadata", Symbol::Grant, "leader and in-sync replicas"),
+        AlterIsr = message("alter-isr", Symbol::Ask, "change in-sync replicas"),
+        EpochRequest = message("epoch-request", Symbol::Ask, "where does the epoch end?"),
         EpochEnd = message("epoch-end", Symbol::Grant, "epoch end"),
-        Fetch = message("fetch", Symbol::Stored, "Fetch"),
+        Fetch = message("fetch", Symbol::Stored, "fetch"),
         Nothing = message("nothing", Symbol::Pulse, "no records"),
         Records = message("records", Symbol::Carry, "records"),
         Request = message("request", Symbol::Request, "request"),
@@ -141,15 +141,15 @@ message_kinds! {
         OutOfOrder = message("out-of-order", Symbol::Refuse, "out of order"),
         Poll = message("poll", Symbol::Pulse, "poll"),
         Polled = message("polled", Symbol::Carry, "records"),
-        Join = message("join", Symbol::Ask, "JoinGroup"),
+        Join = message("join", Symbol::Ask, "join group"),
         Joined = message("joined", Symbol::Grant, "generation"),
-        Sync = message("sync", Symbol::Ask, "SyncGroup"),
+        Sync = message("sync", Symbol::Ask, "request assignment"),
         Assigned = message("assigned", Symbol::Grant, "assignment"),
         Heartbeat = message("heartbeat", Symbol::Pulse, "heartbeat"),
         Rejoin = message("rejoin", Symbol::Refuse, "rejoin"),
         Commit = message("commit", Symbol::Request, "commit"),
         Committed = message("committed", Symbol::Reply, "ack"),
-        Leave = message("leave", Symbol::Ask, "LeaveGroup"),
+        Leave = message("leave", Symbol::Ask, "leave group"),
     }
 }
 
