@@ -5,7 +5,7 @@
 # digest: 201c70cb8fa68e01 (world 3, abd 1)
 # button: "Skip the write-back" bug no-write-back
 
-scenario "ABD: readers write back"
+scenario "ABD and the write-back"
 protocol abd
 nodes 3
 seed 1

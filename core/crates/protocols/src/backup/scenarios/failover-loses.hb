@@ -6,7 +6,7 @@
 # button: "Replicate synchronously" set mode sync
 # button: "Wait for one backup" set mode semi-sync
 
-scenario "Asynchronous replication loses a write"
+scenario "Failover: does an acknowledged write survive?"
 protocol primary-backup
 nodes 3
 seed 3

@@ -5,7 +5,7 @@
 # button: "Read again when needed" fix
 # digest: 4d0e705d718b9191 (world 3, causal-store 1)
 
-scenario "Two-round reads: the boss sees the post"
+scenario "Two-round reads: two keys, one snapshot"
 protocol causal-store with bug one-round-read
 nodes 4
 seed 1

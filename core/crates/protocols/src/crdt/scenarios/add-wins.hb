@@ -6,7 +6,7 @@
 # button: "Merge by union" bug merge-by-union
 # digest: 9e018fb93eacf3f9 (world 3, crdt 1)
 
-scenario "OR-set: the add wins"
+scenario "CRDT sets: add against remove"
 protocol crdt
 nodes 2
 seed 1
@@ -23,7 +23,7 @@ at 800ms heal
 end 1300ms
 
 when update of n1 say "n1 adds milk to the cart and tags it with the dot n1:1." "A dot names one add, by its replica and a counter. Every add gets a new one." # point: n1-now # run: this a1440ed939
-at 320ms say "During a partition, n1 removes the milk." "It deletes the dot n1:1 but remembers having seen it, so it needs no tombstone." # point: n1-now # run: this a14409ecc9
+at 320ms say "During a partition, n1 removes the milk." "It deletes the dot n1:1, but remembers having seen it, so a merge cannot bring that add back." # point: n1-now # run: this a14409ecc9
 when update of n2 say "On the other side, n2 adds milk again, with the dot n2:1." "The add and the remove are concurrent: neither replica knows of the other's update." # point: n2-now # run: this a1440ec3a1
 when merge of n1 say "After the partition, both carts contain milk." "A remove deletes only the dots that it has observed. n1 had never seen n2:1, so the add wins." # point: n1-now n2-now # run: this a1440a1440
 

@@ -27,7 +27,7 @@ when update of n1 say "n1 counts a like in its own entry of the counter." "A G-c
 when merge of n3 say "n2 and n3 receive n1's state and merge it." "A merge takes the maximum of each entry. c1 has its reply already, because n1 did not wait for the others." # run: this 6dca72dc19
 when partition say "A partition cuts n3 and c2 off from the others." "Both sides will keep accepting likes." # run: this 6dca70b9b1
 when update of n3 say "Each side has counted one more like, and shows 2." "The totals are equal, but the entries show that these are different likes." # point: n1-now n3-now # run: this 6dca7f11e4
-when heal say "The partition heals." "In the next rounds of anti-entropy, the replicas will compare version vectors and fetch what they have missed." # run: this 6dca76dca7
+when heal say "The partition heals." "The replicas compare their states in the background, and send each other what they have missed." # run: this 6dca76dca7
 at 1300ms say "All replicas have merged the entries, and show 3." "No like was lost or counted twice. Replicas with the same updates have the same value: this is strong eventual consistency." # run: this 6dca76dca7
 
 expect n1 likes 2 at 790ms

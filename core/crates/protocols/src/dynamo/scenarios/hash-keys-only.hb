@@ -5,7 +5,7 @@
 # button: "Hash the versions too" fix
 # digest: 5e75be2e49b1bf71 (world 3, dynamo 2)
 
-scenario "A hash that misses the versions"
+scenario "Merkle trees: what the hashes must cover"
 protocol dynamo with bug hash-keys-only
 nodes 2
 seed 1

@@ -6,7 +6,7 @@
 # button: "Crash n2" crash n2
 # digest: 96bd05940e46514d (world 3, dynamo 2)
 
-scenario "Quorums: R + W > N"
+scenario "Read and write quorums"
 protocol dynamo
 nodes 3
 seed 1

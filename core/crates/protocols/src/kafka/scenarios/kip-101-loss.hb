@@ -5,7 +5,7 @@
 # button: "Truncate by leader epoch" fix
 # digest: e73e7d359bd7df2b (world 3, kafka 3)
 
-scenario "Kafka: losing a record without leader epochs"
+scenario "Kafka: where should a follower truncate?"
 protocol kafka with bug truncate-to-high-water-mark
 nodes 3
 seed 1

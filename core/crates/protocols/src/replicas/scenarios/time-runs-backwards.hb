@@ -6,7 +6,7 @@
 # button: "Add reads to the token" fix
 # button: "Remove the lag" remove at 300ms latency
 
-scenario "Monotonic reads: time runs backwards"
+scenario "Monotonic reads across two replicas"
 protocol replicas with bug token-of-writes-only
 nodes 3
 seed 1

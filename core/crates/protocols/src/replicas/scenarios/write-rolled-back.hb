@@ -6,7 +6,7 @@
 # button: "Write to a majority" set write-concern majority
 # button: "Put terms in the token" set token term-and-index
 
-scenario "Write concern: a failover rolls back"
+scenario "Write concern and rollback"
 protocol replicas
 nodes 3
 seed 1
