@@ -33,7 +33,7 @@ const SEARCHES: [(Invariant, Finder); 3] = [
 #[derive(Clone, Debug)]
 pub struct Anomaly {
     pub check: Invariant,
-    /// The common name, and the one in Hermitage's table.
+    /// The common name. The README gives the formal one.
     pub name: &'static str,
     /// Its cycle, or the one edge of a dirty read.
     pub links: Vec<Link>,
@@ -92,21 +92,21 @@ impl Isolation {
         };
         let dirt = match ledger.get(*writer).map(|entry| entry.fate) {
             Some(Fate::Running) => return self.dirty_reads.entry(*writer).or_default().push(read),
-            Some(Fate::Aborted) => Some(("Dirty read (G1a)", "rolled back")),
+            Some(Fate::Aborted) => Some("rolled back"),
             Some(_) if self.dependencies.value(key, *writer, ledger) != Some(value) => {
-                Some(("Dirty read (G1b)", "replaced"))
+                Some("replaced")
             }
             _ => None,
         };
-        if let Some((name, deed)) = dirt {
-            let value = read.version.shown();
+        if let Some(deed) = dirt {
+            let (name, value) = ("Dirty read", read.version.shown());
             let statement =
                 format!("{name}: T{reader} read {key} = {value}, which T{writer} {deed}.");
             let links = vec![link(*writer, Dependency::WriteRead, reader)];
             self.note(Anomaly { check: Invariant::DirtyRead, name, links }, statement, report);
         }
         if let Some(lost) = self.dependencies.add_read(&read, ledger) {
-            let name = "Lost update (P4)";
+            let name = "Lost update";
             let statement =
                 format!("{name}: T{reader} overwrote {key} without seeing T{lost}'s write.");
             let links = from_oldest(vec![
@@ -205,11 +205,11 @@ fn name(check: Invariant, cycle: &[Link], ledger: &Ledger) -> &'static str {
     let missed = cycle.iter().filter(|link| link.dependency == Dependency::ReadWrite);
     let has_phantom = missed.clone().any(|link| is_phantom(link, ledger));
     match check {
-        Invariant::DirtyRead => "Dirty read (G1c)",
-        Invariant::WriteSkew if has_phantom => "Write skew (G2)",
-        Invariant::WriteSkew => "Write skew (G2-item)",
-        _ if missed.count() > 1 => "Read skew (G-nonadjacent)",
-        _ if has_phantom => "Phantom read (PMP)",
-        _ => "Read skew (G-single)",
+        Invariant::DirtyRead => "Circular dirty read",
+        Invariant::WriteSkew if has_phantom => "Write skew with a phantom",
+        Invariant::WriteSkew => "Write skew",
+        _ if missed.count() > 1 => "Multiple read skew",
+        _ if has_phantom => "Phantom read",
+        _ => "Read skew",
     }
 }

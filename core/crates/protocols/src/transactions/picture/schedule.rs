@@ -112,13 +112,12 @@ fn arrows(view: &View, columns: &[Vec<Placed>]) -> Vec<Connector> {
 }
 
 fn note(anomaly: &Anomaly, at: &str) -> Note {
-    let name = anomaly.name.split(" (").next().unwrap_or_default();
     let text = match &anomaly.links[..] {
         [link] => format!("T{} read a write that never took effect.", link.to),
         [link, _] => format!("T{} and T{} must each come first.", link.from, link.to),
         _ => "No serial order exists.".to_string(),
     };
-    Note::new(at, name, text).wrong_if(true)
+    Note::new(at, anomaly.name, text).wrong_if(true)
 }
 
 pub fn figure(view: &View, past: &Past) -> Figure {
@@ -147,13 +146,17 @@ pub fn figure(view: &View, past: &Past) -> Figure {
         let mut txns: Vec<TxnId> = own().flatten().map(|it| it.step.chip.colour).collect();
         txns.dedup();
         let names: Vec<String> = txns.iter().map(|txn| format!("T{txn}")).collect();
-        let title = if names.is_empty() { "Client".to_string() } else { names.join(", ") };
         let cell = |Placed { step, name, .. }: &Placed| {
             Part::cell(step.chip.clone()).named(name).subtitle(&step.detail)
         };
         let cells = own().map(|placed| placed.map_or_else(Part::column, cell));
-        let head = Part::frame(title).of(client).small();
-        lead = lead.lane(head, cells);
+        // A scenario's name for a doctor replaces the title, so the transactions go below it.
+        let head = match view.config().doctors {
+            0 if names.is_empty() => Part::frame("Client"),
+            0 => Part::frame(names.join(", ")),
+            _ => Part::frame("Doctor").subtitle(names.join(", ")),
+        };
+        lead = lead.lane(head.of(client).small(), cells);
     }
     let state =
         |chip: &Chip| if chip.text.is_empty() { Part::column() } else { chip.clone().into() };

@@ -71,7 +71,7 @@ fn two_deletes_make_a_write_skew_only_below_serializability() {
         ));
         let is_weak = ["read-uncommitted", "read-committed", "snapshot"].contains(control);
         assert_eq!(field(&run, "c1", "answer"), if is_weak { "0" } else { "100" }, "{control}");
-        let is_skew = |it: &&str| it.starts_with("Write skew (G2):");
+        let is_skew = |it: &&str| it.starts_with("Write skew with a phantom:");
         assert_eq!(statements(&run).iter().any(is_skew), is_weak, "{control}");
     }
 }

@@ -49,6 +49,21 @@ fn run(settings: &str, shards: u16, script: &str) -> (Run, Vec<String>) {
     (run, differences)
 }
 
+/// Hermitage's name for the anomaly that a violation reports.
+fn formal_name(statement: &str) -> Option<&'static str> {
+    Some(match statement.split_once(':')?.0 {
+        "Dirty read" if statement.ends_with("rolled back.") => "G1a",
+        "Dirty read" if statement.ends_with("replaced.") => "G1b",
+        "Circular dirty read" => "G1c",
+        "Lost update" => "P4",
+        "Read skew" => "G-single",
+        "Phantom read" => "PMP",
+        "Write skew" => "G2-item",
+        "Write skew with a phantom" => "G2",
+        _ => return None,
+    })
+}
+
 /// The columns of Hermitage's table: a script with the answers that show the anomaly, and the name
 /// that our checker gives it.
 const ANOMALIES: [(&str, &str); 10] = [
@@ -96,7 +111,7 @@ fn row(settings: &str, published: &str) {
     for shards in [1, 2] {
         let mark = |(script, name): &(&str, &str)| {
             let (run, differences) = run(settings, shards, script);
-            let is_named = statements(&run).iter().any(|it| it.contains(&format!("({name})")));
+            let is_named = statements(&run).iter().any(|it| formal_name(it) == Some(*name));
             assert!(is_named || !differences.is_empty(), "{name}: {:?}", statements(&run));
             for violation in run.violations().iter().filter(|_| !settings.contains("bug")) {
                 let is_broken =
@@ -259,9 +274,9 @@ fn write_predicates_behave_as_in_postgresql() {
             statements(&run).iter().map(name).collect::<Vec<_>>()
         };
         let script = format!("{pmp}0 rows; 1 commit; 2 scan => 1 20, 2 30; 2 commit => committed");
-        assert_eq!(anomalies("read-committed", script), ["Phantom read (PMP)"]);
+        assert_eq!(anomalies("read-committed", script), ["Phantom read"]);
         let script = format!("{single}0 rows; 1 commit => committed");
-        assert_eq!(anomalies("read-committed", script), ["Read skew (G-single)"]);
+        assert_eq!(anomalies("read-committed", script), ["Read skew"]);
         for control in ["snapshot", "serializable-snapshot"] {
             let script = format!("{pmp}aborted: write conflict; 1 commit => committed; 2 abort");
             assert_eq!(anomalies(control, script), [""; 0]);
@@ -313,5 +328,5 @@ fn only_writes_that_change_a_search_are_its_dependencies() {
     let unrelated = "1 delete-where 20; 2 read 2; 2 write 1 11; 1 commit; 2 commit => committed";
     assert_eq!(anomalies("snapshot", unrelated), "");
     let matching = "1 delete-where 20; 2 read 2; 2 write 1 20; 1 commit; 2 commit => committed";
-    assert!(anomalies("snapshot", matching).starts_with("Write skew (G2):"));
+    assert!(anomalies("snapshot", matching).starts_with("Write skew with a phantom:"));
 }

@@ -28,5 +28,5 @@ fn a_long_read_skew_is_found_after_a_lost_update() {
     }
     let run = scenario(&format!("{lines}; at 12s c1 read z; at 12s c1 commit; end 13s"));
     assert_eq!(violated(&run), ["No P4", "Conservation", "No G-single or PMP"]);
-    assert!(statements(&run)[2].starts_with("Read skew (G-single): no serial order of T3, T4, T5"));
+    assert!(statements(&run)[2].starts_with("Read skew: no serial order of T3, T4, T5"));
 }

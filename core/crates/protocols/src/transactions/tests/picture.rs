@@ -21,9 +21,9 @@ fn graph(diagram: &Diagram) -> Vec<String> {
 #[test]
 fn an_anomaly_is_named_and_drawn_as_its_cycle() {
     let cycle = |name| graph(&at(name, 600));
-    assert_eq!(cycle("write-skew"), ["Write skew (G2-item)", "T1 rw bob T2!", "T2 rw alice T1!"]);
-    assert_eq!(cycle("lost-update"), ["Lost update (P4)", "T1 ww x T2!", "T2 rw x T1!"]);
-    assert_eq!(cycle("read-skew"), ["Read skew (G-single)", "T1 rw x T2!", "T2 wr y T1!"]);
+    assert_eq!(cycle("write-skew"), ["Write skew", "T1 rw bob T2!", "T2 rw alice T1!"]);
+    assert_eq!(cycle("lost-update"), ["Lost update", "T1 ww x T2!", "T2 rw x T1!"]);
+    assert_eq!(cycle("read-skew"), ["Read skew", "T1 rw x T2!", "T2 wr y T1!"]);
 }
 
 #[test]
