@@ -154,6 +154,17 @@ mod tests {
     }
 
     #[test]
+    fn a_proposer_that_insists_on_its_own_value_ignores_the_highest_ballot() {
+        let source = include_str!("scenarios/chosen-again.hb")
+            .replace("protocol paxos", "protocol paxos with bug own-value");
+        let figure = diagram_at(&source, 361).figure;
+        let proposal = figure.part("proposal").unwrap();
+        assert_eq!(&*proposal.chip.text, "Accept(4, X)");
+        assert_eq!(proposal.subtitle, "fails to adopt Y");
+        assert!(proposal.chip.is_wrong);
+    }
+
+    #[test]
     fn the_scheduler_holds_back_the_accept_that_would_choose_a_value() {
         for (time_ms, title) in
             [(1_150, "Accept(13, X) is held back"), (1_200, "Accept(13, X) was held back")]

@@ -1,6 +1,7 @@
 //! The figure `round`: what each acceptor has promised and accepted, and how the replies to the
 //! latest Prepare decide what its proposer may propose.
 
+use super::super::Rule;
 use super::super::declare::Invariant;
 use super::super::message::{Ballot, Kind};
 use super::{LATEST, PROPOSAL, REPLY, View, ballots, pair, server};
@@ -49,6 +50,11 @@ fn servers(view: &View) -> Part {
         .with(Part::row().spaced_for("Accept").with_all(others))
 }
 
+/// The value in a label such as `(2, Y)` or `Accept(2, Y)`.
+fn value_of(label: &Chip) -> Option<&str> {
+    label.text.split_once(", ")?.1.strip_suffix(')')
+}
+
 /// The latest ballot as its proposer sees it, and the arrow from the reply that binds it.
 fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
     let frame = Part::area("Proposer").named("proposer");
@@ -59,9 +65,14 @@ fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
     let replies = || view.servers().filter_map(|id| Some((id, past.state(REPLY, id)?)));
     let proposal = past.state(PROPOSAL.0, PROPOSAL.1);
     let highest = replies().filter(|(_, it)| it.colour > 0).max_by_key(|(_, it)| it.colour);
-    let duty = match highest.as_ref().and_then(|(_, it)| it.text.split_once(", ")) {
+    let reported = highest.as_ref().and_then(|(_, it)| value_of(it));
+    let rules = view.config().rules;
+    let is_ignored = !(rules.is_on(Rule::TakeOver) && rules.is_on(Rule::HighestBallot))
+        && reported.zip(proposal.as_ref().and_then(value_of)).is_some_and(|(a, b)| a != b);
+    let duty = match reported {
         _ if proposal.is_none() => "waits for promises".to_string(),
-        Some((_, value)) => format!("must adopt {}", value.strip_suffix(')').unwrap_or(value)),
+        Some(value) if is_ignored => format!("fails to adopt {value}"),
+        Some(value) => format!("must adopt {value}"),
         None => "its own value".to_string(),
     };
     let highest = highest.map(|(id, _)| id).filter(|_| proposal.is_some());
@@ -71,11 +82,16 @@ fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
     };
     let needed = view.config().quorum(view.kernel().servers);
     let promises = Part::row().with_all(view.servers().map(reply));
-    let label = if highest.is_some() { "highest ballot wins" } else { "free to choose" };
+    let label = match highest {
+        Some(_) if is_ignored => "ignored",
+        Some(_) => "highest ballot wins",
+        None => "free to choose",
+    };
     let arrow = proposal.as_ref().map(|_| {
         Connector::new(highest.map_or("promises".into(), name), "proposal", Chip::plain(label))
     });
-    let proposal = Part::cell(proposal.unwrap_or_else(|| Chip::pending("Accept(?)")));
+    let proposal = proposal.unwrap_or_else(|| Chip::pending("Accept(?)"));
+    let proposal = Part::cell(proposal.wrong_if(is_ignored));
     let frame = frame
         .title(format!("Proposer of ballot {}", latest.colour))
         .subtitle(latest.text)
