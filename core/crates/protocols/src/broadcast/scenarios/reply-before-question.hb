@@ -5,7 +5,7 @@
 # digest: fc309f0e0f97428d (world 3, broadcast 2)
 # button: "Use causal order" set order causal
 
-scenario "FIFO broadcast: an answer before its question"
+scenario "Broadcast order: a question and its answer"
 protocol broadcast
 nodes 3
 seed 1

@@ -5,7 +5,7 @@
 # digest: f120d70849f12dad (world 3, broadcast 2)
 # button: "Use total order" set order total
 
-scenario "Causal broadcast: concurrent messages"
+scenario "Broadcast order: concurrent messages"
 protocol broadcast
 nodes 3
 seed 1

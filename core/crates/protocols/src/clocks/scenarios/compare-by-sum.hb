@@ -7,7 +7,7 @@
 # button: "Send from n2 to n1" tell n2 send n1
 # digest: 56b6c68f65343c08 (world 3, clocks 1)
 
-scenario "Comparing vector clocks by their sums"
+scenario "Vector clocks: comparing sums or entries"
 protocol clocks with bug compare-by-sum
 nodes 2
 seed 1

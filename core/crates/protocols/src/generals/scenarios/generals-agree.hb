@@ -6,7 +6,7 @@
 # button: "Lose the last ack" drop n2->n1 acknowledgement #2
 # button: "Cut the link" partition n1 | n2
 
-scenario "Two generals: every message arrives"
+scenario "Two generals: a plan and its acknowledgements"
 protocol two-generals
 nodes 2
 seed 1

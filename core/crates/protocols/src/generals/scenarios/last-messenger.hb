@@ -5,7 +5,7 @@
 # digest: 74254336941d329b (world 3, two-generals 1)
 # button: "Let ack 3 through" remove drop
 
-scenario "Two generals: the last message is lost"
+scenario "Two generals: losing an acknowledgement"
 protocol two-generals
 nodes 2
 seed 1

@@ -6,7 +6,7 @@
 # button: "Delete x again" c1 delete x
 # digest: 558836423300b93e (world 3, gossip 1)
 
-scenario "Deleting without a tombstone"
+scenario "Gossip: deletions and tombstones"
 protocol gossip with bug no-tombstone
 nodes 3
 seed 1

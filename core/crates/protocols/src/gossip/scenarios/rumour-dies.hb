@@ -6,7 +6,7 @@
 # button: "Add anti-entropy" set anti-entropy 10
 # digest: 31b5ea0c64dc54cd (world 3, gossip 1)
 
-scenario "Rumour mongering: a rumour dies out"
+scenario "Rumour mongering: does everyone hear?"
 protocol gossip
 nodes 100
 seed 1

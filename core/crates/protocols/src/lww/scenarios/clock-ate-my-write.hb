@@ -7,7 +7,7 @@
 # button: "Use version vectors" set stamps vector
 # digest: 363d542f59319f21 (world 3, lww 1)
 
-scenario "Last write wins: clock skew loses a write"
+scenario "Last write wins with clock skew"
 protocol lww
 nodes 3
 seed 1

@@ -6,7 +6,7 @@
 # button: "Ask n2 for the time" c1 time
 # digest: 0465ba86cc595123 (world 3, ntp 2)
 
-scenario "Stepping a clock"
+scenario "Correcting a clock: step or slew"
 protocol ntp
 nodes 2
 seed 1

@@ -6,7 +6,7 @@
 # button: "Run it without the crash" remove at 200ms crash; remove at 250ms restart
 # digest: 11c7eeae541721d1 (world 3, rpc 1)
 
-scenario "Idempotency keys lost in a crash"
+scenario "Idempotency keys across a crash"
 protocol rpc with bug table-in-memory
 nodes 1
 seed 1
