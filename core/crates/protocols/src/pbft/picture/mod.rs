@@ -15,6 +15,8 @@ use super::replica::Replica;
 use super::{Node, Pbft};
 use crate::common::pictures::text::shortened;
 use crate::kit::*;
+use crate::machine::Command;
+use alloc::format;
 
 type View<'a> = WorldView<'a, Pbft>;
 
@@ -38,7 +40,12 @@ fn brief(text: &str) -> String {
 }
 
 fn request_text(pre_prepare: &PrePrepare) -> String {
-    pre_prepare.request.as_ref().map_or("null".to_string(), |it| brief(&it.command.short()))
+    match pre_prepare.request.as_ref().map(|it| &it.command) {
+        None => "null".to_string(),
+        // The short form, "x?", looks like an unknown value.
+        Some(Command::Get(key)) => brief(&format!("get {key}")),
+        Some(command) => brief(&command.short()),
+    }
 }
 
 /// The phase that a message is in names its kind, so only what a traitor can vary needs a label.

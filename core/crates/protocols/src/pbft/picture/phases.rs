@@ -154,7 +154,7 @@ impl Round<'_> {
     fn result_note(&self) -> Option<Note> {
         let operation = self.operation.filter(|it| it.returned_us.is_some())?;
         let (count, faults) = (self.best_answer()?.1.count(), self.view.config().faults());
-        let title = format!("f + 1 = {count} match, so one is loyal");
+        let title = format!("{count} replies match, so one is loyal");
         (count == faults + 1 && faults > 0 && self.view.checker().traitors.len() <= faults)
             .then(|| Note::new(at(self.view, "result", operation.id.client), title, ""))
     }

@@ -19,7 +19,7 @@ end 1200ms
 
 when pre-prepare say "The primary n1 gives c1's request sequence number 1." "It sends this pre-prepare to the three backups. They cannot tell yet whether n1 has told them all the same thing." # point: accepted-n1 # run: this b5fdcb5fdc
 when prepare say "Each backup tells all the others what n1 proposed." "These prepare messages let the replicas compare what they were told." # run: this b5fdcb5fdc
-when prepared say "{node} is prepared: three of four replicas agree." "No other request can get this number in this view. Each prepared replica now sends a commit message to all the others." # point: prepared-{node} # run: this b5fdcb5fdc
+when prepared say "{node} is prepared: three of four replicas agree." "n1 can no longer give this number to another request. Each prepared replica now sends a commit message to all the others." # point: prepared-{node} # run: this b5fdcb5fdc
 when commit say "{node} has three commits, so it executes the request." "Enough replicas are prepared for the request to keep its number under any later primary." # point: committed-{node} # run: this b5fdcb5fdc
 when answer say "c1 accepts the result after two matching replies." "At most one replica lies, so one of the two is loyal. The write took five message delays and 24 messages between replicas." # point: result-c1 # run: this b5fdcb5fdc
 

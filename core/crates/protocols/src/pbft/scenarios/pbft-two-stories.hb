@@ -17,7 +17,7 @@ at 20ms traitor n1 equivocates
 at 100ms c1 put x 1
 end 1200ms
 
-when lie say "n1 proposes x = 1 to n3, but a null request to n2 and n4." "The primary is a traitor. It uses sequence number 1 twice, hoping that the replicas will execute different things." # point: accepted-n2 accepted-n3 accepted-n4 # run: this 9da0b9da0b
+when lie say "n1 proposes x = 1 to n3, but a null request to n2 and n4." "A null request does nothing. The traitor uses number 1 twice, hoping that the replicas will execute different things." # point: accepted-n2 accepted-n3 accepted-n4 # run: this 9da0b9da0b
 when commit say "The null request commits, and n3 cannot prepare x = 1." "Any two quorums share a loyal replica, which votes only once. At most one of the two stories can succeed." # point: prepared-n3 # run: this 9da0b9da0b
 when retry say "c1 has no result, so it sends its request to everyone." "Each replica that waits for a request runs a timer, so a primary cannot ignore a client for long." # run: this 9da0b9da0b
 when view-change of n2 say "The backups time out and ask for view 2." "Each view-change message carries signed proof of what its sender has prepared." # point: proof-n2 # run: this 9da0b9da0b

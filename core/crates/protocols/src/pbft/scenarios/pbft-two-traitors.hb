@@ -18,7 +18,7 @@ at 20ms traitor n2 equivocates
 at 100ms c1 put x 1
 end 330ms
 
-when pre-prepare say "n1 proposes x = 1 to n3, and a null request to n4." "Four replicas tolerate one traitor, but here n1 and n2 are both traitors." # point: accepted-n3 accepted-n4 # run: this 5c8a85c8a8
+when pre-prepare say "n1 proposes x = 1 to n3, and a null request to n4." "A null request does nothing. Four replicas tolerate one traitor, but here n1 and n2 are both traitors." # point: accepted-n3 accepted-n4 # run: this 5c8a85c8a8
 when lie of n2 say "n2 votes for whichever request it is asked about." "Each loyal replica will see three votes for its own version: its own, and those of the two traitors." # run: this 5c8a85c8a8
 at 260ms say "n3 and n4 have executed different requests as number 1." "The two quorums have only traitors in common. Tolerating two traitors takes seven replicas." # point: committed-n3 committed-n4 # run: this 5c8a85c8a8
 

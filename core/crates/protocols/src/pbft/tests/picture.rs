@@ -24,6 +24,13 @@ fn the_picture_shows_both_stories() {
 }
 
 #[test]
+fn a_read_and_its_matching_replies_are_spelled_out() {
+    let figure = diagram_at(include_str!("../scenarios/pbft-lying-primary.hb"), 1_390).figure;
+    assert_eq!(figure.part("accepted-n3").unwrap().chip.text, "get x");
+    assert_eq!(figure.notes[0].title, "2 replies match, so one is loyal");
+}
+
+#[test]
 fn a_view_change_takes_over_the_picture_until_it_ends() {
     let scenario = include_str!("../scenarios/pbft-two-stories.hb");
     let figure = diagram_at(scenario, 815).figure;

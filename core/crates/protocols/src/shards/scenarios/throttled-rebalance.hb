@@ -26,7 +26,7 @@ end 7500ms
 
 at 900ms say "Two shards serve 120 reads a second without trouble." "The operator adds a third before the load grows." # run: this d8ed551554
 when copy of n1 say "n1's worker has spent 800 ms on one batch of keys." "Meanwhile its queue filled up, and it refused reads. Copying uses the same resources as serving." # point: queue-n1 # run: this d8ed5d8ed5
-at 4500ms say "The rebalance is over, but it made dozens of reads fail." "Smaller batches take longer and leave room for requests. Try set batch 10." # run: this d8ed5d8ed5
+at 4500ms say "The rebalance is over, but it made dozens of reads fail." "Smaller batches take longer and leave room for requests." # run: this d8ed5d8ed5
 
 expect overall-errors = 0 at 1s
 expect overall-errors > 30

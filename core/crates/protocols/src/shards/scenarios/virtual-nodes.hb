@@ -4,7 +4,7 @@
 # keywords: sharding, consistent hashing, virtual nodes, vnodes, tokens, skew, imbalance
 # digest: 23b526714d0eef89 (world 3, shards 2)
 
-scenario "A ring without virtual nodes"
+scenario "Virtual nodes and even shares"
 protocol shards
 nodes 5
 latency 30ms
@@ -21,7 +21,7 @@ end 2500ms
 
 at 0s say "With one position each, n4 has 4,376 keys and n1 has 580." "Hashing puts the nodes at random positions, so the arcs between them differ widely." # point: n4 n1 # run: this 266ae1a9be
 when rebalance say "n5 lands in n2's arc, and takes keys from n2 alone." "The busiest node, n4, gets no relief." # point: n5 n2 # run: this 266ae266ae
-when balanced say "n4 still has more than twice its share." "Many virtual nodes for each node average out the luck. Try set virtual-nodes 100." # point: n4 # run: this 266ae266ae
+when balanced say "n4 still has more than twice its share." "Many virtual nodes for each node average out the luck. Try 100 of them." # point: n4 # run: this 266ae266ae
 
 expect n1 keys 580
 expect n4 keys 4376
