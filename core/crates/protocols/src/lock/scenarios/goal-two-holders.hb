@@ -26,10 +26,22 @@ end 4s
 
 goal "Give both clients a valid lease at the same time, each by its own clock." violated one holder at a time
 # hint: A pause is not enough. A paused client's clock keeps running, so its lease expires by that clock too.
-# hint: Suspending a machine stops its clock as well. You can do that from c1's menu, once c1 has the lock.
+# hint: Suspending a machine stops its clock as well. You can do that from [c1's menu](menu c1), under Process, once [c1 has the lock](at 400ms).
 # hint: c1 must still be suspended when c2 gets the lock. Suspend it again as soon as it wakes up.
 # solution: at 400ms suspend c1 for 500ms; at 910ms suspend c1 for 500ms
+# also: at 400ms suspend c1 for 1500ms
+# wrong: at 400ms pause c1 for 900ms
+# requires: suspend, drift
+# allows: crash, kill, restart, pause, suspend, resume, partition, cut, heal, clog, drop, hold, deliver, delay, request
+# explanation: One clock fell behind another. Leases assume that clocks keep pace.
 goal "Make one client overwrite the other's edit." violated no update is lost
 # hint: c1 has to read the file before c2 writes it, and write it afterwards.
-# hint: As soon as c1 has the lock, pause it from its menu. Resume it when c2 has finished.
+# hint: As soon as [c1 has the lock](at 420ms), pause it from [its menu](menu c1). Resume it when c2 has finished.
 # solution: at 420ms pause c1; at 1400ms resume c1
+# also: at 450ms pause c1 for 900ms
+# also: at 400ms suspend c1 for 500ms; at 910ms suspend c1 for 500ms
+# also: at 450ms cut c1--s1; at 2s heal
+# wrong: at 420ms crash c1
+# wrong: set locks off; set work 1s
+# allows: crash, kill, restart, pause, suspend, resume, partition, cut, heal, clog, drop, hold, deliver, delay, drift, slow, latency, request
+# explanation: A lease ran out in mid-edit. Storage still accepted the late write.

@@ -25,6 +25,7 @@ at 20ms c1 propose X
 at 130ms c2 propose Y
 end 1s
 
+at 0s say "c1 will ask n1 for X, and c2 will ask n2 for Y." "The network will lose several messages, so neither proposer sees what the other one does." # run: this 959f456a69
 when propose of n1 say "n1 sends Accept(1, X), but both messages are lost." "Only n1 itself accepts X. One acceptor of three is not a majority, so X is not chosen." # run: this 959f4111b8
 when propose of n2 say "n2 gets promises for ballot 2 and proposes Y." "Its majority is n2 and n3. Neither has accepted anything, so n2 is free to propose its own value." # run: this 959f4959f4
 when chosen of n2 say "n2 and n3 have accepted Y, so Y is chosen." ask "n1 has missed this and still wants X. What will it propose in its next ballot?" "X" "Y" # point: n2-accepted n3-accepted # run: this 959f4959f4
