@@ -4,7 +4,7 @@
 # keywords: autoscaling, flapping, thrashing, oscillation, stabilisation window, stabilization, cooldown, hysteresis, HPA
 # digest: 3b7aa22e4781ec7a (world 3, balancer 2)
 
-scenario "A flapping autoscaler"
+scenario "Flapping and the stabilisation window"
 protocol balancer with bug no-stabilisation
 nodes 6
 seed 1

@@ -4,7 +4,7 @@
 # keywords: autoscaling, autoscaler, Horizontal Pod Autoscaler, HPA, Kubernetes, scale out, traffic spike, start-up time, headroom
 # digest: eeeaac5e74c228b1 (world 3, balancer 2)
 
-scenario "A spike outruns the autoscaler"
+scenario "Autoscaling during a spike"
 protocol balancer
 nodes 6
 seed 1

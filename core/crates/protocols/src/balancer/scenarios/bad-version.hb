@@ -4,7 +4,7 @@
 # keywords: failed deployment, stuck rollout, readiness probe, rollback, crash loop, max unavailable, canary
 # digest: 55dc221c825aa9fe (world 3, balancer 2)
 
-scenario "A bad version stops the deployment"
+scenario "A version that never becomes ready"
 protocol balancer
 nodes 5
 seed 1

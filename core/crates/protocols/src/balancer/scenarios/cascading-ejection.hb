@@ -4,7 +4,7 @@
 # keywords: cascading failure, health check, panic threshold, fail open, overload, domino effect, N+1 capacity
 # digest: 462065ac08b7a7c2 (world 3, balancer 2)
 
-scenario "One server dies and the rest topple"
+scenario "Health checks under overload"
 protocol balancer with bug eject-all
 nodes 4
 seed 1

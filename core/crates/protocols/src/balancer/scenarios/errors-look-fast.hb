@@ -4,7 +4,7 @@
 # keywords: sinkhole, black hole, fast failures, least outstanding requests, least connections, error rate
 # digest: 87309504a88eeaaf (world 3, balancer 2)
 
-scenario "Errors look fast"
+scenario "A server that fails fast"
 protocol balancer with bug errors-look-fast
 nodes 4
 seed 1

@@ -4,7 +4,7 @@
 # keywords: connection draining, graceful shutdown, lame duck, deregistration delay, SIGTERM, rolling deployment
 # digest: 59353438be91ddbe (world 3, balancer 2)
 
-scenario "Stopping without draining"
+scenario "Connection draining"
 protocol balancer with bug no-drain
 nodes 5
 seed 1

@@ -4,7 +4,7 @@
 # keywords: version skew, partial deployment, mixed versions, configuration drift, Knight Capital
 # digest: bab2545e6601a5dd (world 3, balancer 2)
 
-scenario "One server is left behind"
+scenario "Deploying while a server is down"
 protocol balancer with bug one-left-behind
 nodes 5
 seed 1

@@ -22,7 +22,7 @@ end 10s
 # button: "Remove the bulkhead" set bulkhead 0
 # button: "Allow only 3 workers" set bulkhead 3
 
-at 2s say "The payment service slows down to 8 s a call." "This time, at most 6 of n1's 12 workers may wait for any one dependency." # point: p1 # run: this 1bfec1bfec
+at 2s say "The payment service slows down to 8 s a call." "At most 6 of n1's 12 workers may wait for any one dependency." # point: p1 # run: this 1bfec1bfec
 at 5s say "Six workers wait for payments, and further checkouts are refused." "The other six are free to serve pages." # point: bulkhead # run: this 1bfec1bfec
 at 9s say "Checkouts fail, but pages do not." "The bulkhead keeps the failure within the feature that needs the slow service." # point: workers # run: this 1bfec1bfec
 

@@ -4,7 +4,7 @@
 # keywords: circuit breaker, shard, partial failure, blast radius, breaker granularity
 # digest: 1e137fdb7054c33b (world 3, breaker 2)
 
-scenario "One breaker for all shards"
+scenario "Circuit breakers and shards"
 protocol breaker with bug one-breaker-for-all-shards
 nodes 1
 latency 1ms..2ms

@@ -4,7 +4,7 @@
 # keywords: slow dependency, cascading failure, thread pool exhaustion, resource exhaustion, blocked workers
 # digest: f75050b256d76e86 (world 3, breaker 2)
 
-scenario "One slow dependency takes everything down"
+scenario "A slow dependency"
 protocol breaker
 nodes 1
 latency 1ms..2ms

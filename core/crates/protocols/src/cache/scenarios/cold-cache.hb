@@ -2,7 +2,7 @@
 # position: 4660
 # summary: The caches restart empty, the database gets ten times its usual load, and they cannot fill again.
 # keywords: cold cache, cache warming, cache node failure, hit ratio, cascading failure, metastable failure, sharded cache, consistent hashing, Slack 2022 outage
-# digest: bcddf68bbe9af810 (world 3, cache 1)
+# digest: 4293443c248ec07e (world 3, cache 1)
 
 scenario "Losing the cache"
 protocol cache
@@ -23,7 +23,7 @@ client c1
 
 at 3s kill n1 n2 n3
 at 5s restart n1 n2 n3
-end 11s
+end 18s
 
 # button: "Use a queue of 10" set queue 10
 # button: "Add database workers" set workers 10

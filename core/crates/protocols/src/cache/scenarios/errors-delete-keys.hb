@@ -4,7 +4,7 @@
 # keywords: feedback loop, cache stampede, thundering herd, metastable failure, error handling, Facebook 2010 outage
 # digest: 9fe983bb554eb46c (world 3, cache 1)
 
-scenario "Errors that delete the key"
+scenario "Errors during a stampede"
 protocol cache with bug no-lease, error-deletes-key
 nodes 1
 latency 25ms

@@ -16,7 +16,7 @@ at 20ms c1 get x
 at 250ms c1 get x
 at 380ms c1 put x 1
 at 580ms c1 get x
-end 820ms
+end 1500ms
 
 # button: "Write through the cache" set writes write-through
 # button: "Read x now" c1 get x

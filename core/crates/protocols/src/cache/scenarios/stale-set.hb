@@ -4,7 +4,7 @@
 # keywords: stale set, cache invalidation, race condition, lease, cache consistency, stale cache, memcache, cache-aside
 # digest: 95fc45767a9032c5 (world 3, cache 1)
 
-scenario "A slow reader puts the old value back"
+scenario "A slow reader and a write"
 protocol cache with bug no-lease
 nodes 1
 latency 30ms

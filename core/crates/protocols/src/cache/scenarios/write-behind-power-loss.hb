@@ -4,7 +4,7 @@
 # keywords: write-behind, write-back cache, write-through, durability, lost write, data loss, write coalescing
 # digest: 9c8a948afde56712 (world 3, cache 1)
 
-scenario "A write-behind cache loses power"
+scenario "A cache loses power"
 protocol cache with bug ack-from-cache
 nodes 1
 latency 30ms

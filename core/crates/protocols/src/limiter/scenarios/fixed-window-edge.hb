@@ -4,7 +4,7 @@
 # keywords: rate limiting, fixed window, sliding window, window boundary, burst, counter reset
 # digest: 7daa2be613611401 (world 3, limiter 1)
 
-scenario "Twice the limit at a window's edge"
+scenario "The edge of a window"
 protocol limiter with bug fixed-window
 nodes 1
 latency 15ms

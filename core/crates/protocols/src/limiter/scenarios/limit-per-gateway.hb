@@ -4,7 +4,7 @@
 # keywords: distributed rate limiting, local rate limit, global rate limit, API gateway, horizontal scaling
 # digest: dac322ad46f01984 (world 3, limiter 1)
 
-scenario "Three gateways, three times the limit"
+scenario "One limit, three gateways"
 protocol limiter with bug each-gateway-in-full
 nodes 3
 latency 5ms

@@ -4,7 +4,7 @@
 # keywords: distributed rate limiting, shared counter, Redis, race condition, lost update, read-modify-write, atomic increment, check-then-act
 # digest: aa8c74fd69a0ad9b (world 3, limiter 1)
 
-scenario "Two gateways spend the same token"
+scenario "Two gateways and the last token"
 protocol limiter with bug read-then-write
 nodes 2
 latency 40ms

@@ -4,7 +4,7 @@
 # keywords: exponential backoff, no jitter, thundering herd, contention, synchronised retries, waves
 # digest: 9c63740fc518ee74 (world 3, retries 1)
 
-scenario "Backoff without jitter"
+scenario "Backoff and waves of retries"
 protocol retries
 nodes 1
 latency 3ms..17ms normal

@@ -4,7 +4,7 @@
 # keywords: retry, transient error, exponential backoff, goodput, success rate, retry policy
 # digest: c73d4ffe3f3b0cc0 (world 3, retries 1)
 
-scenario "Retries hide occasional errors"
+scenario "Retries and occasional errors"
 protocol retries
 nodes 2
 seed 2

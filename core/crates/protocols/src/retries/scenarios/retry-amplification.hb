@@ -4,7 +4,7 @@
 # keywords: retry amplification, nested retries, layers, multiplication, call chain, microservices
 # digest: ed855f2c86765f81 (world 3, retries 1)
 
-scenario "Retries at every layer"
+scenario "Retries in a chain of services"
 protocol retries with bug retry-at-every-layer
 nodes 1
 latency 20ms

@@ -4,7 +4,7 @@
 # keywords: retry budget, retry throttling, gRPC, retry storm, token bucket, recovery
 # digest: 99adbb1ce4b1cb15 (world 3, retries 1)
 
-scenario "A retry budget ends the storm"
+scenario "A retry budget"
 protocol retries
 nodes 2
 latency 1ms..2ms

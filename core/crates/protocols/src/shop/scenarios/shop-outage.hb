@@ -4,7 +4,7 @@
 # keywords: cascading failure, slow dependency, outage, thread pool exhaustion, retry storm, shop
 # digest: 33d9d06b86965e3c (world 3, shop 2)
 
-scenario "Recommendations take the shop down"
+scenario "A shop with slow recommendations"
 protocol shop
 nodes 2
 latency 1ms..2ms

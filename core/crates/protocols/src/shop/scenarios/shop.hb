@@ -4,7 +4,7 @@
 # keywords: shop, microservices, e-commerce, service dependencies, worker pool, load
 # digest: 1cb48b3b883a29d7 (world 3, shop 2)
 
-scenario "A shop on a good day"
+scenario "A shop and its services"
 protocol shop
 nodes 2
 latency 1ms..2ms

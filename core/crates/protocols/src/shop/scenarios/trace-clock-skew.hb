@@ -4,7 +4,7 @@
 # keywords: clock skew, distributed tracing, span, child before parent, skew correction, Jaeger
 # digest: a2fe1bbef943f530 (world 3, shop 2)
 
-scenario "A child span before its parent"
+scenario "Clock skew in a trace"
 protocol shop with bug no-skew-correction
 nodes 1
 latency 18ms..22ms

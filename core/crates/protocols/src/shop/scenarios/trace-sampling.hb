@@ -4,7 +4,7 @@
 # keywords: sampling, head sampling, sampled flag, broken trace, distributed tracing
 # digest: 5b0559cf7182c3cb (world 3, shop 2)
 
-scenario "Sampling at every hop"
+scenario "Trace sampling"
 protocol shop with bug sample-per-hop
 seed 7
 nodes 1
