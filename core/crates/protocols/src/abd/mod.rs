@@ -108,4 +108,8 @@ impl Protocol for Abd {
     fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

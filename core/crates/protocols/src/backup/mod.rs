@@ -144,6 +144,10 @@ impl Protocol for PrimaryBackup {
     fn why_not(view: &WorldView<PrimaryBackup>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 /// Servers take over in the order of their places: no two are alike.

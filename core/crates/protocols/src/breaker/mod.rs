@@ -199,4 +199,8 @@ impl Protocol for CircuitBreaker {
     fn label(rpc: &Rpc) -> Option<Chip> {
         Some(service::picture::label(rpc))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

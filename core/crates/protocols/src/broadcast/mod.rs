@@ -122,4 +122,8 @@ impl Protocol for Broadcast {
     fn waits(view: &WorldView<Broadcast>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -91,6 +91,10 @@ impl Protocol for ByzantineGenerals {
     fn label(message: &message::Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 impl Explored for ByzantineGenerals {}

@@ -124,4 +124,8 @@ impl Protocol for Caching {
     fn label(message: &Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

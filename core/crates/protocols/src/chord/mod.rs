@@ -202,4 +202,8 @@ impl Protocol for Chord {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

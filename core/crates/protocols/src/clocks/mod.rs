@@ -309,4 +309,8 @@ impl Protocol for Clocks {
     fn request(_call: &OperationCall, _fresh: u64) -> Option<Nothing> {
         None
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -135,4 +135,8 @@ impl Protocol for CommitWait {
     fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

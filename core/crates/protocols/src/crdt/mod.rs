@@ -109,4 +109,8 @@ impl Protocol for Crdt {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -154,4 +154,8 @@ impl Protocol for Detector {
     fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

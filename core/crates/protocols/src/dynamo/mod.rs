@@ -217,4 +217,8 @@ impl Protocol for Dynamo {
     fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -96,6 +96,10 @@ impl Protocol for Echo {
     fn label(message: &Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 impl Explored for Echo {

@@ -239,4 +239,8 @@ impl Protocol for TwoGenerals {
     fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

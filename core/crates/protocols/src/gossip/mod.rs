@@ -106,4 +106,8 @@ impl Protocol for Gossip {
     fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

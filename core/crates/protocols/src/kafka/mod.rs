@@ -208,4 +208,8 @@ impl Protocol for Kafka {
     fn waits(view: &WorldView<Kafka>) -> Vec<WhyNot> {
         cluster::why_not::rebalance(view).into_iter().collect()
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

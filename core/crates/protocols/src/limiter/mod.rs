@@ -131,4 +131,8 @@ impl Protocol for Limiter {
     fn label(message: &Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -323,4 +323,8 @@ impl Protocol for LockService {
     fn why_not(view: &WorldView<LockService>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -311,4 +311,8 @@ impl Protocol for LastWriteWins {
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

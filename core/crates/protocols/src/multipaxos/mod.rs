@@ -184,6 +184,10 @@ impl Protocol for MultiPaxos {
     fn why_not(view: &WorldView<MultiPaxos>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 /// Ballots belong to servers by their place, and the higher one wins: no two are alike.

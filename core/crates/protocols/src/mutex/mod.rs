@@ -126,4 +126,8 @@ impl Protocol for Mutex {
     fn waits(view: &WorldView<Mutex>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

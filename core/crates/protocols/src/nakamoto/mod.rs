@@ -141,4 +141,8 @@ impl Protocol for Nakamoto {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -160,4 +160,8 @@ impl Protocol for NetworkTime {
     fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -119,4 +119,8 @@ impl Protocol for Paxos {
     fn why_not(view: &WorldView<Paxos>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -307,4 +307,8 @@ impl Protocol for Raft {
     fn why_not(view: &WorldView<Raft>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

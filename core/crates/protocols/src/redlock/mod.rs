@@ -176,4 +176,8 @@ impl Protocol for Redlock {
     fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
         why_not::why_not(view, question)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -191,4 +191,8 @@ impl Protocol for Retries {
     fn label(rpc: &Rpc) -> Option<Chip> {
         Some(service::picture::label(rpc))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -99,4 +99,8 @@ impl Protocol for Rpc {
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

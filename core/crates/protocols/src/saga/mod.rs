@@ -138,6 +138,10 @@ impl Protocol for Saga {
     fn label(message: &Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 /// The services all differ, and their states are few enough to need no reduction.

@@ -162,4 +162,8 @@ impl Protocol for Shards {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -158,4 +158,8 @@ impl Protocol for Shop {
             Message::Histogram { .. } => Chip::held("histogram"),
         })
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -177,4 +177,8 @@ impl Protocol for Snapshot {
     fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
         why_not::waits(view)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -136,4 +136,8 @@ impl Protocol for Transactions {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

@@ -167,4 +167,8 @@ impl Protocol for WriteAheadLog {
     fn label(message: &Message) -> Option<Chip> {
         Some(picture::label(message))
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }

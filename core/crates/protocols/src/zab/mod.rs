@@ -132,6 +132,10 @@ impl Protocol for Zab {
     fn label(message: &Message) -> Option<Chip> {
         picture::label(message)
     }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
+    }
 }
 
 /// Makes a random run end at this time, with faults from the first election until shortly before.
