@@ -5,7 +5,7 @@
 # button: "Run without the partition" remove at 300ms partition
 # digest: fa07dee46ecccd61 (world 3, bully 1)
 
-scenario "Bully: a partition gives two leaders"
+scenario "Bully election during a partition"
 protocol bully
 nodes 5
 latency 30ms

@@ -6,7 +6,7 @@
 # button: "Check fencing tokens" fix
 # button: "Leave out the pause" remove when work
 
-scenario "A process pause outlasts a lease"
+scenario "A process pause during a lease"
 protocol lock with bug ignore-tokens
 nodes 3
 seed 6

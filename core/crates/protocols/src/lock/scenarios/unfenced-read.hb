@@ -5,7 +5,7 @@
 # digest: 8fd5c39be5c546b6 (world 3, lock 3)
 # button: "Fence reads too" fix
 
-scenario "Fencing writes but not reads"
+scenario "Why reads need fencing too"
 protocol lock with bug unfenced-read
 nodes 3
 seed 6

@@ -6,7 +6,7 @@
 # button: "Ignore the reported value" bug own-value
 # button: "Crash n2" crash n2
 
-scenario "Paxos: a chosen value stays chosen"
+scenario "Paxos: does a chosen value stay chosen?"
 protocol paxos
 nodes 3
 seed 1

@@ -4,7 +4,7 @@
 # keywords: Raft, Figure 8, commit rule, term, log index, lost write, leader completeness
 # digest: bd2c49043b8989a8 (world 3, raft 2)
 
-scenario "Figure 8 of the Raft paper: a lost write"
+scenario "Figure 8 of the Raft paper: can a write be lost?"
 protocol raft with bug commit-earlier-term
 nodes 5
 seed 2

@@ -4,7 +4,7 @@
 # keywords: Raft, persistent state, votedFor, stable storage, crash recovery, split brain, election safety
 # digest: 4ef339c8a7acb8ee (world 3, raft 2)
 
-scenario "Raft: a vote that is not on disk"
+scenario "Raft: why a vote must be on disk"
 protocol raft with bug forget-vote
 nodes 5
 seed 678

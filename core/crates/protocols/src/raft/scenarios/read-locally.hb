@@ -4,7 +4,7 @@
 # keywords: Raft, stale read, local read, read index, network partition, linearizable, linearizability
 # digest: 6c28eb5cdcadb460 (world 3, raft 2)
 
-scenario "A stale read from a deposed leader"
+scenario "Can a deposed leader serve a stale read?"
 protocol raft with bug read-locally
 nodes 5
 seed 1

@@ -4,7 +4,7 @@
 # keywords: Raft, clock drift, clock skew, leader lease, stale read, linearizability
 # digest: 0ba1766286ca1151 (world 3, raft 2)
 
-scenario "A Raft lease on a slow clock"
+scenario "Raft reads and leases on a slow clock"
 protocol raft
 nodes 3
 seed 9
