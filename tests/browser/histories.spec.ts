@@ -289,7 +289,7 @@ test("a log with vector clocks opens as a run", async ({ page }) => {
   await expect(player.locator(".spacetime-bar")).toContainText("happened before it");
   // The next run is shown as the last one was.
   await page.getByRole("button", { name: /: open another scenario$/ }).click();
-  await page.getByRole("menuitem", { name: /^Raft: a vote that is not on disk/ }).click();
+  await page.getByRole("menuitem", { name: /^Raft: why a vote must be on disk/ }).click();
   await expect(player.locator('[data-node="n1"]').first()).toBeVisible();
   await expect(diagram).toBeHidden();
 });
