@@ -1,19 +1,15 @@
 // The Gossip Glomers challenges of the course: each step's own scenario must pass its solution, and
-// fail its starter code and some plausible mistakes for the right reason.
+// fail its starter code and each of its wrong programs for the right reason.
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { compileCourse } from "../../scripts/build/course/compile.js";
+import { compileCourse, COURSE_FOLDER } from "../../scripts/build/course/compile.js";
+import { solutionFileOf } from "../../scripts/build/course/programs.mjs";
 import { Engine, loadEngine } from "../../web/engine/engine.js";
+import { notesIn } from "../../web/player/panels/tasks.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { proseOf } from "../../web/site/course/model.js";
 import { codeOf } from "../../web/site/course/saved-code.js";
-
-/** A name, the code of the solution that is replaced, its replacement, and the expected verdict. */
-type Mistake = [name: string, right: string | RegExp, wrong: string, verdict: RegExp];
-
-interface Challenge {
-  /** The verdict on the starter code. */
-  readonly starter: RegExp;
-  readonly mistakes: readonly Mistake[];
-}
 
 const LOST_VALUE = /The final read at n\d+ lacks/;
 const UNAVAILABLE = /Only \d+ of \d+ operations succeeded/;
@@ -24,135 +20,42 @@ const WRONG_SUM = /read \d+, but the counter was/;
 const LOST_MESSAGE = /lost-write: /;
 const UNSEEN_MESSAGE = /unseen: /;
 const INTERMEDIATE_READ = /One anomaly is G1b/;
-const NO_RETRIES: Mistake = ["no retries", "node.retryRPC", "node.send", LOST_VALUE];
-const ID = /`\$\{node.*`/;
 
-const CHALLENGES: Record<string, Challenge> = {
-  "1": {
-    starter: /was sent, but .* came back/,
-    mistakes: [["the request's type", '"echo_ok"', '"echo"', /the type must be echo_ok/]],
-  },
+/** For each challenge, the verdict on each program that must fail it. A step's starter code is either
+ * the previous step's solution, which the lesson also lists as wrong, or is called "starter" here. */
+const CHALLENGES: Record<string, Record<string, RegExp>> = {
+  "1": { starter: /was sent, but .* came back/, "1-wrong-type": /the type must be echo_ok/ },
   "2": {
     starter: SAME_ID,
-    mistakes: [
-      ["a counter on each node", ID, "count", SAME_ID],
-      ["the node's name and the time", "${count}", "${Date.now()}", SAME_ID],
-      [
-        "a counter on n0",
-        /\(request\) => \{[^]*\n\}\);/,
-        `async (request) => {
-          const own = node.nodeId() === "n0";
-          const id = own ? ++count : (await node.rpc("n0", { type: "generate" })).id;
-          node.reply(request, { type: "generate_ok", id });
-        });`,
-        UNAVAILABLE,
-      ],
-    ],
+    "2-wrong-counters": SAME_ID,
+    "2-wrong-time": SAME_ID,
+    "2-wrong-one-counter": UNAVAILABLE,
   },
-  "3a": {
-    starter: LOST_VALUE,
-    mistakes: [["a Set in JSON", "[...seen]", "seen", /needs a list in “messages”/]],
-  },
-  "3b": {
-    starter: LOST_VALUE,
-    mistakes: [["only one hop", "peer !== request.src", 'request.src[0] === "c"', LOST_VALUE]],
-  },
-  "3c": {
-    starter: LOST_VALUE,
-    mistakes: [
-      [
-        "a single retry",
-        /node\.retryRPC(\(.*\));/,
-        "node.rpc$1.catch(() => node.send$1);",
-        LOST_VALUE,
-      ],
-    ],
-  },
+  "3a": { starter: LOST_VALUE, "3a-wrong-set": /needs a list in “messages”/ },
+  "3b": { "3a-single-node": LOST_VALUE, "3b-wrong-one-hop": LOST_VALUE },
+  "3c": { "3b-flooding": LOST_VALUE, "3c-wrong-one-retry": LOST_VALUE },
   "3d": {
-    starter: TOO_MANY_MESSAGES,
-    mistakes: [
-      NO_RETRIES,
-      [
-        "a line instead of a star",
-        /neighbours = node.*/,
-        "neighbours = node.peers().filter((id) => Math.abs(id.slice(1) - node.nodeId().slice(1)) === 1);",
-        TOO_SLOW,
-      ],
-    ],
+    "3c-retries": TOO_MANY_MESSAGES,
+    "3d-wrong-no-retries": LOST_VALUE,
+    "3d-wrong-line": TOO_SLOW,
   },
   "3e": {
-    starter: TOO_MANY_MESSAGES,
-    mistakes: [NO_RETRIES, ["rare batches", "= 250", "= 1200", TOO_SLOW]],
+    "3d-star": TOO_MANY_MESSAGES,
+    "3e-wrong-no-retries": LOST_VALUE,
+    "3e-wrong-rare-batches": TOO_SLOW,
   },
-  "4": {
-    starter: WRONG_SUM,
-    mistakes: [
-      ["a stale read", /await store\.write.*/, "", WRONG_SUM],
-      [
-        "a write instead of cas",
-        /if \(await store\.cas.*/,
-        'await store.write("sum", sum + request.body.delta); break;',
-        WRONG_SUM,
-      ],
-    ],
-  },
+  "4": { starter: WRONG_SUM, "4-wrong-stale-read": WRONG_SUM, "4-wrong-write": WRONG_SUM },
   "5a": {
     starter: UNSEEN_MESSAGE,
-    mistakes: [
-      ["polls that start one too late", "slice(from)", "slice(from + 1)", LOST_MESSAGE],
-      ["polls that return nothing", "slice(from)", "slice(0, 0)", UNSEEN_MESSAGE],
-    ],
+    "5a-wrong-late-polls": LOST_MESSAGE,
+    "5a-wrong-empty-polls": UNSEEN_MESSAGE,
   },
-  "5b": {
-    starter: /inconsistent-offsets: /,
-    mistakes: [
-      [
-        "a write instead of cas",
-        /if \(await store\.cas.*/,
-        "await store.write(key, after); return after;",
-        LOST_MESSAGE,
-      ],
-    ],
-  },
-  "5c": {
-    starter: TOO_MANY_MESSAGES,
-    mistakes: [
-      ["offsets assigned locally", 'runAtOwners("append"', 'runHere("append"', LOST_MESSAGE],
-    ],
-  },
-  "6a": {
-    starter: /after it had itself written/,
-    mistakes: [
-      ["forgetting each transaction", "  const txn", "values.clear(); const txn", /lost-update/],
-    ],
-  },
-  "6b": {
-    // The checks allow nodes that never replicate, but the goal does not.
-    starter: /^every check holds$/,
-    mistakes: [
-      [
-        "waiting for the other node",
-        /(node\.retryRPC.*);([^]*?)(node\.reply.*);/,
-        "(request.acks ??= []).push($1);$2Promise.all(request.acks ?? []).then(() => $3);",
-        UNAVAILABLE,
-      ],
-    ],
-  },
-  "6c": {
-    starter: INTERMEDIATE_READ,
-    mistakes: [
-      [
-        "sending writes before the commit",
-        "buffer.set(key, value);",
-        `{
-          buffer.set(key, value);
-          const commit = { writes: [[key, value]], time: clock + 1, origin: node.nodeId() };
-          node.send(node.peers()[0], { type: "replicate", commit });
-        }`,
-        INTERMEDIATE_READ,
-      ],
-    ],
-  },
+  "5b": { "5a-single-node": /inconsistent-offsets: /, "5b-wrong-write": LOST_MESSAGE },
+  "5c": { "5b-shared-store": TOO_MANY_MESSAGES, "5c-wrong-local-offsets": LOST_MESSAGE },
+  "6a": { starter: /after it had itself written/, "6a-wrong-forgetful": /lost-update/ },
+  // The checks allow nodes that never replicate, but the goal does not.
+  "6b": { "6a-single-node": /^every check holds$/, "6b-wrong-waiting": UNAVAILABLE },
+  "6c": { "6b-replication": INTERMEDIATE_READ, "6c-wrong-early-writes": INTERMEDIATE_READ },
 };
 
 /** The challenges with 25 nodes, which only the long set plays. */
@@ -163,6 +66,23 @@ const steps = lessonsOf(compileCourse().course)
   .flatMap((lesson) => lesson.steps)
   .filter(({ text }) => codeOf(text) !== "")
   .map((step) => ({ ...step, name: step.title.split(":")[0] ?? "" }));
+
+const CHAPTER = join(COURSE_FOLDER, "11-own-node");
+const read = (file: string): string => readFileSync(join(CHAPTER, file), "utf8");
+/** The compiled course leaves the wrong answers out, so they are read from the lessons. */
+const writtenTasks = readdirSync(CHAPTER)
+  .filter((file) => file.endsWith(".md"))
+  .flatMap((file) => notesIn(read(file)));
+
+/** The names and code of a step's wrong programs, and of its starter unless it is one of them. */
+function failingPrograms(goal: string | undefined, starter: string): [string, string][] {
+  const wrong = writtenTasks
+    .flatMap((it) => (it.goal === goal ? it.notes : []))
+    .flatMap(({ kind, text }) => (kind === "wrong" ? (solutionFileOf(text) ?? []) : []))
+    .map((file): [string, string] => [basename(file, ".js"), read(file)]);
+  const hasStarter = wrong.some(([, code]) => code.trim() === starter.trim());
+  return hasStarter ? wrong : [["starter", starter], ...wrong];
+}
 
 async function play(text: string, program: string) {
   await loadEngine(text);
@@ -181,27 +101,33 @@ const failure = (verdict: RegExp) => ({ isPassed: false, verdict: expect.stringM
 
 test("the course has every challenge, each with its native command", () => {
   expect(steps.map(({ name }) => name)).toEqual(Object.keys(CHALLENGES).toSorted());
-  for (const { name, introduction } of steps)
-    expect(introduction.join("")).toContain(`maelstrom test --challenge ${name} --bin`);
+  for (const step of steps)
+    expect(proseOf(step).join("")).toContain(`maelstrom test --challenge ${step.name} --bin`);
 });
+
+test.each(steps)(
+  "challenge $name has a verdict for each failing program",
+  ({ name, text, tasks }) => {
+    const programs = failingPrograms(tasks[0]?.goal, codeOf(text)).map(([program]) => program);
+    expect(programs).toEqual(Object.keys(CHALLENGES[name] ?? {}));
+  },
+);
 
 describe.each(steps.filter(({ name }) => isLong || !HEAVY.has(name)))(
   "challenge $name",
   ({ name, text, tasks }) => {
-    const { starter, mistakes } = CHALLENGES[name] ?? { starter: /^$/, mistakes: [] };
     const solution = tasks[0]?.program ?? "";
 
     test("the solution passes", async () => {
       expect(await play(text, solution)).toEqual({ isPassed: true, verdict: "every check holds" });
     });
 
-    test("the starter code runs, but fails", async () => {
-      expect(await play(text, codeOf(text))).toEqual(failure(starter));
-    });
-
-    test.each(mistakes)("a mistake fails: %s", async (_, right, wrong, verdict) => {
-      expect(await play(text, solution.replace(right, wrong))).toEqual(failure(verdict));
-    });
+    test.each(failingPrograms(tasks[0]?.goal, codeOf(text)))(
+      "%s runs, but fails",
+      async (program, code) => {
+        expect(await play(text, code)).toEqual(failure(CHALLENGES[name]?.[program] ?? /^$/));
+      },
+    );
 
     test.runIf(isLong)("a node that ignores its clients is judged before the end", async () => {
       const silent = `const node = require("./node");
