@@ -38,7 +38,7 @@ export function watchPlugin(background, protocol) {
       };
       watcher.add(FOLDER);
       watcher.on("all", (_event, file) => {
-        const isRust = protocol !== undefined && file.endsWith(".rs");
+        const isRust = protocol !== undefined && /(?:\.rs|narration\.txt)$/.test(file);
         const isScenario = /[\\/]scenarios[\\/][^\\/]+\.hb$/.test(file);
         if (!resolve(file).startsWith(FOLDER) || !(isRust || isScenario)) return;
         if (isRust) background.outdate();

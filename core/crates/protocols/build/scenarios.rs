@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 
 const KEYS: [&str; 5] = ["chapter", "position", "summary", "keywords", "digest"];
 /// Comments about the picture belong to the scenario. Any in the header move to its end.
-const PICTURE_NOTES: [&str; 3] = ["# figure:", "# name:", "# button:"];
+const PICTURE_NOTES: [&str; 4] = ["# figure:", "# name:", "# button:", "# compare:"];
 
 /// A scenario's file.
 pub struct Scenario {

@@ -138,7 +138,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         Action::Tell(..) if let Some((node, name, value)) = action.setting() => {
             let parameter = run.declaration().parameters.iter().find(|it| it.name == name)?;
             let place = node.map_or_else(String::new, |node| format!(" on {node}"));
-            (format!("The parameter {name} changes to {value}{place}."), parameter.about)
+            (format!("The parameter {name} is set to {value}{place}."), parameter.about)
         }
         Action::Tell(_, call) => {
             let command = run.declaration().commands().find(|it| it.name == call.name)?;
@@ -150,7 +150,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
                 }
                 _ => who.does("becomes a traitor", "become traitors"),
             };
-            (text, command.about)
+            (text, &without_citation(command.about))
         }
         Action::Adversary(Adversary::Off) => ("The adversary stops delaying messages.".into(), ""),
         Action::Adversary(_) => (
@@ -169,6 +169,15 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
     let beyond =
         fault.map_or("", |it| faults::why_untolerated(it, run.declaration(), run.scenario()));
     Some((text, if beyond.is_empty() { under } else { beyond }.to_string()))
+}
+
+fn without_citation(about: &str) -> String {
+    match about.rsplit_once(" (") {
+        Some((sentence, rest)) if rest.contains('§') && rest.ends_with(").") => {
+            format!("{sentence}.")
+        }
+        _ => about.to_string(),
+    }
 }
 
 fn scope(setting: &LinkSetting) -> &'static str {

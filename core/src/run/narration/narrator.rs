@@ -9,8 +9,8 @@ use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::run::event_fields::fill_placeholders;
 use crate::run::{Beat, Run, parameters_at};
-use crate::scenario::CAPTIONS_MAX;
 use crate::scenario::ast::{Action, Name};
+use crate::scenario::{CAPTIONS_MAX, TRAITOR};
 use crate::world::jobs::{Operations, Pictures};
 use crate::world::{LineClass, Loss, TraceEvent, TraceEventKind};
 use alloc::format;
@@ -48,6 +48,11 @@ pub(super) struct Narrator {
     request_episodes: u32,
     last_mark_us: Option<u64>,
     is_down: Vec<bool>,
+    /// The nodes whose pauses will end by themselves, and when.
+    paused: Vec<(NodeId, u64)>,
+    /// The index of a caption about a command or a timeout. If the protocol narrates the effect at
+    /// the same instant, that caption replaces it.
+    stand_in: Option<usize>,
     has_violation: bool,
     has_disk_fault: bool,
     /// The parameters that actions have set, as (node or all, index, value).
@@ -74,6 +79,8 @@ impl Narrator {
             request_episodes: 0,
             last_mark_us: None,
             is_down: alloc::vec![false; run.names().len()],
+            paused: Vec::new(),
+            stand_in: None,
             has_violation: false,
             has_disk_fault: false,
             settings: Vec::new(),
@@ -161,10 +168,7 @@ impl Narrator {
                     cause.filter(|_| is_notable && self.admits(event, event.sub.into(), most));
                 send.and_then(|it| sentences::lost(event, it, run.names(), run.declaration()))
             }
-            TraceEventKind::Resume if !is_by_line => {
-                self.begin_episode(event.time_us);
-                Some(actions::resumed(&[node]))
-            }
+            TraceEventKind::Resume if !is_by_line => self.pause_ends(event, run),
             TraceEventKind::Exit => {
                 let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
                 let reason = run.world().exit_reason(id).filter(|reason| !reason.is_empty());
@@ -186,12 +190,21 @@ impl Narrator {
         }
     }
 
+    /// Nodes that were paused together get one caption, when the first of them resumes.
+    fn pause_ends(&mut self, event: &TraceEvent, run: &Run) -> Option<Sentences> {
+        let due = self.paused.extract_if(.., |(_, until_us)| *until_us == event.time_us);
+        let nodes: Vec<&str> = due.map(|(node, _)| &*run.names()[node.index()]).collect();
+        self.begin_episode(event.time_us);
+        (!nodes.is_empty()).then(|| actions::resumed(&nodes))
+    }
+
     fn note_status(&mut self, event: &TraceEvent) {
         let is_down = match event.what {
             TraceEventKind::Crash | TraceEventKind::Kill | TraceEventKind::Exit => true,
             TraceEventKind::Boot => false,
             _ => return,
         };
+        self.paused.retain(|(node, _)| *node != event.node);
         if let Some(status) = self.is_down.get_mut(event.node.index()) {
             *status = is_down;
         }
@@ -236,13 +249,28 @@ impl Narrator {
         let mut nodes: Vec<&str> = Vec::new();
         for effect in effects {
             self.note_status(effect);
+            self.note_pause(action, effect);
             let name = run.names().get(effect.node.index()).map(String::as_str);
             nodes.extend(name.filter(|name| !nodes.contains(name)));
         }
         let servers = run.names().iter().zip(&self.is_down).take(run.scenario().nodes().into());
         let up: Vec<&str> = servers.filter(|(_, down)| !**down).map(|(it, _)| &**it).collect();
         let effect = Effect { nodes: &nodes, up: &up, are_disks_sound: !self.has_disk_fault };
+        let is_trigger = match action {
+            Action::Tell(_, call) => action.setting().is_none() && !call.name.starts_with(TRAITOR),
+            _ => matches!(action, Action::Timeout(_)),
+        };
+        self.stand_in = is_trigger.then_some(self.beats.len());
         actions::describe(run, action, &effect)
+    }
+
+    fn note_pause(&mut self, action: &Action, effect: &TraceEvent) {
+        if let Action::Pause(..) | Action::Suspend(..) | Action::Resume(_) = action {
+            self.paused.retain(|(node, _)| *node != effect.node);
+        }
+        if let Action::Pause(_, Some(span_us)) | Action::Suspend(_, Some(span_us)) = action {
+            self.paused.push((effect.node, effect.time_us + span_us));
+        }
     }
 
     fn note_setting(&mut self, action: &Action, run: &Run) {
@@ -273,6 +301,9 @@ impl Narrator {
             return None;
         }
         self.last_mark_us = Some(event.time_us);
+        if self.stand_in.take().is_some_and(|index| index + 1 == self.beats.len()) {
+            self.beats.pop_if(|(_, beat)| beat.time == event.time_us);
+        }
         let fill = |text: &str| fill_placeholders(text, event, run.names(), run.world());
         let text = match entry.text {
             "" => fill(&format!("{{node}} reports “{}”.", run.declaration().events[index].name)),

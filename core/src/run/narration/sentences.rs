@@ -93,10 +93,12 @@ pub(super) enum Health {
 /// The second before a sample, unless it had too few requests to say anything.
 pub(super) fn load(meter: &Meter, time_us: u64) -> Option<(Health, Sentences)> {
     const REQUESTS_MIN: u64 = 10;
-    let read = |measure| meter.read(measure, time_us);
+    let read = |measure| meter.sampled(measure, time_us);
     let load = read(Measure::Load).filter(|&load| load >= REQUESTS_MIN)?;
     let goodput = read(Measure::Goodput)?;
     let health = match goodput * 100 / load {
+        // So few may simply still be on their way.
+        _ if goodput + REQUESTS_MIN > load => Health::Good,
         0..40 => Health::Collapsed,
         40..85 => Health::Degraded,
         _ => Health::Good,
@@ -113,8 +115,7 @@ pub(super) fn load(meter: &Meter, time_us: u64) -> Option<(Health, Sentences)> {
         read(Measure::P99).map(|us| format!("a p99 latency of {}", duration_text(us))),
     ];
     let facts: Vec<String> = facts.into_iter().flatten().collect();
-    let only = if health == Health::Good || goodput == 0 { "" } else { "only " };
-    let text = format!("In the last second, {load} requests began and {only}{goodput} succeeded.");
+    let text = format!("In the last second, {load} requests began and {goodput} succeeded.");
     let under = if facts.is_empty() {
         String::new()
     } else {

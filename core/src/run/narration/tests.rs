@@ -116,10 +116,13 @@ fn load_is_narrated_with_the_numbers_that_were_measured() {
     let about_load = |beat: &Beat| beat.text.starts_with("In the last second");
     let beats: Vec<Beat> = run.story().into_iter().filter(about_load).collect();
     assert!(beats.iter().any(|beat| beat.text.ends_with(" 0 succeeded.")), "{beats:#?}");
+    assert!(says(&run, "n1, n2 and n3 resume."), "{:#?}", narrated(&run));
     let series = crate::run::Measurements::of(&run).expect("it has load").series;
     for beat in beats {
         let at = |name| series[name].iter().find(|(us, _)| *us == beat.time).expect("a sample").1;
         assert!(beat.text.contains(&format!(", {} requests began", at("load"))), "{beat:?}");
+        let queued = at("queue-depth");
+        assert_eq!(beat.under.contains(&format!(" {queued} request")), queued > 0, "{beat:?}");
         assert!(beat.text.ends_with(&format!(" {} succeeded.", at("goodput"))), "{beat:?}");
     }
 }

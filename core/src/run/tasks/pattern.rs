@@ -2,10 +2,11 @@
 
 use super::Change;
 use crate::declare::Declaration;
-use crate::scenario::name;
+use crate::scenario::{name, span_us};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::ops::RangeInclusive;
 
 /// The words that a change can begin with, and how a sentence refers to such a change.
 const VERBS: [(&str, &str); 40] = [
@@ -55,17 +56,34 @@ const VERBS: [(&str, &str); 40] = [
 const NOUNS: [&str; 5] = ["protocol", "seed", "end", "log", "failures"];
 
 #[derive(Clone, Debug)]
-pub(super) struct Pattern<'a>(Vec<&'a str>);
+pub(super) struct Pattern<'a> {
+    words: Vec<&'a str>,
+    /// When the change must take effect, in µs.
+    times_us: RangeInclusive<u64>,
+}
 
 impl<'a> Pattern<'a> {
     /// Reads a list of patterns that are separated by commas.
     pub fn list(text: &'a str) -> Vec<Pattern<'a>> {
-        text.split(',').map(|words| Pattern(words.split_whitespace().collect())).collect()
+        text.split(',').map(Pattern::read).collect()
+    }
+
+    /// The words may end with `after TIME`, `before TIME` or both.
+    fn read(text: &'a str) -> Pattern<'a> {
+        let mut words: Vec<&str> = text.split_whitespace().collect();
+        let (mut from_us, mut until_us) = (0, u64::MAX);
+        while let [.., bound @ ("after" | "before"), time] = words[..]
+            && let Some(time_us) = span_us(time)
+        {
+            *(if bound == "after" { &mut from_us } else { &mut until_us }) = time_us;
+            words.truncate(words.len() - 2);
+        }
+        Pattern { words, times_us: from_us..=until_us }
     }
 
     /// Whether the change begins with the same word, and has the others in the same order.
     pub fn matches(&self, change: &Change) -> bool {
-        let Some((&verb, rest)) = self.0.split_first() else { return false };
+        let Some((&verb, rest)) = self.words.split_first() else { return false };
         let mut words = change.words.split_whitespace();
         let mut first = words.next();
         // A request is also known by its client, as in `c1 put`.
@@ -73,16 +91,24 @@ impl<'a> Pattern<'a> {
             first = words.next();
         }
         let mut words = words.flat_map(spellings);
-        first == Some(verb) && rest.iter().all(|wanted| words.any(|word| word == *wanted))
+        let is_in_time = change.time_us.is_some_and(|time_us| self.times_us.contains(&time_us));
+        is_in_time
+            && first == Some(verb)
+            && rest.iter().all(|wanted| words.any(|word| word == *wanted))
     }
 
     /// A noun phrase for a change that matches. It leaves out which node, which is for the reader
     /// to work out.
     pub fn phrase(&self) -> String {
-        let mut nouns = self.0.iter().skip(1).filter(|word| name(word).is_none());
+        let moment = if self.times_us == (0..=u64::MAX) { "" } else { " at the right moment" };
+        format!("{}{moment}", self.kind_phrase())
+    }
+
+    fn kind_phrase(&self) -> String {
+        let mut nouns = self.words.iter().skip(1).filter(|word| name(word).is_none());
         let is_place = |word: &&str| name(word).is_some() || word.contains("->");
-        let names_a_node = self.0.iter().skip(1).any(is_place);
-        match (self.0.first().copied().unwrap_or_default(), nouns.next()) {
+        let names_a_node = self.words.iter().skip(1).any(is_place);
+        match (self.words.first().copied().unwrap_or_default(), nouns.next()) {
             ("set", Some(parameter)) if nouns.next().is_some() => {
                 format!("the right value for {parameter}")
             }
@@ -90,7 +116,9 @@ impl<'a> Pattern<'a> {
             ("bug", Some(bug)) => format!("the bug {bug}"),
             ("tell", Some(command)) => format!("the command “{command}”"),
             ("traitor", Some(behaviour)) => format!("a traitor that {behaviour}"),
-            (client, _) if name(client).is_some() => format!("the request “{}”", self.0.join(" ")),
+            (client, _) if name(client).is_some() => {
+                format!("the request “{}”", self.words.join(" "))
+            }
             (verb, _) => match VERBS.iter().find(|(known, _)| *known == verb) {
                 Some((_, phrase)) if names_a_node => format!("{phrase} in the right place"),
                 Some((_, phrase)) => phrase.to_string(),
@@ -101,7 +129,7 @@ impl<'a> Pattern<'a> {
 
     /// Why no change can match, if that is plain from the words.
     pub fn mistake(&self, declaration: &Declaration) -> Option<String> {
-        let Some((&verb, rest)) = self.0.split_first() else {
+        let Some((&verb, rest)) = self.words.split_first() else {
             return Some("this rule has an empty pattern".into());
         };
         let noun = rest.iter().copied().find(|word| name(word).is_none());

@@ -210,6 +210,11 @@ impl Meter {
         [load, retries, throughput, goodput, errors, depth, mean, p50, p95, p99]
     }
 
+    /// A measure's value in the latest sample up to this time, which may be in the past.
+    pub fn sampled(&self, measure: Measure, time_us: u64) -> Option<u64> {
+        *self.sample(time_us / SAMPLE_US).get(measure as usize).filter(|_| self.is_used())?
+    }
+
     /// A measure's value now. Rates and latencies come from the latest sample. There is none if
     /// the run measures nothing, and no latency if there was no reply.
     pub fn read(&self, measure: Measure, now_us: u64) -> Option<u64> {
