@@ -91,12 +91,13 @@ pub fn for_unfinished_line(text: &str) -> String {
 /// Sentences about the most common error in these lines, each after a space. `has_answered` says
 /// that some requests have succeeded.
 pub fn for_errors<'a>(
-    lines: impl Iterator<Item = &'a Line> + Clone,
+    lines: impl Iterator<Item = &'a Line>,
     has_answered: bool,
     clues: &Clues,
     config: &Config,
 ) -> String {
-    let Some(&(count, error)) = errors::by_frequency(lines.clone()).first() else {
+    let lines: Vec<&Line> = lines.collect();
+    let Some(&(count, error)) = errors::by_frequency(lines.iter().copied()).first() else {
         return String::new();
     };
     let cure = match error {
@@ -116,7 +117,7 @@ pub fn for_errors<'a>(
         OperationError::Timeout
             if config.style != Style::Plain
                 && let Some(line) =
-                    lines.clone().find(|it| it.entry.error.as_ref() == Some(error)) =>
+                    lines.iter().find(|it| it.entry.error.as_deref() == Some(error)) =>
         {
             let kind = line.entry.request.kind();
             format!(" On every path, the {kind} handler must {}.", for_forgotten_reply(kind))

@@ -24,11 +24,20 @@ pub struct Change {
     /// What patterns are matched against, such as `crash n2`.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(super) words: String,
+    /// An action on several nodes counts once for each.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(super) count: usize,
 }
 
 impl Change {
     fn from_start(before: impl ToString, after: impl ToString, words: String) -> Change {
-        Change { before: before.to_string(), after: after.to_string(), time_us: Some(0), words }
+        Change {
+            before: before.to_string(),
+            after: after.to_string(),
+            time_us: Some(0),
+            words,
+            count: 1,
+        }
     }
 }
 
@@ -125,7 +134,7 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
             _ => Some(0),
         };
         let time_us = time_us.filter(|&time_us| time_us <= run.time_us());
-        Some(Change { before, after, time_us, words })
+        Some(Change { before, after, time_us, words, count: 1 })
     });
     changed.collect()
 }
@@ -186,8 +195,15 @@ fn of_actions(old: &Scenario, run: &Run) -> Vec<Change> {
         if !view.resolved.is_empty() {
             words = format!("{words} {}", view.resolved);
         }
+        let count = view.resolved.split(' ').count();
         let time_us = view.at.filter(|_| has_acted);
-        changes.push(Change { before: String::new(), after: kind.to_string(), time_us, words });
+        changes.push(Change {
+            before: String::new(),
+            after: kind.to_string(),
+            time_us,
+            words,
+            count,
+        });
     }
     changes.extend(removed.into_iter().map(|(_, kind, words)| {
         let time_us = if let Kind::At { time_us, .. } = kind { *time_us } else { 0 };
@@ -196,6 +212,7 @@ fn of_actions(old: &Scenario, run: &Run) -> Vec<Change> {
             after: String::new(),
             time_us: (time_us <= run.time_us()).then_some(time_us),
             words: format!("remove {words}"),
+            count: 1,
         }
     }));
     changes

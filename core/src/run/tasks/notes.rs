@@ -14,6 +14,8 @@ pub(super) struct Task<'a> {
     requires: Vec<Vec<Pattern<'a>>>,
     forbids: Vec<Pattern<'a>>,
     allows: Option<Vec<Pattern<'a>>>,
+    /// How many of the changes may match each list.
+    limits: Vec<(usize, Vec<Pattern<'a>>)>,
     /// Each with the changes that it is for. The general one has none.
     explanations: Vec<(Vec<Pattern<'a>>, &'a str)>,
     is_watched: bool,
@@ -48,6 +50,7 @@ impl<'a> Task<'a> {
             requires: Vec::new(),
             forbids: Vec::new(),
             allows: None,
+            limits: Vec::new(),
             explanations: Vec::new(),
             is_watched: false,
             patterns: Vec::new(),
@@ -64,6 +67,11 @@ impl<'a> Task<'a> {
             "requires" => self.requires.push(list(text)),
             "forbids" => self.forbids.extend(list(text)),
             "allows" => self.allows.get_or_insert_default().extend(list(text)),
+            _ if let Some(most) =
+                keyword.strip_prefix("at most ").and_then(|it| it.parse().ok()) =>
+            {
+                self.limits.push((most, list(text)));
+            }
             "explanation" => self.explanations.push((Vec::new(), text)),
             "solution" => self.is_watched = text == "watch",
             _ if let Some(patterns) = keyword.strip_prefix("explanation if ") => {
@@ -93,6 +101,14 @@ impl<'a> Task<'a> {
                 (before, after) => format!("does not allow changing “{before}” to “{after}”"),
             }
         });
+        let refuses = refuses.or_else(|| {
+            self.limits.iter().find_map(|(most, any)| {
+                let matching = changes.iter().filter(|change| has_match(any, change));
+                let count: usize = matching.map(|change| change.count).sum();
+                (count > *most)
+                    .then(|| format!("allows {} at most {}", any[0].phrase(), times(*most)))
+            })
+        });
         match (needs, refuses) {
             (None, None) => String::new(),
             (Some(needs), Some(refuses)) => format!("This task {needs}, and it {refuses}."),
@@ -121,4 +137,12 @@ impl<'a> Task<'a> {
 
 fn has_match(patterns: &[Pattern], change: &Change) -> bool {
     patterns.iter().any(|pattern| pattern.matches(change))
+}
+
+fn times(count: usize) -> String {
+    match count {
+        1 => "once".into(),
+        2 => "twice".into(),
+        _ => format!("{count} times"),
+    }
 }

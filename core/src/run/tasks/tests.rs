@@ -32,6 +32,7 @@ fn an_answer_counts_if_it_keeps_the_rules() {
         ("", "at 500ms crash n1; nodes 5"),
         ("# requires: partition, cut", "at 500ms partition n1 | n2 n3"),
         ("# requires: crash after 400ms before 1s", "at 500ms crash n1"),
+        ("# at most 1: crash, kill", "at 500ms crash n1; at 600ms pause n1"),
         ("# requires: crash n1", "at 500ms crash leader"),
         ("# requires: cut n2--n1", "at 500ms cut n1--n2; at 500ms cut n3--n1"),
         ("# requires: cut n3\n# requires: cut n2", "at 500ms cut n1--n2; at 500ms cut n3--n1"),
@@ -52,6 +53,11 @@ fn an_answer_that_breaks_a_rule_is_told_which() {
     for (notes, edits, objection) in [
         ("# requires: partition, cut", "", "needs a partition or a cut link"),
         ("# requires: crash after 600ms", "", "needs a crash at the right moment"),
+        (
+            "# at most 2: crash, kill",
+            "at 5ms kill n2 n3; at 6ms restart all",
+            "allows a crash at most twice",
+        ),
         ("# requires: crash n2", "", "needs a crash in the right place"),
         ("# requires: partition", "at 1800ms partition n1 n2 | n3", "needs a partition"),
         ("# requires: restart", "at 100ms restart n2", "needs a restart"),
