@@ -24,6 +24,7 @@ const GUIDES = [
   item("Draw your protocol", "/diagrams"),
   item("Narrate your protocol", "/narration"),
   item("Write a lesson", "/lessons"),
+  item("Teach with the course", "/teaching"),
 ];
 
 const LIBRARY = [
@@ -84,7 +85,7 @@ const site = defineConfig({
       {
         text: "Guides",
         items: GUIDES,
-        activeMatch: "^/(understand|write|build|tutorial|diagrams|narration|lessons)",
+        activeMatch: "^/(understand|write|build|tutorial|diagrams|narration|lessons|teaching)",
       },
       { text: "Course", items: CHAPTER_LINKS, activeMatch: "^/course/" },
       item("Language", "/scenario"),
