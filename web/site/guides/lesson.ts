@@ -1,11 +1,11 @@
-// The panel beside a lesson's scenario: its text, prediction, steps and sources.
+// A lesson as a guide: its title, its steps and its sources. `step-view.ts` shows the current step.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { Engine, loadEngine } from "../../engine/engine.js";
-import type { Exercise, GoalTemplates, Guide, Link } from "../../player/guide.js";
-import { successTemplate } from "../../player/panels/goals.js";
+import type { Exercise, GoalTemplates, Guide, Link, Origin } from "../../player/guide.js";
+import { successTemplate } from "../../player/panels/task-list.js";
 import type { HappensBefore } from "../../player/player.js";
 import { PROJECTOR } from "../../player/stage/surface.js";
 import * as icons from "../../shared/icons.js";
@@ -13,6 +13,7 @@ import * as texts from "../../texts/pages.js";
 import * as siteTexts from "../../texts/site.js";
 import { adopt } from "../../widget/sheets.js";
 import type { Visit } from "../address.js";
+import { stepName } from "../answers/origin.js";
 import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import type { Course, Lesson, Step } from "../course/model.js";
@@ -21,11 +22,11 @@ import { codeOf, saveCode, savedCode } from "../course/saved-code.js";
 import { lessonAddress } from "../routes.js";
 import STYLE from "./lesson.css?inline";
 import { outlineTemplate } from "./outline.js";
-import { predictionTemplate } from "./prediction.js";
 import { Prose } from "./prose.js";
+import { StepView } from "./step-view.js";
 
-/** A lesson opens paused, so that nothing is missed while its text is read. A step that the reader
- * goes to from there plays at once. */
+/** A step opens paused at its first passage. A projector shows no passages, so there it opens at the
+ * start. */
 export async function lessonVisit(
   lab: HappensBefore,
   name: string,
@@ -37,18 +38,15 @@ export async function lessonVisit(
   const step = lesson?.steps[place];
   if (!lesson || !step) return siteTexts.noSuchLesson(name);
   adopt(lab.root, STYLE);
-  const isWithin = lab.guide instanceof LessonGuide && lab.guide.lesson === lesson && !lab.hidden;
+  const guide = new LessonGuide(lab, course, lesson, step);
   const arrived = (): void =>
     lab.whenOpen(() => {
       document.title = siteTexts.pageTitle(lesson.title);
-      // On a narrow screen the panel is a drawer, and a new step has to be read first.
-      if (!lab.hasRoomForPanel) lab.togglePanel(true);
-      if (isWithin || place > 0) void showStep(lab);
+      guide.begin();
     });
-  const guide = new LessonGuide(lab, course, lesson, step);
-  const playing = isWithin && lab.hasRoomForPanel && !lab.hasAttribute(PROJECTOR);
-  lab.addEventListener("update", saveEditedCode);
-  return { guide, scenario: await withSavedCode(lesson, step), opening: { playing }, arrived };
+  const timeUs = lab.hasAttribute(PROJECTOR) ? 0 : (step.passages[0]?.timeUs ?? 0);
+  lab.addEventListener("update", followRun);
+  return { guide, scenario: await withSavedCode(lesson, step), opening: { timeUs }, arrived };
 }
 
 async function withSavedCode(lesson: Lesson, step: Step): Promise<string> {
@@ -58,102 +56,125 @@ async function withSavedCode(lesson: Lesson, step: Step): Promise<string> {
   return Engine.with_program(step.text, code);
 }
 
-function saveEditedCode(this: HappensBefore): void {
-  if (this.guide instanceof LessonGuide) this.guide.saveEditedCode();
-}
-
-async function showStep(lab: HappensBefore): Promise<void> {
-  await lab.updateComplete;
-  const step = lab.root.querySelector<HTMLElement>(".step.current");
-  lab.root.querySelector(".guide")?.scrollTo(0, (step?.offsetTop ?? 0) - 96);
+function followRun(this: HappensBefore): void {
+  if (this.guide instanceof LessonGuide) this.guide.follow();
 }
 
 class LessonGuide implements Guide {
-  readonly lesson: Lesson;
   readonly label: string;
   readonly summary: string;
   readonly opensPanel = true;
+  readonly invitation = texts.showTheLesson;
   readonly place: string;
   readonly previous: Link;
   readonly next: Link;
   readonly exercise: Exercise;
+  readonly origin: Origin;
 
   readonly #lab: HappensBefore;
   readonly #course: Course;
+  readonly #lesson: Lesson;
   readonly #step: Step;
   readonly #prose: Prose;
+  readonly #view: StepView;
   /** The scenario that was on stage at the last update. */
   #seen: string | undefined;
 
   constructor(lab: HappensBefore, course: Course, lesson: Lesson, step: Step) {
     this.#lab = lab;
     this.#course = course;
+    this.#lesson = lesson;
     this.#step = step;
     this.#prose = new Prose(lab, course.terms);
-    this.lesson = lesson;
     this.label = lesson.isChallenge ? texts.challengeTab : texts.lessonTab;
     this.summary = step.title;
     const place = lesson.steps.indexOf(step);
     this.place = texts.playlistPlace(place + 1, lesson.steps.length);
     this.previous = neighbour(course, lesson, place, -1);
     this.next = neighbour(course, lesson, place, 1);
+    this.origin = { step: stepName(lesson, step) };
+    const { previous, next, label } = this;
+    this.#view = new StepView({ lab, lesson, step, prose: this.#prose, previous, next, label });
     this.exercise = {
       text: step.text,
       tasks: step.tasks,
       isDone: (goal) => progress.hasTask(lesson, step, goal),
-      markDone: (goal) => progress.addTask(lesson, step, goal),
+      usedSolution: (goal) => progress.usedSolution(lesson, step, goal),
+      markDone: (goal, how) => progress.addTask(lesson, step, goal, how),
     };
   }
 
-  /** Only edits are saved, because an earlier entry of the browser's history may hold older code. */
-  saveEditedCode(): void {
-    const [before, now] = [this.#seen, this.#lab.scenario];
-    this.#seen = now;
-    if (before === undefined || before === now || codeOf(before) === codeOf(now)) return;
-    saveCode(this.lesson, this.#step, codeOf(now));
+  get currentGoal(): string | undefined {
+    return this.#view.reading.goal;
+  }
+
+  /** The step's run is on stage. */
+  begin(): void {
+    this.#view.reading.begin();
     this.#lab.requestUpdate();
   }
 
+  /** Call this after each update of the player. */
+  follow(): void {
+    this.#saveEditedCode();
+    this.#view.follow();
+  }
+
   outline(): unknown {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     return guard([lesson, progress.revision], () => outlineTemplate(this.#course, lesson));
   }
 
   content(goals: GoalTemplates): TemplateResult {
-    const { lesson } = this;
-    const prose = this.#prose;
-    const tasks = lesson.steps.flatMap((step) => step.tasks).length;
-    const done = lesson.steps.reduce((sum, step) => sum + progress.tasksDone(lesson, step), 0);
+    const lesson = this.#lesson;
+    const { done, all } = this.#tasksDone();
     return html`<p class="eyebrow">
-        <a href="#course">${this.#position()}</a> · ${texts.lessonLength(lesson.minutes)}
+        <a href="#course">${this.#position()}</a> · ${texts.lessonLength(lesson.minutes)} ·
+        ${texts.lessonsDone(done, all)}
       </p>
       <h2 class="guide-title">${lesson.title}</h2>
-      ${prose.template(lesson.body)}
-      ${predictionTemplate(lesson, prose, () => this.#lab.requestUpdate())}
-      <div class="panel-head try-it">
-        <h3>
-          <button @click=${() => void showStep(this.#lab)}>${texts.tryIt}${icons.chevron}</button>
-        </h3>
-        <span class="summary">${texts.lessonsDone(done, tasks)}</span>
-      </div>
-      <section aria-label=${texts.tryIt}>
-        <ol class="steps">
-          ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
-        </ol>
-        ${done === tasks ? this.#successTemplate() : nothing}
-      </section>
+      ${this.#step === lesson.steps[0] ? this.#prose.template(lesson.body) : nothing}
+      <ol class="steps lesson-steps">
+        ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
+      </ol>
+      ${this.#successTemplate()}
       ${
         lesson.sources.length === 0
           ? nothing
           : html`<section class="sources">
               <h3>${texts.sources}</h3>
-              ${prose.template(lesson.sources)}
+              ${this.#prose.template(lesson.sources)}
             </section>`
       }`;
   }
 
+  foot(): TemplateResult {
+    return this.#view.foot();
+  }
+
+  card(isPinned: boolean): TemplateResult | undefined {
+    return this.#view.card(isPinned, this.#successTemplate());
+  }
+
+  /** Only edits are saved, because an earlier entry of the browser's history may hold older code. */
+  #saveEditedCode(): void {
+    const [before, now] = [this.#seen, this.#lab.scenario];
+    this.#seen = now;
+    if (before === undefined || before === now || codeOf(before) === codeOf(now)) return;
+    saveCode(this.#lesson, this.#step, codeOf(now));
+    this.#lab.requestUpdate();
+  }
+
+  #tasksDone(): { done: number; all: number } {
+    const lesson = this.#lesson;
+    return {
+      done: lesson.steps.reduce((sum, step) => sum + progress.tasksDone(lesson, step), 0),
+      all: lesson.steps.flatMap((step) => step.tasks).length,
+    };
+  }
+
   #position(): string {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     const chapter = this.#course.chapters.find(({ lessons }) => lessons.includes(lesson));
     const all = lessonsOf(this.#course);
     return lesson.isChallenge
@@ -162,7 +183,7 @@ class LessonGuide implements Guide {
   }
 
   #stepTemplate(step: Step, place: number, goals: GoalTemplates): TemplateResult {
-    const { lesson } = this;
+    const lesson = this.#lesson;
     const done = progress.tasksDone(lesson, step);
     const { length } = step.tasks;
     const heading = html`<span class="step-number">${place + 1}</span>
@@ -177,44 +198,34 @@ class LessonGuide implements Guide {
       </li>`;
     }
     return html`<li class="step current" aria-current="step">
-      <h4 class="step-head">${heading}</h4>
-      ${this.#prose.template(step.passages.map((passage) => passage.html))} ${goals.list()}
-      <p class="guide-tools">
-        <button class="button" @click=${() => this.#play()}>
-          ${icons.play}${texts.playThisStep}
-        </button>
-        <button class="plain link" @click=${() => this.#startOver()}>${texts.startOver}</button>
-        ${this.#restoreTemplate()}
-      </p>
+      <h3 class="step-head">${heading}</h3>
+      ${this.#view.stops()} ${this.#toolsTemplate(goals)}
     </li>`;
   }
 
-  #restoreTemplate(): TemplateResult | typeof nothing {
-    const code = savedCode(this.lesson, this.#step);
-    if (code === undefined || code === codeOf(this.#lab.scenario)) return nothing;
-    const restore = async (): Promise<void> =>
-      this.#lab.open(await withSavedCode(this.lesson, this.#step));
-    return html`<button class="plain link" @click=${restore}>${texts.restoreMyCode}</button>`;
-  }
-
-  #play(): void {
+  #toolsTemplate(goals: GoalTemplates): TemplateResult | typeof nothing {
     const lab = this.#lab;
-    lab.uncoverPicture();
-    if (lab.ended) lab.seek(0);
-    lab.play();
+    const code = savedCode(this.#lesson, this.#step);
+    const canRestore = code !== undefined && code !== codeOf(lab.scenario);
+    if (!goals.isEdited && !canRestore) return nothing;
+    const restore = async (): Promise<void> =>
+      lab.open(await withSavedCode(this.#lesson, this.#step));
+    return html`<p class="guide-tools">
+      ${goals.isEdited ? toolButton(texts.startOver, () => goals.startOver()) : nothing}
+      ${canRestore ? toolButton(texts.restoreMyCode, restore) : nothing}
+    </p>`;
   }
 
-  #startOver(): void {
-    this.#lab.uncoverPicture();
-    this.#lab.open(this.#step.text, { playing: true });
-  }
-
-  #successTemplate(): TemplateResult {
+  #successTemplate(): TemplateResult | typeof nothing {
+    if (!progress.isDone(this.#lesson)) return nothing;
     const all = lessonsOf(this.#course);
-    const heading = this.lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
+    const heading = this.#lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
     return successTemplate(heading, texts.completeNote(progress.lessonsDone(all), all.length));
   }
 }
+
+const toolButton = (label: string, press: () => unknown): TemplateResult =>
+  html`<button class="plain link" @click=${press}>${label}</button>`;
 
 /** The adjacent step, or else the adjacent lesson, or else the course's page. */
 function neighbour(course: Course, lesson: Lesson, place: number, direction: 1 | -1): Link {
