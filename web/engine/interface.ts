@@ -96,6 +96,14 @@ export interface Engine extends Watching {
   event_text(event: number): string;
   /** Where this run and another of the same beginning part, as far as both are known. */
   parting(other: Engine): Parting | undefined;
+  /** How the run up to the cursor answers each task of the scenario that it was made from, which
+   * has the goals' rules in its comments. Throws `Diagnostic[]`. */
+  assess(original: string): Assessment[];
+  /** The lines that differ from the original. Throws `Diagnostic[]`. */
+  changes(original: string): Change[];
+  /** The time after the run's end at which one more task would be done. It plays a copy of the
+   * whole run. Throws `Diagnostic[]`. */
+  end_needed(original: string): number | undefined;
   /** Does it just after the cursor, by writing a line. Throws `Diagnostic[]`. */
   act(action: string): Edit;
   /** The line that `act` would write. Throws `Diagnostic[]`. */
@@ -523,6 +531,7 @@ export interface CheckView {
 }
 export interface Beat {
   time: number;
+  /** Its line in the scenario, or 0 if the engine has narrated it from the run's events. */
   line: number;
   text: string;
   under: string;
@@ -538,6 +547,23 @@ export interface GoalView {
   line: number;
   /** When it was, virtual µs. */
   reached?: number | undefined;
+}
+/** How a run answers one task. */
+export interface Assessment {
+  goal: string;
+  /** When the goal was reached in a way that counts, virtual µs. */
+  reached?: number | undefined;
+  /** Why the run does not count although it reaches the goal; otherwise empty. */
+  objection: string;
+  /** Empty unless the task is done and has an explanation. */
+  explanation: string;
+}
+/** A line that differs from the original scenario. */
+export interface Change {
+  /** Empty if the line was added. */
+  before: string;
+  /** Empty if the line was removed. */
+  after: string;
 }
 export interface Beats {
   total: number;
@@ -585,6 +611,8 @@ export interface Violation {
   time: number;
   event: number;
   check: string;
+  /** What has gone wrong, in a few words: "A result is invalid". Recordings do not have it. */
+  failure?: string | undefined;
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   statement: string /* "Two leaders in term 2: n1 and n4." */;
