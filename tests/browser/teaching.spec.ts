@@ -236,6 +236,7 @@ test("a shared answer that turns off the loss shows that, and does not count", a
   const teacher = await inFreshBrowser(browser, link, PHONE);
   const panel = answerPanel(teacher);
   await expect(panel).toContainText("This answer solves 0 of 1 task.");
+  await expect(panel).toContainText("does not allow changing “loss 20%”");
   await expect(panel.getByRole("deletion")).toContainText("loss 20%");
   await expect(panel.getByRole("insertion")).toContainText("loss 0%");
   await expect(panel.getByRole("insertion")).toBeInViewport();

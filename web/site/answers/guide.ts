@@ -2,6 +2,7 @@
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { Refused } from "../../engine/guard.js";
 import type { Opening } from "../../engine/opening.js";
 import { packFragment } from "../../player/export/share.js";
 import type { Exercise, Guide, Origin } from "../../player/guide.js";
@@ -30,6 +31,8 @@ import type { Outcome } from "./replayer.js";
 interface Original {
   readonly origin: Origin;
   readonly title: string;
+  /** The title of its lesson, if it is from the course. */
+  readonly lesson?: string;
   readonly text: string;
   readonly tasks: readonly Task[];
   /** The scenario with the notes that the engine judges by. */
@@ -60,7 +63,8 @@ async function ownOriginal(text: string): Promise<Original> {
 
 const courseOriginal = ({ lesson, step }: CourseStep): Original => ({
   origin: { step: stepName(lesson, step) },
-  title: `${lesson.title} · ${step.title}`,
+  title: step.title,
+  lesson: lesson.title,
   text: step.text,
   tasks: step.tasks,
   source: exerciseSource(step),
@@ -79,7 +83,10 @@ function visitOf(
   const arrived = (): void => {
     lab.showTab("guide");
     // The verdict is the point of the link, so the panel opens even where it covers the picture.
-    lab.whenOpen(() => lab.togglePanel(true));
+    lab.whenOpen(() => {
+      guide.readChanges();
+      lab.togglePanel(true);
+    });
     void guide.judge();
   };
   return { guide, scenario, opening, arrived };
@@ -97,6 +104,7 @@ class AnswerGuide implements Guide {
   readonly #original: Original;
   readonly #opening: Opening;
   #outcome: Outcome | undefined;
+  #changes: Replayed["changes"] | undefined;
 
   constructor(lab: HappensBefore, scenario: string, original: Original, opening: Opening) {
     this.#lab = lab;
@@ -124,7 +132,20 @@ class AnswerGuide implements Guide {
       return { problem: texts.cannotReplay };
     });
     replayer.dismiss();
+    if ("changes" in this.#outcome) this.#changes = this.#outcome.changes;
     this.#lab.requestUpdate();
+  }
+
+  /** The run on stage knows the changes at once, however long the replay takes. */
+  readChanges(): void {
+    const { session, scenario } = this.#lab;
+    if (scenario !== this.#scenario) return;
+    try {
+      this.#changes ??= session?.read((engine) => engine.changes(this.#original.source));
+    } catch (error: unknown) {
+      // The replay reports what is wrong with the original.
+      if (!(error instanceof Refused)) throw error;
+    }
   }
 
   get #assessments(): Replayed["assessments"] {
@@ -139,27 +160,31 @@ class AnswerGuide implements Guide {
   }
 
   content(): TemplateResult {
-    const { title, origin, text, href } = this.#original;
-    const outcome = this.#outcome;
+    const { title, lesson, origin, text, href } = this.#original;
+    const [changes, assessments] = [this.#changes, this.#assessments];
     const given = givenSolutionIn(this.#scenario);
-    return html`<p class="eyebrow">${texts.sharedAnswer}</p>
+    return html`<p class="eyebrow">${texts.sharedAnswer}${lesson ? ` · ${lesson}` : nothing}</p>
       <h2 class="guide-title">${title}</h2>
       <p class="answer-verdict" role="status">${this.summary}</p>
       ${given === undefined ? nothing : html`<p class="guide-text">${texts.madeWithSolution(given)}</p>`}
       ${this.#lab.scenario === this.#scenario ? nothing : this.#editedTemplate()}
       ${
-        outcome === undefined || "problem" in outcome
+        changes
+          ? html`<section>
+              <h3>${texts.changesHeading}</h3>
+              ${changesTemplate(changes)}
+            </section>`
+          : nothing
+      }
+      ${
+        assessments.length === 0
           ? nothing
           : html`<section>
-                <h3>${texts.changesHeading}</h3>
-                ${changesTemplate(outcome.changes)}
-              </section>
-              <section>
-                <h3>${texts.tasksHeading}</h3>
-                <ul class="answer-tasks">
-                  ${outcome.assessments.map((assessment) => this.#taskTemplate(assessment))}
-                </ul>
-              </section>`
+              <h3>${texts.tasksHeading}</h3>
+              <ul class="answer-tasks">
+                ${assessments.map((assessment) => this.#taskTemplate(assessment))}
+              </ul>
+            </section>`
       }
       <section class="answer-original">
         <p class="guide-text">${"step" in origin ? texts.judgedByCourse : texts.judgedByLink}</p>

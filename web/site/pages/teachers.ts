@@ -41,7 +41,7 @@ interface Scope {
 
 function scopesOf(course: Course): Scope[] {
   const chapters = course.chapters.map(({ number, title, lessons }) => ({
-    title: `${number} ${title}`,
+    title: `${number}\u00A0${title}`,
     lessons,
   }));
   const total = { title: texts.wholeCourse, lessons: lessonsOf(course) };

@@ -9,11 +9,11 @@ export const answerSummary = (done: number, all: number) =>
 export const madeWithSolution = (goal: string) =>
   `It comes from pressing “Run the solution” for the task “${goal}”`;
 export const judgedByCourse =
-  "It is judged against this site's own lesson, and does not count towards your progress.";
+  "The answer is judged against this site's own lesson, and does not count towards your progress.";
 export const judgedByLink =
-  "It is judged against the original in the link. Check that this is the task that you set.";
+  "The answer is judged against the original in the link. Check that this is the task that you set.";
 export const editedSinceOpened =
-  "You have edited this run, so it is no longer the answer that was shared.";
+  "The run on stage has been changed since it opened. This panel still describes the shared answer.";
 export const backToTheAnswer = "Back to the shared answer";
 export const originalTask = "The original task";
 export const tryTheTask = "Try the task yourself";
