@@ -132,7 +132,7 @@ nodes 3
 client c1
 end 2s
 goal "Try the links." after 9 crash
-# hint: [A](set heartbeat) [B](bug forget-vote) [C](setting duplicate) [D](tell n2 transfer) [E](partition) [F](request c1) [G](at 250ms) [H](tab checks)
+# hint: [A](set heartbeat) [B](bug forget-vote) [C](setting duplicate) [D](tell n2 snapshot) [I](tell n2 members) [E](partition) [F](request c1) [G](at 250ms) [H](tab checks)
 `;
 
 for (const size of [WIDE, PHONE])
@@ -146,7 +146,7 @@ for (const size of [WIDE, PHONE])
       ["A", /^heartbeat/],
       ["B", /^forget-vote/],
       ["C", /^Duplicated messages/],
-      ["D", /transfer/i],
+      ["D", /^Take a snapshot/],
     ] as const) {
       await button(page, link).click();
       await expect(focused).toHaveAccessibleName(name);
@@ -157,6 +157,7 @@ for (const size of [WIDE, PHONE])
     for (const [link, name] of [
       ["E", /^Partition/],
       ["F", /^Operations/],
+      ["I", /^Operations/],
     ] as const) {
       await button(page, link).press("Enter");
       await expect(page.getByRole("dialog", { name })).toContainText("Try the links.");

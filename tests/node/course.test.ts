@@ -5,8 +5,8 @@ import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import type { GoalView } from "../../web/engine/interface.js";
-import { withSolution } from "../../web/player/panels/tasks.js";
+import type { Assessment } from "../../web/engine/interface.js";
+import { exerciseSource, withSolution } from "../../web/player/panels/tasks.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import type { Lesson } from "../../web/site/course/model.js";
 import { sample } from "../sample.js";
@@ -67,6 +67,10 @@ test.each([
   [LESSON, "- [ ]", "- [x]", ":20: a prediction needs a list"],
   [LESSON, "### Predict", "### Guess", ':16: a step has no heading but "### Predict"'],
   [LESSON, "at 400ms", "at 2s", ":14: this passage's moment, 2s, is after the run's end at 1s"],
+  [LESSON, "<!-- at 400ms -->", "", ":14: this passage has no moment"],
+  [LESSON, "# wrong:", "#", ':32: the task "Crash a server." has no wrong answer'],
+  [LESSON, "# explanation: The other", "#", ':32: the task "Crash a server." has no explanation'],
+  [LESSON, "# also:", "# explanation:", ':39: the task "Crash a server." has a second'],
   [LESSON, "at 400ms", "at noon", ':14: the moment "noon" is not a time'],
   [LESSON, "A cluster of three", "<!-- at 1s -->\nIt", ":43: only a passage before"],
   [LESSON, "(menu n1)", "(click n1)", ':35: the task "Crash a server." links to "click n1"'],
@@ -92,6 +96,15 @@ test.each([
   expect(() => compileCourse(folder)).toThrow(file + message);
 });
 
+test("the reader's scenarios have none of their tasks' notes", () => {
+  const texts = lessonsOf(compileCourse().course).flatMap(({ steps }) =>
+    steps.map((it) => it.text),
+  );
+  const note =
+    /^# (?:hint|solution|also|wrong|was|requires|forbids|allows|at most|explanation)\b.*/gm;
+  expect(texts.join("\n").match(note)).toBeNull();
+});
+
 const Engine = await loadEngine();
 /** Solutions that are programs are played in challenges.test.ts. */
 const hasNoPrograms = ({ steps }: Lesson): boolean =>
@@ -105,8 +118,8 @@ test.each(lessons)("the page's solutions reach their goals: $name", ({ steps }) 
     for (const { goal, solution } of tasks) {
       const engine = new Engine(withSolution(text, solution));
       engine.seek(engine.end() ?? HORIZON_US);
-      const goals: GoalView[] = engine.goals();
+      const goals: Assessment[] = engine.assess(exerciseSource({ text, tasks }));
       engine.free();
-      expect(goals.find((known) => known.text === goal)?.reached, goal).toBeDefined();
+      expect(goals.find((known) => known.goal === goal)?.reached, goal).toBeDefined();
     }
 });

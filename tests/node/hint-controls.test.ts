@@ -1,10 +1,11 @@
 // Every link in a hint of the course names a control that its step really has.
 import { expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
-import { loadEngine } from "../../scripts/lib/engine.mjs";
+import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import type { Engine as Run } from "../../web/engine/interface.js";
-import { controlOf, givesCommand, hintParts } from "../../web/player/panels/hints.js";
+import { controlOf, hintParts } from "../../web/player/panels/hints.js";
 import type { Control } from "../../web/player/panels/hints.js";
+import { tasksIn } from "../../web/player/panels/tasks.js";
 import { GENERAL_SETTINGS } from "../../web/player/playground/setting-lines.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { codeOf } from "../../web/site/course/saved-code.js";
@@ -25,10 +26,8 @@ function exists(control: Control | undefined, run: Run): boolean {
       return nodes.includes(control.node);
     case "tell": {
       const { node, command } = control;
-      const offers = (name: string): boolean =>
-        run.menu(name).some(({ action }) => givesCommand(action, command));
-      const isDeclared = orders.some(({ name }) => name === command);
-      return nodes.some((name) => (node ?? name) === name && (isDeclared || offers(name)));
+      const isDeclared = orders.some(({ name }) => [command, `traitor-${command}`].includes(name));
+      return isDeclared && (node === undefined || nodes.includes(node));
     }
     case "request":
       return operations.length > 0 && nodes.includes(control.client);
@@ -46,6 +45,7 @@ function exists(control: Control | undefined, run: Run): boolean {
 
 function missing(text: string, hints: readonly string[]): string[] {
   const targets = hints.flatMap(hintParts).flatMap(({ target }) => target ?? []);
+  if (targets.length === 0) return [];
   // Creating a run with a program would need the JavaScript engine.
   if (codeOf(text) !== "") return targets.filter((target) => !target.startsWith("tab "));
   const run: Run = new Engine(text);
@@ -55,7 +55,7 @@ function missing(text: string, hints: readonly string[]): string[] {
 }
 
 test("a link to something that the scenario lacks is found", () => {
-  const good = ["set heartbeat", "setting loss", "menu n3", "tell n1 transfer", "at 1s", "compare"];
+  const good = ["set heartbeat", "setting loss", "menu n3", "tell transfer", "at 1s", "compare"];
   const bad = ["set r", "bug none", "setting heat", "menu n4", "tell leave", "request c1", "at 2s"];
   const hints = [...good, ...bad, "tab code"].map((target) => `Use [this](${target}) or a[0](b).`);
   expect(missing("protocol raft\nnodes 3\nend 1s\n", hints)).toEqual([...bad, "tab code"]);
@@ -68,5 +68,13 @@ test("every hint's control exists in its step", () => {
       return missing(text, hints).map((target) => `${name}, "${title}": ${target}`);
     }),
   );
+  expect(absent).toEqual([]);
+});
+
+test("so does every hint's control in the gallery", () => {
+  const absent = CATALOGUE.flatMap(({ name, text }) => {
+    const hints = tasksIn(text).flatMap((task) => task.hints);
+    return missing(text, hints).map((target) => `${name}: ${target}`);
+  });
   expect(absent).toEqual([]);
 });

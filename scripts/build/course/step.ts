@@ -21,8 +21,6 @@ import type { Block, Section, Source } from "./source.js";
 const INCLUDE = /^\s*<!--\s*@include:\s*(.*?)\s*-->\s*$/;
 const CHALLENGE_HINTS = 2;
 const CONTROLS = "set, bug, setting, menu, tell, partition, request, at, tab or compare";
-/** Whether moments, explanations and wrong answers are required. */
-const IS_STRICT = process.env["COURSE_STRICT"] !== undefined;
 
 export interface StepContext {
   readonly source: Source;
@@ -103,7 +101,7 @@ function passageOf(block: Block, end: string | undefined, context: StepContext):
   const { moment, line } = block;
   const timeUs = timeOf(moment ?? "0");
   const report = (problem: string): void => context.source.report(line, problem);
-  if (moment === undefined && IS_STRICT)
+  if (moment === undefined)
     report('this passage has no moment. Put a comment such as "<!-- at 250ms -->" above it.');
   if (timeUs === undefined) report(`the moment "${moment}" is not a time such as 250ms or 1.5s.`);
   else if (timeUs > (timeOf(end ?? "") ?? Infinity))
@@ -123,10 +121,10 @@ function checkTasks(
     const all = (wanted: string) => notes.filter(({ kind }) => kind === wanted);
     const solution = all("solution").at(-1)?.text ?? "";
     if (solution === "") report('has no solution. Add a "# solution:" comment under its goal.');
-    else if (solution !== WATCH && all("wrong").length === 0 && IS_STRICT)
+    else if (solution !== WATCH && all("wrong").length === 0)
       report('has no wrong answer. Add a "# wrong:" comment with one that must not count.');
     const [explanation, second] = all("explanation");
-    if (!explanation?.text && IS_STRICT)
+    if (!explanation?.text)
       report('has no explanation. Add an "# explanation:" comment under its goal.');
     if (second) report('has a second "# explanation:". Join the two.', second.line);
     if (isChallenge && all("hint").length < CHALLENGE_HINTS)

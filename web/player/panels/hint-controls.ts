@@ -6,7 +6,6 @@ import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Menus } from "../dialogs/menus.js";
 import type { Actions } from "../input/actions.js";
 import type { Shell } from "../shell.js";
-import { givesCommand } from "./hints.js";
 import type { Control } from "./hints.js";
 import type { SidePanel } from "./side-panel.js";
 import { solutionLines } from "./tasks.js";
@@ -61,20 +60,25 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
 }
 
 function showCommand(
-  { run, menus, contextMenus }: ControlDeps,
+  { run, dialogs, menus, contextMenus }: ControlDeps,
   { node, command }: Extract<Control, { kind: "tell" }>,
   solution: readonly string[],
 ): void {
   const nodes = run.view?.description.nodes ?? [];
   const gives = (action: string): boolean => givesCommand(action, command);
   const told = solution.find(gives)?.split(" ")[1];
-  const name =
-    node ??
-    nodes.find((it) => it === told) ??
-    nodes.find((it) => run.session?.menu(it).some(({ action }) => gives(action))) ??
-    "n1";
+  const offers = (name: string): boolean =>
+    run.session?.menu(name).some(({ action }) => gives(action)) ?? false;
+  const name = node ?? nodes.find((it) => it === told) ?? nodes.find(offers) ?? "";
+  // The menu lacks a command that needs more input, or that makes no sense at this instant.
+  if (name === "" || !offers(name)) return dialogs.open("clients", `command ${command} ${name}`);
   contextMenus.openNode(name);
-  // A command that needs more input is an entry that opens a form.
-  const formLabel = `${command.replaceAll("-", " ")}…`;
-  menus.pointAt(({ ghost, label }) => gives(ghost) || label.toLowerCase() === formLabel);
+  menus.pointAt(({ ghost }) => gives(ghost));
+}
+
+/** Whether an action such as `tell n1 leave` or `traitor n1 lies` gives this command. */
+function givesCommand(action: string, command: string): boolean {
+  const [verb, , name] = action.split(" ");
+  if (verb === "traitor") return command === name || command === `traitor-${name}`;
+  return verb === "tell" && name === command;
 }

@@ -49,10 +49,3 @@ export function controlOf(target: string): Control | undefined {
   const timeUs = kind === "at" ? timeOf(name) : undefined;
   return timeUs === undefined ? undefined : { kind: "at", timeUs };
 }
-
-/** Whether an action such as `tell n1 leave` or `traitor n1 lies` gives this command. */
-export function givesCommand(action: string, command: string): boolean {
-  const [verb, , name] = action.split(" ");
-  if (verb === "traitor") return command === name || command === `traitor-${name}`;
-  return verb === "tell" && name === command;
-}

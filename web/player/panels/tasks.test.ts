@@ -31,6 +31,7 @@ end 2s
 
 test("the engine gets a task's rules and explanations back, but not its answers", () => {
   const forEngine = `# requires: crash, kill
+# at most 2: crash after 1s
 # explanation if kill: Gone: for good.
 # explanation: It is down.`;
   const others = "# hint: Click.\n# also: at 1s kill n1\n# wrong: loss 5%\n# was: Old/Stop it.";

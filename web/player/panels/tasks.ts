@@ -31,8 +31,8 @@ export const WATCH = "watch";
 
 const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"(.*)$/;
 const NOTE =
-  /(?:#|\/\/)\s*(hint|solution|also|wrong|was|requires|forbids|allows|explanation(?: if [^:]+)?):(.*)$/;
-const RULE = /^(?:requires|forbids|allows|explanation if )/;
+  /(?:#|\/\/)\s*(hint|solution|also|wrong|was|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
+const RULE = /^(?:requires|forbids|allows|at most |explanation if )/;
 const COMMENT_OR_BLANK = /^\s*(?:#|\/\/|$)/;
 
 /** Each goal with the notes under it. */

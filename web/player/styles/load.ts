@@ -18,11 +18,11 @@ export const loadStyles = css`
     color: var(--hb-ink-2);
   }
   .controls .setting-name {
-    min-width: 96px;
+    min-width: 72px;
   }
   .controls input[type="range"] {
-    flex: 1 1 80px;
-    width: 80px;
+    flex: 1 1 56px;
+    width: 56px;
     height: 28px;
     margin: 0;
     accent-color: var(--hb-ink);

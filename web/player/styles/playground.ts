@@ -166,16 +166,14 @@ export const playgroundStyles = css`
     flex: none;
   }
   /* Beside the measurements there is no room for more, and each change has a toast with Undo. */
-  .settings-foot:has(dl):has(> p:empty) > .button {
+  .pane .settings-foot:has(dl):has(> p:empty) > .button {
     display: none;
   }
   /* A sheet has no room for the measurements, and the picture above it shows them. */
   @media (max-width: 1099px) {
-    dialog .settings-readings {
+    dialog .settings-readings,
+    dialog .settings-foot:has(> p:empty):has(> [aria-disabled="true"]) {
       display: none;
-    }
-    dialog .settings-foot:has(dl):has(> p:empty) > .button {
-      display: inline-flex;
     }
     dialog.settings:modal:has(.controls) {
       max-height: 50svh;

@@ -207,11 +207,14 @@ class LessonGuide implements Guide {
     const lab = this.#lab;
     const code = savedCode(this.#lesson, this.#step);
     const canRestore = code !== undefined && code !== codeOf(lab.scenario);
-    if (!goals.isEdited && !canRestore) return nothing;
+    // An objection has that button itself.
+    const isObjected = goals.states.some((it) => it.objection && !this.exercise.isDone(it.goal));
+    const canStartOver = goals.isEdited && !isObjected;
+    if (!canStartOver && !canRestore) return nothing;
     const restore = async (): Promise<void> =>
       lab.open(await withSavedCode(this.#lesson, this.#step));
     return html`<p class="guide-tools">
-      ${goals.isEdited ? toolButton(texts.startOver, () => goals.startOver()) : nothing}
+      ${canStartOver ? toolButton(texts.startOver, () => goals.startOver()) : nothing}
       ${canRestore ? toolButton(texts.restoreMyCode, restore) : nothing}
     </p>`;
   }

@@ -79,6 +79,8 @@ export class StepView {
       ${place === 0 && stop.kind !== "task" ? html`<h2 class="card-title">${title}</h2>` : nothing}
       ${this.#stopContent(stop)} ${next === undefined && !isPinned ? success : nothing}
     </div>`;
+    // The Code tab has the main button for a program.
+    if (isPinned && this.reading.hasProgram && this.reading.isOpen(stop)) return body;
     return html`${keyed(stop, body)} ${noticeTemplate(this.#buttonDeps)}
     ${buttonsTemplate(this.#buttonDeps, isPinned ? nothing : readAll)}`;
   }
