@@ -12,6 +12,12 @@ test("an address is read as it was written", () => {
   expect(routeOf("#course/%/-1")).toEqual({ kind: "lesson", name: "%", place: 0 });
 });
 
+test("a step that has moved keeps its address, and every step has one", () => {
+  expect(routeOf("#course/pbft/2")).toMatchObject({ place: 3 });
+  for (const place of [0, 1, 2, 3, 4])
+    expect(routeOf(lessonAddress("pbft", place))).toMatchObject({ place });
+});
+
 test("no page takes the address of a scenario", async () => {
   for (const { name } of await loadCatalogue())
     expect(routeOf(`#${name}`)).toEqual({ kind: "scenario", fragment: name });

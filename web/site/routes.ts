@@ -9,6 +9,10 @@ export const OWN_NODE = "own-node";
 export const EXPORT = "export";
 const PLAYLIST = "playlist=";
 
+/** A step keeps its released address when it moves. For each lesson with such a step, these are the
+ * numbers in its steps' addresses, in the order of the lesson. */
+const MOVED_STEPS = new Map([["pbft", [1, 4, 3, 2]]]);
+
 export type PageName = (typeof PAGES)[number];
 
 /** An address that the player shows. `place` counts steps or scenarios from 0. */
@@ -27,8 +31,11 @@ export function routeOf(hash: string): Route {
   const fragment = hash.replace(/^#\/?/, "");
   const [first = "", second = "", third = ""] = fragment.split("/");
   if (hash === `#${HISTORY}`) return { kind: "history" };
-  if (first === "course" && second !== "" && second !== EXPORT)
-    return { kind: "lesson", name: decoded(second), place: placeOf(third) };
+  if (first === "course" && second !== "" && second !== EXPORT) {
+    const name = decoded(second);
+    const moved = MOVED_STEPS.get(name)?.indexOf(placeOf(third) + 1) ?? -1;
+    return { kind: "lesson", name, place: moved < 0 ? placeOf(third) : moved };
+  }
   if (first.startsWith(PLAYLIST))
     return { kind: "playlist", packed: first.slice(PLAYLIST.length), place: placeOf(second) };
   const name = PAGES.find((page) => page === first);
@@ -38,7 +45,12 @@ export function routeOf(hash: string): Route {
 const placeOf = (number: string): number => (/^[1-9]\d*$/.test(number) ? Number(number) - 1 : 0);
 const suffixOf = (place: number): string => (place > 0 ? `/${place + 1}` : "");
 
-export const lessonAddress = (name: string, step = 0): string => `#course/${name}${suffixOf(step)}`;
+/** The number that addresses and links have for the step at this place. */
+export const stepNumber = (name: string, place: number): number =>
+  MOVED_STEPS.get(name)?.[place] ?? place + 1;
+
+export const lessonAddress = (name: string, place = 0): string =>
+  `#course/${name}${suffixOf(stepNumber(name, place) - 1)}`;
 
 export const playlistAddress = (packed: string, place = 0): string =>
   `#${PLAYLIST}${packed}${suffixOf(place)}`;

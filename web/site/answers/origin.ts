@@ -4,6 +4,7 @@ import { tasksIn } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { Lesson, Step } from "../course/model.js";
 import { changesNothing, proofOf } from "../course/proof.js";
+import { stepNumber } from "../routes.js";
 
 export interface CourseStep {
   readonly lesson: Lesson;
@@ -12,7 +13,7 @@ export interface CourseStep {
 
 /** How a link names a step. */
 export const stepName = (lesson: Lesson, step: Step): string =>
-  `${lesson.name}/${lesson.steps.indexOf(step) + 1}`;
+  `${lesson.name}/${stepNumber(lesson.name, lesson.steps.indexOf(step))}`;
 
 const stepsOf = (lessons: readonly Lesson[]): CourseStep[] =>
   lessons.flatMap((lesson) => lesson.steps.map((step) => ({ lesson, step })));
