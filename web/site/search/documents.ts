@@ -17,6 +17,8 @@ export interface SearchDocument {
   readonly title: string;
   /** The terms that an index would list it under, with their synonyms. */
   readonly keywords: readonly string[];
+  /** Those of its keywords that are only the glossary's synonyms for one of its own. */
+  readonly inferred?: readonly string[];
   readonly summary: string;
   readonly body: string;
   /** The names and synonyms of the glossary entries that list this scenario. */
@@ -59,6 +61,10 @@ export function documentsOf(library: Library): SearchDocument[] {
       subject: { kind: "scenario", scenario },
       title: scenario.title,
       keywords: [...new Set([...keywords, ...related.flatMap(namesOf)])],
+      inferred: related
+        .filter((term) => !listing.includes(term))
+        .flatMap(namesOf)
+        .filter((name) => !own.has(phraseOf(name))),
       summary: [scenario.about, scenario.name, protocolOf(scenario.text)].join(" "),
       body: [scenario.tab, ...captionsOf(scenario.text)].join(" ").replaceAll(/\{[^}]*\}/g, ""),
       exampleOf: listing.flatMap(namesOf),

@@ -111,7 +111,8 @@ class Search {
     const ids = new Set(scores.flatMap((byId) => [...byId.keys()]));
     return [...ids].map((id) => {
       const own = scores.flatMap((byId) => byId.get(id) ?? []);
-      const score = own.reduce((sum, part) => sum + part, 0);
+      // The geometric mean, so that a document about one idea that only mentions the other ranks low.
+      const score = own.reduce((product, part) => product * part ** (1 / own.length), 1);
       return { id, score, missing: ideas.length - own.length };
     });
   }
@@ -140,10 +141,12 @@ class Search {
 }
 
 function boostOf(document: SearchDocument, phrase: string): number {
-  const { title, keywords, exampleOf = [], isCore } = document;
+  const { title, keywords, inferred = [], exampleOf = [], isCore } = document;
   const names = [title, ...keywords].map(phraseOf);
   const isPart = names.some((name) => ` ${name} `.includes(` ${phrase} `));
-  const boost = names.includes(phrase) ? PHRASE_BOOSTS.whole : isPart ? PHRASE_BOOSTS.part : 1;
+  // A keyword can have two meanings, as "partition" has, so its synonyms are less certain.
+  const isWhole = names.includes(phrase) && !inferred.some((name) => phraseOf(name) === phrase);
+  const boost = isWhole ? PHRASE_BOOSTS.whole : isPart ? PHRASE_BOOSTS.part : 1;
   const isExample = exampleOf.some((name) => phraseOf(name) === phrase);
   return boost * (isCore ? CORE_BOOST : 1) * (isExample ? EXAMPLE_BOOST : 1);
 }
