@@ -6,6 +6,7 @@ use super::still::title;
 use crate::declare::Family;
 use crate::diagram::{Diagram, Look};
 use crate::picture::{Shape, Stage};
+use crate::process::NodeId;
 use crate::run::{Run, VerdictStatus, seconds};
 use crate::view::{NodeView, StageView, Status};
 use crate::world::jobs::Pictures;
@@ -93,7 +94,7 @@ fn node_state(run: &Run, node: &NodeView) -> String {
         // Generated load is not in the history of operations.
         _ if node.family == Family::Client && node.state.is_empty() && is_loaded => "client".into(),
         _ if node.family == Family::Client => client_state(node),
-        _ if node.role.is_empty() => run.declaration().states[0].name.to_string(),
+        _ if node.role.is_empty() => unlabelled_state(run, node).to_string(),
         _ => node.role.clone(),
     };
     if node.status != Status::Down && !node.epoch_label.is_empty() {
@@ -106,6 +107,13 @@ fn node_state(run: &Run, node: &NodeView) -> String {
         state = format!("{state}, {}", fault.words);
     }
     state
+}
+
+/// The name of a state that the picture does not label.
+fn unlabelled_state(run: &Run, node: &NodeView) -> &'static str {
+    let index = run.names().iter().position(|name| *name == node.name);
+    let status = index.and_then(|index| run.world().members.status(NodeId(index as u16)));
+    run.declaration().states[status.map_or(0, |status| usize::from(status.state))].name
 }
 
 fn client_state(node: &NodeView) -> String {

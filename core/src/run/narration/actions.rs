@@ -4,7 +4,7 @@ use super::sentences::{Sentences, listed};
 use crate::diagram::duration_text;
 use crate::faults;
 use crate::run::Run;
-use crate::scenario::ast::{Action, Adversary, DiskFault, Fate, LinkSetting, MessageName, Name};
+use crate::scenario::ast::{Action, Adversary, DiskFault, Fate, MessageName, Name};
 use crate::scenario::{Shift, Span, TRAITOR};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -131,9 +131,9 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         ),
         Action::Timeout(_) => (who.does("times out", "time out"), ""),
         Action::Network(on, setting) => {
-            let place = on.map_or("every link without its own setting".into(), |it| it.to_string());
-            let change = Action::Network(None, *setting);
-            (format!("The network changes to “{change}”."), &format!("{}{place}.", scope(setting)))
+            let place = on.map_or("The network".into(), |it| link(&it.from, &it.to, false));
+            let text = format!("{place} is set to “{}”.", Action::Network(None, *setting));
+            (text, "This applies to the messages that are sent from now on.")
         }
         Action::Tell(..) if let Some((node, name, value)) = action.setting() => {
             let parameter = run.declaration().parameters.iter().find(|it| it.name == name)?;
@@ -177,13 +177,6 @@ fn without_citation(about: &str) -> String {
             format!("{sentence}.")
         }
         _ => about.to_string(),
-    }
-}
-
-fn scope(setting: &LinkSetting) -> &'static str {
-    match setting {
-        LinkSetting::Loss(_) => "That is the chance of losing a message on ",
-        _ => "This applies to new messages on ",
     }
 }
 

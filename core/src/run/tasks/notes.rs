@@ -88,9 +88,9 @@ impl<'a> Task<'a> {
             let mut phrases: Vec<String> = any.iter().map(Pattern::phrase).collect();
             phrases.dedup();
             match &phrases[..] {
-                [first, second] => format!("needs {first} or {second}"),
+                [first, second] if any.iter().all(Pattern::is_plain) => format!("needs {first} or {second}"),
                 [only] => format!("needs {only}"),
-                _ => format!("needs another kind of change, such as {}", phrases[0]),
+                _ => format!("needs {}, or a change with the same effect", phrases[0]),
             }
         });
         let refuses = changes.iter().find(|change| !self.permits(change)).map(|change| {

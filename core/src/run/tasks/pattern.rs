@@ -55,6 +55,8 @@ const VERBS: [(&str, &str); 40] = [
 /// Settings for which "another" and the word itself will do.
 const NOUNS: [&str; 5] = ["protocol", "seed", "end", "log", "failures"];
 
+const ANY_TIME: RangeInclusive<u64> = 0..=u64::MAX;
+
 #[derive(Clone, Debug)]
 pub(super) struct Pattern<'a> {
     words: Vec<&'a str>,
@@ -100,13 +102,20 @@ impl<'a> Pattern<'a> {
     /// A noun phrase for a change that matches. It leaves out which node, which is for the reader
     /// to work out.
     pub fn phrase(&self) -> String {
-        let moment = if self.times_us == (0..=u64::MAX) { "" } else { " at the right moment" };
-        format!("{}{moment}", self.kind_phrase())
+        match self.kind_phrase() {
+            phrase if self.times_us == ANY_TIME => phrase,
+            phrase if phrase.ends_with("place") => format!("{phrase} and at the right moment"),
+            phrase => format!("{phrase} at the right moment"),
+        }
+    }
+
+    /// Whether it names neither a place nor a time, so that its phrase is short.
+    pub fn is_plain(&self) -> bool {
+        self.times_us == ANY_TIME && !self.words.iter().skip(1).any(is_place)
     }
 
     fn kind_phrase(&self) -> String {
         let mut nouns = self.words.iter().skip(1).filter(|word| name(word).is_none());
-        let is_place = |word: &&str| name(word).is_some() || word.contains("->");
         let names_a_node = self.words.iter().skip(1).any(is_place);
         match (self.words.first().copied().unwrap_or_default(), nouns.next()) {
             ("set", Some(parameter)) if nouns.next().is_some() => {
@@ -149,6 +158,10 @@ impl<'a> Pattern<'a> {
             _ => Some(format!("no change begins with “{verb}”; write an action or a setting")),
         }
     }
+}
+
+fn is_place(word: &&str) -> bool {
+    name(word).is_some() || word.contains("->")
 }
 
 /// A link also answers to each of its ends, and a link in both directions to either spelling.
