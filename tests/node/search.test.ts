@@ -93,7 +93,7 @@ test.each([
   ["consumer dies", "queue-at-least-once"],
   ["lock holder died", "lock-of-the-dead"],
   ["two masters", "split-brain"],
-  ["netsplit", "cap-refuse"],
+  ["netsplit", "half-decides"],
   ["customer charged twice", "with-a-key"],
   ["message delivered twice", "queue-lost-ack"],
   ["duplicate messages", "queue-lost-ack"],
