@@ -132,7 +132,7 @@ nodes 3
 client c1
 end 2s
 goal "Try the links." after 9 crash
-# hint: [A](set heartbeat) [B](bug forget-vote) [C](setting duplicate) [D](tell n2 snapshot) [I](tell n2 members) [E](partition) [F](request c1) [G](at 250ms) [H](tab checks)
+# hint: [A](set heartbeat) [B](bug forget-vote) [C](setting duplicate) [D](tell n2 lies) [I](tell n2 members) [E](partition) [F](request c1) [G](at 250ms) [H](tab checks)
 `;
 
 for (const size of [WIDE, PHONE])
@@ -146,7 +146,7 @@ for (const size of [WIDE, PHONE])
       ["A", /^heartbeat/],
       ["B", /^forget-vote/],
       ["C", /^Duplicated messages/],
-      ["D", /^Take a snapshot/],
+      ["D", /^Traitor: lie/],
     ] as const) {
       await button(page, link).click();
       await expect(focused).toHaveAccessibleName(name);

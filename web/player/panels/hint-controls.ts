@@ -71,7 +71,11 @@ function showCommand(
     run.session?.menu(name).some(({ action }) => gives(action)) ?? false;
   const name = node ?? nodes.find((it) => it === told) ?? nodes.find(offers) ?? "";
   // The menu lacks a command that needs more input, or that makes no sense at this instant.
-  if (name === "" || !offers(name)) return dialogs.open("clients", `command ${command} ${name}`);
+  if (name === "" || !offers(name)) {
+    const { orders = [] } = run.session?.read((engine) => engine.declaration()) ?? {};
+    const declared = orders.find((order) => order.name === `traitor-${command}`)?.name ?? command;
+    return dialogs.open("clients", `command ${declared} ${name}`);
+  }
   contextMenus.openNode(name);
   menus.pointAt(({ ghost }) => gives(ghost));
 }
@@ -79,6 +83,6 @@ function showCommand(
 /** Whether an action such as `tell n1 leave` or `traitor n1 lies` gives this command. */
 function givesCommand(action: string, command: string): boolean {
   const [verb, , name] = action.split(" ");
-  if (verb === "traitor") return command === name || command === `traitor-${name}`;
-  return verb === "tell" && name === command;
+  const declared = verb === "traitor" ? `traitor-${name}` : verb === "tell" ? name : undefined;
+  return declared === command || declared === `traitor-${command}`;
 }
