@@ -33,7 +33,7 @@ const storedProgress = (page: Page) =>
     Object.keys(localStorage).filter((key) => /course|proof|goals|code/.test(key)),
   );
 
-const fileOf = (name: string, content: string | Buffer) => ({
+const fileOf = (name: string, content: string | Uint8Array) => ({
   name,
   mimeType: "application/json",
   buffer: Buffer.from(content),
