@@ -164,7 +164,7 @@ test("a program that uses the library is told what it forgot, in the library's w
     [`${start}${returns}node.main();`, 'must call node.reply(request, { type: "echo_ok"'],
     [`${start}${returns}// node.main();`, "At the end of the program, call node.main()"],
     [`${start}node.on("echo", (request) => {\n  f(request);\n`, "bracket that is never closed"],
-  ])
+  ] as const)
     expect(await firstViolation("nodes 1", program)).toContain(cure);
 });
 
