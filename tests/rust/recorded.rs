@@ -84,7 +84,7 @@ fn compare(name: &str, text: &str, seed: u64) {
         }
         assert_eq!(recorded.events(), run.events().len(), "{name} at {at_us} µs");
         assert_eq!(recorded.operations(), run.operations(), "{name} at {at_us} µs");
-        assert_eq!(recorded.captions().0, run.beats().0, "{name} at {at_us} µs");
+        assert_eq!(recorded.captions().0, run.story(), "{name} at {at_us} µs");
     }
     // A diagram is recorded at events: it may show a clock, which also runs between them.
     let events = recorded.all_events();
