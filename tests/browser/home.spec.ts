@@ -21,7 +21,15 @@ async function kept(page: Page) {
   const paceUs = Number(await page.getByRole("combobox", { name: "Playback speed" }).inputValue());
   await expect
     .poll(() => page.evaluate((): unknown => window.history.state))
-    .toEqual({ text: scenario, timeUs: time, paceUs, mode, places: "", recording: "" });
+    .toEqual({
+      text: scenario,
+      timeUs: time,
+      paceUs,
+      mode,
+      places: "",
+      recording: "",
+      original: "",
+    });
 }
 
 test("a reload finds text, instant, pace and view again, at rest", async ({ page }) => {

@@ -37,10 +37,9 @@ function exists(control: Control | undefined, run: Run): boolean {
       return control.tab !== "code" || codeOf(run.text()) !== "";
     case "partition":
     case "compare":
-      return true;
     case undefined:
-      return false;
   }
+  return control !== undefined;
 }
 
 function missing(text: string, hints: readonly string[]): string[] {
