@@ -143,7 +143,9 @@ test.each([
   ["with a sender", 'node.send(peer, { type: "broadcast", message, from: node.nodeId() })'],
 ])("a message loop is named: forwarding %s", async (_, forward) => {
   const lines = "nodes 5\nlatency 5ms\nset workload broadcast";
-  expect(await firstViolation(lines, relay(forward))).toMatch(/is in a message loop.*only new ones/);
+  expect(await firstViolation(lines, relay(forward))).toMatch(
+    /is in a message loop.*only new ones/,
+  );
 });
 
 test("a token that goes round for the whole run is no message loop", async () => {
