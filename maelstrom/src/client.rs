@@ -3,7 +3,8 @@
 use crate::declare::{Backend, Config, Workload};
 use crate::errors::OperationError;
 use crate::generator::{Generator, Task};
-use crate::message::{Body, Hops, Kind, Message, quoted};
+use crate::loops::Route;
+use crate::message::{Body, Kind, Message, quoted};
 use crate::process::{Cx, Timer};
 use crate::request::{Ending, Offsets, Request, highest_offsets};
 use happens_before::process::{NodeId, RequestId, WriteId};
@@ -255,7 +256,7 @@ impl Client {
         let fresh = u64::from(cx.client_index()) + (id.number - 1) * u64::from(config.clients);
         let process = *self.process.get_or_insert(fresh);
         let body = request.body(config.workload, id.number);
-        let message = Message { src: cx.id(), kind: Kind::Request, body, hops: Hops::default() };
+        let message = Message { src: cx.id(), kind: Kind::Request, body, route: Route::default() };
         cx.send(config.node_of(cx.id()), message, WriteId::NONE);
         cx.set_timer(Timer::Timeout, config.timeout_us);
         let is_final = self.phase == Phase::Final;

@@ -1,6 +1,7 @@
 //! Messages, and what a program prints. Bodies are passed on as text, so that no number is rounded.
 
 use crate::advice;
+use crate::loops::Route;
 use happens_before::draw::StableHasher;
 use happens_before::process::{NodeId, Wire};
 use serde_json::Value;
@@ -74,16 +75,7 @@ pub struct Message {
     pub src: NodeId,
     pub kind: Kind,
     pub body: Rc<Body>,
-    pub hops: Hops,
-}
-
-/// How many nodes in a row have forwarded a message on receiving it. No program can see this, so
-/// it is not part of the digest.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Hops(pub u32);
-
-impl Hash for Hops {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
+    pub route: Route,
 }
 
 impl Message {
@@ -95,7 +87,7 @@ impl Message {
             body if body.is_reply => Kind::Response,
             _ => Kind::Message,
         };
-        Message { src, kind, body, hops: Hops::default() }
+        Message { src, kind, body, route: Route::default() }
     }
 }
 

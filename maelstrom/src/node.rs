@@ -4,7 +4,7 @@
 use crate::advice::{self, Style};
 use crate::declare::{Backend, Config, Workload};
 use crate::loops::LoopWatch;
-use crate::message::{Body, Hops, Message, Mistake, Output, quoted, short};
+use crate::message::{Body, Message, Mistake, Output, quoted, short};
 use crate::process::{Cx, Maelstrom, Timer};
 use crate::tape::{Input, Step};
 use happens_before::process::{NodeId, WriteId};
@@ -137,7 +137,7 @@ impl Node {
         }
         // A real process answers later, so nothing tells which message made it send another.
         if message.src.0 < config.nodes && !config.is_real() {
-            self.loops.begin(message, config.nodes);
+            self.loops.begin(message, cx.now_us());
         }
         self.deliver(config.name(message.src), &message.body, cx);
         if let Some(what) = self.loops.end() {
@@ -342,7 +342,7 @@ impl Node {
     fn send(&mut self, src: NodeId, dest: NodeId, body: &Rc<Body>, cx: &mut Cx) {
         let mut message = Message::new(src, body.clone(), self.config.is_client(dest));
         if dest.0 < self.config.nodes {
-            message.hops = Hops(self.loops.send(body, self.config.nodes));
+            message.route = self.loops.send(cx.id(), body);
         }
         cx.send(dest, message, WriteId::NONE);
     }

@@ -142,10 +142,22 @@ test.each([
   ["with retries", 'node.retryRPC(peer, { type: "broadcast", message })'],
   ["with a sender", 'node.send(peer, { type: "broadcast", message, from: node.nodeId() })'],
 ])("a message loop is named: forwarding %s", async (_, forward) => {
-  const lines = "nodes 5\nlatency 5ms\nset workload broadcast";
-  expect(await firstViolation(lines, relay(forward))).toMatch(
-    /is in a message loop.*only new ones/,
-  );
+  for (const lines of ["nodes 5\nlatency 5ms", "nodes 25\nlatency 100ms"])
+    expect(await firstViolation(`${lines}\nset workload broadcast`, relay(forward))).toMatch(
+      /is in a message loop.*only new ones/,
+    );
+});
+
+test("a rumour that each node passes on a few times is no message loop", async () => {
+  const counted = "node.send(peer, { type: 'broadcast', message })";
+  const program = relay(counted)
+    .replace("const seen", "const heard = {};\nconst seen")
+    .replace(
+      "  for (const peer",
+      "  heard[message] = (heard[message] ?? 0) + 1;\n  if (heard[message] <= 6) for (const peer",
+    );
+  const lines = "nodes 3\nlatency 5ms\nset workload broadcast\nset rate 80";
+  expect(await firstViolation(lines, program)).toBeUndefined();
 });
 
 test("a token that goes round for the whole run is no message loop", async () => {

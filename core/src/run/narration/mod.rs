@@ -44,8 +44,11 @@ impl Run {
         cache.0.take_if(|narrator| narrator.from_us != from_us);
         let narrator = cache.0.get_or_insert_with(|| Narrator::new(self, from_us));
         let is_written = |time| story.binary_search_by_key(&time, |beat| beat.time).is_ok();
-        let narrated: Vec<Beat> =
+        let mut narrated: Vec<Beat> =
             narrator.beats(self).filter(|beat| !is_written(beat.time)).cloned().collect();
+        if self.ended() && !is_written(self.now_us) {
+            narrated.push(beat(self.now_us, 0, sentences::closing(self)));
+        }
         let mut ordered: Vec<(usize, Beat)> =
             story.into_iter().chain(narrated).enumerate().collect();
         ordered.order_by_key(|(index, beat)| (beat.time, *index));
@@ -82,4 +85,9 @@ impl Run {
     fn narration_table(&self) -> Table {
         Table::parse(self.world.members.narration(), self.declaration())
     }
+}
+
+fn beat(time: u64, event: u32, (text, under): sentences::Sentences) -> Beat {
+    let (question, answers, bears_out) = Default::default();
+    Beat { time, line: 0, text, under, event, question, answers, bears_out }
 }

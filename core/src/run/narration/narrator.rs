@@ -124,16 +124,7 @@ impl Narrator {
             ),
             _ => (text, under),
         };
-        let beat = Beat {
-            time,
-            line: 0,
-            text,
-            under,
-            event: event.unwrap_or(0),
-            question: String::new(),
-            answers: Vec::new(),
-            bears_out: String::new(),
-        };
+        let beat = super::beat(time, event.unwrap_or(0), (text, under));
         self.beats.push((event.map_or(self.scanned, |id| id + 1), beat));
     }
 

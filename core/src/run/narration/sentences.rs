@@ -1,10 +1,11 @@
-//! What the narration says about the start of a run, lost messages, clients and load.
+//! What the narration says about the start and the end of a run, lost messages, clients and load.
 
 use crate::declare::Declaration;
 use crate::diagram::duration_text;
-use crate::measure::{Measure, Meter};
-use crate::run::Run;
+use crate::measure::{Measure, Meter, SAMPLE_US};
+use crate::run::{Run, seconds};
 use crate::scenario::shorten;
+use crate::world::jobs::{Operations, Pictures};
 use crate::world::{Loss, Operation, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -30,6 +31,27 @@ pub(super) fn opening(run: &Run) -> Sentences {
         }
         names => (format!("{start} and several bugs."), format!("They are {}.", listed(names))),
     }
+}
+
+/// The last caption, which gives the run's result.
+pub(super) fn closing(run: &Run) -> Sentences {
+    if let Some(violation) = run.violations().last() {
+        let check = run.declaration().checks[usize::from(violation.check)].plain;
+        let text = format!("The run ends. {}.", run.failure_of(check));
+        return (text, format!("At {}: {}", seconds(violation.time_us), violation.statement));
+    }
+    let members = &run.world().members;
+    if let Some((_, (text, under))) = members.meter().and_then(|it| load(it, run.time_us())) {
+        return (format!("The run ends. {text}"), under);
+    }
+    let unanswered = members.history().iter().filter(|it| it.returned_us.is_none());
+    let under = match (unanswered.count(), members.history().len()) {
+        (_, 0) => String::new(),
+        (0, _) => "Every operation got an answer.".into(),
+        (1, 1) => "The only operation got no answer.".into(),
+        (count, all) => format!("Of the {all} operations, {count} got no answer by then."),
+    };
+    ("The run ends without a violation.".into(), under)
 }
 
 /// "n1", "n1 and n2", or "n1, n2 and n3".
@@ -115,7 +137,10 @@ pub(super) fn load(meter: &Meter, time_us: u64) -> Option<(Health, Sentences)> {
         read(Measure::P99).map(|us| format!("a p99 latency of {}", duration_text(us))),
     ];
     let facts: Vec<String> = facts.into_iter().flatten().collect();
-    let text = format!("In the last second, {load} requests began and {goodput} succeeded.");
+    // The caption stays while the load changes, so it says when it was measured.
+    let until = duration_text(time_us / SAMPLE_US * SAMPLE_US);
+    let text =
+        format!("In the second up to {until}, {load} requests began and {goodput} succeeded.");
     let under = if facts.is_empty() {
         String::new()
     } else {

@@ -95,6 +95,16 @@ fn narration_takes_over_when_the_last_action_is_removed() {
 }
 
 #[test]
+fn the_last_caption_gives_the_result() {
+    let last = |text: &str| narrated(&played(text)).pop().expect("a caption");
+    let stuck = "protocol raft\nclient c1\nat 1ms crash n1 n2\nat 2ms c1 put x 1\nend 1s";
+    assert_eq!(last(stuck), "The run ends without a violation. The only operation got no answer.");
+    let text = from_catalogue("chosen-again")
+        .replace("protocol paxos", "protocol paxos with bug own-value");
+    assert!(last(&text).contains("returned “X”, despite c2's “propose Y”"), "{}", last(&text));
+}
+
+#[test]
 fn an_action_without_effect_is_not_narrated() {
     let run =
         played("protocol raft\nend 1s\nat 1ms crash n1\nat 2ms crash n1 n2\nat 3ms restart n3");
@@ -113,7 +123,7 @@ fn a_crash_promises_nothing_about_a_disk_that_lies() {
 fn load_is_narrated_with_the_numbers_that_were_measured() {
     let text = "protocol retries\nclient c1\nset rate 100\nat 3s pause all for 4s\nend 30s";
     let run = played(text);
-    let about_load = |beat: &Beat| beat.text.starts_with("In the last second");
+    let about_load = |beat: &Beat| beat.text.starts_with("In the second up to");
     let beats: Vec<Beat> = run.story().into_iter().filter(about_load).collect();
     assert!(beats.iter().any(|beat| beat.text.ends_with(" 0 succeeded.")), "{beats:#?}");
     assert!(says(&run, "n1, n2 and n3 resume."), "{:#?}", narrated(&run));
@@ -131,7 +141,7 @@ fn load_is_narrated_with_the_numbers_that_were_measured() {
 fn narration_ends_with_a_notice_at_its_limit() {
     let text = "protocol raft\nend 60s\nwhen leader again: pause leader for 400ms";
     let story = played(&format!("{text}\nset election-timeout 100ms..200ms")).story();
-    assert_eq!(story.len(), CAPTIONS_MAX + 1);
+    assert_eq!(story.len(), CAPTIONS_MAX + 2);
     assert_eq!(story[CAPTIONS_MAX].text, "The run goes on.");
 }
 

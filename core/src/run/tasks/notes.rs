@@ -88,13 +88,18 @@ impl<'a> Task<'a> {
             let mut phrases: Vec<String> = any.iter().map(Pattern::phrase).collect();
             phrases.dedup();
             match &phrases[..] {
-                [first, second] if any.iter().all(Pattern::is_plain) => format!("needs {first} or {second}"),
+                [first, second] if any.iter().all(Pattern::is_plain) => {
+                    format!("needs {first} or {second}")
+                }
                 [only] => format!("needs {only}"),
                 _ => format!("needs {}, or a change with the same effect", phrases[0]),
             }
         });
         let refuses = changes.iter().find(|change| !self.permits(change)).map(|change| {
             match (&*change.before, &*change.after) {
+                _ if self.is_watched && self.allows.is_none() => {
+                    "is to watch the scenario as it was given".into()
+                }
                 (_, _) if change.words.starts_with("end") => "must be done in time".into(),
                 ("", after) => format!("does not allow “{after}”"),
                 (before, "") => format!("does not allow removing “{before}”"),

@@ -75,7 +75,7 @@ fn an_answer_that_breaks_a_rule_is_told_which() {
             "protocol raft with bug forget-vote",
             "does not allow “bug forget-vote”",
         ),
-        ("# solution: watch", "", "does not allow “at 500ms crash n1”"),
+        ("# solution: watch", "", "is to watch the scenario as it was given"),
     ] {
         let found = assess(notes, &format!("at 500ms crash n1; {edits}"));
         assert_eq!((found.reached, found.objection), (None, format!("This task {objection}.")));
