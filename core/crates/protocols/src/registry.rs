@@ -43,6 +43,7 @@ macro_rules! registry {
             nakamoto::Nakamoto,
             byzantine::ByzantineGenerals explored,
             pbft::Pbft,
+            handshake::SecureChannel explored,
             balancer::LoadBalancing,
             retries::Retries,
             breaker::CircuitBreaker,
