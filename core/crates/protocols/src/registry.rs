@@ -51,6 +51,7 @@ macro_rules! registry {
             chord::Chord,
             limiter::Limiter,
             cache::Caching,
+            access::AccessControl,
         }
     };
 }

@@ -13,7 +13,8 @@ use alloc::vec::Vec;
 
 /// Events, by protocol, that only a fault outside the protocol's fault model can cause. Random runs
 /// do not draw such faults.
-const BEYOND_MODEL: &[(&str, &str)] = &[("two-generals", "stay")];
+const BEYOND_MODEL: &[(&str, &str)] =
+    &[("two-generals", "stay"), ("lock", "invent"), ("lock", "unsigned")];
 
 /// Builds the [`Tally`] of one run from its events.
 #[derive(Debug)]

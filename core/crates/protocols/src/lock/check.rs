@@ -4,7 +4,7 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Message;
-use super::{Config, Held, Node, Record, Turn};
+use super::{Config, Held, Node, Record, Turn, signature};
 use crate::check::{Checker, Examined, Judgement, Violation};
 use crate::chunks::Chunked;
 use crate::common::checks::deferred::Deferred;
@@ -300,7 +300,9 @@ impl Invariants {
                     let may_refuse = has_token && storage.checks_tokens();
                     self.examined.add(Invariant::Newest.index(), may_refuse.into());
                 }
-                Effect::Send { message: Message::Stored(told), .. } => {
+                Effect::Send { message: Message::Stored(told), .. }
+                    if !signature::refuses_unsigned(told) =>
+                {
                     let names: Vec<Text> = storage.files().map(|(name, _)| name.clone()).collect();
                     self.store.told(&names, told, &mut report);
                 }

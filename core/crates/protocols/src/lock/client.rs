@@ -5,7 +5,7 @@
 use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
 use super::rules::Rule;
-use super::{Config, Node, Timer};
+use super::{Config, Node, Timer, signature};
 use crate::common::files::{self, Answer, Command, File, Write};
 use crate::fencing::{Lease, Rates, Token};
 use crate::kit::Emit;
@@ -15,6 +15,9 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 type Context<'a> = crate::process::Context<'a, Node>;
+
+/// A lying client adds this to its token.
+const INVENTED_LEAD: u64 = 100;
 
 /// A lock that the client has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -73,6 +76,8 @@ struct Open {
     settled: bool,
     held: Vec<Held>,
     read: Rc<[File]>,
+    /// The write of this attempt carries invented tokens.
+    is_lying: bool,
 }
 
 /// A client's state.
@@ -83,12 +88,14 @@ pub struct Client {
     target: NodeId,
     queue: Vec<(RequestId, Command)>,
     open: Option<Open>,
+    /// It has been told to invent the token of its next write.
+    pub(super) will_lie: bool,
 }
 
 impl Client {
     /// Speaks to `target` first.
     pub fn new(config: &Rc<Config>, target: NodeId) -> Client {
-        Client { config: config.clone(), target, queue: Vec::new(), open: None }
+        Client { config: config.clone(), target, queue: Vec::new(), open: None, will_lie: false }
     }
 
     /// The server of the lock service that it speaks to.
@@ -160,6 +167,7 @@ impl Client {
             settled: false,
             held: Vec::new(),
             read: Rc::new([]),
+            is_lying: false,
         });
         if phase == Phase::Acquiring { self.next_lock(cx) } else { self.send(cx) }
     }
@@ -398,7 +406,7 @@ impl Client {
                 if locked { self.enter(Phase::Done, cx) } else { self.next(cx) }
             }
             files::Told::Refused { id, attempt, token, .. }
-                if (*id, *attempt) == (open.id, open.attempt) =>
+                if (*id, signature::attempt_of(*attempt)) == (open.id, open.attempt) =>
             {
                 cx.event(Event::Rejected).index(token.0).emit();
                 self.start_over(cx);
@@ -419,10 +427,15 @@ impl Client {
     /// look and the write leaving can be as long as it likes.
     pub fn on_worked(&mut self, cx: &mut Context) {
         let now_us = cx.now_us();
-        let Some(open) = self.open.as_ref().filter(|open| open.phase == Phase::Working) else {
+        let Some(open) = self.open.as_mut().filter(|open| open.phase == Phase::Working) else {
             return;
         };
         let token = open.token();
+        open.is_lying = core::mem::take(&mut self.will_lie);
+        if open.is_lying {
+            cx.event(Event::Invent).index(token + INVENTED_LEAD).emit();
+            return self.enter(Phase::Writing, cx);
+        }
         let over = |held: &Held| held.lease.is_some_and(|lease| !lease.holds_at(now_us));
         if self.config.look && open.held.iter().any(over) {
             cx.event(Event::Late).index(token).emit();
@@ -551,9 +564,13 @@ impl Open {
             }
             Phase::Writing => {
                 let files = self.command.locks();
+                let (lead, attempt) = match self.is_lying {
+                    true => (INVENTED_LEAD, signature::without_signature(attempt)),
+                    false => (0, attempt),
+                };
                 let write = |(file, read): (&Text, &File)| Write {
                     file: file.clone(),
-                    token: self.token_of(file),
+                    token: Token(self.token_of(file).0 + lead),
                     from: read.edits,
                     content: read.edited(self.command.value()),
                 };

@@ -1,6 +1,6 @@
 //! What the lock service declares: parameters, states, messages, events, checks and promises.
 
-use super::{Config, Rule, Rules};
+use super::{Config, Rules, signature};
 use crate::common::files::OPERATIONS;
 use crate::kit::Field::{From, Index, Node, Term, To};
 use crate::kit::Synchrony::{Asynchronous, Synchronous};
@@ -143,6 +143,13 @@ const MESSAGES: &[MessageKind] = &{
     all
 };
 
+commands! {
+    pub enum Admin {
+        InventToken = command("invent-token", &[], "Invent a higher token",
+            "The client lies in its next write: it ignores its lease, and adds 100 to its token."),
+    }
+}
+
 events! {
     pub enum Event {
         Election = event("election", &[Node, Term],
@@ -187,6 +194,10 @@ events! {
             "Storage rejects a write because the file has changed since it was read.", ""),
         Claim = event("claim", &[Node, To], "The service registers a name for a client.",
             "Designing Data-Intensive Applications, chapter 9"),
+        Invent = event("invent", &[Node, Index],
+            "A lying client writes with a token that the service has not given it.", ""),
+        Unsigned = event("unsigned", &[Node, From, Index],
+            "Storage rejects a token that lacks the service's signature.", ""),
     }
 }
 
@@ -260,7 +271,8 @@ pub(super) const DECLARATION: Declaration = Declaration {
     events: Event::TABLE,
     parameters: Parameters::TABLE,
     operations: OPERATIONS,
-    bugs: Rule::TABLE,
+    orders: Admin::TABLE,
+    bugs: signature::BUGS,
     checks: Invariant::TABLE,
     promises: PROMISES,
     faults: FaultModel {

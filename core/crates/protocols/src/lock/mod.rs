@@ -12,6 +12,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod signature;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -223,6 +224,10 @@ impl Actor<Node> for Client {
         Client::on_request(self, id, request, cx);
     }
 
+    fn on_command(&mut self, _: u8, _: &[u64], _: &mut Context<Node>) {
+        self.will_lie = true;
+    }
+
     /// A client's epoch is the token of its latest lock.
     fn status(&self) -> NodeStatus {
         let state = if !self.relies_on().is_empty() {
@@ -288,6 +293,13 @@ impl Protocol for LockService {
         draft.put("set leases on");
         if draft.is_set("keep-alive", "on") {
             draft.put("set deadlocks detect");
+        }
+    }
+
+    fn ignores_command(node: &Node, _: u8, _: &[u64]) -> Option<&'static str> {
+        match node {
+            Node::Client(client) => client.will_lie.then_some("is already going to lie"),
+            _ => Some("is not a client"),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::declare::{Event, State};
 use super::rules::Rule;
-use super::{Config, Message, Node, Record, Timer};
+use super::{Config, Message, Node, Record, Timer, signature};
 use crate::common::files::{self, Ask, Guard, Storage, Told};
 use crate::fencing::Token;
 use crate::kit::*;
@@ -33,12 +33,25 @@ impl Actor<Node> for Storage {
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        Storage::recover(guard(config), disk, file_record, cx)
+        let mut storage = Storage::recover(guard(config), disk, file_record, cx)?;
+        storage.verifies_signatures =
+            storage.checks_tokens() && config.rules.has(signature::VERIFY_SIGNATURES);
+        Ok(storage)
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         let Message::ToStore(ask) = message else { return };
-        let outcome = self.serve(ask, Record::File, cx);
+        if let &Ask::Write { id, attempt, ref writes } = ask
+            && let Some(write) = writes.first()
+            && self.verifies_signatures
+            && signature::is_unsigned(attempt)
+        {
+            let (token, seen) = (write.token, self.highest(&write.file));
+            cx.event(Event::Unsigned).peer(from).index(token.0).emit();
+            let refusal = Told::Refused { id, attempt, token, seen };
+            return cx.send(from, Message::Stored(refusal), cx.written());
+        }
+        let outcome = self.serve(&signature::unverified(ask), Record::File, cx);
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
             let token = writes.first().map_or(0, |write| write.token.0);

@@ -16,6 +16,7 @@ pub(super) const DEFAULT_NODES: u16 = 3;
 /// Each protocol's canonical name, and its aliases.
 const ALIASES: &[(&str, &str)] = &[
     ("abd", "abd-register attiya-bar-noy-dolev atomic-register"),
+    ("access", "access-control rbac jwt access-tokens authorization"),
     ("balancer", "load-balancer load-balancing"),
     ("breaker", "circuit-breaker circuit-breakers"),
     ("broadcast", "reliable-broadcast multicast"),

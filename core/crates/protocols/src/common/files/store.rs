@@ -142,6 +142,8 @@ pub struct Outcome {
 #[derive(Clone, Debug, Hash)]
 pub struct Storage {
     guard: Guard,
+    /// Whether its node rejects a token without the lock service's signature.
+    pub(crate) verifies_signatures: bool,
     files: LiteMap<Text, Store<File>>,
     /// The last operation written for each client, and what came of it.
     sessions: LiteMap<NodeId, (u64, Rc<[File]>)>,
@@ -163,6 +165,7 @@ impl Storage {
     ) -> Storage {
         let mut storage = Storage {
             guard,
+            verifies_signatures: false,
             files: LiteMap::new(),
             sessions: LiteMap::new(),
             place: 0,

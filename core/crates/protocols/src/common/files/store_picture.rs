@@ -28,6 +28,8 @@ pub(crate) enum Checks {
 pub(crate) enum Decision {
     Accepted,
     Rejected(Token),
+    /// The token lacks the lock service's signature.
+    Unsigned(Token),
     Conflict,
 }
 
@@ -67,6 +69,7 @@ impl Store<'_> {
                 };
                 (title, token)
             }
+            Decision::Unsigned(token) => (format!("{token} is not signed: rejected"), token),
             Decision::Conflict => ("Old version: rejected".to_string(), Token::NONE),
         };
         history.point(DECISION, self.id, Chip::default(), [Chip::plain(title)]);

@@ -9,9 +9,28 @@ use crate::common::traffic::theory::mm1k_refused;
 
 /// The plot has a line for this many clients.
 const LINES_MAX: usize = 4;
+/// With more clients than this, all but the first are drawn as one crowd.
+const CLIENTS_MAX: usize = 5;
+const CROWD: &str = "crowd";
+
+/// How many clients are drawn one by one.
+pub(super) fn singles(view: &View) -> usize {
+    Some(view.clients().count()).filter(|count| *count <= CLIENTS_MAX).unwrap_or(1)
+}
+
+/// The other clients, which share the second colour.
+fn crowd(view: &View) -> Option<Part> {
+    let ids = || view.clients().skip(singles(view));
+    let most = ids().map(|id| view.config_of(id).load.per_second).max()?;
+    let member = |id| Part::node(id, Chip::held("").colour(colour(1))).small();
+    let area = Part::area(format!("{} more clients", ids().count())).named(CROWD);
+    let members = Part::grid(ids().count().isqrt() + 1).with_all(ids().map(member));
+    Some(area.subtitle(format!("up to {most}/s each")).with(members))
+}
 
 fn served(view: &View, is_limited: bool) -> Plot {
-    let accounts = view.clients().zip(&view.checker().accounts).enumerate().take(LINES_MAX);
+    let accounts = view.clients().zip(&view.checker().accounts).enumerate();
+    let accounts = accounts.take(LINES_MAX.min(singles(view)));
     let plot =
         accounts.fold(Plot::new("Served", "requests per second"), |plot, (client, (id, it))| {
             let label = format!("{} {}", view.name(id), it.served.per_second(view.now_us()));
@@ -70,7 +89,7 @@ fn backend(view: &View) -> Part {
     let frame = Part::frame("Backend").of(id).small();
     let Some(Node::Backend(own)) = view.process(id) else { return frame };
     let queue = own.pool.row("", &own.config.work, |(_, request)| {
-        Chip::settled("").colour(colour(request.client.into()))
+        Chip::settled("").colour(colour(singles(view).min(request.client.into())))
     });
     let frame = frame.subtitle(format!("up to {}/s", own.config.work.capacity()));
     if is_limited(view.config()) && view.servers().count() > 1 {
@@ -94,7 +113,7 @@ fn arrows(view: &View) -> Vec<Connector> {
     };
     let is_alone = view.servers().count() == 1;
     for gateway in view.servers() {
-        for (place, id) in view.clients().enumerate() {
+        for (place, id) in view.clients().enumerate().take(singles(view)) {
             add(id, gateway, &[Kind::Request], Chip::outlined("").colour(colour(place)), is_alone);
         }
         // A rate covers the last second, so it would outlast the gateway's closing.
@@ -104,6 +123,11 @@ fn arrows(view: &View) -> Vec<Connector> {
             add(gateway, backend, &[Kind::Forward], Chip::settled(""), is_alone);
         }
         add(gateway, counter, &[Kind::Take, Kind::Read, Kind::Renew], Chip::outlined(""), false);
+    }
+    let crowd: Vec<NodeId> = view.clients().skip(singles(view)).collect();
+    for gateway in view.servers().filter(|_| !crowd.is_empty()) {
+        let rate = rates.between(&crowd, &[gateway], &[Kind::Request.index()]);
+        arrows.push(stream(CROWD, gateway, Chip::outlined("").colour(colour(1)), rate, usual));
     }
     // Rates on the links to the counter would crowd out those that matter.
     for arrow in arrows.iter_mut().filter(|it| it.carries.iter().any(|link| link.1 == counter.0)) {
@@ -127,8 +151,9 @@ fn excess(view: &View) -> Option<Note> {
 }
 
 pub(super) fn diagram(view: &View) -> Diagram {
+    let clients = view.clients().enumerate().take(singles(view)).map(|it| client(view, it));
     let lead = Part::flow()
-        .with(Part::across().with_all(view.clients().enumerate().map(|it| client(view, it))))
+        .with(Part::across().with_all(clients).with_all(crowd(view)))
         .with(Part::across().with_all(view.servers().map(|id| gateway(view, id).small())))
         .with(Part::across().with_all(counter(view).map(Part::small)).with(backend(view)));
     let is_limited = is_limited(view.config());

@@ -4,6 +4,7 @@ use crate::kit::*;
 use crate::testing::{field, play, process, random_runs_find, verdict_on, violated, world};
 use alloc::format;
 
+mod flood;
 mod picture;
 
 fn number(run: &happens_before::run::Run, node: &str, name: &str) -> u64 {

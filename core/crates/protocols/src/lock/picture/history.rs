@@ -30,6 +30,7 @@ pub(in super::super) fn observe(
             Some(match Event::of(event)? {
                 Event::Write => Decision::Accepted,
                 Event::Fence => Decision::Rejected(Token(event.b.into())),
+                Event::Unsigned => Decision::Unsigned(Token(event.b.into())),
                 Event::Conflict => Decision::Conflict,
                 _ => return None,
             })

@@ -2,6 +2,7 @@
 
 mod explanations;
 mod figures;
+mod lies;
 mod promises;
 
 use crate::testing::{play, violated};
