@@ -20,7 +20,11 @@ enum Step {
     /// A token for this service.
     Refreshing(NodeId),
     /// This service's decision. A token that was fetched for this call is not replaced again.
-    Calling { service: NodeId, call: Call, is_fresh: bool },
+    Calling {
+        service: NodeId,
+        call: Call,
+        is_fresh: bool,
+    },
 }
 
 /// A client's state. All of it is lost in a crash.
@@ -160,7 +164,8 @@ impl UserAgent {
             }
             Request::Access(access) => {
                 let service = access.service.unwrap_or(self.home);
-                let suffices = |it: &&Token| access.is_forged || it.claims.rights.permit(&access.wanted);
+                let suffices =
+                    |it: &&Token| access.is_forged || it.claims.rights.permit(&access.wanted);
                 match self.tokens.get(&service).filter(suffices).cloned() {
                     _ if service.0 >= cx.servers() => self.finish(Answer::NoSuchService, cx),
                     _ if self.session.is_none() => self.finish(Answer::NotLoggedIn, cx),
@@ -217,9 +222,11 @@ impl UserAgent {
                 self.tokens.insert(service, token.clone());
                 self.call(open, &access, token.clone(), true, cx);
             }
-            (&Message::Reply { id, token, answer }, Step::Calling { service, call, is_fresh }, _)
-                if (id, token) == (open, call.token.claims.number) =>
-            {
+            (
+                &Message::Reply { id, token, answer },
+                Step::Calling { service, call, is_fresh },
+                _,
+            ) if (id, token) == (open, call.token.claims.number) => {
                 let is_spent = matches!(answer, Answer::Expired | Answer::Revoked);
                 if is_spent {
                     self.tokens.remove(&service);

@@ -179,7 +179,7 @@ const BY_EXPIRY: Given = &[("revocation", "expiry")];
 const SKEW: &str = "A token lives longer at a service whose clock is behind the issuer's.";
 
 pub(super) const DECLARATION: Declaration = Declaration {
-    title: "Tokens, roles and revocation",
+    title: "Access control",
     source: "The claims of RFC 7519, introspection as in RFC 7662, and roles as in Casbin",
     nodes: (2, 5),
     states: State::TABLE,

@@ -65,7 +65,8 @@ impl Checker<Node> for Invariants {
                     self.recent.decided(node, decision, kernel.now_us, found.len() > before);
                 }
                 (Effect::Write(Record::Issued(token)), _) => {
-                    self.recent.issued(token, kernel.now_us);
+                    let is_disabled = self.policy.is_disabled(&token.claims.subject);
+                    self.recent.issued(token, kernel.now_us, is_disabled);
                 }
                 _ => {}
             }
@@ -139,7 +140,14 @@ impl Invariants {
                     used.push(*period);
                 }
             }
-            Record::Decided(decision) => self.trails[node.index()].decided = decision.number,
+            Record::Decided(decision) => {
+                let trail = &mut self.trails[node.index()];
+                // After losing its disk a service repeats numbers, which the log takes for retries.
+                if decision.number <= trail.logged {
+                    found.push(missing(node, decision.number));
+                }
+                trail.decided = decision.number;
+            }
             Record::Audited(service, decision) => {
                 self.examined.note(Invariant::Logged.index());
                 let trail = &mut self.trails[service.index()];
@@ -190,14 +198,16 @@ impl Invariants {
         let (age_us, promised_us) = (now_us - ended_us, config.promised_us(claims.lifetime_us()));
         if age_us > promised_us {
             let (age, promised) = (duration_text(age_us), duration_text(promised_us));
-            let statement = format!("{access} {age} after the revocation. The limit is {promised}.");
+            let statement =
+                format!("{access} {age} after the revocation. The limit is {promised}.");
             report(Invariant::Revocation, statement);
         }
     }
 }
 
 fn missing(service: NodeId, number: u64) -> Violation {
-    let statement = format!("Decision {number} of {} is missing from the audit log.", server_name(service));
+    let statement =
+        format!("Decision {number} of {} is missing from the audit log.", server_name(service));
     Invariant::Logged.violated_at(AUTHORITY, statement)
 }
 

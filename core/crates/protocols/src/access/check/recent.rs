@@ -25,6 +25,7 @@ pub struct Use {
 pub struct Tracked {
     pub token: Token,
     pub issued_us: u64,
+    /// It is before the issue if the user's account was already revoked then.
     pub revoked_us: Option<u64>,
     /// Oldest first.
     pub uses: VecDeque<Use>,
@@ -48,20 +49,25 @@ pub struct Recent {
     pub tokens: VecDeque<Tracked>,
     /// Each service's latest decision.
     pub latest: LiteMap<NodeId, Use>,
+    /// When each user's tokens were last revoked.
+    revocations: LiteMap<Text, u64>,
 }
 
 impl Recent {
-    pub(super) fn issued(&mut self, token: &Token, issued_us: u64) {
+    pub(super) fn issued(&mut self, token: &Token, issued_us: u64, is_disabled: bool) {
         // A crash can take back a token that never left the server.
         self.tokens.retain(|it| it.token.claims.number < token.claims.number);
         if self.tokens.len() == TOKENS_MAX {
             self.tokens.pop_front();
         }
+        let revoked_us =
+            self.revocations.get(&token.claims.subject).copied().filter(|_| is_disabled);
         let (token, uses) = (token.clone(), VecDeque::new());
-        self.tokens.push_back(Tracked { token, issued_us, revoked_us: None, uses });
+        self.tokens.push_back(Tracked { token, issued_us, revoked_us, uses });
     }
 
     pub(super) fn revoked(&mut self, user: &Text, version: u64, now_us: u64) {
+        self.revocations.insert(user.clone(), now_us);
         for tracked in self.tokens.iter_mut().filter(|it| now_us < it.expiry_us()) {
             if tracked.token.claims.subject == *user && tracked.token.claims.version < version {
                 tracked.revoked_us.get_or_insert(now_us);

@@ -9,10 +9,12 @@ use alloc::format;
 
 fn lane(tracked: &Tracked) -> Lane {
     let claims = &tracked.token.claims;
-    let span = |from_us, to_us, chip: Chip| Span::new(from_us, Some(to_us), chip.colour(claims.number));
-    let valid_until_us = tracked.revoked_us.unwrap_or(tracked.expiry_us());
-    let valid = span(tracked.issued_us, valid_until_us, Chip::held(""));
-    let revoked = tracked.revoked_us.map(|it| span(it, tracked.expiry_us(), Chip::pending("")));
+    let span =
+        |from_us, to_us, chip: Chip| Span::new(from_us, Some(to_us), chip.colour(claims.number));
+    let (from_us, to_us) = (tracked.issued_us, tracked.expiry_us());
+    let revoked_us = tracked.revoked_us.map_or(to_us, |it| it.max(from_us));
+    let valid = (from_us < revoked_us).then(|| span(from_us, revoked_us, Chip::held("")));
+    let revoked = (revoked_us < to_us).then(|| span(revoked_us, to_us, Chip::pending("")));
     let point = |it: &Use| {
         let is_allowed = it.decision.answer == Answer::Ok;
         let dot = if is_allowed { Chip::settled("") } else { Chip::outlined("×") };
@@ -20,7 +22,7 @@ fn lane(tracked: &Tracked) -> Lane {
     };
     Lane::new(format!("Token {}", claims.number))
         .note(format!("{} at {}", claims.subject, server_name(claims.audience)))
-        .spans([valid].into_iter().chain(revoked))
+        .spans(valid.into_iter().chain(revoked))
         .points(tracked.uses.iter().map(point))
 }
 
@@ -28,7 +30,7 @@ fn lane(tracked: &Tracked) -> Lane {
 fn exposure(tracked: &Tracked) -> Option<(Span, String)> {
     let (from_us, to_us) = (tracked.revoked_us?, tracked.late_uses().last()?.time_us);
     let words = format!("last access {} after the revocation", duration_text(to_us - from_us));
-    Some((Span::new(from_us, Some(to_us), Chip::plain("")), words))
+    Some((Span::new(from_us, Some(to_us), Chip::plain("revoked, but allowed")), words))
 }
 
 pub(super) fn legend() -> Vec<Chip> {
@@ -48,5 +50,8 @@ pub(super) fn figure(view: &View) -> Figure {
         .with(Part::across().with_all(view.clients().map(|id| nodes::client(view, id))))
         .with(Part::across().with_all(services(view).map(|id| nodes::service(view, id))))
         .with(nodes::authority(view).small());
-    Figure::new("lifetimes", Part::column().with(system).with(Part::from(lanes).named("lanes").grow()))
+    Figure::new(
+        "lifetimes",
+        Part::column().with(system).with(Part::from(lanes).named("lanes").grow()),
+    )
 }

@@ -64,11 +64,14 @@ fn violation_note(view: &View) -> Option<Note> {
 }
 
 fn tokens(view: &View) -> Figure {
+    // Services talk to each other only when one of them is compromised.
+    let services = services(view).map(|id| nodes::service(view, id));
+    let services = Part::across().spaced_for("read wiki").with_all(services);
     let lead = Part::flow()
         .spaced_for("password, code")
         .with(nodes::authority(view))
         .with(Part::across().with_all(view.clients().map(|id| nodes::client_with_token(view, id))))
-        .with(Part::across().with_all(services(view).map(|id| nodes::service(view, id))));
+        .with(services);
     Figure::new("tokens", lead)
 }
 
@@ -82,7 +85,8 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let asks = view.config().revocation != Revocation::Expiry;
     Diagram::of(figure.notes(violation_note(view)).quiet(background).linger(1))
         .figures(FIGURES)
-        .link(view.clients(), view.servers())
+        .link(view.clients(), [AUTHORITY])
+        .link(view.clients().filter(|id| nodes::is_logged_in(view, *id)), services(view))
         .link([AUTHORITY], services(view).filter(|_| asks))
         .legend(legend)
         .whole_run()

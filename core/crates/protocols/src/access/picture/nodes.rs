@@ -28,6 +28,10 @@ fn agent<'a>(view: &'a View, id: NodeId) -> Option<&'a UserAgent> {
     }
 }
 
+pub(super) fn is_logged_in(view: &View, id: NodeId) -> bool {
+    agent(view, id).is_some_and(|it| it.session.is_some())
+}
+
 /// A client, named after whoever is logged in there.
 pub(super) fn client(view: &View, id: NodeId) -> Part {
     let Some(own) = agent(view, id) else { return Part::frame("Client").of(id) };

@@ -52,7 +52,10 @@ fn table(policy: &Policy) -> Part {
         grid = grid.lane(heading(row.0, row.1), columns().map(|it| cell(policy, row, it)));
     }
     let is_cut = all.len() > COLUMNS_MAX || policy.subjects.len() > ROWS_MAX;
-    Part::column().named("policy").with(grid).with_all(is_cut.then(|| Part::text("The policy has more rules.")))
+    Part::column()
+        .named("policy")
+        .with(grid)
+        .with_all(is_cut.then(|| Part::text("The policy has more rules.")))
 }
 
 pub(super) fn legend() -> Vec<Chip> {
@@ -60,9 +63,11 @@ pub(super) fn legend() -> Vec<Chip> {
 }
 
 pub(super) fn figure(view: &View) -> Figure {
-    let others = Part::across()
-        .with(Part::row().with_all(view.clients().map(|id| nodes::client(view, id))))
-        .with_all(services(view).map(|id| nodes::service(view, id)));
+    let clients = Part::across().with_all(view.clients().map(|id| nodes::client(view, id)));
+    let services = Part::across().with_all(services(view).map(|id| nodes::service(view, id)));
     let server = Part::frame("Auth server").of(AUTHORITY).with(table(&view.checker().policy));
-    Figure::new("roles", Part::flow().spaced_for("token for n2?").with(server).with(others))
+    Figure::new(
+        "roles",
+        Part::flow().spaced_for("write wiki").with(server).with(clients).with(services),
+    )
 }

@@ -25,8 +25,8 @@ at 3400ms heal
 end 5s
 
 at 1s say "n2 asks n1 whether the token is active, on every request." "This is introspection. A revocation would take effect almost at once." # point: n2 # run: this 53f9c85073
-when unverified say "n1 is cut off, so n2 refuses alice, who has done nothing wrong." "It fails closed. Every service now depends on one server for every request." # point: decision-n2 # run: this 53f9c0119d
-at 4s say "The network has healed, and alice can read again." "With expiry alone she would have noticed nothing, and with a list only once it was too old." # point: lanes # run: this 53f9c53f9c
+when unverified say "n1 is cut off, so n2 refuses alice, who has done nothing wrong." "It fails closed. Every service now depends on one server for every request." # point: n2 # run: this 53f9c0119d
+at 4s say "The network has healed, and alice can read again." "With expiry alone she would have noticed nothing, and with a list only once it was too old." # run: this 53f9c53f9c
 
 expect c1 result unavailable at 3s
 expect c1 result ok at 4s

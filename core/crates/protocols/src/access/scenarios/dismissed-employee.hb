@@ -23,9 +23,9 @@ at 0s c1 login alice
 at 1200ms c2 revoke alice
 end 5s
 
-at 900ms say "alice reads the payroll with a token that lasts 4 seconds." "Each dot is an access. n2 allows it without asking anybody." # point: lanes # run: this 9db332e033
+at 900ms say "alice reads the payroll with a token that lasts 4 seconds." "Each dot is an access. n2 allows it without asking anybody." # run: this 9db332e033
 at 1300ms say "alice is dismissed, and n1 revokes her account." "n2 is not told, and her token still has a valid signature." # point: n1 # run: this 9db339db33
-at 3500ms say "She is still reading the payroll." "A service that only verifies tokens cannot know what has happened since they were signed." # point: lanes # run: this 9db339db33
+at 3500ms say "She is still reading the payroll." "A service that only verifies tokens cannot know what has happened since they were signed." # run: this 9db339db33
 when disabled say "The token has expired, and n1 refuses to renew it." "The lifetime of a token is also the longest that a revocation can take." # point: c1 # run: this 9db339db33
 
 expect c1 result ok at 4s

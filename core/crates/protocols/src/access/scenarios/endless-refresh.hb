@@ -21,7 +21,7 @@ at 1200ms c2 revoke alice
 end 4500ms
 
 when revoke say "n1 revokes alice, whose token lasts only 1.5 seconds." "Her access should end when it expires." # point: n1 # run: both 1b4a61b4a6 b0935b0935
-at 4s say "n1 has renewed her token twice since then." "A short lifetime helps only if each renewal checks the account." # point: lanes # run: buggy 1b4a61b4a6
+at 4s say "n1 has renewed her token twice since then." "A short lifetime helps only if each renewal checks the account." # run: buggy 1b4a61b4a6
 when disabled say "Her token has expired, and n1 refuses to renew it." "Renewal is the moment at which a revocation takes effect." # point: c1 # run: fixed b0935b0935
 
 expect violated revoked access ends in time

@@ -26,7 +26,7 @@ end 4s
 
 when revoke say "n1 revokes alice, and puts her on its revocation list." "n2 will fetch the list at its next poll." # point: revoked # run: both 45d74c79cb 1e6841b1d5
 at 1750ms say "n1 restarts with an empty list." "Her account is still disabled, but nothing records that her token is revoked." # point: revoked # run: buggy 45d7445d74
-at 3500ms say "n2 keeps polling, and alice keeps reading." "A revocation has to be kept for as long as the token could be valid." # point: lanes # run: buggy 45d7445d74
+at 3500ms say "n2 keeps polling, and alice keeps reading." "A revocation has to be kept for as long as the token could be valid." # run: buggy 45d7445d74
 when revoked say "n1 has rebuilt the list from its disk, and n2 rejects her token." "The restart changed nothing." # point: n2 # run: fixed 1e6841e684
 
 expect violated revoked access ends in time

@@ -26,9 +26,9 @@ end 1200ms
 when change say "An administrator makes alice an editor of the wiki." "Only n1, the authorization server, keeps the policy and checks passwords." # point: n1 # run: this 99c9493902
 when login say "alice logs in with her password and a one-time code." "She gets a session, with which she can ask n1 for tokens." # point: c1 # run: this 99c9499df6
 at 365ms say "n1 has signed a token for the service n2." "It states who she is, which roles she has, and when it expires." # point: token-c1 # run: this 99c94c8b71
-when permit say "n2 verifies the signature, and lets alice read." "It never sees her password, and does not have to ask n1." # point: decision-n2 # run: this 99c94c8b71
-at 635ms say "The same token lets her write." "She can use it at n2 until it expires." # point: decision-n2 # run: this 99c949477a
-when forbid say "n3 denies her request for the payroll." "Her token for n3 proves who she is, but none of her roles allows this." # point: decision-n3 # run: this 99c9499c94
+when permit say "n2 verifies the signature, and lets alice read." "It never sees her password, and does not have to ask n1." # point: n2 # run: this 99c94c8b71
+at 635ms say "The same token lets her write." "She can use it at n2 until it expires." # point: n2 # run: this 99c949477a
+when forbid say "n3 denies her request for the payroll." "Her token for n3 proves who she is, but none of her roles allows this." # point: n3 # run: this 99c9499c94
 at 1s say "All three decisions are in the audit log." "Each service stores its decisions, and sends them to n1 in the background." # point: n1 # run: this 99c9499c94
 
 expect n2 allowed 2

@@ -23,7 +23,7 @@ at 1200ms c2 revoke alice
 end 3s
 
 when revoke say "n1 revokes alice while n2 cannot reach it." "n2 asks about every request, but gets no answer." # point: n1 # run: both 0562905629 e58b9e58b9
-at 2500ms say "n2 gives up waiting each time, and lets her read." "If a service fails open, an outage switches revocation off." # point: lanes # run: buggy 0562905629
-at 2500ms say "n2 gives up waiting each time, and refuses her." "Failing closed keeps the promise, but it would refuse every other user too." # point: lanes # run: fixed e58b9e58b9
+at 2500ms say "n2 gives up waiting each time, and lets her read." "If a service fails open, an outage switches revocation off." # run: buggy 0562905629
+at 2500ms say "n2 gives up waiting each time, and refuses her." "Failing closed keeps the promise, but it would refuse every other user too." # run: fixed e58b9e58b9
 
 expect violated revoked access ends in time

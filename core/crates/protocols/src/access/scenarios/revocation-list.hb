@@ -24,7 +24,7 @@ at 1200ms c2 revoke alice
 end 5s
 
 at 900ms say "n2 fetches the revocation list from n1 once a second." "It checks each token against its own copy, so requests do not wait for n1." # point: n2 # run: this 1b1d57eae1
-at 1900ms say "alice has been revoked, but n2's copy is older than that." "Until the next poll, her token still works." # point: lanes # run: this 1b1d51b1d5
+at 1900ms say "alice has been revoked, but n2's copy is older than that." "Until the next poll, her token still works." # run: this 1b1d51b1d5
 when revoked say "n2 has the new list, and rejects her token." "The poll interval now limits the delay, however long the token lasts." # point: n2 # run: this 1b1d51b1d5
 
 expect c1 result ok at 2s

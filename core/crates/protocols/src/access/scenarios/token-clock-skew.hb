@@ -22,8 +22,8 @@ at 0s step n2 by -800ms
 end 6s
 
 when early say "n2's clock is 800 ms behind, so it rejects a new token as not yet valid." "n1 wrote the start and the expiry by its own clock." # point: n2 # run: this c2ee3c2ee3
-when permit say "n2's clock reaches the token's start, and it accepts the token." "A leeway would have hidden the difference between the clocks." # point: lanes # run: this c2ee3c2ee3
-at 4900ms say "The token has expired at n1, but n2 still accepts it." "A slow clock delays the expiry too, and any leeway adds to that delay." # point: lanes # run: this c2ee3c2ee3
+when permit say "n2's clock reaches the token's start, and it accepts the token." "A leeway would have hidden the difference between the clocks." # run: this c2ee3c2ee3
+at 4900ms say "The token has expired at n1, but n2 still accepts it." "A slow clock delays the expiry too, and any leeway adds to that delay." # run: this c2ee3c2ee3
 
 expect c1 result "not yet valid" at 700ms
 expect c1 result ok at 4900ms

@@ -11,8 +11,8 @@ use crate::testing::{field, play, random_runs_find, verdict_on, violated};
 use alloc::format;
 use happens_before::run::Run;
 
-/// c1 is logged in as alice, who may read x, and c2 is the administrator. Nothing takes any time.
-const ALICE: &str = "protocol access\nlatency 0ms\ndisk 0ms\nclient c1\nclient c2\n\
+/// c1 is logged in as alice, who may read x, and c2 is the administrator. A message takes 1 µs.
+const ALICE: &str = "protocol access\nlatency 1us\ndisk 0ms\nclient c1\nclient c2\n\
                      at 0s c2 allow alice read x\nat 0s c1 login alice\n";
 
 /// The answers to the operations that start with this word.
@@ -59,8 +59,21 @@ fn each_decision_is_logged_once_whenever_the_servers_crash() {
         let run = play(&text);
         let count = |node, name| field(&run, node, name).parse::<u64>().expect("a number");
         assert_eq!(answers(&run, "read"), ["ok", "denied"], "{at}");
-        assert_eq!(count("n1", "audited"), count("n2", "allowed") + count("n2", "rejected"), "{at}");
+        assert_eq!(
+            count("n1", "audited"),
+            count("n2", "allowed") + count("n2", "rejected"),
+            "{at}"
+        );
         assert!(verdict_on("Audit completeness", &text).starts_with("holds"), "{at}");
+    }
+}
+
+#[test]
+fn losing_either_disk_leaves_the_audit_log_incomplete() {
+    for (node, afterwards) in [("n1", ""), ("n2", "at 4s c1 read x")] {
+        let lines =
+            format!("at 1s c1 read x\nat 2s wipe {node}\nat 3s restart {node}\n{afterwards}");
+        assert_eq!(violated(&play(&format!("{ALICE}{lines}"))), ["Audit completeness"], "{node}");
     }
 }
 

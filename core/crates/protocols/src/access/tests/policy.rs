@@ -3,13 +3,19 @@
 use super::*;
 
 /// The requests that pass, of all combinations of these users, actions and resources.
-fn passing(policy: &str, users: [&str; 2], actions: [&str; 2], resources: [&str; 2]) -> Vec<String> {
+fn passing(
+    policy: &str,
+    users: [&str; 2],
+    actions: [&str; 2],
+    resources: [&str; 2],
+) -> Vec<String> {
     let mut text = "protocol access\nclient c1\n".to_string();
     text.extend(policy.split("; ").map(|change| format!("at 0s c1 {change}\n")));
     let mut requests = Vec::new();
     for user in users {
         text += &format!("at 0s c1 login {user}\n");
-        for (resource, action) in resources.iter().flat_map(|it| actions.map(|action| (it, action))) {
+        for (resource, action) in resources.iter().flat_map(|it| actions.map(|action| (it, action)))
+        {
             text += &format!("at 0s c1 try {action} {resource}\n");
             requests.push(format!("{user} {action} {resource}"));
         }

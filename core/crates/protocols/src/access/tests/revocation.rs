@@ -6,21 +6,23 @@ use super::*;
 #[test]
 fn a_token_is_rejected_from_exactly_its_expiry_plus_the_leeway() {
     for leeway_us in [0, secs(5), secs(60)] {
+        // The token is signed 1 µs after the first read, and each later read arrives after 1 µs.
         let end_us = secs(1 + 300) + leeway_us;
-        let run = play(&format!(
-            "{ALICE}set leeway {leeway_us}us\nat 1s c1 read x\nat 2s c2 revoke alice\n\
-             at {}us c1 read x\nat {end_us}us c1 read x\nend 400s",
-            end_us - 1
-        ));
-        assert_eq!(answers(&run, "read"), ["ok", "ok", "account revoked"], "{leeway_us}");
-        assert_eq!(violated(&run), [""; 0]);
+        for (time_us, answer) in [(end_us - 1, "ok"), (end_us, "account revoked")] {
+            let run = play(&format!(
+                "{ALICE}set leeway {leeway_us}us\nat 1s c1 read x\nat 2s c2 revoke alice\n\
+                 at {time_us}us c1 read x\nend 400s"
+            ));
+            assert_eq!(answers(&run, "read"), ["ok", answer], "{leeway_us}");
+            assert_eq!(violated(&run), [""; 0]);
+        }
     }
 }
 
-/// As in golang-jwt's `verifyNotBefore`.
+/// As in golang-jwt's `verifyNotBefore`. The token reaches the service 2 µs after it is signed.
 #[test]
 fn a_token_is_accepted_from_exactly_its_start_minus_the_leeway() {
-    for (skew_us, answer) in [(secs(5), "ok"), (secs(5) + 1, "not yet valid")] {
+    for (skew_us, answer) in [(secs(5) + 2, "ok"), (secs(5) + 3, "not yet valid")] {
         let lines = format!("set leeway 5s\nat 0s step n2 by -{skew_us}us\nat 1s c1 read x");
         assert_eq!(answers(&play(&format!("{ALICE}{lines}")), "read"), [answer]);
     }
@@ -49,7 +51,8 @@ fn a_revocation_takes_150_s_on_average_or_14_5_s_with_a_list() {
     let by_expiry: f64 = ages_ms().map(|age_ms| delay_s("expiry", age_ms, 300_000, 5_000)).sum();
     assert_eq!(by_expiry / 30.0, 150.0);
     let moments_ms = (301_500..330_000).step_by(3_000);
-    let delays = moments_ms.flat_map(|at_ms| ages_ms().map(move |it| delay_s("list", it, at_ms, 500)));
+    let delays =
+        moments_ms.flat_map(|at_ms| ages_ms().map(move |it| delay_s("list", it, at_ms, 500)));
     let by_list = delays.sum::<f64>() / 300.0;
     assert!((by_list - 14.5).abs() < 0.05, "{by_list}");
     assert_eq!(delay_s("introspection", 5_000, 300_000, 1), 0.0);

@@ -94,7 +94,11 @@ fn allowances(view: &View, id: NodeId) -> Vec<Part> {
         let strip = Part::strip().small().named(name).title(title).subtitle(subtitle);
         Some(strip.with_all((0..quota.burst).map(place)))
     };
-    view.clients().enumerate().take(ALLOWANCES_MAX.min(load::singles(view) + 1)).filter_map(part).collect()
+    view.clients()
+        .enumerate()
+        .take(ALLOWANCES_MAX.min(load::singles(view) + 1))
+        .filter_map(part)
+        .collect()
 }
 
 fn gateway(view: &View, id: NodeId) -> Part {

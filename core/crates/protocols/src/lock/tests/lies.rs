@@ -16,7 +16,8 @@ fn storage_rejects_an_invented_token_if_tokens_are_signed() {
 
 #[test]
 fn an_accepted_lie_locks_out_the_honest_holders() {
-    let text = catalogue("invented-token").replace("end 2500ms", "at 2s c2 edit file three\nend 3s");
+    let text =
+        catalogue("invented-token").replace("end 2500ms", "at 2s c2 edit file three\nend 3s");
     let events = told(&play(&text), &["write", "fence"]);
     assert_eq!(events.iter().rfind(|it| it.starts_with("write")).expect("a write"), "write c1 133");
     assert!(events.iter().any(|it| it == "fence c2 35"), "{events:?}");
