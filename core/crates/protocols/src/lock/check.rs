@@ -279,6 +279,23 @@ impl Invariants {
         }
     }
 
+    /// An invented token is higher than any other, so the write is judged by its client's real one.
+    fn stale_lie(&self, record: &files::Record) -> Option<Found> {
+        let files::Record::Written(id, writes) = record else { return None };
+        writes.iter().find_map(|write| {
+            let granted = self.grants.get(&write.file)?.highest();
+            let real = Token(write.token.0.checked_sub(signature::INVENTED_LEAD)?);
+            (real < granted && granted < write.token).then(|| {
+                Found::Older(format!(
+                    "Storage accepts the invented token {} from {}, whose token {real} is older \
+                     than token {granted}.",
+                    write.token,
+                    self.name(id.client)
+                ))
+            })
+        })
+    }
+
     fn check_store(
         &mut self,
         node: NodeId,
@@ -289,7 +306,10 @@ impl Invariants {
         let mut report = |what| found.push(violation(what, node));
         for effect in fresh {
             match effect {
-                Effect::Write(Record::File(record)) => self.store.written(record, &mut report),
+                Effect::Write(Record::File(record)) => {
+                    self.store.written(record, &mut report);
+                    self.stale_lie(record).into_iter().for_each(&mut report);
+                }
                 Effect::Mark(mark) => {
                     let is_write = mark.event == Event::Write.index();
                     let has_token = mark.index > 0;

@@ -5,6 +5,7 @@
 use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
 use super::rules::Rule;
+use super::signature::INVENTED_LEAD;
 use super::{Config, Node, Timer, signature};
 use crate::common::files::{self, Answer, Command, File, Write};
 use crate::fencing::{Lease, Rates, Token};
@@ -15,9 +16,6 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 type Context<'a> = crate::process::Context<'a, Node>;
-
-/// A lying client adds this to its token.
-const INVENTED_LEAD: u64 = 100;
 
 /// A lock that the client has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

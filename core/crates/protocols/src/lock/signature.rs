@@ -8,6 +8,8 @@ use super::rules::Rule;
 use crate::common::files::{Ask, Told};
 use crate::kit::{Bug, bug};
 
+/// A lying client adds this to its token.
+pub(super) const INVENTED_LEAD: u64 = 100;
 const UNSIGNED: u64 = 1 << 63;
 
 /// The rule that storage verifies signatures. The released enum [`Rule`] cannot gain a variant.

@@ -89,6 +89,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
+    /// The length of the audit log.
     fn committed(&self) -> u64 {
         self.examined.count(Invariant::Logged.index())
     }

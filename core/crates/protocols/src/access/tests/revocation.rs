@@ -1,6 +1,9 @@
 //! When a token stops working.
 
+use super::super::declare::Revocation;
 use super::*;
+use crate::common::testing::promises::{seeds, try_promises};
+use happens_before::explore::{System, Trial};
 
 /// As in golang-jwt's `verifyExpiresAt`. The revocation keeps the client from renewing the token.
 #[test]
@@ -89,4 +92,16 @@ fn an_answer_that_was_held_up_does_not_count() {
          at 1s c1 read x\nat 1005ms pause n2 for 2s\nat 1100ms c2 revoke alice"
     ));
     assert_eq!(answers(&run, "read"), ["unavailable"]);
+}
+
+/// The declaration can only promise this for a synchronous system, but it needs nothing but clocks.
+#[test]
+fn the_promise_holds_with_any_message_delays() {
+    for revocation in Revocation::TABLE {
+        let lines = &format!("timing asynchronous\nset revocation {revocation}");
+        let trial =
+            Trial { protocol: "access", lines, bugs: &[], system: System::Calm, nodes: (2, 4) };
+        let tried = try_promises(&trial, seeds());
+        assert!(tried.names().is_empty() && tried.answered > 1_000, "{revocation}");
+    }
 }

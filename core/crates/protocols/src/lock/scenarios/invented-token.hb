@@ -31,5 +31,6 @@ when answer of c1 say "Storage has accepted token 133, and c2's edit is lost." "
 when unsigned say "Storage rejects token 133, because the service has not signed it." "A client can copy a signed token, but cannot make a new one." # point: highest-token # run: fixed f3d98f3d98
 
 expect s1 token 133
+expect violated stale lock holders cannot write
 expect violated no update is lost
 expect violated linearizable
