@@ -8,15 +8,15 @@ use core::fmt;
 
 message_kinds! {
     pub enum Kind {
-        Hello = message("hello", Symbol::Ask, "the caller's nonce"),
-        Challenge = message("challenge", Symbol::Carry, "both nonces"),
-        Confirm = message("confirm", Symbol::Grant, "the responder's nonce"),
-        Offer = message("offer", Symbol::Ask, "the caller's key share"),
-        Reply = message("reply", Symbol::Carry, "the responder's key share and proof"),
-        Finish = message("finish", Symbol::Grant, "the caller's proof"),
-        Record = message("record", Symbol::Request, "a record"),
-        Invite = message("invite", Symbol::Pulse, "a request to call"),
-        Leak = message("leak", Symbol::Refuse, "a leaked private key"),
+        Hello = message("hello", Symbol::Ask, "hello"),
+        Challenge = message("challenge", Symbol::Carry, "challenge"),
+        Confirm = message("confirm", Symbol::Grant, "confirmation"),
+        Offer = message("offer", Symbol::Ask, "offer"),
+        Reply = message("reply", Symbol::Carry, "signed reply"),
+        Finish = message("finish", Symbol::Grant, "finish"),
+        Record = message("record", Symbol::Request, "record"),
+        Invite = message("invite", Symbol::Pulse, "invitation"),
+        Leak = message("leak", Symbol::Refuse, "leaked key"),
     }
 }
 

@@ -40,6 +40,9 @@ pub(super) fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
             draft.put(format!("at {}us tell {party} leak-key", rng.between(1, end_us)));
         }
     }
+    if rng.percent(2) {
+        draft.put(format!("at {}us timeout n3", end_us - 10 * latency_us));
+    }
     let weighted: Vec<&str> = COMMANDS
         .into_iter()
         .flat_map(|(command, weight)| (0..weight).map(move |_| command))

@@ -45,9 +45,10 @@ impl Flood {
                 let message = Message { to, body };
                 let has_room = self.sent.len() < MESSAGES_MAX;
                 if has_room && knowledge.can_build(body) && self.sent.insert(message) {
-                    // The second copy of a record is its replay.
-                    let copies = if matches!(body, Body::Record(_)) { 2 } else { 1 };
-                    messages.extend(core::iter::repeat_n(message, copies));
+                    // The second copy of a party's record is its replay.
+                    let is_recorded =
+                        matches!(body, Body::Record(it) if knowledge.has_recorded(it));
+                    messages.extend(core::iter::repeat_n(message, 1 + usize::from(is_recorded)));
                 }
             }
         }

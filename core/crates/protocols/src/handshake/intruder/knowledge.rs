@@ -151,6 +151,10 @@ impl Knowledge {
         self.certificates.iter().copied()
     }
 
+    pub fn has_recorded(&self, record: Record) -> bool {
+        self.records.contains(&record)
+    }
+
     pub fn records(&self) -> impl DoubleEndedIterator<Item = Record> {
         self.records.iter().copied()
     }

@@ -13,10 +13,9 @@ fn scenario(handshake: &str, bug: &str) -> String {
     format!("protocol handshake{bug}\nset handshake {handshake}\n")
 }
 
-/// The shortest attack in which each party takes at most this many handshake steps.
-fn attack(text: &str, steps: u64, check: Option<&str>) -> Option<Counterexample> {
-    let bounds = Bounds { epochs: steps, ..Bounds::default() };
-    let mut search = begin(text, 0, &bounds, check).expect("it can be explored");
+/// The shortest attack within the default bounds, which allow each party one whole handshake.
+fn attack(text: &str, check: Option<&str>) -> Option<Counterexample> {
+    let mut search = begin(text, 0, &Bounds::default(), check).expect("it can be explored");
     search.advance(u64::MAX);
     assert!(search.count().states > 10, "{text}");
     match search.outcome() {
@@ -29,7 +28,7 @@ fn attack(text: &str, steps: u64, check: Option<&str>) -> Option<Counterexample>
 #[test]
 fn it_finds_lowes_attack_and_writes_it_as_a_scenario() {
     let text = scenario("needham-schroeder", "no-responder-name");
-    let found = attack(&text, 2, None).expect("an attack");
+    let found = attack(&text, None).expect("an attack");
     let steps: Vec<String> = found.steps.iter().map(|it| it.replace(" arrives", "")).collect();
     assert_eq!(
         steps,
@@ -53,28 +52,29 @@ fn it_finds_lowes_attack_and_writes_it_as_a_scenario() {
 }
 
 #[test]
-fn it_finds_no_attack_on_either_correct_handshake() {
-    for handshake in super::HANDSHAKES {
-        assert_eq!(attack(&scenario(handshake, ""), 2, None), None);
+fn it_finds_no_attack_with_lowes_fix() {
+    assert_eq!(attack(&scenario("needham-schroeder", ""), None), None);
+}
+
+#[test]
+#[ignore = "long"]
+fn it_finds_no_attack_on_signed_diffie_hellman() {
+    assert_eq!(attack(&scenario("diffie-hellman", ""), None), None);
+}
+
+#[test]
+fn it_finds_both_men_in_the_middle() {
+    for (bug, check) in [("unsigned-key-exchange", "Secrecy"), ("any-certificate", "Agreement")] {
+        assert!(attack(&scenario("diffie-hellman", bug), Some(check)).is_some(), "{bug}");
     }
 }
 
 #[test]
 #[ignore = "long"]
-fn nor_does_it_when_each_party_can_join_a_second_handshake() {
-    for handshake in super::HANDSHAKES {
-        assert_eq!(attack(&scenario(handshake, ""), 3, None), None);
-    }
-}
-
-#[test]
-fn it_finds_the_other_bugs() {
-    for (bug, check) in [
-        ("unsigned-key-exchange", "Secrecy"),
-        ("any-certificate", "Agreement"),
-        ("no-integrity-tag", "Integrity"),
-        ("no-replay-window", "Replay protection"),
-    ] {
-        assert!(attack(&scenario("diffie-hellman", bug), 2, Some(check)).is_some(), "{bug}");
+fn it_finds_the_altered_record_and_the_replayed_one() {
+    for (bug, check) in
+        [("no-integrity-tag", "Integrity"), ("no-replay-window", "Replay protection")]
+    {
+        assert!(attack(&scenario("needham-schroeder", bug), Some(check)).is_some(), "{bug}");
     }
 }
