@@ -1,7 +1,7 @@
 //! Secrecy, agreement, integrity, replay protection and forward secrecy.
 //!
-//! As in Lowe's paper, nothing is promised to a party that chooses to talk to the intruder. Nor is
-//! anything promised about a session that is established after one side's private key has leaked.
+//! Nothing is promised to a party that chooses to talk to the intruder, and nothing is promised
+//! about a session that is established after one side's private key has leaked.
 
 use super::declare::Invariant;
 use super::intruder::Knowledge;
@@ -32,7 +32,7 @@ pub struct Invariants {
     performed: BTreeSet<(NodeId, Transcript)>,
     /// The protected sessions that are still secret, filed under both of their values.
     secret: BTreeMap<Fresh, Transcript>,
-    /// For each receiver and record, how many copies the sender has sent that were not accepted yet.
+    /// For each receiver and record, how many of the sender's own copies are not accepted yet.
     in_transit: BTreeMap<(NodeId, Record), u64>,
     examined: Examined,
     pub(super) exchanges: Unhashed<Exchanges>,
@@ -162,11 +162,11 @@ impl Invariants {
         match self.in_transit.get_mut(&(node, record)) {
             None => {
                 let statement =
-                    format!("{me} has accepted “{content}”, which {sender} never sent to {me}.");
+                    format!("{me} has accepted a “{content}” that is not from {sender}.");
                 found.push(Invariant::Integrity.violated_at(node, statement));
             }
             Some(0) => {
-                let statement = format!("{me} has accepted {sender}'s record “{content}” twice.");
+                let statement = format!("{me} has accepted {sender}'s “{content}” twice.");
                 found.push(Invariant::NoReplay.violated_at(node, statement));
             }
             Some(copies) => *copies -= 1,

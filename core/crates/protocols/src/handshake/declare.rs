@@ -155,7 +155,8 @@ commands! {
             "Alice starts a session with Bob, and then sends her password for him."),
         CallMallory = command("call-mallory", &[], "Call Mallory",
             "A party starts a session with Mallory, who is a legitimate user too."),
-        Pay = command("pay", &[], "Send a payment of 10", "A party sends its peer a payment of 10."),
+        Pay = command("pay", &[], "Send a payment of 10",
+            "A party sends its peer a payment of 10."),
         PayNumbered = command("pay-numbered", &[CommandArgument::Number], "",
             "The same with this counter, which tests the peer's replay window."),
         LeakKey = command("leak-key", &[], "Leak the private key",
@@ -163,7 +164,7 @@ commands! {
         Forward = command("forward", &[], "Pass the message on",
             "Mallory sends the latest message, unchanged, to the party that did not send it."),
         ReEncrypt = command("re-encrypt", &[], "Re-encrypt it and pass it on",
-            "Mallory opens the latest message, and encrypts it for the party that did not send it."),
+            "Mallory opens the latest message, and encrypts it again for the other party."),
         SwapShare = command("swap-share", &[], "Swap in my key share and pass it on",
             "Mallory puts her own key share into the latest message. She signs with a leaked key \
              if she has the right one, and otherwise with her own and a home-made certificate."),

@@ -10,8 +10,8 @@ use crate::handshake::{ALICE, BOB, MALLORY, other};
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 
-/// Every message that a party replies to gives the intruder a new value. These bounds make the flood
-/// end in an ordinary run, where all messages arrive. A search with `--terms 4` stays within them.
+/// Every reply gives the intruder a new value. These bounds make the flood end in an ordinary run,
+/// where all messages arrive. A search with `--terms 4` stays within them.
 const VALUES_PER_PARTY_MAX: u64 = 4;
 const RECORDS_MAX: usize = 32;
 const MESSAGES_MAX: usize = 4_000;
@@ -121,7 +121,7 @@ fn replies(
 }
 
 /// A party answers only a welcome, and treats all other records alike. So these two stand for all
-/// that the intruder could write, and a payment in its own name is left out because it is no attack.
+/// that the intruder could write. A payment in its own name is no attack, and is left out.
 fn made_up_records(
     transcript: Option<Transcript>,
     sender: NodeId,

@@ -153,8 +153,8 @@ impl Actor<Node> for Party {
         }
     }
 
-    /// The epoch counts handshake steps, so that `explore --terms` bounds them. A party takes one step
-    /// to join a handshake, and one to complete it.
+    /// The epoch counts handshake steps, so that `explore --terms` bounds them. A party takes one
+    /// step to join a handshake, and one to complete it.
     fn status(&self) -> NodeStatus {
         State::Party.in_epoch(self.used + self.completed)
     }

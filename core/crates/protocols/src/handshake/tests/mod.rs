@@ -93,7 +93,8 @@ fn each_way_to_replace_a_signed_share_meets_its_own_defence() {
     assert_eq!(verdict("forward"), "accepted");
 
     let text = call(
-        "set intruder holds\nset handshake-tries 1\nat 50ms tell n3 swap-share\nat 99ms tell n3 forward",
+        "set intruder holds\nset handshake-tries 1\n\
+         at 50ms tell n3 swap-share\nat 99ms tell n3 forward",
     );
     assert_eq!(field(&play(&text), "n1", "peer"), "none", "Bob has signed another share");
 }
@@ -159,8 +160,8 @@ fn a_caller_abandons_the_call_during_a_long_partition() {
 fn a_restart_leads_to_a_new_key_and_old_messages_stay_useless() {
     for handshake in HANDSHAKES {
         let mut lines = format!(
-            "set handshake {handshake}\nat 500ms tell n1 pay\nat 1s crash n2\nat 1100ms restart n2\n\
-             at 2s tell n1 pay\nat 3s tell n1 pay\n"
+            "set handshake {handshake}\nat 500ms tell n1 pay\nat 1s crash n2\n\
+             at 1100ms restart n2\nat 2s tell n1 pay\nat 3s tell n1 pay\n"
         );
         // Mallory replays the first handshake, the password and the first payment.
         for number in 1..=6 {
