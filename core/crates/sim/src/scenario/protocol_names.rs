@@ -16,6 +16,7 @@ pub(super) const DEFAULT_NODES: u16 = 3;
 /// Each protocol's canonical name, and its aliases.
 const ALIASES: &[(&str, &str)] = &[
     ("abd", "abd-register attiya-bar-noy-dolev atomic-register"),
+    ("access", "access-control rbac jwt access-tokens authorization"),
     ("balancer", "load-balancer load-balancing"),
     ("breaker", "circuit-breaker circuit-breakers"),
     ("broadcast", "reliable-broadcast multicast"),
@@ -31,6 +32,7 @@ const ALIASES: &[(&str, &str)] = &[
     ("detector", "failure-detector failure-detectors failure-detection heartbeat heartbeats"),
     ("dynamo", "leaderless-replication quorum-replication"),
     ("gossip", "epidemic gossip-protocol"),
+    ("handshake", "secure-channels key-exchange diffie-hellman"),
     ("kafka", "apache-kafka"),
     ("limiter", "rate-limiter rate-limiting rate-limit rate-limits token-bucket"),
     ("lock", "lock-service distributed-lock locks lease leases fencing fencing-tokens"),
@@ -97,6 +99,7 @@ const MODES: &[Mode] = &[
     mode("clocks", "clock", "hlc", "hybrid-logical-clocks hlc"),
     mode("commit", "variant", "three-phase", "three-phase-commit 3pc 3-phase-commit"),
     mode("detector", "detector", "phi", "phi-accrual"),
+    mode("handshake", "handshake", "needham-schroeder", "needham-schroeder"),
     mode("mutex", "algorithm", "ricart-agrawala", "ricart-agrawala"),
     mode("outbox", "publish", "outbox", "transactional-outbox"),
     mode("outbox", "publish", "change-capture", "change-data-capture cdc"),
@@ -123,6 +126,7 @@ const RELATED: &[(&str, &str)] = &[
     ("autoscaling autoscaler deployment", "balancer"),
     ("bulkhead", "breaker"),
     ("swim", "detector"),
+    ("tls ssl wireguard", "handshake"),
     ("etcd consul", "raft"),
     ("cassandra riak dynamodb quorum quorums", "dynamo"),
     ("spanner", "commit-wait"),
