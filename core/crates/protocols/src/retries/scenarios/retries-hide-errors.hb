@@ -24,7 +24,7 @@ end 9s
 
 at 1s say "The servers answer one request in twenty with an error." "c1 makes only one attempt at each request, so its users see every error." # point: results # run: this 2946d7d16b
 at 4s say "c1 now makes up to three attempts, with short random pauses." "An attempt that fails is very likely to succeed the next time." # run: this 2946d2946d
-at 8s say "No request has failed since c1 began to retry." "The cost is about 5% more load. Retries are cheap as long as failures are rare." # point: results # run: this 2946d2946d
+at 8s say "No request has failed since c1 began to retry." "The cost is a few retries a second, or about 5% more load on average. Retries are cheap as long as failures are rare." # point: results # run: this 2946d2946d
 
 expect overall-errors = 12 at 4s
 expect overall-errors = 12
