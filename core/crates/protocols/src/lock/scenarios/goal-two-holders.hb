@@ -25,6 +25,7 @@ at 250ms say "c1 and then c2 will edit the file under a 600 ms lease." "Storage 
 end 4s
 
 goal "Give both clients a valid lease at the same time, each by its own clock." violated one holder at a time
+# start: 420ms
 # hint: A pause is not enough. A paused client's clock keeps running, so its lease expires by that clock too.
 # hint: Suspending a machine stops its clock as well. You can do that from [c1's menu](menu c1), under Process, once [c1 has the lock](at 400ms).
 # hint: c1 must still be suspended when c2 gets the lock. Suspend it again as soon as it wakes up.
@@ -35,6 +36,7 @@ goal "Give both clients a valid lease at the same time, each by its own clock." 
 # allows: crash, kill, restart, pause, suspend, resume, partition, cut, heal, clog, drop, hold, deliver, delay, request
 # explanation: One clock fell behind another. Leases assume that clocks keep pace.
 goal "Make one client overwrite the other's edit." violated no update is lost
+# start: 420ms
 # hint: c1 has to read the file before c2 writes it, and write it afterwards.
 # hint: As soon as [c1 has the lock](at 420ms), pause it from [its menu](menu c1). Resume it when c2 has finished.
 # solution: at 420ms pause c1; at 1400ms resume c1
