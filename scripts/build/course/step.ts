@@ -39,6 +39,8 @@ interface Line {
 const isScenario = ({ tokens: [first] }: Block): boolean =>
   first?.type === "fence" && /^happens-before\b/.test(first.info);
 
+const endOf = (scenario: string): string | undefined => /^\s*end\s+(\S+)/m.exec(scenario)?.[1];
+
 /** A step's blocks, in the order in which they are written. */
 export interface StepParts {
   readonly title: string;
@@ -86,7 +88,7 @@ export function stepOf(parts: StepParts, context: StepContext): Step {
     kept.unshift(`scenario ${JSON.stringify(title)}`);
   const text = `${kept.join("\n").trim()}\n`;
   const numbers = tasksIn(text).map((task) => task.line);
-  const end = /^\s*end\s+(\S+)/m.exec(text)?.[1];
+  const end = endOf(text);
   return {
     title,
     passages: parts.passages.map((block) => passageOf(block, end, context)),
@@ -115,6 +117,7 @@ function checkTasks(
   { source, isChallenge }: StepContext,
 ): void {
   const goals = notesIn(written);
+  const end = endOf(written);
   for (const [place, { goal, line, notes }] of goals.entries()) {
     const report = (problem: string, at = line): void =>
       source.report(originOf(at), `the task "${goal}" ${problem}`);
@@ -130,6 +133,13 @@ function checkTasks(
     if (isChallenge && all("hint").length < CHALLENGE_HINTS)
       report(`needs at least ${CHALLENGE_HINTS} hints, because it is part of a challenge.`);
     if (goals.findIndex((other) => other.goal === goal) < place) report("is in this step twice.");
+    for (const start of all("start")) {
+      const startUs = timeOf(start.text);
+      if (startUs === undefined)
+        report(`starts at "${start.text}", which is not a time such as 250ms or 1.5s.`, start.line);
+      else if (startUs >= (timeOf(end ?? "") ?? Infinity))
+        report(`starts at ${start.text}, but the run ends at ${end}.`, start.line);
+    }
     for (const hint of all("hint"))
       for (const { target } of hintParts(hint.text))
         if (target !== undefined && controlOf(target) === undefined)

@@ -114,13 +114,17 @@ export class Goals implements GoalTemplates {
     return this.#list?.list(goals) ?? nothing;
   }
 
-  /** Returns to the scenario as it was set. Undo brings the reader's run back. */
+  /** Returns to the scenario as it was set, where the current task starts. Undo brings the reader's
+   * run back. */
   startOver(): void {
     const { run, edits, panel, toast } = this.#deps;
     const { isEdited, exercise } = this;
     run.clock?.pause();
     run.session?.seek(0);
+    const goal = panel.guide?.currentGoal ?? this.firstOpen;
+    const startUs = exercise?.tasks.find((task) => task.goal === goal)?.startUs;
     if (exercise) edits.replace(exercise.text);
+    if (startUs !== undefined) this.#deps.playback.seek(startUs);
     panel.uncoverPicture();
     toast.show(texts.startedOver, isEdited);
   }

@@ -46,6 +46,12 @@ test("the engine gets a task's rules and explanations back, but not its answers"
   );
 });
 
+test("a task can name the time at which it starts, which the reader's scenario does not show", () => {
+  const text = 'goal "A" after 1 crash\n# start: 0.25s\ngoal "B" after 2 crash';
+  expect(tasksIn(text).map(({ startUs }) => startUs)).toEqual([250_000, undefined]);
+  expect(text.split("\n").filter(isTaskNote)).toEqual(["# start: 0.25s"]);
+});
+
 test("a solution replaces settings, adds actions and removes lines by whole words", () => {
   const text =
     "nodes 3\nset r 1\nset n1 r 2\nloss 1%\nclient c1\nclient c10\nat 1s heal\nat 1s5 x\n";

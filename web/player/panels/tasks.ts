@@ -1,6 +1,8 @@
 // Reads the notes under a scenario's goals, and applies a solution. The format is in docs/lessons.md;
 // `happens-before test` reads it by the same rules.
 
+import { timeOf } from "./hints.js";
+
 export interface Task {
   /** The words of the `goal` line. */
   readonly goal: string;
@@ -11,6 +13,8 @@ export interface Task {
   readonly solution: string;
   /** The code of a solution that replaces the nodes' program. Only the course's tasks have it. */
   readonly program?: string;
+  /** Where the unedited run should stand when the reader begins the task, in virtual µs. */
+  readonly startUs?: number;
   /** What is shown once the task is done, unless a rule has another for the run. May be empty. */
   readonly explanation: string;
   /** The notes that only the engine reads, such as `requires: crash` or `explanation if bug: …`. */
@@ -31,7 +35,7 @@ export const WATCH = "watch";
 
 const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"(.*)$/;
 const NOTE =
-  /(?:#|\/\/)\s*(hint|solution|also|wrong|was|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
+  /(?:#|\/\/)\s*(hint|start|solution|also|wrong|was|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
 const RULE = /^(?:requires|forbids|allows|at most |explanation if )/;
 const COMMENT_OR_BLANK = /^\s*(?:#|\/\/|$)/;
 
@@ -55,9 +59,11 @@ export function tasksIn(source: string): Task[] {
   return notesIn(source).map(({ goal, line, notes }) => {
     const all = (wanted: string): string[] =>
       notes.filter(({ kind }) => kind === wanted).map(({ text }) => text);
+    const startUs = timeOf(all("start").at(-1) ?? "");
     return {
       goal,
       line,
+      ...(startUs === undefined ? {} : { startUs }),
       hints: all("hint"),
       solution: all("solution").at(-1) ?? "",
       explanation: all("explanation").at(-1) ?? "",

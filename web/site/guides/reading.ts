@@ -94,6 +94,8 @@ export class Reading {
     const { stop } = this;
     const { goals, time, view } = this.#lab;
     if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return "";
+    if (time > 0 && time === stop.task.startUs && !goals.isEdited)
+      return texts.pausedForTask(clockText(time));
     if (this.#rewoundUs === time) {
       if (time > 0) return texts.rewoundTo(clockText(time));
       return goals.isEdited ? texts.rewoundWithChanges : texts.rewound;
@@ -193,12 +195,19 @@ export class Reading {
     if (task.solution === WATCH && isOpen) {
       // Without rules of its own, it counts only in the unchanged run.
       if (task.rules.length === 0) this.#setAside();
+      if (task.startUs !== undefined && !lab.goals.isEdited) this.#pauseAt(task.startUs);
       return;
     }
     if (task.solution === WATCH) return;
     if (!lab.goals.isEdited) this.#restore();
     if (!isOpen || this.hasProgram) return;
-    const startUs = startOf(task, this.#step.text, lab.scenario);
+    this.#pauseAt(
+      lab.goals.isEdited ? startOf(task, this.#step.text, lab.scenario) : (task.startUs ?? 0),
+    );
+  }
+
+  #pauseAt(startUs: number): void {
+    const lab = this.#lab;
     const hasMoved = lab.time !== startUs;
     lab.pause();
     lab.seek(startUs);

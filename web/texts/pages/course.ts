@@ -48,6 +48,8 @@ export const readAll = (label: string, place: number, all: number) =>
 export const showMoment = (time: string) => `Show the run at ${time}`;
 export const rewound = "The run is back at its start, so that you can act in time.";
 export const rewoundWithChanges = "The run is back at its start, and still has your changes.";
+export const pausedForTask = (time: string) =>
+  `The run is paused at ${time}, where this task begins.`;
 export const rewoundTo = (time: string) => `The run is back at ${time}, where you last acted.`;
 export const endedWithoutGoal = "This run has ended without reaching the goal.";
 export const endedUnchanged = "The run has ended. Play it again, and change it on the way.";
