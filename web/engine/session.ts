@@ -260,9 +260,13 @@ export class Session {
     this.moved();
   }
 
-  /** Where a hand scrubs to: just before a whole millisecond, as a line would stand there. */
+  /** Seeks to just before a whole millisecond, so that an action there is written in whole ms. The
+   * run's end is the exception, because a run that stops short of it has not ended. */
   scrub(timeUs: number): void {
-    this.seek(timeUs < 1000 ? 0 : Math.round(timeUs / 1000) * 1000 - 1);
+    const end = this.read((engine) => engine.end()) ?? Infinity;
+    const wholeUs = Math.round(timeUs / 1000) * 1000;
+    if (Math.max(timeUs, wholeUs) >= end) this.seek(end);
+    else this.seek(timeUs < 1000 ? 0 : wholeUs - 1);
   }
 
   /** Starts over from the text after the engine failed. */

@@ -40,6 +40,8 @@ export interface GoalTemplates {
   readonly latest: { readonly goal: string } | undefined;
   /** Whether the run differs from the exercise's. */
   readonly isEdited: boolean;
+  /** For each goal, how many hints are shown. */
+  readonly revealed: Map<string, number>;
   /** The goals with a heading, or nothing if there are none. */
   section(): unknown;
   /** These goals, or else all. */

@@ -47,7 +47,11 @@ export class Controls {
     this.#deps = deps;
   }
 
-  template(): TemplateResult {
+  /** Lists `declared` in its order. `fixedRow` shows one that cannot change during a run. */
+  template(
+    declared: readonly Parameter[],
+    fixedRow: (parameter: Parameter) => TemplateResult,
+  ): TemplateResult {
     const { session, view } = this.#deps.run;
     const parameters = session?.read((engine) => engine.live_parameters()) ?? [];
     const nodes = view?.description.nodes ?? [];
@@ -57,6 +61,14 @@ export class Controls {
       this.#node = nodes[place - 1] ?? "";
       this.#deps.shell.requestUpdate();
     };
+    const movable = new Map(parameters.map((it) => [it.parameter.name, it]));
+    const others = parameters.filter(
+      (it) => !declared.some(({ name }) => name === it.parameter.name),
+    );
+    const rowOf = (parameter: Parameter): TemplateResult => {
+      const known = movable.get(parameter.name);
+      return known ? this.#control(known) : fixedRow(parameter);
+    };
     const chosen = nodes.indexOf(this.#node) + 1;
     return html`<div class="controls">
       <div class="controls-head">
@@ -64,9 +76,9 @@ export class Controls {
         ${choiceField(texts.applyChangesTo, chosen, [texts.allNodes, ...nodes], choose)}
       </div>
       ${repeat(
-        parameters,
-        ({ parameter }) => `${this.#node} ${parameter.name}`,
-        (parameter) => this.#control(parameter),
+        [...declared, ...others.map(({ parameter }) => parameter)],
+        ({ name }) => `${this.#node} ${name}`,
+        rowOf,
       )}
     </div>`;
   }

@@ -12,14 +12,15 @@ import { whenFetched } from "../lazy.js";
 import { ownExercise } from "./own-exercise.js";
 import type { TaskList, TaskListDeps } from "./task-list.js";
 import { exerciseSource, givenSolutionIn, tasksIn, WATCH, withSolution } from "./tasks.js";
+import type { Task } from "./tasks.js";
 
 export class Goals implements GoalTemplates {
-  states: readonly TaskState[] = [];
   latest: { readonly goal: string } | undefined;
   /** For each goal, how many hints are shown. The solution counts as the last. */
   readonly revealed = new Map<string, number>();
 
   readonly #deps: TaskListDeps;
+  #states: readonly TaskState[] = [];
   #list: TaskList | undefined;
   #isListAskedFor = false;
   /** The scenario as it was opened. */
@@ -39,10 +40,24 @@ export class Goals implements GoalTemplates {
     this.#own = undefined;
     this.#compared = undefined;
     this.#isListAskedFor = false;
-    this.states = [];
+    this.#states = [];
     this.latest = undefined;
     this.revealed.clear();
     this.#extended.clear();
+  }
+
+  /** Any change is against the rules of a task that takes only watching. While the reader works on
+   * another task, saying so would read as a refusal of their answer to that one. */
+  get states(): readonly TaskState[] {
+    const { guide } = this.#deps.panel;
+    const current = guide?.foot ? guide.currentGoal : this.firstOpen;
+    return this.#states.map((state) =>
+      state.objection !== "" &&
+      state.goal !== current &&
+      this.#taskOf(state.goal)?.solution === WATCH
+        ? { ...state, objection: "" }
+        : state,
+    );
   }
 
   get exercise(): Exercise | undefined {
@@ -54,7 +69,7 @@ export class Goals implements GoalTemplates {
     if (view.goals.length > 0 && this.#own?.text !== view.text)
       this.#own = { text: view.text, exercise: ownExercise(this.#original, view) };
     const before = this.states;
-    this.states = this.#assess(view, before);
+    this.#states = this.#assess(view, before);
     if (this.states.length === 0) return [];
     this.#fetchList();
     const news = this.states.flatMap(({ goal, reached, objection, explanation }) => {
@@ -88,14 +103,14 @@ export class Goals implements GoalTemplates {
 
   /** The first goal that has never been reached. */
   get firstOpen(): string | undefined {
-    return this.states.find(({ goal }) => !this.isDone(goal))?.goal;
+    return this.#states.find(({ goal }) => !this.isDone(goal))?.goal;
   }
 
   /** Whether the reader still has to work out a task: it is open, it takes more than watching, and
    * they have not asked for all of its hints. */
   get hasUnaidedTask(): boolean {
     return this.states.some(({ goal }) => {
-      const task = this.exercise?.tasks.find((known) => known.goal === goal);
+      const task = this.#taskOf(goal);
       const isAided = (this.revealed.get(goal) ?? 0) >= Math.max(1, task?.hints.length ?? 0);
       return !this.isDone(goal) && task?.solution !== WATCH && !isAided;
     });
@@ -122,11 +137,15 @@ export class Goals implements GoalTemplates {
     run.clock?.pause();
     run.session?.seek(0);
     const goal = panel.guide?.currentGoal ?? this.firstOpen;
-    const startUs = exercise?.tasks.find((task) => task.goal === goal)?.startUs;
+    const startUs = this.#taskOf(goal)?.startUs;
     if (exercise) edits.replace(exercise.text);
-    if (startUs !== undefined) this.#deps.playback.seek(startUs);
+    if (startUs !== undefined) run.session?.scrub(startUs);
     panel.uncoverPicture();
     toast.show(texts.startedOver, isEdited);
+  }
+
+  #taskOf(goal: string | undefined): Task | undefined {
+    return this.exercise?.tasks.find((task) => task.goal === goal);
   }
 
   /** The scenario with the notes that the engine judges by. */
@@ -150,7 +169,7 @@ export class Goals implements GoalTemplates {
       const explanation =
         (reached === undefined ? undefined : verdict?.explanation) ||
         before.find((state) => state.goal === goal)?.explanation ||
-        (this.exercise?.tasks.find((task) => task.goal === goal)?.explanation ?? "");
+        (this.#taskOf(goal)?.explanation ?? "");
       return { goal, reached, objection: verdict?.objection ?? "", explanation };
     });
   }

@@ -80,7 +80,9 @@ export function currentGoal({ guide }: SidePanel, goals: Goals): string | undefi
 
 /** The goal that has just been reached, with its explanation, and the one that is next. */
 function goalsAtHand(panel: SidePanel, goals: Goals): unknown {
-  const shown = [goals.latest?.goal, currentGoal(panel, goals)].flatMap((goal) => goal ?? []);
+  // A guide with cards shows a reached goal in one of those.
+  const latest = panel.guide?.card ? undefined : goals.latest?.goal;
+  const shown = [latest, currentGoal(panel, goals)].flatMap((goal) => goal ?? []);
   if (shown.length === 0) return undefined;
   return html`<div class="card-body" tabindex="0">${goals.list(shown)}</div>`;
 }

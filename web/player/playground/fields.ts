@@ -11,7 +11,7 @@ export function row(
   setting: string,
   name: unknown,
   control: TemplateResult,
-  about = "",
+  about: string | TemplateResult = "",
 ): TemplateResult {
   return html`<div class="setting" data-setting=${setting}>
     <span class="setting-name">${name}</span>

@@ -10,6 +10,7 @@ import type { Declaration } from "../../engine/interface.js";
 import { historyTemplate } from "../dialogs/clients.js";
 import { commandAction, isClient } from "./operations.js";
 import { addLine } from "./setting-lines.js";
+import { suggestedWord } from "./suggested-value.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Actions } from "../input/actions.js";
@@ -79,17 +80,24 @@ export class RequestForm {
     const leader = this.#deps.run.view?.actions.find(({ action }) => action.endsWith(" leader"));
     const wanted = [this.#node, leader?.resolved ?? "", ...senders];
     this.#node = wanted.find((name) => senders.includes(name)) ?? "";
-    this.#words = request?.arguments.map((kind, place) => this.#suggest(kind, place)) ?? [];
+    // A value depends on the key before it.
+    this.#words = [];
+    for (const [place, kind] of request?.arguments.entries() ?? [])
+      this.#words.push(this.#suggest(kind, place));
     this.#problem = "";
   }
 
-  /** A first value for an argument: the scenario's own keys, and a value that is easy to spot. */
+  /** A first value for an argument: the scenario's own keys, and a value that is easy to spot and of
+   * the kind that the key holds. */
   #suggest(kind: string, place: number): string {
     const text = this.#deps.run.view?.text ?? "";
     if (kind === "Node") return this.#servers.find((name) => name !== this.#node) ?? this.#node;
     if (kind === "Nodes") return this.#servers.join(" ");
     if (kind === "Number") return "1";
     if (kind === "Value") {
+      const key = this.#words[this.#request?.arguments.indexOf("Key") ?? -1];
+      const word = key === undefined ? undefined : suggestedWord(text, this.#requests, key);
+      if (word !== undefined) return word;
       const sent = text.match(/^\s*at \S+ c\d+ /gm)?.length ?? 0;
       const earlier = this.#request?.arguments.slice(0, place).filter((it) => it === kind) ?? [];
       return String(VALUE_STEP * (1 + sent + earlier.length));

@@ -47,6 +47,8 @@ export class Settings {
   readonly #deps: SettingsDeps;
   /** The scenario when the settings were opened. */
   readonly #original: string;
+  /** In a scenario with tasks, the bugs that were on then. They are listed first. */
+  readonly #plantedBugs: readonly string[];
   /** What the last change did, or why it was refused. */
   #status = "";
   #isRefused = false;
@@ -62,6 +64,8 @@ export class Settings {
   constructor(deps: SettingsDeps, subject = "") {
     this.#deps = deps;
     this.#original = deps.run.session?.text ?? "";
+    const { view } = deps.run;
+    this.#plantedBugs = view?.goals.length ? view.description.bugs : [];
     this.#controls = new Controls(deps);
     if (subject !== "") this.show(subject);
   }
@@ -83,14 +87,20 @@ export class Settings {
     if (view === undefined || declaration === undefined) return html`<p>${texts.nothingToSet}</p>`;
     if (this.#wanted !== "") queueMicrotask(() => this.#point());
     this.#isFromNow &&= view.description.has_live_parameters;
-    const controls = html`${section(texts.clusterAndNetwork, this.#general(view, declaration))}
-    ${section(texts.parameters, this.#parameters(view, declaration))}
-    ${section(
-      texts.bugs,
-      declaration.bugs.map((bug) => this.#bug(bug, view.description.bugs.includes(bug.name))),
-    )}`;
+    const planted = declaration.bugs.filter(({ name }) => this.#plantedBugs.includes(name));
+    const otherBugs = declaration.bugs.filter((bug) => !planted.includes(bug));
+    const switches = (bugs: Declaration["bugs"]): TemplateResult[] =>
+      bugs.map((bug) => this.#bug(bug, view.description.bugs.includes(bug.name)));
+    const general = section(texts.clusterAndNetwork, this.#general(view, declaration));
+    const parameters = section(texts.parameters, this.#parameters(view, declaration));
+    const controls = [
+      section(texts.bugsOfThisScenario, switches(planted)),
+      // A task is more often about the protocol than about the network.
+      ...(view.goals.length > 0 ? [parameters, general] : [general, parameters]),
+      section(planted.length > 0 ? texts.otherBugs : texts.bugs, switches(otherBugs)),
+    ];
     const help = this.#isFromNow ? "" : texts.settingsHelp;
-    return html`${this.#shortcuts(declaration)}${keyed(this.#undos, controls)}
+    return html`${this.#shortcuts(otherBugs.length, planted.length > 0)}${keyed(this.#undos, controls)}
       <div class="settings-foot">
         ${this.#isFromNow ? html`<div class="settings-readings">${this.#controls.readings()}</div>` : nothing}
         <p role="status" class=${this.#isRefused ? "refused" : ""}>${this.#status || help}</p>
@@ -116,7 +126,14 @@ export class Settings {
     else target.closest("section")?.scrollIntoView();
   }
 
-  #parameters({ text, description }: View, { parameters }: Declaration): TemplateResult[] {
+  /** Those that the scenario sets come first. They are taken from the scenario as it was when the
+   * settings were opened, so that no row moves while it is being edited. */
+  #parameters({ text, description }: View, declaration: Declaration): TemplateResult[] {
+    const lines = this.#original.matchAll(/^[^#"\n]*\bset (?:[a-z]\d+ )?(\S+)/gm);
+    const named = new Set([...lines].map(([, name]) => name));
+    const parameters = declaration.parameters.toSorted(
+      (a, b) => Number(named.has(b.name)) - Number(named.has(a.name)),
+    );
     const fields = (some: readonly Parameter[]): TemplateResult[] =>
       some.map((parameter) => this.#parameter(text, parameter));
     if (!description.has_live_parameters) return fields(parameters);
@@ -133,29 +150,22 @@ export class Settings {
       ${option(texts.forTheWholeRun, false)}${option(texts.fromNowOn, true)}
     </div>`;
     if (!this.#isFromNow) return [choice, ...fields(parameters)];
-    const movable = this.#deps.run.session?.read((engine) => engine.live_parameters()) ?? [];
-    const fixed = parameters.filter(
-      ({ name }) => !movable.some((it) => it.parameter.name === name),
-    );
-    const note = html`<p class="fixed-note">${texts.onlyForTheWholeRun}</p>`;
-    return [
-      choice,
-      this.#controls.template(),
-      ...(fixed.length > 0 ? [note] : []),
-      ...fields(fixed),
-    ];
+    const note = html`<strong>${texts.onlyForTheWholeRun}</strong>`;
+    return [choice, this.#controls.template(parameters, (it) => this.#parameter(text, it, note))];
   }
 
   /** The list of parameters can be long, and the bugs come after it. */
-  #shortcuts({ bugs }: Declaration): TemplateResult | typeof nothing {
-    if (bugs.length === 0) return nothing;
+  #shortcuts(bugs: number, areOthers: boolean): TemplateResult | typeof nothing {
+    if (bugs === 0) return nothing;
     const jump = (): void => {
-      const first = this.#deps.shell.root.querySelector<HTMLElement>(".settings .bug input");
+      const first = this.#deps.shell.root.querySelector<HTMLElement>(
+        ".settings section:last-of-type .bug input",
+      );
       first?.focus({ preventScroll: true });
       first?.closest("section")?.scrollIntoView();
     };
     return html`<button class="plain link to-bugs" @click=${jump}>
-      ${texts.goToBugs(bugs.length)}
+      ${areOthers ? texts.otherBugs : texts.goToBugs(bugs)}
     </button>`;
   }
 
@@ -210,7 +220,7 @@ export class Settings {
     ];
   }
 
-  #parameter(text: string, parameter: Parameter): TemplateResult {
+  #parameter(text: string, parameter: Parameter, note?: TemplateResult): TemplateResult {
     const { name, unit, range, about } = parameter;
     const value = readParameter(text, parameter);
     const set = (to: Range): void => {
@@ -223,7 +233,8 @@ export class Settings {
     else if (typeof unit === "object")
       control = choiceField(name, value[0], unit.Choice, setNumber);
     else control = durationFields(name, value, range, unit === "DurationRange", set);
-    return row(`set ${name}`, html`<span class="mono">${name}</span>`, control, about);
+    const label = html`<span class="mono">${name}</span>`;
+    return row(`set ${name}`, label, control, note ? html`${about} ${note}` : about);
   }
 
   #bug({ name, about, source }: Declaration["bugs"][number], isOn: boolean): TemplateResult {

@@ -10,6 +10,7 @@ import type { Menus } from "../dialogs/menus.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
 import type { Views } from "../views.js";
+import { captionPlace } from "./caption-place.js";
 import { figureChoice } from "./figures.js";
 import type { FigureDeps } from "./figures.js";
 import type { StageState } from "./stage-state.js";
@@ -99,24 +100,31 @@ function tipOf(deps: CaptionDeps, state: StageState): string | TemplateResult {
 }
 
 function storyTemplate(deps: CaptionDeps): TemplateResult | typeof nothing {
-  const beats = deps.run.view?.beats;
-  if (beats === undefined || beats.total === 0) return nothing;
+  const { view, session } = deps.run;
+  // An edit that came in a link shows only in the captions that it has hidden.
+  const lines = view?.text.split("\n") ?? [];
+  const hasHidden = view?.lines.some(
+    ({ state }, k) => state === "skipped" && /\bsay "/.test(lines[k] ?? ""),
+  );
+  const place = view && captionPlace(view, Boolean(session?.canUndo || hasHidden));
+  if (place === undefined) return nothing;
+  const { position, total, hasNext } = place;
+  const label =
+    total === undefined ? texts.captionNumber(position) : texts.countOf(position, total);
   return html`<div class="story" role="group" aria-label=${texts.story}>
     <button
       class="icon-button tiny"
       aria-label=${texts.previousCaption}
-      ?disabled=${beats.position < 1}
+      ?disabled=${position < 1}
       @click=${() => deps.playback.stepCaption(-1)}
     >
       ${icons.left}
     </button>
-    <span
-      >${beats.position === 0 ? texts.beforeTheCaptions : texts.countOf(beats.position, beats.total)}</span
-    >
+    <span>${position === 0 ? texts.beforeTheCaptions : label}</span>
     <button
       class="icon-button tiny"
       aria-label=${texts.nextCaption}
-      ?disabled=${beats.position >= beats.total && !deps.run.session?.narrator.hasQueue}
+      ?disabled=${!hasNext && !session?.narrator.hasQueue}
       @click=${() => deps.playback.stepCaption(1)}
     >
       ${icons.right}

@@ -14,6 +14,9 @@ import { LiveStage } from "./live-stage.js";
 import { nodeLabels } from "./stage.js";
 import { Timeline } from "../timeline/timeline.js";
 
+/** A press this near the end of the timeline is meant for the end. */
+const END_REACH_PX = 4;
+
 /** The attribute of a player in projector mode. */
 export const PROJECTOR = "data-talk";
 
@@ -176,8 +179,10 @@ export class Surface {
     const box = this.#line.getBoundingClientRect();
     const x = event.clientX - box.left;
     const flag = pressed ? this.timeline.flagAt(x, event.clientY - box.top) : undefined;
+    const { spanUs } = this.timeline;
+    const isAtEnd = this.timeline.timeAt(x + END_REACH_PX) >= spanUs;
     if (flag) session.seek(flag.time);
-    else session.scrub(this.timeline.timeAt(x));
+    else session.scrub(isAtEnd ? spanUs : this.timeline.timeAt(x));
   }
 
   #find<E extends Element>(selector: string, kind: abstract new () => E): E {

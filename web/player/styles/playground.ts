@@ -205,10 +205,6 @@ export const playgroundStyles = css`
     background: var(--hb-ink);
     color: var(--hb-bg);
   }
-  .fixed-note {
-    margin-top: 6px;
-    font-weight: 600;
-  }
   .more-settings summary {
     padding: 4px 0;
     color: var(--hb-ink-2);

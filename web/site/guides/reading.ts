@@ -10,7 +10,7 @@ import type { Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
 import { codeOf } from "../course/saved-code.js";
 import { Glide } from "./glide.js";
-import { momentOf, passageAt, startOf, stopsOf } from "./sequence.js";
+import { givenStartOf, isTimed, momentOf, passageAt, startOf, stopsOf } from "./sequence.js";
 import type { Stop } from "./sequence.js";
 
 export class Reading {
@@ -31,7 +31,11 @@ export class Reading {
   /** Where the run was rewound to for the current task, until it moves on from there. */
   #rewoundUs: number | undefined;
   readonly #skipped = new Set<Stop>();
-  #seen: { readonly timeUs: number; readonly latest: unknown } | undefined;
+  #seen:
+    { readonly timeUs: number; readonly latest: unknown; readonly scenario: string } | undefined;
+  /** When the reader changed the paused run, until it moves on from there. */
+  #actedUs: number | undefined;
+  #wereSettingsShown = false;
 
   constructor(lab: HappensBefore, lesson: Lesson, step: Step, moved: () => void) {
     this.#lab = lab;
@@ -52,6 +56,15 @@ export class Reading {
     if (lab.goals.isEdited && !this.hasProgram && open >= 0) this.place = open;
     else if (momentOf(this.stop) !== undefined && !lab.goals.isEdited)
       this.place = passageAt(this.stops, this.place, lab.time);
+    const { stop } = this;
+    // A step without passages opens at its task.
+    if (
+      stop?.kind === "task" &&
+      !lab.goals.isEdited &&
+      lab.time === 0 &&
+      givenStartOf(stop.task) > 0
+    )
+      this.#prepare(stop.task);
     this.#remember();
   }
 
@@ -89,20 +102,38 @@ export class Reading {
     return this.#aside !== undefined;
   }
 
+  /** The reader has just changed the paused run, and has yet to see what comes of it. */
+  get awaitsPlay(): boolean {
+    const { goals, time, clock, view } = this.#lab;
+    return this.#actedUs === time && goals.isEdited && !clock?.playing && !view?.ended;
+  }
+
+  /** The current task, if the reader's run has ended without reaching its goal. */
+  get missedTask(): Task | undefined {
+    const { stop } = this;
+    const { goals, view } = this.#lab;
+    if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return undefined;
+    return view?.ended && goals.isEdited && !this.#isObjected ? stop.task : undefined;
+  }
+
+  get #isObjected(): boolean {
+    return this.#lab.goals.states.some((it) => it.goal === this.goal && it.objection !== "");
+  }
+
   /** What the reader should know about the run at the current task. */
   get notice(): string {
-    const { stop } = this;
+    const { stop, missedTask } = this;
     const { goals, time, view } = this.#lab;
     if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return "";
-    if (time > 0 && time === stop.task.startUs && !goals.isEdited)
-      return texts.pausedForTask(clockText(time));
+    if (missedTask) return isTimed(missedTask) ? texts.endedMindTheMoment : texts.endedWithoutGoal;
+    if (this.awaitsPlay && !this.#isObjected) return texts.pausedAfterChange;
+    if (time > 0 && time === givenStartOf(stop.task) && !goals.isEdited)
+      return texts.pausedForTask(clockText(time + 1));
     if (this.#rewoundUs === time) {
       if (time > 0) return texts.rewoundTo(clockText(time));
       return goals.isEdited ? texts.rewoundWithChanges : texts.rewound;
     }
-    const isObjected = goals.states.some((it) => it.goal === stop.task.goal && it.objection !== "");
-    if (!view?.ended || isObjected) return "";
-    return goals.isEdited ? texts.endedWithoutGoal : texts.endedUnchanged;
+    return view?.ended && !goals.isEdited ? texts.endedUnchanged : "";
   }
 
   /** Makes a stop the current one, and brings the run to where it belongs. */
@@ -159,6 +190,11 @@ export class Reading {
     if (lab.view === undefined || seen === undefined) return;
     const { latest, isEdited } = lab.goals;
     this.#remember();
+    const isChanged = lab.scenario !== seen.scenario && !this.hasProgram;
+    const actedUs = latest !== seen.latest ? undefined : isChanged ? lab.time : this.#actedUs;
+    if (actedUs !== this.#actedUs) lab.requestUpdate();
+    this.#actedUs = actedUs;
+    this.#followSettings();
     if (isEdited && latest !== undefined && latest !== seen.latest) {
       const place = this.stops.findIndex(
         (it) => it.kind === "task" && it.task.goal === latest.goal,
@@ -168,6 +204,21 @@ export class Reading {
     const isMoved = lab.time !== seen.timeUs && !this.#glide.isMoving;
     if (isMoved && !isEdited && momentOf(this.stop) !== undefined)
       this.#moveTo(passageAt(this.stops, this.place, lab.time));
+  }
+
+  /** A reader who opens the settings after finishing a task is about to work on the next open one. */
+  #followSettings(): void {
+    const { root, goals } = this.#lab;
+    const areShown = root.querySelector("#pane-settings:not([hidden])") !== null;
+    const areOpened = areShown && !this.#wereSettingsShown;
+    this.#wereSettingsShown = areShown;
+    const { stop } = this;
+    if (!areOpened || stop?.kind !== "task" || this.isOpen(stop)) return;
+    // They may be doing a task from an earlier visit again.
+    const isReached = goals.states.some((it) => it.goal === this.goal && it.reached !== undefined);
+    const open = this.#firstOpenTask;
+    if ((isReached || stop.task.solution === WATCH) && this.isOpen(this.stops[open]))
+      this.#moveTo(open);
   }
 
   /** The first task that is not done, or else the last one; -1 if the step has none. */
@@ -195,14 +246,14 @@ export class Reading {
     if (task.solution === WATCH && isOpen) {
       // Without rules of its own, it counts only in the unchanged run.
       if (task.rules.length === 0) this.#setAside();
-      if (task.startUs !== undefined && !lab.goals.isEdited) this.#pauseAt(task.startUs);
+      if (task.startUs !== undefined && !lab.goals.isEdited) this.#pauseAt(givenStartOf(task));
       return;
     }
     if (task.solution === WATCH) return;
     if (!lab.goals.isEdited) this.#restore();
     if (!isOpen || this.hasProgram) return;
     this.#pauseAt(
-      lab.goals.isEdited ? startOf(task, this.#step.text, lab.scenario) : (task.startUs ?? 0),
+      lab.goals.isEdited ? startOf(task, this.#step.text, lab.scenario) : givenStartOf(task),
     );
   }
 
@@ -211,7 +262,8 @@ export class Reading {
     const hasMoved = lab.time !== startUs;
     lab.pause();
     lab.seek(startUs);
-    if (hasMoved) this.#rewoundUs = startUs;
+    // A task's own start has a notice of its own.
+    if (hasMoved && (startUs === 0 || lab.goals.isEdited)) this.#rewoundUs = startUs;
   }
 
   /** Puts the original run on stage, at its start. Returns false if it already is on stage. */
@@ -243,11 +295,16 @@ export class Reading {
     if (place === this.place) return;
     this.place = place;
     this.#rewoundUs = undefined;
+    this.#actedUs = undefined;
     this.#lab.requestUpdate();
     this.#moved();
   }
 
   #remember(): void {
-    this.#seen = { timeUs: this.#lab.time, latest: this.#lab.goals.latest };
+    this.#seen = {
+      timeUs: this.#lab.time,
+      latest: this.#lab.goals.latest,
+      scenario: this.#lab.scenario,
+    };
   }
 }

@@ -52,7 +52,16 @@ function actionsIn(lines: readonly string[]): { timeUs: number; action: string }
   });
 }
 
-/** Where a run should stand for the reader to begin a task. That is the start, unless the task's
+/** Whether the task's solution acts at some moment, rather than only changing settings. */
+export const isTimed = ({ solution }: Task): boolean =>
+  actionsIn(solutionLines(solution)).length > 0;
+
+/** Where the unedited run should stand for the reader to begin a task. Like the timeline, it stops
+ * 1 µs early, so that an action is written at the task's very time. */
+export const givenStartOf = ({ startUs = 0 }: Task): number =>
+  startUs < 1000 ? 0 : Math.round(startUs / 1000) * 1000 - 1;
+
+/** Where an edited run should stand for the reader to begin a task. That is the start, unless the task's
  * solution begins with actions that the reader has already taken: then it goes on from those. */
 export function startOf({ solution }: Task, original: string, scenario: string): number {
   const known = new Set(original.split("\n"));

@@ -30,6 +30,7 @@ export const copyAReport = "Copy a bug report";
 export const fromTheStart = "Replay from the start";
 export const playFromHere = "Play from here";
 export const story = "Captions";
+export const captionNumber = (position: number) => `Caption ${position}`;
 export const beforeTheCaptions = "Start";
 export const previousCaption = "Previous caption";
 export const nextCaption = "Next caption";

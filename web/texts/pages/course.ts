@@ -52,6 +52,12 @@ export const pausedForTask = (time: string) =>
   `The run is paused at ${time}, where this task begins.`;
 export const rewoundTo = (time: string) => `The run is back at ${time}, where you last acted.`;
 export const endedWithoutGoal = "This run has ended without reaching the goal.";
+export const endedMindTheMoment =
+  "This run has ended without reaching the goal. The moment of an action may matter, so try acting earlier or later.";
+export const getAHint = "Get a hint";
+export const getNextHint = "Get the next hint";
+export const pausedAfterChange = "The run is paused. Nothing more happens until you play it.";
+export const seeWhatHappens = "See what happens";
 export const endedUnchanged = "The run has ended. Play it again, and change it on the way.";
 export const runDiffers = "You have changed the run, so this passage may not match the picture.";
 export const showOriginalRun = "Show the original";

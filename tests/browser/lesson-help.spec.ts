@@ -1,0 +1,159 @@
+// How a lesson helps a reader who is working on a task.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test, type Page } from "@playwright/test";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { chooseFromMore, openPage, type Player } from "./player.js";
+
+const player = (page: Page) => page.locator("happens-before");
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const time = (page: Page) => player(page).evaluate((element: Player) => element.time);
+const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
+const seek = (page: Page, timeUs: number) =>
+  player(page).evaluate((element: Player, to) => void (element.time = to), timeUs);
+const apply = (page: Page, action: string) =>
+  player(page).evaluate((element: Player, it) => element.apply(it), action);
+const chooseTask = (page: Page, place: number) => page.locator(".task-text").nth(place).click();
+
+const CHALLENGE = `# Two crashes
+
+Crash two servers.
+
+## The crashes
+
+\`\`\`happens-before
+protocol raft with bug forget-vote
+nodes 3
+set heartbeat 40ms
+end 1s
+goal "Crash two servers." after 2 crash
+# start: 300ms
+# hint: Click a server.
+# hint: Click another.
+# solution: at 300ms crash n1; at 400ms crash n2
+# wrong: at 300ms crash n1
+# explanation: They are down.
+\`\`\`
+`;
+
+function courseOf(challenge: string) {
+  const folder = mkdtempSync(join(tmpdir(), "course-"));
+  mkdirSync(join(folder, "1-crashes"));
+  writeFileSync(join(folder, "1-crashes/README.md"), "# Crashes\n\nServers crash.\n");
+  writeFileSync(join(folder, "1-crashes/99-crash-challenge.md"), challenge);
+  try {
+    return compileCourse(folder).course;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function openChallenge(page: Page) {
+  const body = `export default ${JSON.stringify(courseOf(CHALLENGE))}`;
+  await page.route(/course-content.*\.js$/, (route) =>
+    route.fulfill({ contentType: "text/javascript", body }),
+  );
+  await openPage(page, "./#course/crash-challenge");
+}
+
+test("a task starts at its own time, leads to Play, and helps after a miss", async ({ page }) => {
+  await openChallenge(page);
+  const notice = page.locator(".run-notice");
+  await expect(notice).toHaveText("The run is paused at 0.300 s, where this task begins.");
+  await apply(page, "crash n1");
+  expect(await scenario(page)).toContain("at 300ms crash n1");
+  expect(await scenario(page)).not.toContain("# start");
+  await button(page, "See what happens").click();
+  await button(page, "Pause the run").click();
+  await seek(page, 1_000_000);
+  await expect(notice).toContainText("The moment of an action may matter");
+  await button(page, "Get a hint").click();
+  await button(page, "Get the next hint").click();
+  await expect(page.getByText("Click another.")).toBeInViewport();
+  await notice.getByRole("button", { name: "Start over" }).click();
+  await expect.poll(() => time(page)).toBe(299_999);
+  await expect(notice).toContainText("where this task begins");
+});
+
+test("the settings begin with the scenario's own bugs and parameters", async ({ page }) => {
+  await openChallenge(page);
+  await page.getByRole("tab", { name: "Settings" }).click();
+  const rows = page.locator(".settings .setting");
+  await expect(rows.nth(0)).toHaveAttribute("data-setting", "bug forget-vote");
+  await expect(rows.nth(1)).toHaveAttribute("data-setting", "set heartbeat");
+});
+
+test("a parameter that is fixed during a run is in view under From now on", async ({ page }) => {
+  await openPage(page, "./#course/consistent-hashing/1");
+  await chooseTask(page, 0);
+  await button(page, "Change parameters").click();
+  const row = page.locator('[data-setting="set placement"]');
+  await expect(row.getByRole("combobox")).toBeInViewport({ ratio: 1 });
+  await expect(row).toContainText("A change applies to the whole run.");
+});
+
+test("the arrows step through the narration of an edited run", async ({ page }) => {
+  await openPage(page, "./#course/paxos");
+  await seek(page, 0);
+  await apply(page, "crash n1");
+  const place = page.locator(".story span");
+  await expect(place).toHaveText(/^Caption \d$/);
+  const first = Number((await place.innerText()).split(" ")[1]);
+  await button(page, "Next caption").click();
+  await expect(place).toHaveText(`Caption ${first + 1}`);
+  await button(page, "Previous caption").click();
+  await expect(place).toHaveText(`Caption ${first}`);
+});
+
+test("a click on the end of the timeline extends a run that needs it", async ({ page }) => {
+  await openPage(page, "./#course/pbft/4");
+  await chooseTask(page, 0);
+  await seek(page, 599_999);
+  await apply(page, "crash n2");
+  const timeline = page.locator(".timeline");
+  const { width = 0, height = 0 } = (await timeline.boundingBox()) ?? {};
+  await timeline.click({ position: { x: width - 11, y: height - 15 } });
+  await expect(page.locator(".task.done")).toBeVisible({ timeout: 60_000 });
+});
+
+for (const from of ["passage", "finished task"])
+  test(`the settings pin the open task when opened from a ${from}`, async ({ page }) => {
+    await openPage(page, "./#course/paxos/2");
+    await seek(page, 60_000_000);
+    await expect(page.locator(".task.done")).toHaveCount(1);
+    if (from === "finished task") await chooseTask(page, 0);
+    await page.getByRole("tab", { name: "Settings" }).click();
+    const pinned = page.getByRole("region", { name: "Current task" });
+    await expect(pinned.locator(".task-text")).toHaveText([/not done yet/]);
+  });
+
+test("a task for watching objects to a change only while it is the current one", async ({
+  page,
+}) => {
+  await openPage(page, "./#course/crdts/3");
+  await chooseTask(page, 1);
+  await seek(page, 473_999);
+  await apply(page, "heal");
+  await seek(page, 60_000_000);
+  await expect(page.locator(".run-notice")).toContainText("without reaching the goal");
+  await expect(page.locator(".objection")).toHaveCount(0);
+  await button(page, "Start over").first().click();
+  await chooseTask(page, 0);
+  await seek(page, 473_999);
+  await apply(page, "heal");
+  await seek(page, 60_000_000);
+  await expect(page.locator(".objection")).toContainText("is to watch the scenario");
+});
+
+test("the request form suggests a value of the kind that the key holds", async ({ page }) => {
+  await openPage(page, "./#course/snapshot-isolation");
+  await chooseFromMore(page, "Operations");
+  await page.getByRole("menuitem", { name: /^Write…/ }).click();
+  await expect(page.locator(".would")).toHaveText("c1 write bob on");
+});
+
+test("a task's start must be a time before the run's end", () => {
+  expect(() => courseOf(CHALLENGE.replace("start: 300ms", "start: soon"))).toThrow("not a time");
+  expect(() => courseOf(CHALLENGE.replace("start: 300ms", "start: 1s"))).toThrow("ends at 1s");
+});
