@@ -42,6 +42,8 @@ pub struct Measure {
     pub is_ring: bool,
     /// How many cells of a strip are left out.
     pub elided: usize,
+    /// Whether any of them has no text. It may be an empty place, so their number would mislead.
+    pub elides_blanks: bool,
 }
 
 struct Measurer<'a> {
@@ -244,8 +246,11 @@ impl Measurer<'_> {
             while overflows_strip(own, room) && own.shown.len() > 1 && !item.has_nodes {
                 let gone =
                     own.shown.remove(if element.keeps_order { own.shown.len() - 1 } else { 0 });
-                own.elided +=
-                    usize::from(self.tree.items[gone].element.kind != ElementKind::Marker);
+                let gone = &self.tree.items[gone].element;
+                if gone.kind != ElementKind::Marker {
+                    own.elided += 1;
+                    own.elides_blanks |= gone.chip.text.is_empty();
+                }
                 self.lay_tracks(part, own, own.shown.len());
             }
             return;

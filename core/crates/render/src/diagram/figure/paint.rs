@@ -214,7 +214,8 @@ impl Painter<'_> {
                 false => rails[axis] + ELISION / 2.0 + 3.0,
             };
             let at = on_axis(axis, along, mid(rails, 1 - axis));
-            ink.write(Style::NOTE, at, Anchor::Middle, &format!("+{}", own.elided));
+            let count = if own.elides_blanks { "…".into() } else { format!("+{}", own.elided) };
+            ink.write(Style::NOTE, at, Anchor::Middle, &count);
         }
     }
 
