@@ -109,8 +109,9 @@ function storyTemplate(deps: CaptionDeps): TemplateResult | typeof nothing {
   const place = view && captionPlace(view, Boolean(session?.canUndo || hasHidden));
   if (place === undefined) return nothing;
   const { position, total, hasNext } = place;
-  const label =
-    total === undefined ? texts.captionNumber(position) : texts.countOf(position, total);
+  // A phone has room for the number alone.
+  const number = deps.shell.phone ? String(position) : texts.captionNumber(position);
+  const label = total === undefined ? number : texts.countOf(position, total);
   return html`<div class="story" role="group" aria-label=${texts.story}>
     <button
       class="icon-button tiny"
