@@ -144,6 +144,8 @@ events! {
         Invite = event("invite", &[Node, To], "A node asks a party to call it.", ""),
         Flood = event("flood", &[Node],
             "The intruder starts to send every message that it can build.", ""),
+        TooHigh = event("too-high", &[Node, Index],
+            "A party discards a record whose counter has reached the limit of a session.", ""),
     }
 }
 

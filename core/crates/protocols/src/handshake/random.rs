@@ -1,5 +1,6 @@
 //! Random runs, in which the parties call and pay while the intruder makes random moves.
 
+use super::party::window::COUNTER_LIMIT;
 use crate::kit::*;
 use alloc::format;
 
@@ -56,5 +57,9 @@ pub(super) fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
             command => draft.put(format!("at {time_us}us tell {command}")),
         }
         time_us += rng.between(1, 8 * latency_us);
+    }
+    if rng.percent(10) {
+        let (time_us, counter) = (end_us - 10 * latency_us, COUNTER_LIMIT - rng.between(0, 1));
+        draft.put(format!("at {time_us}us tell n1 pay-numbered {counter}"));
     }
 }

@@ -4,7 +4,7 @@ use super::{Call, Party, Session, transmit};
 use crate::handshake::declare::{Event, Handshake, Rule};
 use crate::handshake::message::{Body, Content, Letter};
 use crate::handshake::symbols::{Certificate, Fresh, Issuer, Proof, Side, Transcript};
-use crate::handshake::{Entry, Node, Timer};
+use crate::handshake::{BOB, Entry, Node, Timer};
 use crate::kit::*;
 
 /// What both handshakes share.
@@ -63,6 +63,11 @@ impl Party {
             Side::Initiator => self.call = self.call.map(|call| Call { value: None, ..call }),
             Side::Responder => {
                 self.response = None;
+                // Calls that cross leave the two with different sessions, and would cross again
+                // if both retried after the same time. So Bob lets Alice go first.
+                if self.me == BOB && self.call.is_some_and(|call| call.peer == peer) {
+                    cx.set_timer(Timer::Retry, 2 * self.config.timeout_us);
+                }
                 self.send(Content::Welcome, None, cx);
             }
         }

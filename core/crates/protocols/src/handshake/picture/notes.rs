@@ -53,6 +53,7 @@ fn rejection(shown: &[Exchange]) -> Option<Note> {
         Event::BadTag => "Bad integrity tag",
         Event::Repeat => "Counter seen before",
         Event::TooOld => "Counter too old",
+        Event::TooHigh => "Counter too high",
         _ => "Not expected",
     };
     Some(Note::new(part_name(party, exchange), title, ""))

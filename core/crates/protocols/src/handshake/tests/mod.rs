@@ -205,3 +205,19 @@ fn a_violation_is_traced_to_the_intruders_move() {
         ["At 0.750 s, n3 altered a message. Only a tag or a signature reveals a change."]
     );
 }
+
+#[test]
+fn calls_that_cross_end_in_one_session() {
+    for handshake in HANDSHAKES {
+        for time_ms in (5..60).step_by(5) {
+            let run = play(&call(&format!(
+                "set handshake {handshake}\nat {time_ms}ms tell n2 call-alice\n\
+                 at 7s tell n1 pay\nat 7s tell n2 pay"
+            )));
+            let received = [field(&run, "n1", "received"), field(&run, "n2", "received")];
+            assert_eq!(received, ["10", "10"], "{handshake}, {time_ms} ms");
+            assert_eq!(count(&run, Event::Abandon), 0);
+            assert_eq!(violated(&run), NO_VIOLATION);
+        }
+    }
+}

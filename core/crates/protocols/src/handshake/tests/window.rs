@@ -2,7 +2,7 @@
 
 use super::call;
 use crate::handshake::declare::Event;
-use crate::handshake::party::window::Window;
+use crate::handshake::party::window::{COUNTER_LIMIT, Window};
 use crate::testing::{play, violated};
 use alloc::format;
 use alloc::string::String;
@@ -19,7 +19,7 @@ fn accepted(settings: &str, counters: &[u64]) -> Vec<bool> {
     assert_eq!(violated(&run), [""; 0]);
     let verdicts = run.events().iter().filter_map(|event| match Event::of(event)? {
         Event::Credit => Some(true),
-        Event::Repeat | Event::TooOld => Some(false),
+        Event::Repeat | Event::TooOld | Event::TooHigh => Some(false),
         _ => None,
     });
     verdicts.collect()
@@ -48,8 +48,19 @@ fn bob_accepts_the_counters_that_wireguard_accepts() {
         (4 * limit - SIZE, true),
         (10, false),
         (3 * limit, false),
+        (3 * limit - 1, false),
         (3 * limit + 2, true),
         (3 * limit + 1, false),
+        (0, false),
+        (COUNTER_LIMIT, false),
+        (COUNTER_LIMIT - 1, true),
+        (COUNTER_LIMIT, false),
+        (COUNTER_LIMIT - 1, false),
+        (COUNTER_LIMIT - 2, true),
+        (COUNTER_LIMIT + 1, false),
+        (COUNTER_LIMIT + 2, false),
+        (COUNTER_LIMIT - 2, false),
+        (COUNTER_LIMIT - 3, true),
         (0, false),
     ];
     let (counters, expected): (Vec<u64>, Vec<bool>) = cases.into_iter().unzip();
@@ -60,7 +71,30 @@ fn bob_accepts_the_counters_that_wireguard_accepts() {
 fn the_size_is_a_parameter() {
     assert_eq!(accepted("set replay-window 2", &[5, 3, 2, 4]), [true, true, false, true]);
     assert_eq!(accepted("set replay-window 0", &[2, 1, 2, 3]), [true, false, false, true]);
-    assert_eq!(accepted("", &[u64::MAX, u64::MAX, u64::MAX - 1]), [true, false, true]);
+}
+
+#[test]
+fn a_counter_beyond_the_limit_does_not_move_the_window() {
+    let limit = 18_446_744_073_709_543_423;
+    assert_eq!(accepted("", &[u64::MAX, limit, 1, limit - 1]), [false, false, true, true]);
+}
+
+/// The six bulk tests: a run of counters that all pass, and then single ones.
+#[test]
+fn the_window_passes_wireguards_bulk_tests() {
+    let check = |run: Vec<u64>, afterwards: &[(u64, bool)]| {
+        let mut window = Window::default();
+        assert!(run.into_iter().all(|counter| window.admit(counter, SIZE).is_ok()));
+        for &(counter, passes) in afterwards {
+            assert_eq!(window.admit(counter, SIZE).is_ok(), passes, "{counter}");
+        }
+    };
+    check((1..=SIZE).collect(), &[(0, true), (0, false)]);
+    check((2..=SIZE + 1).collect(), &[(1, true), (0, false)]);
+    check((1..=SIZE + 1).rev().collect(), &[]);
+    check((2..=SIZE + 2).rev().collect(), &[(0, false)]);
+    check((1..=SIZE).rev().collect(), &[(SIZE + 1, true), (0, false)]);
+    check((1..=SIZE).rev().collect(), &[(0, true), (SIZE + 1, true)]);
 }
 
 #[test]
