@@ -32,6 +32,10 @@ pub struct Invariants {
     earlier: Chunked<(Rc<Policy>, u64)>,
     /// For each user, the periods whose codes have been accepted, in ascending order.
     codes: LiteMap<Text, Chunked<u64>>,
+    /// The accepted codes that were older than one of those. Only a bug lets such a code in.
+    older_codes: BTreeSet<(Text, u64)>,
+    /// How many accesses came after a revocation but within the promised time. They prove nothing.
+    accesses_in_time: u64,
     /// The users who have lost something since they first logged in.
     demoted: BTreeSet<Text>,
     /// By server.
@@ -113,6 +117,11 @@ impl Invariants {
             (Some(Invariant::Logged), _) => ("decision", "decisions"),
             (Some(Invariant::CodeOnce), _) => ("login", "logins"),
             (Some(Invariant::Revocation), _) => {
+                if self.accesses_in_time > 0 && self.examined.count(check) == 0 {
+                    return Judgement::not_judged(
+                        "every request after a revocation has succeeded within the promised time",
+                    );
+                }
                 ("request after a revocation", "requests after a revocation")
             }
             _ => ("request", "requests"),
@@ -134,11 +143,13 @@ impl Invariants {
             Record::LoggedIn { id, user, period } => {
                 self.examined.note(Invariant::CodeOnce.index());
                 let used = self.codes.entry(user.clone()).or_default();
-                if used.get(used.partition_point(|it| it < period)) == Some(period) {
+                if used.last() < Some(period) {
+                    used.push(*period);
+                } else if used.get(used.partition_point(|it| it < period)) == Some(period)
+                    || !self.older_codes.insert((user.clone(), *period))
+                {
                     let statement = format!("One code of {user} is accepted for a second login.");
                     found.push(Invariant::CodeOnce.violated_at(id.client, statement));
-                } else if used.last() < Some(period) {
-                    used.push(*period);
                 }
             }
             Record::Decided(decision) => {
@@ -174,9 +185,9 @@ impl Invariants {
         let is_permitted = self.policy.permits(user, wanted);
         self.examined.note(Invariant::Permitted.index());
         self.examined.note(Invariant::Audience.index());
-        let is_revoked = !is_permitted && self.demoted.contains(user);
-        self.examined.add(Invariant::Revocation.index(), is_revoked.into());
         if *answer != Answer::Ok {
+            let is_revoked = !is_permitted && self.demoted.contains(user);
+            self.examined.add(Invariant::Revocation.index(), is_revoked.into());
             return;
         }
         let mut report = |check: Invariant, statement| {
@@ -197,12 +208,14 @@ impl Invariants {
             return report(Invariant::Permitted, format!("{access}, against the policy."));
         };
         let (age_us, promised_us) = (now_us - ended_us, config.promised_us(claims.lifetime_us()));
-        if age_us > promised_us {
-            let (age, promised) = (duration_text(age_us), duration_text(promised_us));
-            let statement =
-                format!("{access} {age} after the revocation. The limit is {promised}.");
-            report(Invariant::Revocation, statement);
+        if age_us <= promised_us {
+            self.accesses_in_time += 1;
+            return;
         }
+        self.examined.note(Invariant::Revocation.index());
+        let (age, promised) = (duration_text(age_us), duration_text(promised_us));
+        let statement = format!("{access} {age} after the revocation. The limit is {promised}.");
+        report(Invariant::Revocation, statement);
     }
 }
 

@@ -37,3 +37,13 @@ fn reinstating_an_account_does_not_bring_its_sessions_back() {
     assert_eq!(answers(&run, "read"), ["account revoked", "account revoked", "ok"]);
     assert_eq!(answers(&run, "login"), ["ok", "account revoked", "ok"]);
 }
+
+#[test]
+fn a_reused_code_is_noticed_even_if_a_later_code_was_used_first() {
+    let text = "protocol access with bug code-reusable\nclient c1\nclient c2\n\
+                at 0s step c2 by -30s\nat 1s c1 login alice\nat 2s c2 login alice\n";
+    assert_eq!(violated(&play(text)), [""; 0]);
+    let run = play(&format!("{text}at 3s c2 login alice"));
+    assert_eq!(answers(&run, "login"), ["ok"; 3]);
+    assert_eq!(violated(&run), ["One-time use"]);
+}

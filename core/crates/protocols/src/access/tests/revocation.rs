@@ -105,3 +105,51 @@ fn the_promise_holds_with_any_message_delays() {
         assert!(tried.names().is_empty() && tried.answered > 1_000, "{revocation}");
     }
 }
+
+/// Random runs exceed the promised time now and then. Only their clock faults may be the reason.
+#[test]
+fn the_promise_holds_with_every_fault_but_those_of_clocks() {
+    let trial =
+        Trial { protocol: "access", lines: "", bugs: &[], system: System::Wild, nodes: (2, 5) };
+    let is_clock_fault = |line: &&str| {
+        [" step ", " slew ", " drift ", " suspend "].iter().any(|it| line.contains(it))
+    };
+    let mut late_runs = 0;
+    for text in (0..600).map(|seed| trial.text(seed)) {
+        if violated(&play(&text)).contains(&"Bounded revocation") {
+            late_runs += 1;
+            let rest: Vec<&str> = text.lines().filter(|it| !is_clock_fault(it)).collect();
+            assert_eq!(violated(&play(&rest.join("\n"))), [""; 0], "{text}");
+        }
+    }
+    assert!(late_runs > 0);
+}
+
+#[test]
+fn an_access_within_the_promised_time_does_not_show_that_access_ends() {
+    let text = format!("{ALICE}at 1s c1 read x\nat 2s c2 revoke alice\nat 3s c1 read x\n");
+    assert!(verdict_on("Bounded revocation", &text).starts_with("not judged"));
+    let later = format!("{text}at 302s c1 read x\nend 303s");
+    assert!(verdict_on("Bounded revocation", &later).starts_with("holds"));
+}
+
+/// The token is signed at 1 s and revoked at 2 s, and polls are at the multiples of their interval.
+#[test]
+fn access_ends_with_the_token_or_the_next_poll_whatever_their_periods() {
+    for (settings, end_ms) in [
+        ("set token-lifetime 60s", 61_000),
+        ("set token-lifetime 900s\nset leeway 120s", 1_021_000),
+        ("set revocation list\nset poll-interval 7s", 7_000),
+        ("set revocation list\nset poll-interval 90s\nset token-lifetime 45s", 46_000),
+    ] {
+        let run = play(&format!(
+            "{ALICE}{settings}\nat 1s c1 read x\nat 2s c2 revoke alice\nat {}ms c1 read x\n\
+             at {}ms c1 read x\nend {}ms",
+            end_ms - 1,
+            end_ms + 1,
+            end_ms + 10
+        ));
+        assert_eq!(answers(&run, "read"), ["ok", "ok", "account revoked"], "{settings}");
+        assert_eq!(violated(&run), [""; 0]);
+    }
+}
