@@ -10,6 +10,7 @@ use crate::kit::{Bug, bug};
 
 /// A lying client adds this to its token.
 pub(super) const INVENTED_LEAD: u64 = 100;
+/// No real attempt has this bit: attempts count from 1 to `client-tries`, which is at most 1,000.
 const UNSIGNED: u64 = 1 << 63;
 
 /// The rule that storage verifies signatures. The released enum [`Rule`] cannot gain a variant.

@@ -4,6 +4,8 @@
 # keywords: fencing token, lying client, Byzantine client, forged token, signed token, digital signature, distributed lock
 # button: "Sign the tokens" fix
 # button: "Let c1 be honest" remove at 250ms tell
+# button: "Let c1 invent a token" at 250ms tell c1 invent-token
+# button: "Let c2 invent a token" at 300ms tell c2 invent-token
 # digest: 11cf82ebf7e43de4 (world 3, lock 3)
 
 scenario "A client invents a fencing token"

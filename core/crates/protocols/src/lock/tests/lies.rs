@@ -1,8 +1,11 @@
 //! A client that invents a fencing token.
 
+use super::super::signature::{attempt_of, is_unsigned, without_signature};
 use super::{catalogue, told};
 use crate::testing::{field, play, violated};
 use alloc::format;
+use alloc::vec::Vec;
+use happens_before::run::Run;
 
 #[test]
 fn storage_rejects_an_invented_token_if_tokens_are_signed() {
@@ -35,4 +38,28 @@ fn signed_tokens_keep_every_edit_whenever_a_client_lies() {
         assert!(told(&run, &["unsigned"]).iter().any(|it| it.starts_with("unsigned")), "{seed}");
         assert_eq!(violated(&run), [""; 0], "seed {seed}");
     }
+}
+
+#[test]
+fn no_attempt_number_looks_unsigned() {
+    let with_tries = |tries| Run::new(&format!("protocol lock\nset client-tries {tries}"));
+    assert!(with_tries(1_000).is_ok() && with_tries(1_001).is_err());
+    for attempt in 1..=1_000 {
+        assert!(!is_unsigned(attempt) && is_unsigned(without_signature(attempt)));
+        assert_eq!(attempt_of(without_signature(attempt)), attempt);
+    }
+}
+
+/// A client's menu lists no commands, so the scenario's buttons are the way to lie by mouse.
+#[test]
+fn the_buttons_let_a_reader_make_a_client_lie() {
+    let press = |text: &str, button| play(text).button_text(button).expect("it has an effect");
+    let written = |text: &str| {
+        let events = told(&play(text), &["write"]).into_iter();
+        events.filter(|it| it.starts_with("write")).collect::<Vec<_>>()
+    };
+    let honest = press(&catalogue("invented-token"), 1);
+    assert_eq!(written(&honest), ["write c2 34", "write c1 35"]);
+    assert_eq!(written(&press(&honest, 2)), ["write c2 34", "write c1 133"]);
+    assert_eq!(written(&press(&honest, 3)), ["write c2 134"]);
 }
