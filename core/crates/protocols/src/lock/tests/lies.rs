@@ -58,7 +58,7 @@ fn the_buttons_let_a_reader_make_a_client_lie() {
         let events = told(&play(text), &["write"]).into_iter();
         events.filter(|it| it.starts_with("write")).collect::<Vec<_>>()
     };
-    let honest = press(&catalogue("invented-token"), 1);
+    let honest = press(catalogue("invented-token"), 1);
     assert_eq!(written(&honest), ["write c2 34", "write c1 35"]);
     assert_eq!(written(&press(&honest, 2)), ["write c2 34", "write c1 133"]);
     assert_eq!(written(&press(&honest, 3)), ["write c2 134"]);
