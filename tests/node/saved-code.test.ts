@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { lessonWith, stepWith, taskWith } from "../../../tests/course-parts.js";
-import { codeOf, saveCode, savedCode } from "./saved-code.js";
+import { lessonWith, stepWith, taskWith } from "../course-parts.js";
+import { codeOf, saveCode, savedCode } from "../../web/site/course/saved-code.js";
 
 const stepCalled = (title: string, was: string[] = []) =>
   stepWith(title, "protocol maelstrom\n| starter();\n", [

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { lessonWith, openBrowser, stepWith, taskWith } from "../../../tests/course-parts.js";
+import { lessonWith, openBrowser, stepWith, taskWith } from "../course-parts.js";
 
 const TEXT = "protocol maelstrom\n| starter();\n";
 const step = stepWith("Step", TEXT, [taskWith("Win.", ["Old step/Old goal."]), taskWith("Lose.")]);
