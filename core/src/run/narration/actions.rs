@@ -168,7 +168,13 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
     let fault = faults::of_action(action);
     let beyond =
         fault.map_or("", |it| faults::why_untolerated(it, run.declaration(), run.scenario()));
-    Some((text, if beyond.is_empty() { under } else { beyond }.to_string()))
+    // The reason is about servers, and would be misleading for a client or a service.
+    let servers = &run.names()[..run.scenario().nodes().into()];
+    let is_server = |node: &&str| servers.iter().any(|server| server == node);
+    if beyond.is_empty() || !nodes.is_empty() && !nodes.iter().any(is_server) {
+        return Some((text, under.to_string()));
+    }
+    Some((text, format!("The protocol does not tolerate such a fault. {beyond}")))
 }
 
 fn without_citation(about: &str) -> String {

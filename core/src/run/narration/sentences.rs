@@ -35,10 +35,9 @@ pub(super) fn opening(run: &Run) -> Sentences {
 
 /// The last caption, which gives the run's result.
 pub(super) fn closing(run: &Run) -> Sentences {
-    if let Some(violation) = run.violations().last() {
-        let check = run.declaration().checks[usize::from(violation.check)].plain;
-        let text = format!("The run ends. {}.", run.failure_of(check));
-        return (text, format!("At {}: {}", seconds(violation.time_us), violation.statement));
+    if let Some(violation) = run.violations().first() {
+        let text = format!("The run ends after a violation at {}.", seconds(violation.time_us));
+        return (text, format!("At that moment: {}", violation.statement));
     }
     let members = &run.world().members;
     if let Some((_, (text, under))) = members.meter().and_then(|it| load(it, run.time_us())) {
@@ -140,7 +139,7 @@ pub(super) fn load(meter: &Meter, time_us: u64) -> Option<(Health, Sentences)> {
     // The caption stays while the load changes, so it says when it was measured.
     let until = duration_text(time_us / SAMPLE_US * SAMPLE_US);
     let text =
-        format!("In the second up to {until}, {load} requests began and {goodput} succeeded.");
+        format!("In the second up to {until}: {load} new requests, and {goodput} successes.");
     let under = if facts.is_empty() {
         String::new()
     } else {

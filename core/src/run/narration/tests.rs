@@ -101,7 +101,11 @@ fn the_last_caption_gives_the_result() {
     assert_eq!(last(stuck), "The run ends without a violation. The only operation got no answer.");
     let text = from_catalogue("chosen-again")
         .replace("protocol paxos", "protocol paxos with bug own-value");
-    assert!(last(&text).contains("returned “X”, despite c2's “propose Y”"), "{}", last(&text));
+    assert!(
+        last(&text).contains("a violation at 0.360 s. At that moment: n1 proposes X"),
+        "{}",
+        last(&text)
+    );
 }
 
 #[test]
@@ -111,6 +115,14 @@ fn an_action_without_effect_is_not_narrated() {
     let actions: Vec<String> = run.story().into_iter().skip(1).take(2).map(|it| it.text).collect();
     assert_eq!(actions, ["n1 crashes.", "n2 crashes."]);
     assert!(!says(&run, "restarts"));
+}
+
+#[test]
+fn a_fault_beyond_the_model_is_explained_only_where_it_hits_a_server() {
+    let wiped = played("protocol raft\nend 1s\nat 1ms wipe n1");
+    assert!(says(&wiped, "The protocol does not tolerate such a fault."));
+    let paused = played("protocol kafka\nset consumers 1\nend 1s\nat 1ms pause k1");
+    assert!(says(&paused, "k1 pauses.") && !says(&paused, "tolerate"));
 }
 
 #[test]
@@ -125,15 +137,15 @@ fn load_is_narrated_with_the_numbers_that_were_measured() {
     let run = played(text);
     let about_load = |beat: &Beat| beat.text.starts_with("In the second up to");
     let beats: Vec<Beat> = run.story().into_iter().filter(about_load).collect();
-    assert!(beats.iter().any(|beat| beat.text.ends_with(" 0 succeeded.")), "{beats:#?}");
+    assert!(beats.iter().any(|beat| beat.text.ends_with(" 0 successes.")), "{beats:#?}");
     assert!(says(&run, "n1, n2 and n3 resume."), "{:#?}", narrated(&run));
     let series = crate::run::Measurements::of(&run).expect("it has load").series;
     for beat in beats {
         let at = |name| series[name].iter().find(|(us, _)| *us == beat.time).expect("a sample").1;
-        assert!(beat.text.contains(&format!(", {} requests began", at("load"))), "{beat:?}");
+        assert!(beat.text.contains(&format!(": {} new requests", at("load"))), "{beat:?}");
         let queued = at("queue-depth");
         assert_eq!(beat.under.contains(&format!(" {queued} request")), queued > 0, "{beat:?}");
-        assert!(beat.text.ends_with(&format!(" {} succeeded.", at("goodput"))), "{beat:?}");
+        assert!(beat.text.ends_with(&format!(" {} successes.", at("goodput"))), "{beat:?}");
     }
 }
 

@@ -43,7 +43,7 @@ const VERBS: [(&str, &str); 40] = [
     ("request", "a client's request"),
     ("set", "a changed parameter"),
     ("bug", "a bug"),
-    ("fix", "a fixed bug"),
+    ("fix", "a bug to be switched off"),
     ("remove", "a removed action"),
     ("program", "a program of your own"),
     ("nodes", "another number of nodes"),
@@ -122,7 +122,7 @@ impl<'a> Pattern<'a> {
                 format!("the right value for {parameter}")
             }
             ("set", Some(parameter)) => format!("another value for {parameter}"),
-            ("bug", Some(bug)) => format!("the bug {bug}"),
+            ("bug", Some(_)) => "the right bug".into(),
             ("tell", Some(command)) => format!("the command “{command}”"),
             ("traitor", Some(behaviour)) => format!("a traitor that {behaviour}"),
             (client, _) if name(client).is_some() => {
