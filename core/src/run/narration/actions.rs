@@ -32,13 +32,15 @@ pub(super) struct Effect<'a> {
     pub nodes: &'a [&'a str],
     /// The servers that are up after it.
     pub up: &'a [&'a str],
+    /// Whether it affected only clients and services.
+    pub spares_servers: bool,
     /// Whether no disk has had a fault so far.
     pub are_disks_sound: bool,
 }
 
 /// Requests and dropped messages have no caption here, because their effects are narrated instead.
 pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Sentences> {
-    let &Effect { nodes, up, are_disks_sound } = effect;
+    let &Effect { nodes, up, spares_servers, are_disks_sound } = effect;
     let who = Subject(nodes);
     let stopped = |stored: &str| {
         let lost = match are_disks_sound {
@@ -169,9 +171,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
     let beyond =
         fault.map_or("", |it| faults::why_untolerated(it, run.declaration(), run.scenario()));
     // The reason is about servers, and would be misleading for a client or a service.
-    let servers = &run.names()[..run.scenario().nodes().into()];
-    let is_server = |node: &&str| servers.iter().any(|server| server == node);
-    if beyond.is_empty() || !nodes.is_empty() && !nodes.iter().any(is_server) {
+    if beyond.is_empty() || spares_servers {
         return Some((text, under.to_string()));
     }
     Some((text, format!("The protocol does not tolerate such a fault. {beyond}")))

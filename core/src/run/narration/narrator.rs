@@ -14,6 +14,7 @@ use crate::scenario::{CAPTIONS_MAX, TRAITOR};
 use crate::world::jobs::{Operations, Pictures};
 use crate::world::{LineClass, Loss, TraceEvent, TraceEventKind};
 use alloc::format;
+use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -38,6 +39,8 @@ type Topic = (TraceEventKind, u16);
 #[derive(Clone, Debug)]
 pub(super) struct Narrator {
     table: Table,
+    /// What captions call each node.
+    names: Rc<[String]>,
     /// Each caption, with the number of events that must have happened for it to be due.
     beats: Vec<(u32, Beat)>,
     /// Nothing before this time gets a caption, or counts as having been narrated.
@@ -72,6 +75,7 @@ impl Narrator {
     pub fn new(run: &Run, from_us: u64) -> Narrator {
         let mut narrator = Narrator {
             table: run.narration_table(),
+            names: spoken_names(run).into(),
             beats: Vec::new(),
             from_us,
             scanned: 0,
@@ -138,7 +142,8 @@ impl Narrator {
     }
 
     fn read(&mut self, id: u32, event: &TraceEvent, run: &Run) {
-        let node = run.names().get(event.node.index()).map_or("", String::as_str);
+        let names = self.names.clone();
+        let node = names.get(event.node.index()).map_or("", String::as_str);
         let cause = run.events().get(event.cause as usize);
         let is_by_line = cause.is_some_and(|cause| cause.what == TraceEventKind::Line);
         self.note_status(event);
@@ -157,9 +162,9 @@ impl Narrator {
                 let most = if is_dropped { DROPS_MAX } else { 1 };
                 let send =
                     cause.filter(|_| is_notable && self.admits(event, event.sub.into(), most));
-                send.and_then(|it| sentences::lost(event, it, run.names(), run.declaration()))
+                send.and_then(|it| sentences::lost(event, it, &names, run.declaration()))
             }
-            TraceEventKind::Resume if !is_by_line => self.pause_ends(event, run),
+            TraceEventKind::Resume if !is_by_line => self.pause_ends(event),
             TraceEventKind::Exit => {
                 let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
                 let reason = run.world().exit_reason(id).filter(|reason| !reason.is_empty());
@@ -182,9 +187,10 @@ impl Narrator {
     }
 
     /// Nodes that were paused together get one caption, when the first of them resumes.
-    fn pause_ends(&mut self, event: &TraceEvent, run: &Run) -> Option<Sentences> {
+    fn pause_ends(&mut self, event: &TraceEvent) -> Option<Sentences> {
+        let names = self.names.clone();
         let due = self.paused.extract_if(.., |(_, until_us)| *until_us == event.time_us);
-        let nodes: Vec<&str> = due.map(|(node, _)| &*run.names()[node.index()]).collect();
+        let nodes: Vec<&str> = due.map(|(node, _)| &*names[node.index()]).collect();
         self.begin_episode(event.time_us);
         (!nodes.is_empty()).then(|| actions::resumed(&nodes))
     }
@@ -237,16 +243,24 @@ impl Narrator {
         }
         self.begin_episode(event.time_us);
         self.note_setting(action, run);
+        let (names, servers) = (self.names.clone(), run.scenario().nodes());
+        let spares_servers = !effects.is_empty()
+            && effects.iter().all(|it| it.node.0 >= servers && it.node.index() < names.len());
         let mut nodes: Vec<&str> = Vec::new();
         for effect in effects {
             self.note_status(effect);
             self.note_pause(action, effect);
-            let name = run.names().get(effect.node.index()).map(String::as_str);
+            let name = names.get(effect.node.index()).map(String::as_str);
             nodes.extend(name.filter(|name| !nodes.contains(name)));
         }
-        let servers = run.names().iter().zip(&self.is_down).take(run.scenario().nodes().into());
+        let servers = names.iter().zip(&self.is_down).take(servers.into());
         let up: Vec<&str> = servers.filter(|(_, down)| !**down).map(|(it, _)| &**it).collect();
-        let effect = Effect { nodes: &nodes, up: &up, are_disks_sound: !self.has_disk_fault };
+        let effect = Effect {
+            nodes: &nodes,
+            up: &up,
+            spares_servers,
+            are_disks_sound: !self.has_disk_fault,
+        };
         let is_trigger = match action {
             Action::Tell(_, call) => action.setting().is_none() && !call.name.starts_with(TRAITOR),
             _ => matches!(action, Action::Timeout(_)),
@@ -295,7 +309,7 @@ impl Narrator {
         if self.stand_in.take().is_some_and(|index| index + 1 == self.beats.len()) {
             self.beats.pop_if(|(_, beat)| beat.time == event.time_us);
         }
-        let fill = |text: &str| fill_placeholders(text, event, run.names(), run.world());
+        let fill = |text: &str| fill_placeholders(text, event, &self.names, run.world());
         let text = match entry.text {
             "" => fill(&format!("{{node}} reports “{}”.", run.declaration().events[index].name)),
             text => fill(text),
@@ -360,4 +374,13 @@ impl Narrator {
             }
         }
     }
+}
+
+/// A name from a `# name:` comment replaces the node's own if it is one word, such as "Alice".
+fn spoken_names(run: &Run) -> Vec<String> {
+    let mut names = run.names().to_vec();
+    for (node, name) in run.picture_notes().names.iter().filter(|(_, name)| !name.contains(' ')) {
+        names[usize::from(*node)].clone_from(name);
+    }
+    names
 }

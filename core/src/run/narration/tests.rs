@@ -126,6 +126,14 @@ fn a_fault_beyond_the_model_is_explained_only_where_it_hits_a_server() {
 }
 
 #[test]
+fn a_name_of_one_word_replaces_the_nodes_own() {
+    let run = played(
+        "protocol raft\nend 1s\n# name: n1 Alice\n# name: n2 Old server\nat 1ms crash n1 n2",
+    );
+    assert!(says(&run, "Alice and n2 crash."), "{:#?}", narrated(&run));
+}
+
+#[test]
 fn a_crash_promises_nothing_about_a_disk_that_lies() {
     let run = played("protocol raft\nend 1s\nat 1ms disk n1 lies\nat 500ms crash n1");
     assert!(says(&run, "n1 crashes.") && !says(&run, "survives"));
