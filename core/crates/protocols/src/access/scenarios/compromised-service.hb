@@ -25,7 +25,7 @@ end 800ms
 
 when permit of n2 say "alice reads the wiki with a token for n2." "The token carries all her rights, and n2 now has a copy of it." # point: token-c1 # run: both 58f48e4cf7 057065f6f7
 when replay say "An attacker takes over n2, and sends her token to n3." "This is a bearer token: whoever presents it is taken for alice." # point: n2 # run: both 58f4858f48 0570605706
-when permit of n3 say "n3 accepts a token that was issued for n2." "The signature is real, so the attacker reads the payroll as alice." # point: n3 # run: buggy 58f4858f48
+when permit of n3 say "The attacker reads the payroll as alice." "The signature is real, so one broken service has opened another." # point: n3 # run: buggy 58f4858f48
 when wrong-audience say "n3 rejects the token, because its audience is n2." "The attacker gains nothing beyond the service that it already controls." # point: n3 # run: fixed 0570605706
 
 expect n3 allowed 1

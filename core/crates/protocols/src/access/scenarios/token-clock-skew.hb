@@ -5,7 +5,7 @@
 # figure: lifetimes
 # button: "Allow 1 s of leeway" set leeway 1s
 # button: "Set the clock right" remove at 0s step
-# digest: 3845f609c007997e (world 3, access 1)
+# digest: 205b7ec0648934b6 (world 3, access 1)
 
 scenario "A token from the future"
 protocol access
@@ -19,7 +19,7 @@ client c2
 at 0s c2 allow alice read payroll
 at 0s c1 login alice
 at 0s step n2 by -800ms
-end 6s
+end 7s
 
 when early say "n2's clock is 800 ms behind, so it rejects a new token as not yet valid." "n1 wrote the start and the expiry by its own clock." # point: n2 # run: this c2ee3c2ee3
 when permit say "n2's clock reaches the token's start, and it accepts the token." "A leeway would have hidden the difference between the clocks." # run: this c2ee3c2ee3

@@ -2,6 +2,9 @@
 # position: 5070
 # summary: Encryption hides a payment, but only an integrity tag keeps the intruder from changing it.
 # keywords: integrity, message authentication code, MAC, authenticated encryption, AEAD, malleability, bit flipping, tampering
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 0a7b66e45cfcc686 (world 3, handshake 1)
 
 scenario "An altered payment"

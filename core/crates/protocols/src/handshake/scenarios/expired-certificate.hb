@@ -2,6 +2,9 @@
 # position: 5040
 # summary: A clock that runs ahead makes a valid certificate look expired, and no handshake succeeds.
 # keywords: certificate expiry, clock skew, validity period, handshake failure, retry
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 5e8e73cf8300459f (world 3, handshake 1)
 # button: "Keep Alice's clock right" remove at 50ms step; remove at 700ms step
 

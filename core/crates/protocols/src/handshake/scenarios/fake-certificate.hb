@@ -2,6 +2,9 @@
 # position: 5030
 # summary: A signature proves nothing unless the certificate is checked, because the intruder can sign too.
 # keywords: certificate validation, self-signed certificate, certificate authority, hostname verification, man in the middle, TLS
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: ffe00c1476db88be (world 3, handshake 1)
 
 scenario "A fake certificate"

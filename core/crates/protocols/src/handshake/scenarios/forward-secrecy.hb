@@ -2,6 +2,9 @@
 # position: 5095
 # summary: With Diffie-Hellman, the long-term keys only sign, so their leak opens no earlier session.
 # keywords: forward secrecy, perfect forward secrecy, PFS, ephemeral Diffie-Hellman, key compromise, TLS 1.3
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 6b3a373ece08b73e (world 3, handshake 1)
 # button: "Use Needham-Schroeder" set handshake needham-schroeder
 

@@ -2,6 +2,9 @@
 # position: 5090
 # summary: Without forward secrecy, a private key that leaks today opens the traffic that was recorded before.
 # keywords: forward secrecy, perfect forward secrecy, PFS, key compromise, ephemeral key, recorded traffic, key transport
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 91d8c7c5571d4cfd (world 3, handshake 1)
 # button: "Use Diffie-Hellman" set handshake diffie-hellman
 

@@ -2,6 +2,9 @@
 # position: 5100
 # summary: A restart erases the session key, so the parties need a new handshake, and old records are useless.
 # keywords: session key, restart, reconnect, rekey, recovery, cross-session replay
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 12d1d20fb151477e (world 3, handshake 1)
 # button: "Replay the last payment" tell n3 replay
 

@@ -2,6 +2,9 @@
 # position: 5060
 # summary: Alice calls Mallory, who uses that call to pose as Alice to Bob without breaking any encryption.
 # keywords: Lowe's attack, Needham-Schroeder, impersonation, interleaving, model checking, protocol verification, man in the middle
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 9f55da18947dcce9 (world 3, handshake 1)
 
 scenario "Lowe's attack"

@@ -2,6 +2,9 @@
 # position: 5020
 # summary: If nobody signs the key shares, the intruder agrees on one key with each side and reads everything.
 # keywords: man in the middle, MITM, Diffie-Hellman, unauthenticated key exchange, signature, transcript
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 79bc2306e2996296 (world 3, handshake 1)
 
 scenario "A man in the middle"

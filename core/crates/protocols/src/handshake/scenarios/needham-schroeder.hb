@@ -2,6 +2,9 @@
 # position: 5050
 # summary: Each side proves who it is by returning a nonce that only its private key can open.
 # keywords: Needham-Schroeder, Needham-Schroeder-Lowe, nonce, challenge-response, mutual authentication, public-key encryption
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 09ea48d7fdfad3e2 (world 3, handshake 1)
 # button: "Leak Bob's private key" tell n2 leak-key
 # button: "Let Alice call Mallory" tell n1 call-mallory

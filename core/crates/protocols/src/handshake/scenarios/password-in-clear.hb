@@ -2,6 +2,9 @@
 # position: 5010
 # summary: Without encryption, whoever carries a password can read it.
 # keywords: eavesdropping, plaintext, cleartext, sniffing, password, confidentiality, Dolev-Yao intruder
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 48d098fe66561e8c (world 3, handshake 1)
 # button: "Use a handshake" set handshake diffie-hellman
 # button: "Forge a payment" tell n3 forge

@@ -2,6 +2,9 @@
 # position: 5080
 # summary: A copy of an encrypted payment is just as valid as the original, unless the receiver remembers counters.
 # keywords: replay attack, replay window, anti-replay, sequence number, counter, WireGuard, duplicate
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 8101f361f03c807c (world 3, handshake 1)
 # button: "Fix it" fix
 # button: "Replay it again" tell n3 replay

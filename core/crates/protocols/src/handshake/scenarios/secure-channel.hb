@@ -2,6 +2,9 @@
 # position: 5000
 # summary: A handshake gives Alice and Bob a session key that the intruder between them cannot compute.
 # keywords: secure channel, TLS, handshake, Diffie-Hellman, key exchange, certificate, session key, encryption, authentication
+# name: n1 Alice
+# name: n2 Bob
+# name: n3 Mallory
 # digest: 78c3245c1431fc78 (world 3, handshake 1)
 # button: "Send a payment" tell n1 pay
 # button: "Be the man in the middle" set intruder intercepts
