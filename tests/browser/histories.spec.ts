@@ -328,7 +328,7 @@ test("a run is saved as other tools read it", async ({ page }) => {
     element.time = 1_000_000;
   });
   for (const [words, name, begin] of [
-    ["shiviz", "a-stale-read-from-a-deposed-leader.log", "(?<"],
+    ["shiviz", "can-a-deposed-leader-serve-a-stale-read.log", "(?<"],
     ["jepsen", ".edn", "{:index 0"],
     ["mermaid", ".mmd", "sequenceDiagram"],
     ["recording", ".jsonl", '{"format":"happens-before'],

@@ -143,7 +143,7 @@ test("a task for watching objects to a change only while it is the current one",
   await seek(page, 473_999);
   await apply(page, "heal");
   await seek(page, 60_000_000);
-  await expect(page.locator(".objection")).toContainText("does not allow “at 474ms heal”");
+  await expect(page.locator(".objection")).toContainText("watch the scenario as it was given");
 });
 
 test("the request form suggests a value of the kind that the key holds", async ({ page }) => {

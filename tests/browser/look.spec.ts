@@ -134,10 +134,13 @@ function unreachable(page: Page, within: string) {
     return [...part.querySelectorAll(pressed)]
       .filter((element) => {
         if (!element.checkVisibility({ visibilityProperty: true })) return false;
+        // A skip link shows only while it has the focus.
+        if (element instanceof HTMLElement && element.matches(".skip")) element.focus();
         element.scrollIntoView({ block: "center", inline: "center", behavior: "instant" });
         const { left, right, top, height } = element.getBoundingClientRect();
         const there = root.elementFromPoint((left + right) / 2, top + height / 2);
         const free = there !== null && (element.contains(there) || there.contains(element));
+        if (element instanceof HTMLElement && element.matches(".skip")) element.blur();
         return !free || left < -1 || right > window.innerWidth + 1;
       })
       .map((element) => element.getAttribute("aria-label") ?? element.textContent?.trim());

@@ -6,7 +6,7 @@
 # button: "Replicate synchronously" set mode sync
 # button: "Wait for one backup" set mode semi-sync
 
-scenario "Failover: does an acknowledged write survive?"
+scenario "Failover and acknowledged writes"
 protocol primary-backup
 nodes 3
 seed 3

@@ -16,7 +16,7 @@ at 10ms tell n1 call-bob
 at 700ms tell n2 leak-key
 end 1s
 
-when accept of n2 say "Bob has received Alice's password, and Mallory has recorded everything." "The session key came from two exponents that were never sent." # point: knows # run: this 3c9f767652
+when accept of n2 say "Bob has the password, and Mallory has a recording." "The session key came from two exponents that were never sent." # point: knows # run: this 3c9f767652
 when steal say "Mallory obtains Bob's private key, but it opens nothing." "She could use it to pose as Bob in a later handshake, but this session stays secret." # point: knows # run: this 3c9f73c9f7
 
 expect n3 keys Bob

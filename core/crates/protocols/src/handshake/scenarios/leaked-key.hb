@@ -17,7 +17,7 @@ at 10ms tell n1 call-bob
 at 700ms tell n2 leak-key
 end 1s
 
-when accept of n2 say "Bob has received Alice's password, and Mallory has recorded everything." "So far she cannot open any of it." # point: knows # run: this 4e8d0d3ece
+when accept of n2 say "Bob has the password, and Mallory has a recording." "So far she cannot open any of it." # point: knows # run: this 4e8d0d3ece
 when leak say "Later, Bob's private key leaks." # run: this 4e8d04e8d0
 when steal say "Mallory opens the recorded handshake, and then the password." "Bob's key gives her Na and Nb, and those give her the session key." # point: knows # run: this 4e8d04e8d0
 

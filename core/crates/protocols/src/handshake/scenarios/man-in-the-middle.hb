@@ -17,7 +17,7 @@ end 900ms
 
 when swap-share say "Mallory replaces Alice's key share with her own, g^m." "A share is just a number, so Bob cannot tell whose it is." # point: mallory-1 # run: both ed06ded06d 6404064040
 when establish of n1 say "Alice believes that she shares the key Kam with Bob." "Bob's certificate is real, but nothing ties it to the share, which Mallory has replaced too." # point: alice-peer # run: buggy ed06ded06d
-when read say "Mallory opens the password with Kam, and encrypts it again with Kbm." "Everything arrives, so neither side suspects anything." # point: knows # run: buggy ed06ded06d
+when read say "Mallory decrypts with Kam, and encrypts with Kbm." "Everything arrives, so neither side suspects anything." # point: knows # run: buggy ed06ded06d
 when untrusted say "Alice discards the reply, because its certificate is a fake." "Mallory cannot sign her share with Bob's key, and no authority vouches for her own key as Bob's." # point: alice-2 # run: fixed 6404064040
 
 expect n3 password known
