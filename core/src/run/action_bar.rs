@@ -4,7 +4,7 @@
 use super::Run;
 use crate::declare::{Argument, Family, Operation, StateKind};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Kind, Selector};
+use crate::scenario::ast::{Action, Kind, OperationCall, Selector};
 use crate::view::Status;
 use crate::world::LineClass;
 use crate::world::jobs::{Operations, Pictures};
@@ -186,6 +186,11 @@ impl Run {
             Argument::Value => value.to_string(),
         });
         let words: Vec<String> = words.collect();
+        // An operation's second argument need not be something that a number can stand for.
+        let call = OperationCall { name: operation.name.into(), arguments: words.clone() };
+        if !self.world.members.understands(&call) {
+            return None;
+        }
         let label = match (operation.name, words.as_slice()) {
             ("append", [key, value]) => format!("Append {value} to {key}"),
             (_, [key, value]) => format!("Write {key} = {value}"),

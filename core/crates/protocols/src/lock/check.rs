@@ -287,8 +287,7 @@ impl Invariants {
             let real = Token(write.token.0.checked_sub(signature::INVENTED_LEAD)?);
             (real < granted && granted < write.token).then(|| {
                 Found::Older(format!(
-                    "Storage accepts the invented token {} from {}, whose token {real} is older \
-                     than token {granted}.",
+                    "Storage accepts invented token {} from {}, whose {real} is older than {granted}.",
                     write.token,
                     self.name(id.client)
                 ))

@@ -5,12 +5,12 @@
 # figure: lifetimes
 # button: "Wait for expiry instead" set revocation expiry
 # button: "Poll a list instead" set revocation list
-# digest: ac1237539d2692e2 (world 3, access 1)
+# digest: 47c4f268c6fb7af6 (world 3, access 1)
 
 scenario "The authorization server is cut off"
 protocol access
 nodes 2
-latency 30ms
+latency 35ms
 disk 2ms
 set token-lifetime 4s
 set revocation introspection
@@ -24,9 +24,9 @@ at 1400ms partition n1 | n2 c1 c2
 at 3400ms heal
 end 5s
 
-at 1s say "n2 asks n1 whether the token is active, on every request." "This is introspection. A revocation would take effect almost at once." # point: n2 # run: this 53f9c85073
-when unverified say "n1 is cut off, so n2 refuses alice, who has done nothing wrong." "It fails closed. Every service now depends on one server for every request." # point: n2 # run: this 53f9c0119d
-at 4s say "The network has healed, and alice can read again." "With expiry alone she would have noticed nothing, and with a list only once it was too old." # run: this 53f9c53f9c
+at 1s say "n2 asks n1 whether the token is active, on every request." "This is introspection. A revocation would take effect almost at once." # point: n2 # run: this 34bd212598
+when unverified say "n1 is cut off, so n2 refuses alice, who has done nothing wrong." "It fails closed. Every service now depends on one server for every request." # point: n2 # run: this 34bd26aebd
+at 4s say "The network has healed, and alice can read again." "With expiry alone she would have noticed nothing, and with a list only once it was too old." # run: this 34bd234bd2
 
 expect c1 result unavailable at 3s
 expect c1 result ok at 4s

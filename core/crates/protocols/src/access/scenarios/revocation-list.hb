@@ -5,12 +5,12 @@
 # figure: lifetimes
 # button: "Poll every 200 ms" set poll-interval 200ms
 # button: "Cut off the auth server" cut n1--n2
-# digest: 452b23e1625756bb (world 3, access 1)
+# digest: fb13d72ed1c4dff2 (world 3, access 1)
 
 scenario "Polling a revocation list"
 protocol access
 nodes 2
-latency 30ms
+latency 35ms
 disk 2ms
 set token-lifetime 4s
 set revocation list
@@ -23,9 +23,9 @@ at 0s c1 login alice
 at 1200ms c2 revoke alice
 end 5s
 
-at 900ms say "n2 fetches the revocation list from n1 once a second." "It checks each token against its own copy, so requests do not wait for n1." # point: n2 # run: this 1b1d57eae1
-at 1900ms say "alice has been revoked, but n2's copy is older than that." "Until the next poll, her token still works." # run: this 1b1d51b1d5
-when revoked say "n2 has the new list, and rejects her token." "The poll interval now limits the delay, however long the token lasts." # point: n2 # run: this 1b1d51b1d5
+at 900ms say "n2 fetches the revocation list from n1 once a second." "It checks each token against its own copy, so requests do not wait for n1." # point: n2 # run: this e0c153f35b
+at 1900ms say "alice has been revoked, but n2's copy is older than that." "Until the next poll, her token still works." # run: this e0c15e0c15
+when revoked say "n2 has the new list, and rejects her token." "The poll interval now limits the delay, however long the token lasts." # point: n2 # run: this e0c15e0c15
 
 expect c1 result ok at 2s
 expect n2 revoked alice

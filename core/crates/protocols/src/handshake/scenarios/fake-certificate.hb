@@ -16,9 +16,9 @@ at 100ms tell n1 call-bob
 end 900ms
 
 when respond say "Bob signs a handshake in which Mallory has replaced Alice's share." "Alice would not accept that signature, so Mallory needs another." # point: bob-2 # run: both 3c1473c147 6404064040
-when establish of n1 say "Mallory signs with her own key, and certifies that key as Bob's herself." "The signature matches the certificate, and Alice does not ask who issued it." # point: alice-2 # run: buggy 3c1473c147
+when establish of n1 say "Mallory signs with her own key, and claims that it is Bob's." "The signature matches the certificate, and Alice does not ask who issued it." # point: alice-2 # run: buggy 3c1473c147
 when read say "Mallory reads Alice's password." "The channel is encrypted and signed, but it leads to the wrong party." # point: knows # run: buggy 3c1473c147
-when untrusted say "Alice discards the reply, because the authority has not issued its certificate." "Mallory has a real certificate too, but that one says “Mallory”." # point: alice-2 # run: fixed 6404064040
+when untrusted say "Alice discards the reply: its certificate is a fake." "Mallory has a real certificate too, but that one says “Mallory”." # point: alice-2 # run: fixed 6404064040
 
 expect n3 password known
 expect violated both sides agree on who is talking
