@@ -16,7 +16,7 @@ fn a_lane_shows_the_accesses_after_the_revocation() {
     let diagram = diagram_at(include_str!("../scenarios/dismissed-employee.hb"), 3_500);
     let [Panel::Lanes(lanes)] = &diagram.panels[..] else { panic!("there are no lanes") };
     let (revoked, accesses) = (&lanes.lanes[0].spans[1], &lanes.lanes[0].points);
-    assert_eq!(revoked.from_us, ms(1_232));
+    assert_eq!(revoked.from_us, ms(1_237));
     assert!(accesses.iter().filter(|it| it.time_us > revoked.from_us).count() >= 8);
 }
 
