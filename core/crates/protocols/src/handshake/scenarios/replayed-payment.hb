@@ -7,7 +7,6 @@
 # name: n3 Mallory
 # digest: 8101f361f03c807c (world 3, handshake 1)
 # button: "Fix it" fix
-# button: "Replay it again" tell n3 replay
 
 scenario "A replayed payment"
 protocol handshake with bug no-replay-window
