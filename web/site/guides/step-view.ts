@@ -153,7 +153,7 @@ export class StepView {
       ?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
   }
 
-  /** While a stop is current its card does not shrink, because each change lays the picture out anew. */
+  /** While a stop is current its card does not shrink, because each change lays the picture out again. */
   #keepCardHeight(): void {
     const card = this.#deps.lab.root.querySelector<HTMLElement>(".guide-card:not(.pinned)");
     if (card === null) return;
