@@ -7,7 +7,7 @@ use crate::render::time_of;
 use crate::status::Status;
 use happens_before::export::{SHIVIZ_BYTES_MAX, jepsen, mermaid, shiviz_within};
 use happens_before::recorded::record;
-use happens_before::run::{Run, seconds};
+use happens_before::run::{EVENTS_MAX, Run, seconds};
 use happens_before::stamps::Stamps;
 use std::path::PathBuf;
 
@@ -56,9 +56,12 @@ pub fn run(arguments: &Arguments) -> Status {
             let (log, cut_us) = shiviz_within(&run, SHIVIZ_BYTES_MAX);
             out!("{log}");
             if let Some(at) = cut_us.map(seconds) {
+                let limit = match log.len() {
+                    SHIVIZ_BYTES_MAX.. => format!("{SHIVIZ_BYTES_MAX} bytes. Use fewer nodes, or"),
+                    _ => format!("{EVENTS_MAX} events. Use"),
+                };
                 eprintln!(
-                    "warning: the log is cut at {at}, where it reached the limit of \
-                     {SHIVIZ_BYTES_MAX} bytes. Use fewer nodes, or --until."
+                    "warning: the log is cut at {at}, where it reached the limit of {limit} --until."
                 );
                 return Status::Unknown;
             }

@@ -64,7 +64,7 @@ pub fn finish(run: &mut Run) -> Report {
         cut_short: limit(run).is_some(),
         limit: limit(run).map(|limit| limit.to_string()),
         ended_us: run.time_us(),
-        events: run.events().len() as u64,
+        events: run.event_count().into(),
         digest: run.digest(),
         story: Vec::new(),
         without_effect: run.without_effect().into_iter().map(idle).collect(),

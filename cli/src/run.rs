@@ -8,7 +8,7 @@ use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
 use happens_before::recorded::record;
-use happens_before::run::{Run, Verdict, VerdictStatus, seconds, words_of};
+use happens_before::run::{EVENTS_MAX, Run, Verdict, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -101,6 +101,7 @@ fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
 
 /// Every event of a process: when, its stamp, what.
 fn list(run: &mut Run, kind: StampKind) -> Status {
+    let cut = limit_to_opening(run);
     let (status, stamps) = if kind == StampKind::Vector {
         let status = limit_vectors(run, |stamps, id| stamps.has(id));
         (status, Stamps::with_all_vectors(run.names().len(), run.events()))
@@ -112,7 +113,20 @@ fn list(run: &mut Run, kind: StampKind) -> Status {
             out!("{:>9}  {stamp:<24}  {}\n", seconds(event.time_us), words_of(run, id as u32));
         }
     }
-    status
+    status.max(cut)
+}
+
+/// Logical clocks count from the start of a run. Moves a long run back to the last instant that has
+/// all its events at hand, and says so.
+fn limit_to_opening(run: &mut Run) -> Status {
+    let Some(cut_us) = run.opening_events().1 else { return Status::Holds };
+    run.seek(cut_us.saturating_sub(1));
+    eprintln!(
+        "warning: the output was cut short at {}: timestamps cover only the first {EVENTS_MAX} \
+         events of a run",
+        seconds(run.time_us())
+    );
+    Status::Unknown
 }
 
 fn tell(report: &Report) -> String {

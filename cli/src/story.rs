@@ -4,7 +4,7 @@
 use happens_before::declare::Family;
 use happens_before::run::{AppliedAction, Run};
 use happens_before::view::Status as NodeStatus;
-use happens_before::world::jobs::{Explanations, Operations};
+use happens_before::world::jobs::Operations;
 use happens_before::world::{TraceEvent, TraceEventKind};
 use serde::Serialize;
 
@@ -64,7 +64,7 @@ pub fn story(run: &Run) -> Vec<Moment> {
     story.extend(membership(run));
     story.extend(exits(run));
     for violation in run.violations() {
-        let cause = run.world().members.explain(violation, run.events(), run.names());
+        let cause = run.explain(violation);
         let what =
             Happening::Violation { statement: violation.statement.clone(), cause: cause.sentence };
         story.push(Moment { time_us: violation.time_us, what });
@@ -83,7 +83,7 @@ fn roles(run: &Run) -> Vec<Moment> {
     let declaration = run.declaration();
     let mut seen = vec![(u8::MAX, 0); run.names().len()];
     let mut story = Vec::new();
-    for event in run.events().iter().filter(|event| event.what == TraceEventKind::Face) {
+    for (_, event) in run.notable_events().filter(|(_, event)| event.what == TraceEventKind::Face) {
         let node = event.node.index();
         let up = event.b != NodeStatus::Down as u32;
         let face = if up { (event.sub, event.a) } else { (u8::MAX, 0) };
@@ -105,10 +105,9 @@ fn roles(run: &Run) -> Vec<Moment> {
 fn replies(run: &Run) -> impl Iterator<Item = Moment> {
     let history = run.world().members.history();
     let ends = run
-        .events()
-        .iter()
-        .filter(|it| matches!(it.what, TraceEventKind::Answer | TraceEventKind::GiveUp));
-    ends.filter_map(move |event| {
+        .notable_events()
+        .filter(|(_, it)| matches!(it.what, TraceEventKind::Answer | TraceEventKind::GiveUp));
+    ends.filter_map(move |(_, event)| {
         let operation = history.get(event.a as usize)?;
         let what = Happening::Reply {
             client: run.names().get(event.node.index())?.clone(),
@@ -120,7 +119,7 @@ fn replies(run: &Run) -> impl Iterator<Item = Moment> {
 }
 
 fn exits(run: &Run) -> impl Iterator<Item = Moment> {
-    let exits = (0..).zip(run.events()).filter(|(_, event)| event.what == TraceEventKind::Exit);
+    let exits = run.notable_events().filter(|(_, event)| event.what == TraceEventKind::Exit);
     exits.filter_map(|(id, event)| {
         let node = run.names().get(event.node.index())?.clone();
         let (at_start, reason) = (event.sub == 1, run.world().exit_reason(id)?);
@@ -146,7 +145,7 @@ fn membership(run: &Run) -> Vec<Moment> {
     replay.keep_no_checkpoints();
     let mut story = Vec::new();
     for (id, event) in
-        run.events().iter().enumerate().filter(|(_, it)| it.what == TraceEventKind::Mark)
+        run.opening_events().0.iter().enumerate().filter(|(_, it)| it.what == TraceEventKind::Mark)
     {
         let Some(description) = description(event) else { continue };
         let node = run.names()[event.node.index()].clone();

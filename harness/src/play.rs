@@ -216,7 +216,7 @@ impl<P: Protocol> Harness<P> {
 /// What a run exercised.
 fn tally(run: &Run) -> Tally {
     let mut counter = Counter::new(run.declaration());
-    run.all_events().iter().for_each(|event| counter.take(event));
+    (0..).map_while(|id| run.event(id)).for_each(|event| counter.take(&event));
     counter.finish(run.scenario(), run.world(), false)
 }
 
@@ -246,7 +246,7 @@ fn search_history(run: &Run) -> Option<Finding> {
 
 /// The failure of a run that reached a limit before its end, so that the rest was not tested.
 fn limit_reached(run: &Run, limit: Limit, until_us: u64) -> Finding {
-    let last = words_of(run, run.events().len().saturating_sub(1) as u32);
+    let last = words_of(run, run.event_count().saturating_sub(1));
     let statement = format!(
         "The run reached {limit} at {} of {}. The last event was: \
          {last}. Either the protocol is stuck in a loop, or the run is too long.",
@@ -268,15 +268,16 @@ fn run_failure(run: &Run, check: &str, statement: &str) -> Finding {
 /// Describes the first event in which two runs differ. If their traces are equal, the difference is
 /// in the content or the effects of the last event.
 fn difference(one: &Run, two: &Run) -> Finding {
-    let (a, b) = (one.events(), two.events());
-    let shared = a.iter().zip(b).take_while(|(a, b)| a == b).count();
-    let index = shared.min(a.len().max(b.len()) - 1);
+    let event = |run: &Run, id| run.event(id).filter(|_| id < run.event_count());
+    let last = one.event_count().max(two.event_count()) - 1;
+    let differs = |&id: &u32| event(one, id) != event(two, id);
+    let index = (one.first_event().max(two.first_event())..last).find(differs).unwrap_or(last);
     let after = match index.checked_sub(1) {
-        Some(before) => format!("after {}", words_of(one, before as u32)),
+        Some(before) => format!("after {}", words_of(one, before)),
         None => "at the very start".to_string(),
     };
-    let words = |run: &Run| match run.events().get(index) {
-        Some(_) => words_of(run, index as u32),
+    let words = |run: &Run| match event(run, index) {
+        Some(_) => words_of(run, index),
         None => "nothing more happens".to_string(),
     };
     let (first, second) = (words(one), words(two));
@@ -285,7 +286,7 @@ fn difference(one: &Run, two: &Run) -> Finding {
     } else {
         format!("“{first}” in one run and “{second}” in the other")
     };
-    let time_us = a.get(index).or(b.get(index)).map_or(0, |event| event.time_us);
+    let time_us = event(one, index).or(event(two, index)).map_or(0, |event| event.time_us);
     Finding {
         check: REPEATABLE.to_string(),
         statement: format!(

@@ -16,6 +16,7 @@ mod laws;
 mod limits;
 mod live;
 mod logs;
+mod long_runs;
 mod models;
 mod promises;
 mod recorded;

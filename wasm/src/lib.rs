@@ -35,6 +35,8 @@ const LANE_STRIDE: usize = 5;
 const BAR_STRIDE: usize = 3;
 /// How much virtual time `advance_within` plays before it first looks at the clock.
 const FIRST_STRIDE_US: u64 = 10_000;
+/// How many steps of a long run are computed before the page may take a turn.
+const LONG_RUN_STEPS: u64 = 10_000;
 
 /// One scenario being played.
 #[wasm_bindgen]
@@ -125,7 +127,15 @@ impl Engine {
     /// Events up to the cursor.
     #[must_use]
     pub fn events(&self) -> f64 {
-        self.run.events().len() as f64
+        self.run.event_count().into()
+    }
+
+    /// The ID of the first event that the run holds, and the ID after the last. The first is 0
+    /// except in a long run.
+    #[must_use]
+    pub fn held_events(&self) -> Vec<u32> {
+        let first = self.run.first_event();
+        vec![first, first + self.run.all_events().len() as u32]
     }
 
     /// 16 hex digits.
@@ -162,7 +172,7 @@ impl Engine {
     #[must_use]
     pub fn advance_within(&mut self, until: f64, budget_ms: f64) -> bool {
         let (until_us, clock) = (micros(until), performance());
-        let position = |run: &Run| (run.time_us(), run.events().len());
+        let position = |run: &Run| (run.time_us(), run.event_count());
         // `Run::advance` cannot be interrupted, so it gets strides that adapt to how long they take.
         let mut stride_us = FIRST_STRIDE_US;
         let mut now_ms = clock.now();
@@ -188,8 +198,10 @@ impl Engine {
         self.run.seek(micros(time));
     }
 
-    /// Makes the calls that move the cursor return early while users' programs have much to do.
+    /// Makes the calls that move the cursor return early while users' programs have much to do, or
+    /// while they compute more of a long run.
     pub fn yield_to_page(&mut self) {
+        self.run.yield_in_long_runs(LONG_RUN_STEPS);
         #[cfg(feature = "nodes")]
         self.run.yield_to_host(happens_before_maelstrom::interruptible);
     }

@@ -295,6 +295,19 @@ impl Recording {
         object(&all[all.len().saturating_sub(200)..])
     }
 
+    /// The measurements at the cursor, if there are any. Without `with_series` they have no samples.
+    #[must_use]
+    pub fn measurements(&self, with_series: bool) -> JsValue {
+        let Recording { recorded, .. } = self;
+        object(&if with_series { recorded.measurements() } else { recorded.latest_measurements() })
+    }
+
+    /// Whether it leaves out most messages and timers.
+    #[must_use]
+    pub fn is_abridged(&self) -> bool {
+        self.recorded.is_abridged()
+    }
+
     /// All that a node said of itself.
     #[must_use]
     pub fn inspect(&self, node: &str) -> JsValue {

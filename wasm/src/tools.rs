@@ -60,14 +60,24 @@ impl ChaosKindView {
 
 /// A run up to its cursor as a recording, byte for byte that of `run FILE --trace`. Another run
 /// of the same text is played for it, so that this one stays where it is.
-fn recording(shown: &Run) -> String {
-    let Ok(mut run) = Run::among(shown.text(), KNOWN) else { return String::new() };
+fn recording(shown: &mut Run) -> String {
+    let until_us = shown.time_us();
     // What is expected by the end is judged where the command ends, and only there.
-    if shown.time_us() == shown.end_us().unwrap_or(PLAY_US) {
+    let is_at_end = until_us == shown.end_us().unwrap_or(PLAY_US);
+    let mut fresh;
+    // A fresh copy of a long run would have to be played twice.
+    let run = if shown.first_event() > 0 {
+        shown
+    } else {
+        let Ok(run) = Run::among(shown.text(), KNOWN) else { return String::new() };
+        fresh = run;
+        &mut fresh
+    };
+    if is_at_end {
         run.finish();
     }
     let mut file = String::new();
-    record(&mut run, shown.time_us(), None, &mut |line| {
+    record(run, until_us, None, &mut |line| {
         if let Ok(line) = serde_json::to_string(line) {
             file += &line;
             file.push('\n');
@@ -383,8 +393,9 @@ impl Engine {
     /// `picture::spacetime::record`.
     #[must_use]
     pub fn spacetime(&self, from: f64, most: u32) -> Uint32Array {
-        let events = self.run.all_events().iter().skip(from as usize).take(most as usize);
-        Uint32Array::from(spacetime::records(events, self.run.declaration()).as_slice())
+        let events = (from as u32..u32::MAX).take(most as usize).map_while(|id| self.run.event(id));
+        let events: Vec<_> = events.collect();
+        Uint32Array::from(spacetime::records(events.iter(), self.run.declaration()).as_slice())
     }
 
     /// For each node: its events with a smaller number happened before an event, or are it.
@@ -423,10 +434,11 @@ impl Engine {
         object(&self.run.goals())
     }
 
-    /// Stamp of an event by a kind of logical clock; empty for what is no event of a process.
+    /// Stamp of an event by a kind of logical clock; empty for what is no event of a process, and
+    /// in a long run, which does not hold the events that the clocks have counted.
     #[must_use]
     pub fn stamp(&self, kind: &str, event: u32) -> String {
-        let kind = StampKind::of(kind);
+        let kind = StampKind::of(kind).filter(|_| self.run.first_event() == 0);
         kind.and_then(|kind| self.run.stamps().text(event, kind)).unwrap_or_default()
     }
 
@@ -439,11 +451,7 @@ impl Engine {
     /// An event in one line of plain words.
     #[must_use]
     pub fn event_words(&self, event: u32) -> String {
-        if (event as usize) < self.run.all_events().len() {
-            words_of(&self.run, event)
-        } else {
-            String::new()
-        }
+        if self.run.event(event).is_some() { words_of(&self.run, event) } else { String::new() }
     }
 
     /// The body of an event's message, or the lines that it logs. Empty except with users' own nodes.
@@ -492,12 +500,12 @@ impl Engine {
 
     /// The run up to the cursor as another tool reads it; empty for a form that is not known.
     #[must_use]
-    pub fn exported(&self, form: &str) -> String {
+    pub fn exported(&mut self, form: &str) -> String {
         match form {
             "shiviz" => export::shiviz(&self.run),
             "jepsen" => export::jepsen(&self.run),
             "mermaid" => export::mermaid(&self.run),
-            "recording" => recording(&self.run),
+            "recording" => recording(&mut self.run),
             _ => String::new(),
         }
     }

@@ -62,6 +62,13 @@ export interface Watching {
   inspect(node: string): Inspection | undefined;
   /** Events up to the head from the `from`-th on, packed: see `spacetime/columns.ts`. */
   spacetime(from: number, most: number): Uint32Array;
+  /** The ID of the first event that the run holds, and the ID after the last. The first is 0 except
+   * in a long run, where reading other events takes a replay. A recording holds all of its own. */
+  held_events?(): Uint32Array;
+  /** Whether a recording leaves out most messages and timers, as that of a long run does. */
+  is_abridged?(): boolean;
+  /** Nothing if the run measures nothing. Without `withSeries`, `series` is empty. */
+  measurements(withSeries: boolean): Measurements | undefined;
   /** An event in one line of plain words. */
   event_words(event: number): string;
   /** For each node: its events with a smaller number than this happened before an event, or are it. */
@@ -86,7 +93,8 @@ export interface Engine extends Watching {
   /** Plays towards an instant, through violations, for about so many ms of real time; false when
    * there is more to play. */
   advance_within(until: number, budgetMs: number): boolean;
-  /** Makes the calls that move the cursor return early while users' programs have much to do. */
+  /** Makes the calls that move the cursor return early while users' programs have much to do, or
+   * while they compute more of a long run. */
   yield_to_page(): void;
   /** Whether the latest such call returned early. Repeating it goes on. */
   yielded(): boolean;
@@ -126,8 +134,6 @@ export interface Engine extends Watching {
   counts(): Counts;
   /** The parameters that can change during the run, with their values at the cursor. */
   live_parameters(): LiveParameter[];
-  /** Nothing if the run measures nothing. Without `withSeries`, `series` is empty. */
-  measurements(withSeries: boolean): Measurements | undefined;
   /** The latest traced requests, newest first. */
   traces(): TracedRequest[];
   /** One of them, drawn as it was collected and as it really happened. */

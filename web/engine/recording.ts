@@ -43,7 +43,6 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   network_menu: () => [],
   counts: refuse,
   live_parameters: () => [],
-  measurements: () => undefined,
   traces: () => [],
   waterfalls: () => [],
   partition_report: refuse,

@@ -27,6 +27,10 @@ function exported() {
       this.#text = state.parsed(text);
     }
     free(): void {}
+    yield_to_page(): void {}
+    yielded(): boolean {
+      return false;
+    }
     text(): string {
       return this.#text;
     }

@@ -31,10 +31,10 @@ export interface SessionListener {
 const SLICE_MS = 40;
 const PROGRESS_MS = 250;
 
-/** A stranger's program can take any amount of time, so its run must give way to the page. */
+/** A stranger's program or a long run can take any amount of time, so it must give way to the page. */
 function createEngine(text: string): Engine {
   const engine = new Simulator(text);
-  if (runsProgram(text)) engine.yield_to_page();
+  engine.yield_to_page();
   return engine;
 }
 
@@ -52,7 +52,7 @@ export class Session {
   /** The text as it was last read; kept when the engine has stopped. */
   lastText = "";
 
-  /** Whether the nodes run the user's own program. Only then can a move take several slices. */
+  /** Whether the nodes run the user's own program. */
   runsProgram: boolean;
 
   readonly #listener: SessionListener;
@@ -161,7 +161,7 @@ export class Session {
     this.#engine = this.read((engine) => edited(engine, text, createEngine)) ?? this.#engine;
     this.runsProgram = runsProgram(text);
     this.#cancelSlices();
-    if (this.read((engine) => this.#hasYielded(engine)))
+    if (this.read((engine) => engine.yielded()))
       this.#goOn((engine) => this.#seekSlice(engine, time), performance.now());
   }
 
@@ -198,13 +198,9 @@ export class Session {
     this.#onArrival = callback;
   }
 
-  #hasYielded(engine: Engine): boolean {
-    return this.runsProgram && engine.yielded();
-  }
-
   #seekSlice(engine: Engine, timeUs: number): boolean {
     engine.seek(timeUs);
-    return !this.#hasYielded(engine);
+    return !engine.yielded();
   }
 
   /** Returns true if the move has arrived. */
@@ -250,7 +246,7 @@ export class Session {
 
   step(): void {
     this.clock.pause();
-    this.compute((engine) => !engine.step() || !this.#hasYielded(engine));
+    this.compute((engine) => !engine.step() || !engine.yielded());
   }
 
   stepBack(): void {

@@ -22,10 +22,11 @@ use alloc::vec::Vec;
 pub fn jepsen(run: &Run) -> String {
     let history: Vec<&Operation> = run.world().members.history().iter().collect();
     let is_completion = |kind| matches!(kind, TraceEventKind::Answer | TraceEventKind::GiveUp);
-    let is_exported = |event: &&TraceEvent| {
+    let is_exported = |event: &TraceEvent| {
         is_completion(event.what) || event.what == TraceEventKind::Request || is_fault(event.what)
     };
-    let mut events: Vec<&TraceEvent> = run.events().iter().filter(is_exported).collect();
+    let mut events: Vec<TraceEvent> =
+        run.notable_events().map(|(_, it)| it).filter(is_exported).collect();
     events.order_by_key(|event| (event.time_us, is_completion(event.what)));
     let servers = usize::from(run.scenario().nodes());
     let mut processes = Processes::new(run.names().len().saturating_sub(servers).max(1));

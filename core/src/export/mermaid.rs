@@ -22,7 +22,8 @@ pub fn mermaid(run: &Run) -> String {
         out += &format!("    participant {name}\n");
     }
     let mut lines: Vec<Line> = Vec::new();
-    for (id, event) in run.events().iter().enumerate() {
+    let (events, cut_us) = run.opening_events();
+    for (id, event) in events.iter().enumerate() {
         lines.extend(line_of(run, id as u32, event));
     }
     let mut left_out: Vec<String> = Vec::new();
@@ -34,9 +35,12 @@ pub fn mermaid(run: &Run) -> String {
             left_out.push(format!("{heartbeats} heartbeats and similar messages"));
         }
     }
-    if let Some(line) = lines.get(LINES_MAX) {
-        let (count, from) = (lines.len() - LINES_MAX, seconds(line.time_us));
-        left_out.push(format!("{count} lines from {from} on"));
+    let from_us = lines.get(LINES_MAX).map(|line| line.time_us);
+    if let Some(from) = from_us.or(cut_us).map(seconds) {
+        left_out.push(match cut_us {
+            Some(_) => format!("everything from {from} on"),
+            None => format!("{} lines from {from} on", lines.len() - LINES_MAX),
+        });
         lines.truncate(LINES_MAX);
     }
     for line in &lines {
@@ -62,7 +66,7 @@ fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
     let text = match event.what {
         TraceEventKind::Receive | TraceEventKind::Lost => {
             // Only the send event of a lost message has its kind.
-            let sent = run.events().get(event.cause as usize).unwrap_or(event);
+            let sent = run.event(event.cause).unwrap_or(*event);
             let kind = declaration.messages.get(usize::from(sent.sub))?;
             is_heartbeat = kind.sign == Symbol::Pulse;
             let (from, to, arrow) = match event.what {

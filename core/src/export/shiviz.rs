@@ -1,7 +1,8 @@
 //! Exports a run as a ShiViz log: each step of each process, with its vector clock.
 
 use crate::run::{Run, words_of};
-use crate::world::{NONE, TraceEventKind};
+use crate::stamps::Stamps;
+use crate::world::{NONE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -18,7 +19,8 @@ const EVENTS_PER_LINE_MAX: usize = 6;
 /// cluster would otherwise run to gigabytes.
 pub const SHIVIZ_BYTES_MAX: usize = 200_000_000;
 
-/// The log up to the run's cursor or [`SHIVIZ_BYTES_MAX`]. Each line is one step of a process, as
+/// The log up to the run's cursor or [`SHIVIZ_BYTES_MAX`]. Of a long run it covers only the
+/// [opening](Run::opening_events). Each line is one step of a process, as
 /// in `stamps`: its trigger and its effects. The environment's actions belong to no process, and
 /// are left out.
 ///
@@ -30,8 +32,8 @@ pub fn shiviz(run: &Run) -> String {
 /// The same, ending with the line that reaches `bytes`. If events are left out, the second value is
 /// the time of the first of them in µs. The shortened log is still a valid one.
 pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
-    let (names, events) = (run.names(), run.events());
-    let mut steps = steps(run);
+    let (names, (events, cut_us)) = (run.names(), run.opening_events());
+    let mut steps = steps(names.len(), events);
     let mut clocks = alloc::vec![alloc::vec![0u32; names.len()]; names.len()];
     let mut out = format!("{PARSER}\n\n");
     for index in 0..steps.len() {
@@ -71,7 +73,7 @@ pub fn shiviz_within(run: &Run, bytes: usize) -> (String, Option<u64>) {
         }
         let _ = writeln!(out, "}} {}", descriptions.join("; "));
     }
-    (out, None)
+    (out, cut_us)
 }
 
 /// A step of a process.
@@ -88,8 +90,8 @@ struct Step {
 }
 
 /// The steps of a run, in an order that is consistent with happens-before.
-fn steps(run: &Run) -> Vec<Step> {
-    let (stamps, events) = (run.stamps(), run.events());
+fn steps(nodes: usize, events: &[TraceEvent]) -> Vec<Step> {
+    let stamps = Stamps::of(nodes, events);
     let mut steps: Vec<Step> = Vec::new();
     let mut step_of = alloc::vec![NONE; events.len()];
     for (id, event) in (0u32..).zip(events) {

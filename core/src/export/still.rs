@@ -142,6 +142,7 @@ fn spacetime_scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<
     let kernel = &run.world().kernel;
     let clients = kernel.ids().filter(|&id| kernel.is_client(id)).count();
     let history = run.world().members.history().iter();
+    let position = |event: u32| event.wrapping_sub(run.first_event());
     let cuts = run.cuts().into_iter();
     Scene {
         declaration: run.declaration(),
@@ -157,7 +158,7 @@ fn spacetime_scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<
                 request: operation.request.clone(),
             })
             .collect(),
-        flying: flying(stage),
+        flying: flying(stage).map(|it| Flying { send: position(it.send), ..it }).collect(),
         troubles: troubles(run.troubles().filter(|event| event.time_us <= now_us)),
         partitions: partitions(run),
         cuts: cuts
@@ -168,7 +169,7 @@ fn spacetime_scene<'a>(run: &'a Run, stage: &StageView, still: &Still) -> Scene<
             })
             .collect(),
         now_us,
-        violation: run.violation().map(|(violation, _)| (violation.time_us, violation.event)),
+        violation: run.violations().first().map(|it| (it.time_us, position(it.event))),
         window,
     }
 }
@@ -195,26 +196,24 @@ fn spans(run: &Run) -> Vec<Vec<Span>> {
 }
 
 /// The messages that are still in flight.
-fn flying(stage: &StageView) -> Vec<Flying> {
+fn flying(stage: &StageView) -> impl Iterator<Item = Flying> {
     let now_us = stage.time_us;
     let in_flight = stage.messages.iter().filter(|message| message.flight != Flight::Lost);
-    in_flight
-        .map(|message| {
-            // A waiting message has no arrival time yet, so it is drawn at most half-way.
-            let waits = matches!(message.flight, Flight::Held | Flight::Waits);
-            let half_us = now_us + now_us.saturating_sub(message.sent_us);
-            let planned_us = message.planned_us;
-            let planned_us = if waits { planned_us.max(half_us) } else { planned_us };
-            Flying { send: message.id, planned_us }
-        })
-        .collect()
+    in_flight.map(move |message| {
+        // A waiting message has no arrival time yet, so it is drawn at most half-way.
+        let waits = matches!(message.flight, Flight::Held | Flight::Waits);
+        let half_us = now_us + now_us.saturating_sub(message.sent_us);
+        let planned_us = message.planned_us;
+        let planned_us = if waits { planned_us.max(half_us) } else { planned_us };
+        Flying { send: message.id, planned_us }
+    })
 }
 
 /// The intervals in which the network was partitioned, up to the cursor.
 fn partitions(run: &Run) -> Vec<(u64, u64)> {
     let mut intervals = Vec::new();
     let mut since_us = None;
-    for event in run.events() {
+    for (_, event) in run.notable_events() {
         if !matches!(event.what, TraceEventKind::Partition | TraceEventKind::Heal) {
             continue;
         }

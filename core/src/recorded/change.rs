@@ -1,6 +1,7 @@
 //! The state of a recording's picture, and the changes that events make to it.
 
 use super::diagram::DiagramEdit;
+use super::measured::Totals;
 use crate::declare::Family;
 use crate::diagram::Diagram;
 use crate::view::{
@@ -35,6 +36,7 @@ pub(super) struct Changes {
     pub clogs: Option<Vec<(u16, u16)>>,
     pub link_settings: Option<Vec<LinkOverride>>,
     pub diagram: Option<DiagramEdit>,
+    pub totals: Option<Totals>,
 }
 
 /// The changes to one node. `None` leaves a value as it is, and `Some(None)` removes it.
@@ -67,6 +69,7 @@ pub(super) struct Snapshot {
     pub fields: Vec<Vec<(String, String)>>,
     /// Each copy of a message in flight, with the id of its send event.
     pub flights: Vec<(u32, InFlight)>,
+    pub totals: Totals,
 }
 
 impl Snapshot {
@@ -77,6 +80,7 @@ impl Snapshot {
             diagram: None,
             fields: alloc::vec![Vec::new(); names.len()],
             flights: Vec::new(),
+            totals: Totals::new(),
         }
     }
 
@@ -96,6 +100,7 @@ impl Snapshot {
         set(&mut self.stage.cuts, changes.cuts.as_ref());
         set(&mut self.stage.clogs, changes.clogs.as_ref());
         set(&mut self.stage.laws, changes.link_settings.as_ref());
+        self.totals.extend(changes.totals.iter().flatten());
         if let Some(edit) = &changes.diagram {
             edit.apply(self.diagram.get_or_insert_default());
         }

@@ -2,6 +2,7 @@
 //! its previous value.
 
 use super::diagram::Json;
+use super::measured::{Series, Totals};
 use crate::declare::Declaration;
 use crate::run::{Beat, CaptionPoint, FlagView, LineView, Verdict};
 use alloc::string::String;
@@ -33,6 +34,9 @@ pub struct Header<'a> {
     pub median_flight: u64,
     /// The note beside the log table's heading.
     pub rack_note: String,
+    /// Whether most routine events are left out.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub abridged: bool,
 }
 
 /// One event.
@@ -112,6 +116,9 @@ pub struct Change<'a> {
     /// What has changed in the protocol's diagram.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub diagram: Option<Json>,
+    /// The totals of a run under load that have changed.
+    #[serde(skip_serializing_if = "Totals::is_empty")]
+    pub totals: Totals,
 }
 
 impl Change<'_> {
@@ -226,4 +233,7 @@ pub struct End {
     pub flags: Vec<FlagView>,
     /// The status of each line of the scenario.
     pub lines: Vec<LineView>,
+    /// The samples of a run under load.
+    #[serde(skip_serializing_if = "Series::is_empty")]
+    pub series: Series,
 }

@@ -2,11 +2,14 @@
 //! `docs/trace.md`). `record` writes one, and [`Recorded`] plays one back without any of the
 //! protocol's code, so it can be watched but not changed. The caller parses and prints the JSON.
 
+#[cfg(feature = "serde")]
+mod abridged;
 mod change;
 mod diagram;
 mod keywords;
 #[cfg(feature = "serde")]
 mod line;
+mod measured;
 mod play;
 mod read;
 mod recording;

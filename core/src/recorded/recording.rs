@@ -1,6 +1,7 @@
 //! The contents of a recording that has been read.
 
 use super::change::{Changes, Snapshot};
+use super::measured::Series;
 use crate::declare::Declaration;
 use crate::run::{
     Beat, CaptionPoint, Chronicle, FlagView, LineView, OperationView, Verdict, with_text,
@@ -60,6 +61,8 @@ pub struct Recorded {
     pub(super) operations: Vec<OperationView>,
     /// For each operation, when its client gave up, or `u64::MAX` if it never did.
     pub(super) given_up_us: Vec<u64>,
+    pub(super) series: Series,
+    pub(super) is_abridged: bool,
     pub(super) end_us: u64,
     pub(super) digest: String,
     pub(super) violations: Vec<Violated>,
@@ -102,6 +105,8 @@ impl Recorded {
             state_changes: Vec::new(),
             operations: Vec::new(),
             given_up_us: Vec::new(),
+            series: Series::new(),
+            is_abridged: false,
             end_us: 0,
             digest: String::new(),
             violations: Vec::new(),
@@ -134,6 +139,10 @@ impl Recorded {
     /// The version of the program that wrote the recording.
     pub fn made_by(&self) -> &str {
         &self.made_by
+    }
+    /// Whether it leaves out most messages and timers, as the recording of a long run does.
+    pub fn is_abridged(&self) -> bool {
+        self.is_abridged
     }
     /// The parts of the protocol's declaration that a recording keeps.
     pub fn declaration(&self) -> &'static Declaration {

@@ -30,7 +30,7 @@ impl Recorded {
             .collect();
         let happened = self.events[..self.applied].iter();
         for (id, event) in recent_losses(happened, self.now_us) {
-            let sent = &self.events[event.cause as usize];
+            let Some(sent) = self.events.get(event.cause as usize) else { continue };
             let planned_us = sent.time_us + u64::from(event.b);
             let copy = InFlight { until_us: event.time_us, planned_us, fate: Flight::Lost };
             stage.messages.push(self.message(id, event.cause, copy));

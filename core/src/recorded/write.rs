@@ -1,16 +1,19 @@
 //! Records a run: plays it from the start, and writes each event with its changes to the picture.
 //! Only the run's cursor changes.
 
+use super::abridged::Abridged;
 use super::change::initial_stage;
 use super::diagram::{Json, diff};
 use super::keywords::{FAMILIES, FATES, SAFETIES, STATUSES, fault_names, keyword_of};
 use super::line::{Change, End, EventLine, FlightChange, Header, NodeChange, ViolationLine};
+use super::measured::{REQUESTS, Series, Totals, is_total};
 use super::{FORMAT, VERSION};
 use crate::diagram::Diagram;
-use crate::run::Run;
+use crate::measure::Measure;
+use crate::run::{Measurements, Run, is_routine};
 use crate::view::{Flight, MessageView, NodeView, StageView};
-use crate::world::jobs::{Explanations, Guests, Operations};
-use crate::world::{NO_NODE, NONE, TraceEvent, TraceEventKind};
+use crate::world::jobs::{Guests, Operations, Pictures};
+use crate::world::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -52,9 +55,13 @@ struct Written {
     diagram: Diagram,
     fields: Vec<Vec<(String, String)>>,
     flights: BTreeMap<u32, Copies>,
+    totals: Totals,
 }
 
 /// Plays a run from its start to `until_us`, and passes each line of its recording to `out`.
+///
+/// The recording of a [long run](crate::run#long-runs) is abridged: it has the pictures, the
+/// measurements and the notable events, but hardly any messages or timers.
 pub fn record(
     run: &mut Run,
     until_us: u64,
@@ -73,6 +80,9 @@ pub fn record_sampled(
     external: Option<ExternalViolation>,
     out: &mut dyn FnMut(&Line),
 ) {
+    // Whether a run is long shows only when it has been played.
+    seek(run, until_us);
+    let mut abridged = (run.first_event() > 0).then(|| Abridged::new(until_us));
     run.seek(0);
     let names = run.names().to_vec();
     let scenario = run.text().to_string();
@@ -89,29 +99,49 @@ pub fn record_sampled(
         nodes: &names,
         median_flight: run.median_flight_us(),
         rack_note: run.stage().rack_note,
+        abridged: abridged.is_some(),
     }));
     let mut written = Written {
         stage: initial_stage(&names),
         diagram: Diagram::default(),
         fields: alloc::vec![Vec::new(); names.len()],
         flights: BTreeMap::new(),
+        totals: Totals::new(),
     };
     let (mut from, mut covered_events) = (0, 0);
     loop {
-        let to = run.events().len();
-        let is_due = written.is_due(run, from, until_us)
-            && (sample_us <= 1 || ends_sample(run, from, until_us, sample_us));
+        let to = run.event_count();
+        let is_due = match &mut abridged {
+            Some(abridged) => {
+                let is_last = run.limit().is_some()
+                    || run.next_time().is_none_or(|next_us| next_us > until_us);
+                abridged.is_due(events_since(run, from), is_last)
+            }
+            None => {
+                written.is_due(run, from, until_us)
+                    && (sample_us <= 1 || ends_sample(run, from, until_us, sample_us))
+            }
+        };
         let mut change = Change::default();
         if is_due {
             let diagram = written.diagram_change(run);
-            change = Change { diagram, ..written.change(run, &names, covered_events) };
+            // An abridged recording lacks the sends that messages in flight refer to.
+            change = Change {
+                diagram,
+                ..written.change(run, &names, covered_events, abridged.is_none())
+            };
             covered_events = to;
         }
-        for index in from..to {
-            let mut line = event_line(run, index, &names);
-            if index + 1 == to {
+        for (id, event) in (from..to).zip(events_since(run, from)) {
+            let has_change = is_due && id + 1 == to;
+            if abridged.is_some() && is_routine(event.what) && !has_change {
+                continue;
+            }
+            let mut line = event_line(run, id, &names);
+            if has_change {
                 line.now = core::mem::take(&mut change);
             }
+            abridged.iter_mut().for_each(|abridged| abridged.renumber(&mut line));
             out(&Line::Event(line));
         }
         from = to;
@@ -120,30 +150,45 @@ pub fn record_sampled(
             break;
         }
     }
-    run.seek(until_us);
-    out(&Line::End(end_line(run, until_us, external)));
+    seek(run, until_us);
+    let mut end = end_line(run, until_us, external);
+    abridged.iter().for_each(|abridged| abridged.renumber_end(&mut end));
+    out(&Line::End(end));
+}
+
+/// Seeks all the way, even in a run that yields to its host.
+fn seek(run: &mut Run, time_us: u64) {
+    run.seek(time_us);
+    while run.has_yielded() {
+        run.seek(time_us);
+    }
+}
+
+/// The events from this ID to the cursor, as far as the run holds them.
+fn events_since(run: &Run, from: EventId) -> &[TraceEvent] {
+    &run.events()[from.saturating_sub(run.first_event()) as usize..]
 }
 
 /// Whether the step that made the events from `from` on is the last of its interval, or a fault.
-fn ends_sample(run: &mut Run, from: usize, until_us: u64, sample_us: u64) -> bool {
+fn ends_sample(run: &mut Run, from: EventId, until_us: u64, sample_us: u64) -> bool {
     use TraceEventKind::{Answer, GiveUp, Lost, Mark, Receive, Request, Send, Timer};
     let is_traffic = |event: &TraceEvent| {
         matches!(event.what, Send | Receive | Lost | Timer | Mark | Request | Answer | GiveUp)
     };
     let last_us = until_us.min(run.time_us().saturating_add(1).next_multiple_of(sample_us) - 1);
-    !run.events()[from..].iter().all(is_traffic)
+    !events_since(run, from).iter().all(is_traffic)
         || run.next_time().is_none_or(|next_us| next_us > last_us)
 }
 
 impl Written {
     /// Whether the stage is written after the step that made the events from `from` on. Under heavy
     /// traffic that happens only once in each tick, after a fault or a line, and at the end.
-    fn is_due(&self, run: &mut Run, from: usize, until_us: u64) -> bool {
+    fn is_due(&self, run: &mut Run, from: EventId, until_us: u64) -> bool {
         use TraceEventKind::{Durable, Lost, Mark, Receive, Send, Timer};
         let is_routine = |event: &TraceEvent| {
             matches!(event.what, Send | Receive | Lost | Timer | Durable | Mark)
         };
-        let events = &run.events()[from..];
+        let events = events_since(run, from);
         !events.is_empty() && self.stage.time_us / TICK_US != run.time_us() / TICK_US
             || self.diagram.shows_messages()
             || !events.iter().all(is_routine)
@@ -151,12 +196,18 @@ impl Written {
     }
 
     /// What has changed on the stage since it was last written, which was before event `from`.
-    fn change<'a>(&mut self, run: &Run, names: &'a [String], from: usize) -> Change<'a> {
+    fn change<'a>(
+        &mut self,
+        run: &Run,
+        names: &'a [String],
+        from: EventId,
+        has_flights: bool,
+    ) -> Change<'a> {
         let now = run.stage_for(&self.diagram);
         let mut change = Change::default();
         let had_event = |index: usize| {
-            let events = &run.events()[from..];
-            events.iter().any(|event| event.node.index() == index)
+            let events = events_since(run, from);
+            from < run.first_event() || events.iter().any(|event| event.node.index() == index)
         };
         for (index, (was, is)) in self.stage.nodes.iter().zip(&now.nodes).enumerate() {
             let mut node = node_change(was, is, &names[index]);
@@ -181,9 +232,21 @@ impl Written {
         change.laws = (self.stage.laws != now.laws).then(|| {
             now.laws.iter().map(|link| (link.from, link.to, link.words.clone())).collect()
         });
-        change.flights = self.flight_changes(run.all_events(), &now);
+        if has_flights {
+            change.flights = self.flight_changes(run.all_events(), &now);
+        }
+        change.totals = self.total_changes(run);
         self.stage = now;
         change
+    }
+
+    /// The totals that have changed since they were last written.
+    fn total_changes(&mut self, run: &Run) -> Totals {
+        let Some(meter) = run.world().members.meter() else { return Totals::new() };
+        let measures = Measure::ALL.iter().filter(|it| is_total(**it));
+        let values = measures.filter_map(|it| Some((it.word(), meter.read(*it, run.time_us())?)));
+        let totals = values.chain([(REQUESTS, meter.total(Measure::Load))]);
+        totals.filter(|&(name, value)| self.totals.insert(name, value) != Some(value)).collect()
     }
 
     /// What has changed in the diagram since it was last written.
@@ -273,13 +336,13 @@ fn node_change<'a>(was: &NodeView, is: &NodeView, name: &'a str) -> NodeChange<'
     change
 }
 
-fn event_line<'a>(run: &Run, index: usize, names: &'a [String]) -> EventLine<'a> {
-    let event = &run.all_events()[index];
+fn event_line<'a>(run: &Run, id: EventId, names: &'a [String]) -> EventLine<'a> {
+    let event = &run.event(id).expect("the cursor has passed it");
     let declaration = run.declaration();
     let sub = usize::from(event.sub);
     let operations = run.world().members.history();
     let mut line = EventLine {
-        id: index as u32,
+        id,
         t: event.time_us,
         kind: event.what.word(),
         node: names.get(event.node.index()).map(String::as_str),
@@ -291,7 +354,7 @@ fn event_line<'a>(run: &Run, index: usize, names: &'a [String]) -> EventLine<'a>
         count: None,
         status: None,
         operation: None,
-        text: run.world().members.text_of(index as u32).map(String::from),
+        text: run.world().members.text_of(id).map(String::from),
         planned: None,
         detail: None,
         now: Change::default(),
@@ -345,9 +408,8 @@ fn event_line<'a>(run: &Run, index: usize, names: &'a [String]) -> EventLine<'a>
 
 fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> End {
     let checks = run.declaration().checks;
-    let members = &run.world().members;
     let checked = |violation: &crate::check::Violation| {
-        let cause = members.explain(violation, run.events(), run.names());
+        let cause = run.explain(violation);
         ViolationLine {
             check: checks[usize::from(violation.check)].plain.to_string(),
             t: violation.time_us,
@@ -363,7 +425,7 @@ fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> En
     let reported = |external: ExternalViolation| ViolationLine {
         check: external.check,
         t: external.time_us,
-        event: run.events().len().saturating_sub(1) as u32,
+        event: run.event_count().saturating_sub(1),
         statement: external.statement,
         nodes: Vec::new(),
         cells: Vec::new(),
@@ -382,5 +444,6 @@ fn end_line(run: &Run, until_us: u64, external: Option<ExternalViolation>) -> En
         points: run.caption_points(),
         flags: run.flags(),
         lines: run.lines(),
+        series: Measurements::of(run).map_or_else(Series::new, |it| it.series),
     }
 }

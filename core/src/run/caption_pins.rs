@@ -197,7 +197,7 @@ impl Run {
         run.keep_no_checkpoints();
         let end_us = run.end_us().unwrap_or(PLAY_US);
         while run.index.captions.awaits_an_event() && run.now_us < end_us {
-            if run.play(run.now_us + SLICE_US, false) == Stop::Budget {
+            if run.seek(run.now_us + SLICE_US) == Stop::Budget {
                 break;
             }
         }

@@ -63,6 +63,8 @@ struct ScriptedCaption {
     pinned: Option<Runs>,
     /// The first event that it fell due on, as (ID, µs), whether or not it was shown.
     first: Option<(u32, u64)>,
+    /// How often it has fallen due.
+    times_due: usize,
 }
 
 impl ScriptedCaption {
@@ -109,7 +111,7 @@ impl ScriptedCaption {
     }
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Trigger {
     At(u64),
     On(Raised, Option<NodeId>),
@@ -122,6 +124,9 @@ pub(super) struct Captions {
     scripted: Vec<ScriptedCaption>,
     /// The captions that events have triggered up to the head.
     triggered: Vec<Beat>,
+    /// The events on which captions fell due, shown or not. A long run keeps them, because an edit
+    /// can change which captions are shown.
+    due_events: Vec<u32>,
     /// The first violation or disk fault, as (event, µs).
     unhealthy: Option<(u32, u64)>,
 }
@@ -153,9 +158,10 @@ impl Captions {
                 validity: checksums.validity(statement),
                 pinned: RunNote::of(statement).filter(|it| !it.pins.is_empty()).map(|it| it.runs),
                 first: None,
+                times_due: 0,
             });
         }
-        Captions { scripted, triggered: Vec::new(), unhealthy: None }
+        Captions { scripted, triggered: Vec::new(), due_events: Vec::new(), unhealthy: None }
     }
 
     /// Reads the next event of the trace.
@@ -180,7 +186,14 @@ impl Captions {
                 continue;
             }
             caption.first.get_or_insert((id, event.time_us));
-            if !caption.holds(event.time_us, self.unhealthy.is_none()) {
+            caption.times_due += 1;
+            let is_shown = caption.holds(event.time_us, self.unhealthy.is_none());
+            if (is_shown || caption.times_due <= CAPTIONS_MAX)
+                && self.due_events.last() != Some(&id)
+            {
+                self.due_events.push(id);
+            }
+            if !is_shown {
                 continue;
             }
             if !caption.again {
@@ -190,6 +203,17 @@ impl Captions {
             let fill = |text: &str| fill_placeholders(text, event, names, world);
             self.triggered.push(caption.beat(event.time_us, id, fill));
         }
+    }
+
+    pub fn due_events(&self) -> &[u32] {
+        &self.due_events
+    }
+
+    /// Whether each event that one of these captions waits for is also awaited by one of `others`.
+    pub fn awaits_no_more_than(&self, others: &Captions) -> bool {
+        let mut triggered = self.scripted.iter().filter(|it| matches!(it.trigger, Trigger::On(..)));
+        let key = |it: &ScriptedCaption| (it.trigger, it.again, it.by_us);
+        triggered.all(|caption| others.scripted.iter().any(|other| key(other) == key(caption)))
     }
 
     /// The captions shown by an instant: those triggered by the first `events` events, and those

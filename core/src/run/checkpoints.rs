@@ -1,6 +1,7 @@
 //! Copies of the world to rewind to, within a memory limit. Not counting what they share with the
 //! live world, they own at most `BYTES_MAX` bytes. Beyond that, every second one is dropped, so
-//! they stay evenly spaced.
+//! they stay evenly spaced. After its opening, a long run takes them only where a segment begins,
+//! and those have a limit of their own.
 
 use super::judge::Progress;
 use crate::world::World;
@@ -8,6 +9,12 @@ use alloc::vec::Vec;
 
 /// The most bytes that the checkpoints of one run may own together.
 pub const BYTES_MAX: usize = 16 << 20;
+
+/// The most bytes that the checkpoints of a long run's segments may own together.
+const SEGMENTS_BYTES_MAX: usize = 96 << 20;
+
+/// The most such checkpoints. This also limits a protocol that understates its size.
+const SEGMENTS_MAX: usize = 256;
 
 /// The initial effort between checkpoints. A step costs 1, and a boot costs more because it reads a
 /// whole disk.
@@ -40,11 +47,21 @@ pub struct Checkpoints {
     spacing: u64,
     /// The effort spent at the head since the last checkpoint.
     effort: u64,
+    /// How many of the last ones are at the beginnings of segments.
+    of_segments: usize,
+    /// The number of segments from one of those to the next.
+    stride: usize,
 }
 
 impl Checkpoints {
     pub fn new() -> Checkpoints {
-        Checkpoints { kept: Vec::new(), spacing: INITIAL_SPACING, effort: 0 }
+        Checkpoints {
+            kept: Vec::new(),
+            spacing: INITIAL_SPACING,
+            effort: 0,
+            of_segments: 0,
+            stride: 1,
+        }
     }
 
     /// Makes sure that no further checkpoint falls due.
@@ -60,6 +77,29 @@ impl Checkpoints {
 
     /// Takes a checkpoint of the world, if it can be copied.
     pub fn keep(&mut self, world: &mut World, judge: Progress) {
+        self.push(world, judge);
+        while self.bytes() > BYTES_MAX && !self.kept.is_empty() {
+            self.thin(0);
+            self.spacing *= 2;
+        }
+    }
+
+    /// Takes a checkpoint at the beginning of a long run's segment, if one is due.
+    pub fn keep_at_segment(&mut self, segment: usize, world: &mut World, judge: Progress) {
+        if self.spacing == u64::MAX || !segment.is_multiple_of(self.stride) {
+            return;
+        }
+        let first = self.kept.len() - self.of_segments;
+        self.push(world, judge);
+        while self.kept.len() > first + SEGMENTS_MAX || self.bytes_from(first) > SEGMENTS_BYTES_MAX
+        {
+            self.thin(first);
+            self.stride = self.stride.saturating_mul(2);
+        }
+        self.of_segments = self.kept.len() - first;
+    }
+
+    fn push(&mut self, world: &mut World, judge: Progress) {
         self.effort = 0;
         // The last checkpoint alone is not enough, because a node may have been down then.
         self.kept
@@ -76,29 +116,29 @@ impl Checkpoints {
         // The live world may later change what the two share, so the next call measures again.
         checkpoint.measure(world);
         self.kept.push(checkpoint);
-        while self.bytes() > BYTES_MAX && !self.kept.is_empty() {
-            self.thin();
-        }
     }
 
-    /// Drops every second checkpoint, or the only one, and doubles the spacing.
-    fn thin(&mut self) {
-        let is_only = self.kept.len() == 1;
+    /// Drops every second checkpoint from this index on, or the only one.
+    fn thin(&mut self, first: usize) {
+        let is_only = self.kept.len() == first + 1;
         let mut position = 0;
         self.kept.retain(|_| {
             position += 1;
-            position % 2 == 1 && !is_only
+            position <= first || (position - first) % 2 == 1 && !is_only
         });
-        for index in 1..self.kept.len() {
+        for index in first + 1..self.kept.len() {
             let (before, from) = self.kept.split_at_mut(index);
             before[index - 1].measure(&from[0].world);
         }
-        self.spacing *= 2;
     }
 
     /// The bytes that all checkpoints own together.
     pub fn bytes(&self) -> usize {
-        self.kept.iter().map(|checkpoint| checkpoint.size_bytes).sum()
+        self.bytes_from(0)
+    }
+
+    fn bytes_from(&self, first: usize) -> usize {
+        self.kept[first..].iter().map(|checkpoint| checkpoint.size_bytes).sum()
     }
 
     pub fn len(&self) -> usize {
@@ -114,6 +154,7 @@ impl Checkpoints {
     pub fn forget_from(&mut self, time_us: u64) {
         let kept = self.kept.partition_point(|checkpoint| checkpoint.time_us < time_us);
         if kept < self.kept.len() {
+            self.of_segments = self.of_segments.saturating_sub(self.kept.len() - kept);
             self.kept.truncate(kept);
             self.effort = 0;
         }

@@ -125,11 +125,8 @@ impl Chronicle<'_> {
     pub fn operation_of(&self, event: EventId) -> Option<u32> {
         let mut at = self.events.get(event as usize)?;
         loop {
-            if matches!(
-                at.what,
-                TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp
-            ) {
-                return Some(at.a);
+            if let Some(operation) = operation_at(at) {
+                return Some(operation);
             }
             // A cause always has a smaller ID, so the loop ends.
             at = self.events.get(at.cause as usize)?;
@@ -138,14 +135,8 @@ impl Chronicle<'_> {
 
     /// An operation's request event, followed by its answer or the client's giving up, if any.
     pub fn events_of(&self, operation: u32) -> Vec<EventId> {
-        let own = |event: &TraceEvent| {
-            event.a == operation
-                && matches!(
-                    event.what,
-                    TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp
-                )
-        };
-        let found = self.events.iter().zip(0..).filter(|(event, _)| own(event));
+        let found =
+            self.events.iter().zip(0..).filter(|(event, _)| operation_at(event) == Some(operation));
         found.map(|(_, id)| id).collect()
     }
 
@@ -156,6 +147,12 @@ impl Chronicle<'_> {
     fn name_of(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
+}
+
+/// The client operation that an event begins or ends.
+fn operation_at(event: &TraceEvent) -> Option<u32> {
+    use TraceEventKind::{Answer, GiveUp, Request};
+    matches!(event.what, Request | Answer | GiveUp).then_some(event.a)
 }
 
 impl Run {
@@ -170,27 +167,35 @@ impl Run {
 
     /// The border of an event's causal past. See [`Chronicle::past_border`].
     pub fn past_border(&self, of: EventId) -> Vec<EventId> {
-        self.chronicle(|chronicle| chronicle.past_border(of))
+        let border = self.chronicle(|chronicle| chronicle.past_border(self.position_of(of)));
+        border.into_iter().map(|position| self.id_at(position)).collect()
     }
 
     /// The border of an event's causal future. See [`Chronicle::future_border`].
     pub fn future_border(&self, of: EventId) -> Vec<EventId> {
-        self.chronicle(|chronicle| chronicle.future_border(of))
+        let border = self.chronicle(|chronicle| chronicle.future_border(self.position_of(of)));
+        border.into_iter().map(|position| self.id_at(position)).collect()
     }
 
     /// The client operation that caused an event. See [`Chronicle::operation_of`].
     pub fn operation_of(&self, event: EventId) -> Option<u32> {
-        self.chronicle(|chronicle| chronicle.operation_of(event))
+        self.chronicle(|chronicle| chronicle.operation_of(self.position_of(event)))
     }
 
     /// The events that begin and end a client operation. See [`Chronicle::events_of`].
     pub fn events_of(&self, operation: u32) -> Vec<EventId> {
-        self.chronicle(|chronicle| chronicle.events_of(operation))
+        let events = self.trace.known(0..self.trace.len());
+        events
+            .filter(|(_, event)| operation_at(event) == Some(operation))
+            .map(|(id, _)| id)
+            .collect()
     }
 
     /// How two events are ordered, with a sentence that says so. See [`Chronicle::link`].
     pub fn link(&self, a: EventId, b: EventId) -> Option<Link> {
-        self.chronicle(|chronicle| chronicle.link(a, b))
+        let mut link = self.chronicle(|it| it.link(self.position_of(a), self.position_of(b)))?;
+        link.receives.iter_mut().for_each(|receive| *receive = self.id_at(*receive));
+        Some(link)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Finds where two runs diverge, by comparing the contents of their traces.
 
 use super::{Run, words_of};
-use crate::world::{TraceEvent, TraceEventKind};
+use crate::world::{EventId, TraceEvent, TraceEventKind};
 use alloc::string::String;
 
 /// The point at which two runs diverge.
@@ -24,19 +24,31 @@ fn content(event: &TraceEvent) -> TraceEvent {
     TraceEvent { cause: 0, a: if is_line { 0 } else { event.a }, ..*event }
 }
 
+/// The first event of the last segment that two long runs reach with the same digest, or else 0.
+/// Comparing the events before it would replay both runs.
+fn last_common_segment(here: &Run, there: &Run) -> EventId {
+    let both = here.trace.segments().iter().zip(there.trace.segments());
+    let common = both.take_while(|(a, b)| (a.first, a.digest) == (b.first, b.digest));
+    common.last().filter(|(a, _)| a.is_windowed).map_or(0, |(a, _)| a.first)
+}
+
 /// Finds where two runs diverge. Returns `None` if they agree up to the earlier of their heads.
 pub fn compare(here: &Run, there: &Run) -> Option<Divergence> {
-    let (a, b) = (here.all_events(), there.all_events());
-    let same = a.iter().zip(b).take_while(|(a, b)| content(a) == content(b)).count();
+    let mut pairs =
+        (last_common_segment(here, there)..).map(|id| (id, here.event(id), there.event(id)));
+    let differs = |a: Option<TraceEvent>, b: Option<TraceEvent>| {
+        a.zip(b).is_none_or(|(a, b)| content(&a) != content(&b))
+    };
+    let (same, a, b) = pairs.find(|&(_, a, b)| differs(a, b))?;
     let known_us = here.head_us().min(there.head_us());
-    let next = [a.get(same), b.get(same)].into_iter().flatten();
+    let next = [a, b].into_iter().flatten();
     let time = next.map(|event| event.time_us).min().filter(|&time_us| time_us <= known_us)?;
     let words = |run: &Run| {
         // Describe a scenario line by its effect, which is the next event.
-        let events = &run.all_events()[same..];
-        let offset = events.iter().position(|event| event.what != TraceEventKind::Line)?;
-        Some(words_of(run, (same + offset) as u32))
+        let mut events = (same..).map_while(|id| Some((id, run.event(id)?)));
+        let (id, _) = events.find(|(_, event)| event.what != TraceEventKind::Line)?;
+        Some(words_of(run, id))
     };
     let [here, there] = [here, there].map(|run| words(run).unwrap_or_default());
-    Some(Divergence { time, here, there, same: same as u32 })
+    Some(Divergence { time, here, there, same })
 }

@@ -130,14 +130,19 @@ impl Run {
         self.count_messages(&mut counts);
         let mut availability = Availability::new(self.client_timeout_us());
         let (mut rounds, mut syncs, mut waits) = (Vec::new(), Vec::new(), Vec::new());
-        for (id, event) in (0u32..).zip(self.events()) {
-            availability.observe(event, self.is_client(event.node));
+        let (landmarks, kept) = (&self.trace.landmarks, self.trace.kept());
+        let is_sync = |event: &&TraceEvent| event.what == TraceEventKind::Durable;
+        counts.syncs = landmarks.syncs_before(kept.first())
+            + self.events().iter().filter(is_sync).count() as u64;
+        for (id, event) in self.notable_events() {
+            availability.observe(&event, self.is_client(event.node));
             match event.what {
-                TraceEventKind::Durable => counts.syncs += 1,
                 TraceEventKind::GiveUp => counts.given_up += 1,
                 TraceEventKind::Answer => {
                     counts.answered += 1;
-                    if let Some(path) = self.path_to(id) {
+                    if let Some(path) =
+                        landmarks.path_to(id).or_else(|| critical_path(id, |id| kept.get(id)))
+                    {
                         rounds.push(u64::from(path.messages));
                         syncs.push(u64::from(path.syncs));
                     }
@@ -164,22 +169,7 @@ impl Run {
     /// or to a timer. Returns `None` if the chain breaks, as it does on a slow node, whose delayed
     /// effects name no cause.
     pub fn path_to(&self, answer: EventId) -> Option<Path> {
-        let mut path = Path { messages: 0, syncs: 0 };
-        let mut at = answer;
-        for _ in 0..PATH_EVENTS_MAX {
-            let event = self.all_events().get(at as usize)?;
-            match event.what {
-                TraceEventKind::Receive => path.messages += 1,
-                TraceEventKind::Durable => path.syncs += 1,
-                TraceEventKind::Request | TraceEventKind::Timer => return Some(path),
-                _ => {}
-            }
-            at = event.cause;
-            if at == NONE {
-                return None;
-            }
-        }
-        None
+        critical_path(answer, |id| self.event(id))
     }
 
     fn is_client(&self, node: NodeId) -> bool {
@@ -226,16 +216,41 @@ impl Run {
         let (mut leaders, mut epoch) = (0, 0);
         let mut leading: Vec<Option<u32>> = Vec::new();
         leading.resize(usize::from(self.world().kernel.servers), None);
-        for change in self.events().iter().filter(|event| event.what == TraceEventKind::Face) {
+        for change in
+            self.notable_events().map(|(_, it)| it).filter(|it| it.what == TraceEventKind::Face)
+        {
             let Some(known) = leading.get_mut(change.node.index()) else { continue };
             epoch = epoch.max(u64::from(change.a));
-            let leads = self.world().family(change.sub) == Family::Leads && !is_down(change);
+            let leads = self.world().family(change.sub) == Family::Leads && !is_down(&change);
             let now = leads.then_some(change.a);
             leaders += u32::from(now.is_some() && now != *known);
             *known = now;
         }
         (leaders, epoch)
     }
+}
+
+/// Follows direct causes back from an answer, among the events that `event` finds.
+pub(super) fn critical_path(
+    answer: EventId,
+    event: impl Fn(EventId) -> Option<TraceEvent>,
+) -> Option<Path> {
+    let mut path = Path { messages: 0, syncs: 0 };
+    let mut at = answer;
+    for _ in 0..PATH_EVENTS_MAX {
+        let event = event(at)?;
+        match event.what {
+            TraceEventKind::Receive => path.messages += 1,
+            TraceEventKind::Durable => path.syncs += 1,
+            TraceEventKind::Request | TraceEventKind::Timer => return Some(path),
+            _ => {}
+        }
+        at = event.cause;
+        if at == NONE {
+            return None;
+        }
+    }
+    None
 }
 
 fn is_down(change: &TraceEvent) -> bool {

@@ -1,8 +1,9 @@
 //! Moves the cursor: playing forward, stepping and seeking.
 
+use super::checkpoints::Checkpoint;
 use super::checkpoints::RECORDS_PER_STEP;
-use super::{EVENTS_MAX, PLAY_US, Run, STEPS_PER_CALL, Verdict};
-use crate::world::{Limit, TraceEventKind};
+use super::{PLAY_US, Run, STEPS_PER_CALL, Verdict};
+use crate::world::{EventId, Limit, TraceEventKind};
 use alloc::vec::Vec;
 
 /// Why [`Run::advance`] or [`Run::seek`] returned.
@@ -28,7 +29,7 @@ impl Run {
     pub fn finish(&mut self) -> Vec<Verdict> {
         let until_us = self.end_us().unwrap_or(PLAY_US);
         while self.now_us < until_us {
-            if self.play(until_us, false) == Stop::Budget {
+            if self.play(until_us, false, None) == Stop::Budget {
                 return self.verdicts(); // The rest of the run is unknown, so its end is not judged.
             }
         }
@@ -40,10 +41,16 @@ impl Run {
     /// continue. It never goes back, and never passes the scenario's end, where it judges the
     /// remaining expectations.
     pub fn advance(&mut self, until_us: u64) -> Stop {
-        self.play(until_us, true)
+        self.play(until_us, true, None)
     }
 
-    pub(super) fn play(&mut self, until_us: u64, stop_at_violation: bool) -> Stop {
+    /// Plays forward, and yields after `long_run_steps` steps at the head of a long run.
+    fn play(
+        &mut self,
+        until_us: u64,
+        stop_at_violation: bool,
+        mut long_run_steps: Option<u64>,
+    ) -> Stop {
         let until_us = until_us.min(self.end_us().unwrap_or(u64::MAX));
         let mut steps_left = STEPS_PER_CALL;
         let work_max = self.guest_work_max();
@@ -54,11 +61,18 @@ impl Run {
                 return Stop::Budget;
             }
             steps_left -= 1;
+            let first_event = self.first_event();
+            let is_new = first_event > 0 && self.event_count() == self.trace.len();
+            let is_spent = is_new && long_run_steps == Some(0);
+            long_run_steps = long_run_steps.map(|steps| steps.saturating_sub(is_new.into()));
             let before = self.world.violations().len();
             let must_yield = may_yield && self.world.kernel.guest_work() > work_max;
-            if must_yield || !self.try_step(next_us) {
+            if is_spent || must_yield || !self.try_step(next_us) {
                 self.yielding.has_yielded = true;
                 return Stop::Budget;
+            }
+            if self.first_event() > first_event {
+                steps_left = STEPS_PER_CALL;
             }
             if stop_at_violation && self.world.violations().len() > before {
                 self.judge_end();
@@ -80,7 +94,7 @@ impl Run {
 
     /// The limit that prevents another step from the cursor, if the run has reached one.
     pub fn limit(&self) -> Option<Limit> {
-        self.world.limit().or(self.is_full().then_some(Limit::Events(EVENTS_MAX as u64)))
+        self.world.limit().or(self.trace.limit_at(self.event_count()))
     }
 
     /// The limit that stopped [`finish`](Run::finish) before `until_us`, if any. Call it after
@@ -92,7 +106,7 @@ impl Run {
 
     /// Whether a limit forbids any further step.
     fn is_full(&self) -> bool {
-        self.world.kernel.events as usize >= EVENTS_MAX || self.world.is_overloaded()
+        self.trace.limit_at(self.event_count()).is_some() || self.world.is_overloaded()
     }
 
     /// Judges the remaining expectations once the last step at the scenario's end has been taken.
@@ -106,7 +120,7 @@ impl Run {
     /// Takes the step that is due at `next_us`. Returns false if the host interrupted it, in which
     /// case the world is as it was before.
     fn try_step(&mut self, next_us: u64) -> bool {
-        let is_new = self.world.kernel.events as usize == self.trace.len();
+        let is_new = self.event_count() == self.trace.len();
         if is_new {
             self.judge.before(next_us, &self.world);
         }
@@ -120,38 +134,79 @@ impl Run {
         self.collect_events();
         if is_new {
             self.head_us = self.head_us.max(self.now_us);
-            self.judge.after(&self.trace[from..], &self.world);
+            self.judge.after(self.trace.kept().since(from), &self.world);
+            if self.trace.is_segment_complete() {
+                self.begin_segment();
+            }
             let due = self.checkpoints.spend(self.effort_since(from));
             // Only after a step that made an event, because `step_back` may stop at a checkpoint.
-            if due && self.trace.len() > from {
+            if due && self.trace.len() > from && !self.trace.is_long() {
                 self.checkpoints.keep(&mut self.world, self.judge.progress());
             }
+        }
+        if self.trace.is_past_segment(self.event_count()) {
+            self.open_segment(self.trace.segment_of(self.event_count()));
         }
         true
     }
 
-    /// Moves the world's new events to the trace. Replayed events are already there.
-    pub(super) fn collect_events(&mut self) {
-        let first = self.world.kernel.events as usize - self.world.kernel.out.len();
-        for (k, event) in self.world.kernel.out.drain(..).enumerate() {
-            // A user's process may behave differently on replay, and then the replay counts. The
-            // built-in protocols never do, which `tests/rust/laws.rs` checks.
-            if self.trace.get(first + k) != Some(&event) {
-                if first + k < self.trace.len() {
-                    self.diagram_cache.take();
-                    self.stamps.take();
-                    self.narration.take();
-                    self.trace.truncate(first + k);
-                }
-                self.trace.push(event);
-            }
+    #[cold]
+    fn begin_segment(&mut self) {
+        self.trace.begin_segment(&self.world, self.index.captions.due_events());
+        if self.trace.is_long() {
+            let segment = self.trace.segments().len() - 1;
+            self.checkpoints.keep_at_segment(segment, &mut self.world, self.judge.progress());
         }
-        self.index.scan(self.world.kernel.events, &self.trace, &self.names, &self.world);
     }
 
-    /// The effort of replaying the step whose events begin at index `from`.
-    fn effort_since(&self, from: usize) -> u64 {
-        let boots = self.trace[from..].iter().filter(|event| event.what == TraceEventKind::Boot);
+    /// Moves the trace's window to a segment that the cursor is about to be in.
+    fn open_segment(&mut self, segment: usize) {
+        let first_event = self.first_event();
+        self.trace.open(segment, self.index.captions.due_events());
+        if self.first_event() != first_event {
+            self.stamps.take();
+        }
+    }
+
+    /// The last checkpoint that satisfies the predicate, and from which a replay leaves no gap in
+    /// the trace's window.
+    fn checkpoint_with(
+        &self,
+        is_early_enough: impl Fn(&Checkpoint) -> bool,
+    ) -> Option<&Checkpoint> {
+        let end = self.trace.kept().end();
+        self.checkpoints.last_with(|it| is_early_enough(it) && it.world.kernel.events <= end)
+    }
+
+    /// Replays up to the beginning of the open segment, if it is after a long run's opening.
+    fn enter_segment(&mut self, segment: usize) {
+        let segment = self.trace.segments()[segment];
+        while segment.is_windowed && self.event_count() < segment.first && self.world.step() {
+            self.collect_events();
+            self.now_us = self.world.kernel.now_us;
+        }
+    }
+
+    /// Moves the world's new events to the trace. Replayed events may already be there.
+    pub(super) fn collect_events(&mut self) {
+        let first = self.event_count() - self.world.kernel.out.len() as EventId;
+        for (id, event) in (first..).zip(&self.world.kernel.out) {
+            // A user's process may behave differently on replay, and then the replay counts. The
+            // built-in protocols never do, which `tests/rust/laws.rs` checks.
+            if !self.trace.put(id, *event) {
+                self.diagram_cache.take();
+                self.stamps.take();
+                self.narration.take();
+            }
+            self.index.observe(id, event, &self.names, &self.world);
+        }
+        self.world.kernel.out.clear();
+    }
+
+    /// The effort of replaying the step whose events begin at ID `from`.
+    fn effort_since(&self, from: EventId) -> u64 {
+        let events = self.trace.kept().since(from);
+        let boots = events.iter().filter(|event| event.what == TraceEventKind::Boot);
         let read = boots.map(|event| self.world.kernel.node(event.node).disk.written);
         1 + read.sum::<u64>() / RECORDS_PER_STEP
     }
@@ -187,8 +242,10 @@ impl Run {
             return false;
         }
         // Replay up to the cursor to find the last earlier step that made an event.
-        self.world =
-            self.world_from(self.checkpoints.last_with(|checkpoint| checkpoint.steps < target));
+        let segment = self.trace.segment_of(now_events.saturating_sub(1));
+        self.open_segment(segment);
+        self.world = self.world_from(self.checkpoint_with(|checkpoint| checkpoint.steps < target));
+        self.enter_segment(segment);
         let mut last = self.world.kernel.steps;
         let mut events = self.world.kernel.events;
         while self.world.kernel.steps + 1 < target {
@@ -200,7 +257,7 @@ impl Run {
         }
         if self.world.kernel.steps != last {
             self.world =
-                self.world_from(self.checkpoints.last_with(|checkpoint| checkpoint.steps < target));
+                self.world_from(self.checkpoint_with(|checkpoint| checkpoint.steps < target));
             while self.world.kernel.steps < last {
                 self.world.step();
                 self.collect_events();
@@ -213,13 +270,16 @@ impl Run {
     /// Moves the cursor back or forward to `time_us`, but not past the scenario's end. It does not
     /// stop at violations, and going back keeps the trace up to the head.
     pub fn seek(&mut self, time_us: u64) -> Stop {
-        let checkpoint = self.checkpoints.last_with(|checkpoint| checkpoint.time_us <= time_us);
+        let segment = self.trace.segment_at(time_us);
+        self.open_segment(segment);
+        let checkpoint = self.checkpoint_with(|checkpoint| checkpoint.time_us <= time_us);
         let nearer =
             checkpoint.is_some_and(|checkpoint| checkpoint.steps > self.world.kernel.steps);
         if time_us < self.now_us || nearer {
             self.world = self.world_from(checkpoint);
             self.now_us = self.world.kernel.now_us;
         }
-        self.play(time_us, false)
+        self.enter_segment(segment);
+        self.play(time_us, false, self.yielding.long_run_steps)
     }
 }

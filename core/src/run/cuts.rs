@@ -63,6 +63,8 @@ impl Run {
     /// A message is in flight from its sender's [`declare::CUT_SEND`] event to its receiver's
     /// [`declare::CUT_RECEIVE`] event. So one that the receiver buffers behind an earlier message is
     /// still in flight, and markers do not count.
+    ///
+    /// The cuts give their events as positions in [`events`](Run::events).
     pub fn cuts(&self) -> Vec<Cut> {
         let events = self.events();
         let declared = self.declaration().events;

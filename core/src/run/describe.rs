@@ -20,7 +20,7 @@ pub fn seconds(time_us: u64) -> String {
 /// # Panics
 /// If the run has no such event.
 pub fn words_of(run: &Run, event: u32) -> String {
-    let it = &run.all_events()[event as usize];
+    let it = &run.event(event).expect("the run has this event");
     with_text(it, run.names(), run.declaration(), run.text_of(event).unwrap_or(""))
 }
 
@@ -28,7 +28,7 @@ impl Run {
     /// The body of the message that an event sends, receives or loses, or the lines that it logs.
     /// Only guest nodes have these, and only up to the cursor. Long texts are cut short.
     pub fn text_of(&self, event: u32) -> Option<&str> {
-        let it = self.all_events().get(event as usize)?;
+        let it = self.event(event)?;
         let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
         self.world.members.text_of(if is_arrival { it.cause } else { event })
     }

@@ -7,7 +7,7 @@ use super::Run;
 use super::outages::Outages;
 use crate::diagram::{Diagram, History, Panel, Past, RequestTrace};
 use crate::world::jobs::Pictures;
-use crate::world::{TraceEventKind, World};
+use crate::world::{EventId, TraceEventKind, World};
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -23,8 +23,8 @@ const HISTORY_EVENTS_MIN: u32 = 25_000;
 pub(super) struct DiagramCache {
     follower: Option<Follower>,
     /// The first event that sent each kind of message, among the first `scanned` events.
-    first_sent: BTreeMap<u8, usize>,
-    scanned: usize,
+    first_sent: BTreeMap<u8, EventId>,
+    scanned: EventId,
     outages: Outages,
 }
 
@@ -33,6 +33,8 @@ struct Follower {
     start: u32,
     world: World,
     history: Rc<History>,
+    /// The world at which the next history begins, once the follower has passed it.
+    next: Option<World>,
 }
 
 impl Run {
@@ -56,21 +58,22 @@ impl Run {
         (diagram.delay_us, diagram.end_us) = (self.median_flight_us(), self.end_us());
 
         let cache = &mut *self.diagram_cache.borrow_mut();
-        for (index, event) in trace.iter().enumerate().skip(cache.scanned) {
+        let cursor = self.event_count();
+        for (id, event) in self.trace.known(cache.scanned..cursor) {
             if event.what == TraceEventKind::Send {
-                cache.first_sent.entry(event.sub).or_insert(index);
+                cache.first_sent.entry(event.sub).or_insert(id);
             }
-            cache.outages.follow(index, event, &self.names);
+            cache.outages.follow(id as usize, &event, &self.names);
         }
         if diagram.plots_load() {
             for panel in &mut diagram.panels {
                 if let Panel::Plot(plot) = panel {
-                    plot.bands.extend(cache.outages.bands(trace.len()));
+                    plot.bands.extend(cache.outages.bands(cursor as usize));
                 }
             }
         }
-        cache.scanned = cache.scanned.max(trace.len());
-        let sent = cache.first_sent.iter().filter(|(_, first)| **first < trace.len());
+        cache.scanned = cache.scanned.max(cursor);
+        let sent = cache.first_sent.iter().filter(|(_, first)| **first < cursor);
         diagram.kinds = sent.map(|(kind, _)| *kind).collect();
         diagram
     }
@@ -85,32 +88,41 @@ impl Run {
         let cursor = self.world.kernel.events;
         let start = cursor.saturating_sub(HISTORY_EVENTS_MIN) / HISTORY_ALIGNMENT_EVENTS
             * HISTORY_ALIGNMENT_EVENTS;
+        let start = start.max(self.first_event());
         let slot = &mut self.diagram_cache.borrow_mut().follower;
-        let kept = slot.take().filter(|follower| follower.start == start);
-        let Follower { world, history, .. } =
-            slot.insert(kept.unwrap_or_else(|| self.follower(start)));
+        let follower = match slot.take() {
+            Some(kept) if kept.start == start => kept,
+            Some(kept) if kept.start + HISTORY_ALIGNMENT_EVENTS == start => {
+                self.follower(start, kept.next)
+            }
+            _ => self.follower(start, None),
+        };
+        let Follower { world, history, next, .. } = slot.insert(follower);
         while world.kernel.events < cursor {
-            let from = world.kernel.events as usize;
+            let from = (world.kernel.events - self.first_event()) as usize;
             if !world.step() {
                 break;
             }
             world.kernel.out.clear();
-            if let Some(trace) = self.trace.get(..world.kernel.events as usize) {
-                Rc::make_mut(history).follow(world, trace, from, false);
+            let trace = self.trace.kept().until(world.kernel.events);
+            Rc::make_mut(history).follow(world, trace, from, false);
+            if next.is_none() && world.kernel.events >= start + HISTORY_ALIGNMENT_EVENTS {
+                *next = world.copy();
             }
         }
         history.clone()
     }
 
-    fn follower(&self, start: u32) -> Follower {
+    /// A follower from event `start` on. `world` is the world at that point, if it is at hand.
+    fn follower(&self, start: u32, world: Option<World>) -> Follower {
         let kept = self.checkpoints.last_with(|kept| kept.world.kernel.events < start);
-        let mut world = self.world_from(kept);
+        let mut world = world.unwrap_or_else(|| self.world_from(kept));
         while world.kernel.events < start && world.step() {
             world.kernel.out.clear();
         }
-        let trace = self.trace.get(..world.kernel.events as usize).unwrap_or(&self.trace);
+        let trace = self.trace.kept().until(world.kernel.events);
         let mut history = History::default();
         history.follow(&world, trace, if start == 0 { 0 } else { trace.len() }, true);
-        Follower { start, world, history: Rc::new(history) }
+        Follower { start, world, history: Rc::new(history), next: None }
     }
 }

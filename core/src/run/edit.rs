@@ -4,11 +4,15 @@
 
 use super::Run;
 use super::build::final_judgement_us;
+use super::captions::Captions;
+use super::checkpoints::Checkpoint;
 use super::judge::Judge;
+use super::trace::Trace;
 use super::trace_index::TraceIndex;
+use crate::protocols::Registered;
 use crate::scenario::ast::{Kind, Scenario};
 use crate::scenario::{Diagnostic, comment_out, remove_bug};
-use crate::world::{LineClass, Script, TraceEvent, TraceEventKind, World};
+use crate::world::{LineClass, Script, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -50,7 +54,7 @@ fn when_at_lines_differ(old: &Script, new: &Script) -> u64 {
 /// A removed trigger matters from the time that it first fired. A new one matters from the start:
 /// the trace need not contain every event that a handler raised, so it cannot tell when the trigger
 /// would have fired.
-fn when_triggers_differ(old: &Script, new: &Script, trace: &[TraceEvent]) -> u64 {
+fn when_triggers_differ(old: &Script, new: &Script, run: &Run) -> u64 {
     let same = |a: &crate::world::WhenLine, b: &crate::world::WhenLine| {
         (a.event, a.of, a.again, a.by_us) == (b.event, b.of, b.again, b.by_us)
             && a.action == b.action
@@ -61,29 +65,43 @@ fn when_triggers_differ(old: &Script, new: &Script, trace: &[TraceEvent]) -> u64
     if removed == 0 || first_difference(rest, &new.when[index..], same).is_some() {
         return 0;
     }
-    let fired = |event: &&TraceEvent| {
+    let fired = |event: &TraceEvent| {
         event.what == TraceEventKind::Line
             && event.sub == LineClass::When as u8
             && event.a as usize >= index
     };
-    trace.iter().find(fired).map_or(u64::MAX, |event| event.time_us)
+    run.known_events().find(fired).map_or(u64::MAX, |event| event.time_us)
 }
 
 /// A line such as `drop` or `delay` matters from the time that its message is sent.
-fn when_fates_differ(old: &Script, new: &Script, world: &World, trace: &[TraceEvent]) -> u64 {
+fn when_fates_differ(old: &Script, new: &Script, run: &Run) -> u64 {
     let same =
         first_difference(&old.fates, &new.fates, |a, b| a.message == b.message && a.fate == b.fate);
     let Some(index) = same else { return u64::MAX };
     let changed = [old, new].into_iter().flat_map(|script| &script.fates[index..]);
-    let messages: Vec<_> = changed.filter_map(|line| world.message_key(&line.message)).collect();
-    let sent = |event: &&TraceEvent| {
+    let messages: Vec<_> =
+        changed.filter_map(|line| run.world.message_key(&line.message)).collect();
+    if run.trace.is_long() {
+        // The trace no longer has every send, but each checkpoint has counted them.
+        let none_sent = |checkpoint: &Checkpoint| {
+            let kernel = &checkpoint.world.kernel;
+            messages.iter().all(|&(from, to, kind, count)| kernel.sent(from, to, kind) < count)
+        };
+        return run.checkpoints.last_with(none_sent).map_or(0, |checkpoint| checkpoint.time_us);
+    }
+    let sent = |event: &TraceEvent| {
         event.what == TraceEventKind::Send
             && messages.contains(&(event.node.0, event.peer.0, event.sub, event.c))
     };
-    trace.iter().find(sent).map_or(u64::MAX, |event| event.time_us)
+    run.known_events().find(sent).map_or(u64::MAX, |event| event.time_us)
 }
 
 impl Run {
+    /// The events up to the head. A long run lacks most of its routine ones.
+    fn known_events(&self) -> impl Iterator<Item = TraceEvent> {
+        self.trace.known(0..self.trace.len()).map(|(_, event)| event)
+    }
+
     /// The earliest time, in virtual µs, at which a run of another scenario may differ from what
     /// this one has computed.
     fn differs_from(&self, scenario: &Scenario, script: &Script) -> u64 {
@@ -96,8 +114,8 @@ impl Run {
         let old = self.world.script();
         let beyond_end = scenario.end_us().map_or(u64::MAX, |end_us| end_us + 1);
         when_at_lines_differ(old, script)
-            .min(when_triggers_differ(old, script, &self.trace))
-            .min(when_fates_differ(old, script, &self.world, &self.trace))
+            .min(when_triggers_differ(old, script, self))
+            .min(when_fates_differ(old, script, self))
             .min(beyond_end)
             .min(self.when_final_judgements_differ(scenario))
     }
@@ -109,10 +127,21 @@ impl Run {
         if old_us == new_us {
             return u64::MAX;
         }
-        let from_end = &self.trace[self.trace.partition_point(|event| event.time_us < old_us)..];
-        let mut at_end = from_end.iter().take_while(|event| event.time_us == old_us);
+        let mut at_end = self.known_events().filter(|event| event.time_us == old_us);
         let may_have_found = at_end.any(|event| event.what == TraceEventKind::Violated);
         if may_have_found { old_us.min(new_us + 1) } else { new_us + 1 }
+    }
+
+    /// Whether a scenario has new expectations or captions, which must see the events of a long run
+    /// before `from_us`.
+    fn needs_dropped_events(&self, scenario: &Scenario, from_us: u64) -> bool {
+        let (declaration, world) = (self.protocol.declaration, &self.world);
+        let asks_the_same = || {
+            Judge::new(scenario, declaration, world).expects_the_same(&self.judge)
+                && Captions::new(scenario, declaration, world)
+                    .awaits_no_more_than(&self.index.captions)
+        };
+        self.trace.segments()[self.trace.segment_at(from_us - 1)].is_windowed && !asks_the_same()
     }
 
     /// Replaces the scenario, and puts the cursor back at the same time, or at the new end if that
@@ -125,14 +154,22 @@ impl Run {
         let scenario = self.parse_scenario(text)?;
         let names = self.world.names();
         let script = Script::new(&scenario, self.protocol.declaration, names);
-        match self.differs_from(&scenario, &script) {
-            0 => *self = Run { yielding: self.yielding, ..Run::among(text, self.known)? },
-            from_us => {
-                self.text = text.into();
-                self.scenario = scenario;
-                self.picture_notes.take();
-                self.forget_from(from_us, Rc::new(script));
+        let from_us = self.differs_from(&scenario, &script);
+        if from_us == 0 || self.needs_dropped_events(&scenario, from_us) {
+            let named = |it: &&Registered| it.declaration.name == scenario.protocol();
+            let Some(protocol) = self.known.iter().find(named) else { return Err(Vec::new()) };
+            let trace = Trace::new(self.trace.opening_events());
+            let run = Run::start(text.into(), scenario, self.known, protocol, trace);
+            *self = Run { yielding: self.yielding, ..run };
+        } else {
+            if self.trace.is_long() {
+                // The window must be where the trace is going to end.
+                self.seek(self.head_us.min(from_us - 1));
             }
+            self.text = text.into();
+            self.scenario = scenario;
+            self.picture_notes.take();
+            self.forget_from(from_us, Rc::new(script));
         }
         self.seek(now_us);
         Ok(())
@@ -163,11 +200,13 @@ impl Run {
 
     /// Discards everything from `from_us` on, so that it can be played with the new script.
     fn forget_from(&mut self, from_us: u64, script: Rc<Script>) {
-        let events = self.trace.partition_point(|event| event.time_us < from_us);
+        let kept = self.all_events().partition_point(|event| event.time_us < from_us);
+        let events = self.first_event() + kept as u32;
         self.trace.truncate(events);
+        self.replayed.take();
         self.stamps.take();
         self.diagram_cache.take();
-        self.lost_entry_cache.forget_from(events as u32);
+        self.lost_entry_cache.forget_from(events);
         self.checkpoints.forget_from(from_us);
         let end_us = final_judgement_us(&self.scenario, self.protocol.declaration);
         for world in self.checkpoints.worlds().chain([&mut self.world]) {
@@ -197,13 +236,12 @@ impl Run {
             }
             None => self.world_from(None),
         };
-        while (world.kernel.events as usize) < self.trace.len() {
+        while world.kernel.events < self.trace.len() {
             let Some(next_us) = world.next_time() else { break };
             self.judge.before(next_us, &world);
-            let seen = world.kernel.events as usize;
             world.step();
+            self.judge.after(&world.kernel.out, &world);
             world.kernel.out.clear();
-            self.judge.after(&self.trace[seen..world.kernel.events as usize], &world);
             if !same {
                 self.checkpoints.update_progress(world.kernel.steps, || self.judge.progress());
             }
@@ -211,7 +249,9 @@ impl Run {
         self.judge.before(self.head_us + 1, &world);
         self.narration.take();
         self.index = TraceIndex::new(&self.scenario, declaration, &world);
-        self.index.scan(world.kernel.events, &self.trace, &self.names, &world);
+        for (id, event) in self.trace.known(0..world.kernel.events) {
+            self.index.observe(id, &event, &self.names, &world);
+        }
         if self.world.kernel.now_us > self.head_us {
             self.world = world;
         }

@@ -82,10 +82,10 @@ pub struct Account {
 impl Run {
     /// Explains why an event happened. Returns `None` if the trace has no such event.
     pub fn account(&self, event: EventId) -> Option<Account> {
-        let traced = self.all_events().get(event as usize)?;
+        let traced = self.event(event)?;
         let mut steps: Vec<EventId> = self.step_of(event).into_iter().collect();
         if let Some(&synced) = steps.first()
-            && self.trace[synced as usize].what == TraceEventKind::Durable
+            && self.traced(synced).what == TraceEventKind::Durable
         {
             steps.extend(self.cause_of(synced).filter(|&writer| self.is_step(writer)));
         }
@@ -108,30 +108,21 @@ impl Run {
     /// there is none.
     pub fn last_step(&self, name: &str) -> Option<EventId> {
         let node = self.names.iter().position(|known| known == name)?;
-        let is_same_node = |event: &EventId| self.trace[*event as usize].node.index() == node;
-        (0..self.events().len() as EventId)
-            .rev()
-            .filter(is_same_node)
-            .find(|&event| self.is_step(event))
+        let is_its_step = |event: &TraceEvent| event.node.index() == node && is_input(event);
+        Some(self.id_at(self.events().iter().rposition(is_its_step)? as u32))
+    }
+
+    fn traced(&self, event: EventId) -> TraceEvent {
+        self.event(event).expect("the causes of an event are in the trace")
     }
 
     fn cause_of(&self, event: EventId) -> Option<EventId> {
-        let cause = self.trace[event as usize].cause;
+        let cause = self.traced(event).cause;
         (cause != NONE && cause < event).then_some(cause)
     }
 
-    /// Whether an event is an input to a process, and so begins a step.
     fn is_step(&self, event: EventId) -> bool {
-        matches!(
-            self.trace[event as usize].what,
-            TraceEventKind::Receive
-                | TraceEventKind::Timer
-                | TraceEventKind::Durable
-                | TraceEventKind::Failed
-                | TraceEventKind::Told
-                | TraceEventKind::Request
-                | TraceEventKind::Boot
-        )
+        is_input(&self.traced(event))
     }
 
     /// The input that the process was handling when it produced this event.
@@ -140,7 +131,7 @@ impl Run {
             return Some(event);
         }
         let is_same_node = |cause: &EventId| {
-            let (input, effect) = (&self.trace[*cause as usize], &self.trace[event as usize]);
+            let (input, effect) = (self.traced(*cause), self.traced(event));
             input.node == effect.node && self.is_step(*cause)
         };
         self.cause_of(event).filter(is_same_node)
@@ -148,8 +139,8 @@ impl Run {
 
     /// The events that a process emitted while handling this input.
     fn marks_of(&self, step: EventId) -> Vec<EventId> {
-        let input = &self.trace[step as usize];
-        let after = self.trace[step as usize..].iter().zip(step..);
+        let input = &self.traced(step);
+        let after = (step..).map_while(|id| Some((self.event(id)?, id)));
         // A slow node's effects leave later, and no longer name their cause.
         after
             .take_while(|(event, _)| event.time_us == input.time_us)
@@ -159,7 +150,7 @@ impl Run {
     }
 
     fn handled(&self, step: EventId) -> Handled {
-        let event = &self.trace[step as usize];
+        let event = &self.traced(step);
         let what = match event.what {
             TraceEventKind::Receive => "message",
             TraceEventKind::Timer => "timer",
@@ -192,7 +183,7 @@ impl Run {
     }
 
     fn fired(&self, id: EventId) -> Option<Fired> {
-        let event = &self.trace[id as usize];
+        let event = &self.traced(id);
         let kind: &EventKind = match raised_of(event)? {
             Raised::Mark(index) => self.declaration().events.get(usize::from(index))?,
             Raised::World(index) => WORLD_EVENTS.get(usize::from(index))?,
@@ -205,9 +196,15 @@ impl Run {
     }
 
     fn cause_view(&self, event: EventId) -> Before {
-        let time = self.trace[event as usize].time_us;
+        let time = self.traced(event).time_us;
         Before { event, words: words_of(self, event), time }
     }
+}
+
+/// Whether an event is an input to a process, and so begins a step.
+fn is_input(event: &TraceEvent) -> bool {
+    use TraceEventKind::{Boot, Durable, Failed, Receive, Request, Timer, Told};
+    matches!(event.what, Receive | Timer | Durable | Failed | Told | Request | Boot)
 }
 
 #[cfg(test)]

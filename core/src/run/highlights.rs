@@ -49,8 +49,8 @@ impl Run {
         let (_, names) = self.picture_notes().points.iter().find(|(at, _)| *at == line)?;
         let is_triggered =
             matches!(self.scenario.statements[line as usize - 1].kind, Kind::When { .. });
-        let fill = |name: &String| match self.trace.get(event as usize).filter(|_| is_triggered) {
-            Some(event) => fill_placeholders(name, event, &self.names, &self.world),
+        let fill = |name: &String| match self.trace.get(event).filter(|_| is_triggered) {
+            Some(event) => fill_placeholders(name, &event, &self.names, &self.world),
             None => name.clone(),
         };
         let latency = self.scenario.latency();

@@ -44,7 +44,7 @@ impl Run {
         let recent = self.events().iter().enumerate().rev().take(SEARCHED_EVENTS_MAX);
         recent
             .take_while(move |(_, event)| event.time_us + shown_us > self.now_us)
-            .filter_map(|(id, event)| Some((id as EventId, event, self.removes(event)?)))
+            .filter_map(|(id, event)| Some((self.id_at(id as u32), event, self.removes(event)?)))
     }
 
     /// How an event removes log entries, if it can.

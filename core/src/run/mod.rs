@@ -59,6 +59,18 @@
 //! and checkpoints use at most [`BYTES_MAX`] bytes. [`Limit`] lists the simulator's other limits. A
 //! run that reaches a limit stops early, and its verdicts cover only the part that was played.
 //! [`Run::limit_before`] tells you whether that happened.
+//!
+//! # Long runs
+//!
+//! A run under load, which is one that [measures](crate::measure) something, goes on past those
+//! three limits, up to [`LONG_RUN_EVENTS_MAX`] events. It keeps its first [`EVENTS_MAX`] events, the
+//! *opening*, and cuts the rest into *segments* of an eighth of that. It holds only the cursor's
+//! segment and the one before, and replays others when they are needed. Digests, verdicts and
+//! measurements do not depend on this.
+//!
+//! Past the opening, [`Run::events`] is therefore a window that begins at [`Run::first_event`], and
+//! questions about causality are answered within it. [`Run::event`] finds any event by its ID, and
+//! [`Run::notable_events`] lists the faults and operations of the whole run.
 
 mod act;
 mod action_bar;
@@ -79,6 +91,7 @@ mod describe;
 mod diagram;
 mod edit;
 mod event_fields;
+mod events;
 mod explain_event;
 mod feasible;
 mod former_names;
@@ -109,6 +122,7 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod trace;
 mod trace_index;
 mod unjudged;
 mod verdict;
@@ -143,6 +157,8 @@ pub use operations::{OperationState, OperationView};
 pub use partition_report::{PartitionReport, Side};
 pub use state_change::{FieldChange, StateChange};
 pub use tasks::{Assessment, Change};
+pub use trace::LONG_RUN_EVENTS_MAX;
+pub(crate) use trace::is_routine;
 pub use unjudged::why_unjudged;
 pub use verdict::{Outcome, Verdict, VerdictStatus};
 pub use yielding::StepGuard;
@@ -153,9 +169,9 @@ use crate::protocols::{PROTOCOLS, Registered};
 use crate::scenario::ast::Scenario;
 use crate::scenario::{Diagnostic, parse};
 use crate::stamps::Stamps;
+use crate::world::World;
 #[cfg(doc)]
-use crate::world::Limit;
-use crate::world::{TraceEvent, World};
+use crate::world::{Limit, TraceEvent};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 pub(crate) use build::{parameters_at, parameters_of, world_of};
@@ -163,6 +179,7 @@ use checkpoints::Checkpoints;
 use core::cell::{OnceCell, RefCell};
 pub(crate) use judge::Judge;
 use lost_entries::LostEntryCache;
+use trace::Trace;
 use trace_index::TraceIndex;
 use yielding::Yielding;
 
@@ -170,13 +187,15 @@ use yielding::Yielding;
 pub const PLAY_US: u64 = 10_000_000;
 
 /// The most steps that one call of [`Run::advance`], [`Run::seek`] or [`Run::finish`] takes. A run
-/// that never gets past one instant therefore cannot hang its caller.
+/// that never gets past one instant therefore cannot hang its caller. In a long run the count starts
+/// again with each segment.
 pub const STEPS_PER_CALL: u64 = 5_000_000;
 
 /// Roughly how much counted work guest programs may do in one call of `advance`.
 const GUEST_WORK_PER_CALL: u64 = 5_000_000;
 
-/// The number of events at which a run stops, which is 64 MB of trace.
+/// The number of events at which a run stops, which is 64 MB of trace. A run under load becomes a
+/// [long run](self#long-runs) instead, unless it makes so many in one second of virtual time.
 pub const EVENTS_MAX: usize = 2_000_000;
 
 /// A scenario being played: the simulated world, the trace of its events, and the verdicts so far.
@@ -195,7 +214,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Prepare a change | [`preview`](Self::preview), [`retimed`](Self::retimed), [`switched`](Self::switched), [`without_bug`](Self::without_bug), [`button_text`](Self::button_text) |
 /// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
 /// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
-/// | Read the trace | [`events`](Self::events), [`digest`](Self::digest), [`words_of`], [`compare`] |
+/// | Read the trace | [`events`](Self::events), [`event`](Self::event), [`notable_events`](Self::notable_events), [`digest`](Self::digest), [`words_of`], [`compare`] |
 /// | Explain | [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
@@ -296,13 +315,13 @@ pub struct Run {
     world: World,
     now_us: u64,
     head_us: u64,
-    /// The events up to the head.
-    trace: Vec<TraceEvent>,
+    trace: Trace,
+    replayed: RefCell<events::ReplayCache>,
     checkpoints: Checkpoints,
     index: TraceIndex,
     judge: Judge,
     lost_entry_cache: LostEntryCache,
-    /// The logical timestamps of the trace's events, computed on demand.
+    /// The logical timestamps of the events that are kept, computed on demand.
     stamps: RefCell<Stamps>,
     diagram_cache: RefCell<diagram::DiagramCache>,
     narration: RefCell<narration::NarrationCache>,
@@ -328,13 +347,23 @@ impl Run {
         let scenario = parse(text, &declarations(known))?;
         let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
         let Some(protocol) = known.iter().find(named) else { return Err(Vec::new()) };
+        Ok(Run::start(text.to_string(), scenario, known, protocol, Trace::new(EVENTS_MAX)))
+    }
+
+    fn start(
+        text: String,
+        scenario: Scenario,
+        known: &'static [Registered],
+        protocol: &'static Registered,
+        trace: Trace,
+    ) -> Run {
         let world = build::world_of(&scenario, protocol);
         let names =
             names_of(&scenario, protocol.declaration).iter().map(ToString::to_string).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
         let mut run = Run {
-            text: text.to_string(),
+            text,
             scenario,
             known,
             protocol,
@@ -342,7 +371,8 @@ impl Run {
             world,
             now_us: 0,
             head_us: 0,
-            trace: Vec::new(),
+            trace,
+            replayed: RefCell::default(),
             checkpoints: Checkpoints::new(),
             index,
             judge,
@@ -355,7 +385,7 @@ impl Run {
         };
         // The start needs no checkpoint, because it can be rebuilt from the scenario.
         run.collect_events();
-        Ok(run)
+        run
     }
 
     /// Stops taking checkpoints, so a run that has none yet rewinds by replaying from the start. A
@@ -403,16 +433,6 @@ impl Run {
     /// Whether the cursor is at the scenario's end.
     pub fn ended(&self) -> bool {
         self.end_us().is_some_and(|end_us| self.now_us >= end_us)
-    }
-
-    /// The events up to the cursor.
-    pub fn events(&self) -> &[TraceEvent] {
-        &self.trace[..self.world.kernel.events as usize]
-    }
-
-    /// The events up to the head.
-    pub fn all_events(&self) -> &[TraceEvent] {
-        &self.trace
     }
 
     /// The number of simulator steps up to the cursor.

@@ -82,8 +82,10 @@ fn is_stale(read: &Operation, writes: &[Write]) -> bool {
 impl Run {
     /// The cost of the first partition, or `None` if there was none or no side had a client.
     pub fn partition_report(&self) -> Option<PartitionReport> {
-        let mut changes =
-            self.events().iter().skip_while(|event| event.what != TraceEventKind::Partition);
+        let mut changes = self
+            .notable_events()
+            .map(|(_, it)| it)
+            .skip_while(|event| event.what != TraceEventKind::Partition);
         let from_us = changes.next()?.time_us;
         let mut ends = changes
             .filter(|event| matches!(event.what, TraceEventKind::Partition | TraceEventKind::Heal));

@@ -158,7 +158,7 @@ impl Run {
         let mut views: Vec<MessageView> =
             self.world.kernel.flights().map(|flight| self.message_view(flight)).collect();
         for (id, event) in recent_losses(self.events().iter(), self.now_us) {
-            views.push(self.lost_view(id, event));
+            views.extend(self.lost_view(self.id_at(id), event));
         }
         views.order_by_key(|view| view.id);
         views
@@ -189,10 +189,10 @@ impl Run {
         }
     }
 
-    fn lost_view(&self, id: u32, lost: &TraceEvent) -> MessageView {
-        let sent = &self.trace[lost.cause as usize];
+    fn lost_view(&self, id: u32, lost: &TraceEvent) -> Option<MessageView> {
+        let sent = self.events().get(lost.cause as usize)?;
         let kind = self.declaration().messages[usize::from(sent.sub)];
-        MessageView {
+        Some(MessageView {
             id,
             from: sent.node.0,
             to: sent.peer.0,
@@ -204,23 +204,22 @@ impl Run {
             planned_us: sent.time_us + u64::from(lost.b),
             until_us: lost.time_us,
             flight: Fate::Lost,
-        }
+        })
     }
 
     /// The first violation up to the cursor, with the protocol's explanation of its cause.
     pub fn violation(&self) -> Option<(&Violation, Cause)> {
         let violation = self.violations().first()?;
-        Some((violation, self.world.members.explain(violation, &self.trace, &self.names)))
+        Some((violation, self.explain(violation)))
     }
 
     /// The nodes and log entries to highlight while the cursor is at the first violation.
     fn accused(&self) -> Option<Accused> {
-        let (violation, cause) =
-            self.violation().filter(|(violation, _)| violation.time_us == self.now_us)?;
+        let violation = self.violations().first().filter(|it| it.time_us == self.now_us)?;
         Some(Accused {
             nodes: violation.nodes.iter().map(|node| node.0).collect(),
             cells: violation.cells.iter().map(|&(node, index)| (node.0, index)).collect(),
-            arrows: cause.arrows,
+            arrows: self.explain(violation).arrows,
         })
     }
 

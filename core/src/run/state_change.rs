@@ -34,7 +34,7 @@ impl Run {
     ///
     /// Both sides read the clocks at the event's time, so time passing does not count as a change.
     pub fn state_change(&self, event: EventId) -> Option<StateChange> {
-        let traced = self.all_events().get(event as usize)?;
+        let traced = self.event(event)?;
         let (id, now_us) = (traced.node, traced.time_us);
         let node = self.names().get(id.index())?.clone();
         let mut world = self.world_before(event);

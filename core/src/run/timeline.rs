@@ -7,7 +7,7 @@ impl Run {
     /// The events up to the head at which a node's displayed status changed, without the first
     /// `from` of them. A timeline draws one lane for each node from these.
     pub fn lanes(&self, from: usize) -> impl Iterator<Item = &TraceEvent> {
-        self.index.status_changes.iter().skip(from).map(|&id| &self.trace[id as usize])
+        self.index.status_changes.iter().skip(from)
     }
 
     /// The total number of events in [`lanes`](Run::lanes).
@@ -17,7 +17,7 @@ impl Run {
 
     /// The events up to the head at which a fault that the timeline's lanes show began or ended.
     pub fn troubles(&self) -> impl Iterator<Item = &TraceEvent> {
-        self.index.fault_changes.iter().map(|&id| &self.trace[id as usize])
+        self.index.fault_changes.iter()
     }
 
     /// The time until which nothing happens except heartbeats, timers and disk syncs, but at most
@@ -64,18 +64,17 @@ impl Run {
     pub fn step_change(&mut self) -> bool {
         let work_max = self.guest_work_max();
         loop {
-            let before = self.world.kernel.events as usize;
+            let before = self.event_count();
             if !self.step() {
                 self.advance(self.end_us().unwrap_or(0));
                 return false;
             }
-            let is_visible =
-                self.trace[before..self.world.kernel.events as usize].iter().any(|event| {
-                    !matches!(
-                        event.what,
-                        TraceEventKind::Timer | TraceEventKind::Durable | TraceEventKind::Boot
-                    )
-                });
+            let is_visible = self.trace.known(before..self.event_count()).any(|(_, event)| {
+                !matches!(
+                    event.what,
+                    TraceEventKind::Timer | TraceEventKind::Durable | TraceEventKind::Boot
+                )
+            });
             self.yielding.has_yielded |= !is_visible && self.world.kernel.guest_work() > work_max;
             if is_visible || self.has_yielded() {
                 return true;

@@ -14,10 +14,10 @@ pub(super) struct TraceIndex {
     pub captions: Captions,
     pub lines: LineEffects,
     /// The events at which a node's displayed status changed.
-    pub status_changes: Vec<EventId>,
+    pub status_changes: Vec<TraceEvent>,
     /// The events at which a fault that the timeline's lanes show began or ended.
-    pub fault_changes: Vec<EventId>,
-    /// The number of events that have been read.
+    pub fault_changes: Vec<TraceEvent>,
+    /// The ID after that of the last event that has been read.
     scanned: u32,
 }
 
@@ -33,21 +33,21 @@ impl TraceIndex {
         }
     }
 
-    /// Reads those of the first `events` events that it has not read yet.
-    pub fn scan(&mut self, events: u32, trace: &[TraceEvent], names: &[String], world: &World) {
-        while self.scanned < events {
-            let id = self.scanned;
-            let event = &trace[id as usize];
-            self.scanned += 1;
-            if event.what == TraceEventKind::Face {
-                self.status_changes.push(id);
-            }
-            if changes_lane_fault(event.what) {
-                self.fault_changes.push(id);
-            }
-            self.lines.observe(id, event);
-            self.captions.observe(id, event, names, world);
+    /// Reads an event, unless it has read this one or a later one.
+    #[inline]
+    pub fn observe(&mut self, id: EventId, event: &TraceEvent, names: &[String], world: &World) {
+        if id < self.scanned {
+            return;
         }
+        self.scanned = id + 1;
+        if event.what == TraceEventKind::Face {
+            self.status_changes.push(*event);
+        }
+        if changes_lane_fault(event.what) {
+            self.fault_changes.push(*event);
+        }
+        self.lines.observe(id, event);
+        self.captions.observe(id, event, names, world);
     }
 }
 

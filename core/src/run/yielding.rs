@@ -1,4 +1,5 @@
-//! Keeps the calls of a run short while guest programs work, for a host that must stay responsive.
+//! Keeps the calls of a run short while guest programs work or a long run is computed, for a host
+//! that must stay responsive.
 
 use super::{GUEST_WORK_PER_CALL, Run};
 use crate::world::World;
@@ -9,6 +10,8 @@ pub type StepGuard = fn(&mut dyn FnMut()) -> bool;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Yielding {
     guard: Option<StepGuard>,
+    /// The most steps that one seek computes at the head of a long run.
+    pub long_run_steps: Option<u64>,
     pub has_yielded: bool,
 }
 
@@ -37,7 +40,14 @@ impl Run {
         self.yielding.guard = Some(guard);
     }
 
-    /// Whether the latest call that moved the cursor returned early because of guest programs.
+    /// From now on, [`seek`](Run::seek) and [`edit`](Run::edit) return early once they have taken
+    /// this many steps at the head of a [long run](super#long-runs). [`Run::has_yielded`] then says
+    /// so, and `seek` continues.
+    pub fn yield_in_long_runs(&mut self, steps: u64) {
+        self.yielding.long_run_steps = Some(steps.max(1));
+    }
+
+    /// Whether the latest call that moved the cursor returned early for the host's sake.
     pub fn has_yielded(&self) -> bool {
         self.yielding.has_yielded
     }

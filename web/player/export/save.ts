@@ -50,5 +50,9 @@ export function saveRun(run: CurrentRun, content: BlobPart, extension: string): 
  * user. */
 export function saveExport(run: CurrentRun, form: ExportForm, extension: string): string {
   const text = run.session?.read((engine) => engine.exported(form));
-  return text === undefined ? texts.notMade : saveRun(run, text, extension);
+  if (text === undefined) return texts.notMade;
+  const saved = saveRun(run, text, extension);
+  const isLong = (run.session?.read((engine) => engine.held_events?.()[0]) ?? 0) > 0;
+  if (isLong && form === "shiviz") return `${saved} ${texts.logCoversOnlyTheStart}`;
+  return isLong && form === "recording" ? `${saved} ${texts.longRecordingIsAbridged}` : saved;
 }

@@ -71,9 +71,9 @@ export class Counters {
   }
 
   template(): TemplateResult | typeof nothing {
-    if (this.#deps.run.session?.recorded) return nothing;
     // Under load, clients are traffic generators whose requests are measured instead of counted.
     const measured = this.#deps.run.session?.read((engine) => engine.measurements(false));
+    if (this.#deps.run.session?.recorded && !measured) return nothing;
     const readings = (): TemplateResult =>
       html`${readingsTemplate(texts.inTheLastSecond, latestReadings(), measured)}
       ${readingsTemplate(texts.sinceTheStart, overallReadings(), measured)}`;

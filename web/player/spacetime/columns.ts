@@ -97,8 +97,14 @@ function grown<A extends Float64Array | Uint32Array | Uint16Array | Uint8Array>(
   return fresh;
 }
 
-/** All events that have been read so far, with one array for each field. */
+/** The ID of the first event that an engine holds. */
+export const firstHeld = (engine: Engine): number => engine.held_events?.()[0] ?? 0;
+
+/** All events that have been read so far, with one array for each field. They are numbered from 0,
+ * so in a long run an event's number here is its ID less `first`. */
 export class Columns {
+  /** The ID of the first event. */
+  readonly first: number;
   length = 0;
   time = new Float64Array(0);
   cause = new Uint32Array(0);
@@ -121,21 +127,29 @@ export class Columns {
   readonly #longUs: number;
 
   /** `longUs` is a delay that few messages exceed. Those that do are indexed separately. */
-  constructor(nodes: number, longUs: number) {
+  constructor(nodes: number, longUs: number, first = 0) {
+    this.first = first;
     this.#lanes = Array.from({ length: nodes }, () => new Ids());
     this.#longUs = longUs;
   }
 
   /** Reads the events since the last call. */
   take(engine: Engine): void {
+    const end = engine.held_events?.()[1] ?? Infinity;
     for (;;) {
-      const packed = engine.spacetime(this.length, BATCH);
+      const from = this.first + this.length;
+      const packed = engine.spacetime(from, Math.max(0, Math.min(BATCH, end - from)));
       const count = packed.length / RECORD;
       if (count === 0) return;
       this.#reserve(this.length + count);
       for (let k = 0; k < count; k += 1) this.#push(packed, k * RECORD);
       if (count < BATCH) return;
     }
+  }
+
+  /** The number here of the event with this ID, or `NONE` if it comes before the first. */
+  numberOf(id: number): number {
+    return id === NONE || id < this.first ? NONE : id - this.first;
   }
 
   /** The events on a node's lane. */
@@ -219,7 +233,7 @@ export class Columns {
     const node = ends & 0xffff;
     const shape = what & 0xff;
     this.time[id] = (packed[o] ?? 0) + (packed[o + 1] ?? 0) * 2 ** 32;
-    this.cause[id] = packed[o + 2] ?? NONE;
+    this.cause[id] = this.numberOf(packed[o + 2] ?? NONE);
     this.node[id] = node;
     this.peer[id] = ends >>> 16;
     this.shape[id] = shape;
@@ -236,7 +250,7 @@ export class Columns {
 
   #end(id: number): void {
     const send = this.cause[id] ?? NONE;
-    // A recording may not say where a message came from.
+    // A recording or a long run may not say where a message came from.
     if (send === NONE) return;
     this.#open.delete(send);
     this.#ends.push(id);

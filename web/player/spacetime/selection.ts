@@ -22,14 +22,17 @@ export class Selection implements Emphasis {
   readonly path: ReadonlySet<number>;
   readonly #frontiers: readonly Frontier[];
 
-  constructor(engine: Engine, event: number, first = NONE, cone: Cone = "past") {
+  constructor(engine: Engine, columns: Columns, event: number, first = NONE, cone: Cone = "past") {
     this.event = event;
     this.first = first;
     this.cone = cone;
-    this.relation = first === NONE ? undefined : engine.relation(first, event);
-    this.path = new Set(this.relation?.receives);
+    const offset = columns.first;
+    this.relation = first === NONE ? undefined : engine.relation(offset + first, offset + event);
+    this.path = new Set(this.relation?.receives.map((id) => columns.numberOf(id)));
     const frontier = (id: number): Frontier =>
-      cone === "past" ? engine.causal_past(id) : engine.causal_future(id);
+      (cone === "past" ? engine.causal_past(offset + id) : engine.causal_future(offset + id)).map(
+        (border) => columns.numberOf(border),
+      );
     if (this.relation === undefined) this.#frontiers = [frontier(event)];
     else if (this.relation.word === "concurrent")
       this.#frontiers = [frontier(first), frontier(event)];

@@ -9,6 +9,7 @@ import MEASURES from "../../generated/spacetime.json";
 import SIGNS from "../../generated/signs.json";
 import { prepareSigns } from "../stage/canvas.js";
 import type { Clock } from "../../engine/clock.js";
+import { clockText } from "../../shared/format.js";
 import type { Point } from "../../shared/geometry.js";
 import type { CutView } from "../../engine/interface.js";
 import type { Session } from "../../engine/session.js";
@@ -16,7 +17,7 @@ import type { Stage } from "../stage/stage.js";
 import type { Timeline } from "../timeline/timeline.js";
 import { isNamedService } from "../../shared/services.js";
 import { Camera } from "./camera.js";
-import { Columns, NONE, Shape } from "./columns.js";
+import { Columns, firstHeld, NONE, Shape } from "./columns.js";
 import type { Flying } from "./columns.js";
 import { Pointer } from "./pointer.js";
 import { eventAt } from "./hit.js";
@@ -138,7 +139,8 @@ export class SpaceTimeView {
     this.draw();
   }
 
-  /** Reads the new events. Starts from scratch if the run is another, or has been edited. */
+  /** Reads the new events. Starts from scratch if the run is another or has been edited, or if a
+   * long run now holds other events. */
   take(): void {
     const { session } = this.host;
     if (session === undefined) return;
@@ -146,7 +148,8 @@ export class SpaceTimeView {
     const nodes = isEdited ? session.read((engine) => engine.describe().nodes.length) : undefined;
     const hasOtherNodes = nodes !== undefined && nodes !== this.#fullOrder.length;
     if (session !== this.#session || hasOtherNodes) this.#reset(session);
-    else if (isEdited) this.#discardEvents(session);
+    else if (isEdited || session.read(firstHeld) !== this.columns.first)
+      this.#discardEvents(session);
     const known = this.columns.length;
     session.read((engine) => this.columns.take(engine));
     if (this.#unused.size > 0) this.#revealServices(known);
@@ -225,7 +228,10 @@ export class SpaceTimeView {
       hovered: this.hovered,
       nowUs: clock.now,
       headUs,
-      violation: known?.violation,
+      violation: known?.violation && {
+        time: known.violation.time,
+        event: this.columns.numberOf(known.violation.event),
+      },
     };
   }
 
@@ -254,14 +260,20 @@ export class SpaceTimeView {
     this.#describeSelection();
   }
 
-  /** Seeks to an event and selects it. */
-  goTo(event: number): void {
-    this.host.seek(this.columns.time[event] ?? 0);
-    this.showEvent(event);
+  /** Seeks to the event with this ID and selects it. */
+  goTo(id: number): void {
+    this.host.seek(this.#timeOf(id));
+    this.showEvent(id);
   }
 
-  /** Selects an event with its causal past, and scrolls it into view. */
-  showEvent(event: number): void {
+  /** Selects the event with this ID and its causal past, and scrolls it into view. A long run that
+   * does not hold the event seeks to it first. */
+  showEvent(id: number): void {
+    const isHeld = (): boolean => this.columns.numberOf(id) < this.columns.length;
+    if (!isHeld()) this.host.seek(this.#timeOf(id));
+    this.take();
+    if (!isHeld()) return;
+    const event = this.columns.numberOf(id);
     this.#pinned = NONE;
     this.#select(event, "past");
     this.#lead(event);
@@ -272,7 +284,7 @@ export class SpaceTimeView {
   /** Opens the explanation of the selected event. */
   explain(): void {
     if (this.selection === undefined || this.host.session?.recorded) return;
-    this.host.details?.explainEvent(this.selection.event);
+    this.host.details?.explainEvent(this.columns.first + this.selection.event);
   }
 
   /** Pins the selected event, so that the next selection is compared with it. */
@@ -344,6 +356,12 @@ export class SpaceTimeView {
 
   // ---- Internals ---------------------------------------------------------------------------
 
+  /** The time of the event with this ID, whether or not the run holds it. */
+  #timeOf(id: number): number {
+    const [low = 0, high = 0] = this.host.session?.read((engine) => engine.spacetime(id, 1)) ?? [];
+    return low + high * 2 ** 32;
+  }
+
   #lead(event: number): void {
     this.camera.lead(this.columns.time[event] ?? 0);
     this.#revealLane(event);
@@ -355,7 +373,9 @@ export class SpaceTimeView {
 
   #select(event: number, cone: Cone): void {
     const first = this.#pinned === event ? NONE : this.#pinned;
-    this.selection = this.host.session?.read((engine) => new Selection(engine, event, first, cone));
+    this.selection = this.host.session?.read(
+      (engine) => new Selection(engine, this.columns, event, first, cone),
+    );
   }
 
   #reset(session: Session): void {
@@ -397,10 +417,14 @@ export class SpaceTimeView {
     this.resize();
   }
 
-  /** Discards all events that have been read, because an edit may have changed them. */
+  /** Discards all events that have been read, because the run may now hold others. */
   #discardEvents(session: Session): void {
     this.#revision = session.revision;
-    this.columns = new Columns(this.#fullOrder.length, this.#median * LONG_FLIGHTS);
+    this.columns = new Columns(
+      this.#fullOrder.length,
+      this.#median * LONG_FLIGHTS,
+      session.read(firstHeld),
+    );
     this.selection = undefined;
     this.#pinned = NONE;
     this.hovered = NONE;
@@ -410,7 +434,7 @@ export class SpaceTimeView {
 
   #flying(now: number): Flying[] {
     return (this.host.stage?.messagesInFlight(now) ?? []).map(({ id, planned, sent, flight }) => ({
-      id,
+      id: this.columns.numberOf(id),
       // A held message has no arrival time yet, so it is drawn at most halfway there.
       planned: flight >= HELD ? Math.max(planned, now + (now - sent)) : planned,
     }));
@@ -419,7 +443,9 @@ export class SpaceTimeView {
   #stampOf(event: number): string {
     const known = this.#stampTexts.get(event);
     if (known !== undefined) return known;
-    const text = this.host.session?.read((engine) => engine.stamp(this.#stamps, event)) ?? "";
+    const text =
+      this.host.session?.read((engine) => engine.stamp(this.#stamps, this.columns.first + event)) ??
+      "";
     if (this.#stampTexts.size > 20_000) this.#stampTexts.clear();
     this.#stampTexts.set(event, text);
     return text;
@@ -440,7 +466,7 @@ export class SpaceTimeView {
     const { session } = host;
     if (selection === undefined || session === undefined) return "";
     const words = (id: number): string =>
-      session.read((engine) => engine.event_words(id)) ?? texts.anEvent;
+      session.read((engine) => engine.event_words(columns.first + id)) ?? texts.anEvent;
     const at = exactText(columns.time[selection.event] ?? 0);
     const relation = selection.relation;
     if (relation) return relation.sentence;
@@ -450,7 +476,8 @@ export class SpaceTimeView {
       selection.cone === "past" ? texts.happenedBeforeIt(many) : texts.itHappenedBefore(many);
     const stamp = this.#stamps === "" ? "" : this.#stampOf(selection.event);
     const stamped = stamp === "" ? "" : ` ${texts.stampIs(stamp)}`;
-    return `${texts.eventAt(words(selection.event), at)}${stamped} ${cone}`;
+    const sentences = `${texts.eventAt(words(selection.event), at)}${stamped} ${cone}`;
+    return [sentences, this.#coverage() ?? []].flat().join(" ");
   }
 
   #renderBar(): void {
@@ -461,11 +488,8 @@ export class SpaceTimeView {
     const { selection, camera } = this;
     const scene = this.scene();
     const dense = scene !== undefined && density(scene) > MEASURES.dense;
-    const hint = dense
-      ? texts.zoomInToSeeEach
-      : this.host.phone
-        ? texts.diagramHelpTouch
-        : texts.diagramHelpMouse;
+    const help = this.host.phone ? texts.diagramHelpTouch : texts.diagramHelpMouse;
+    const hint = this.#coverage() ?? (dense ? texts.zoomInToSeeEach : help);
     const { note } = this.host;
     return html`<p class="spacetime-said">
         <span role="status" aria-live="polite" class=${note === "" ? "" : "unseen"}
@@ -503,6 +527,7 @@ export class SpaceTimeView {
         <span class="gap"></span>
         <select
           aria-label=${texts.stamps}
+          ?disabled=${this.columns.first > 0}
           @change=${(event: Event) => {
             if (event.target instanceof HTMLSelectElement) this.#stampWith(event.target.value);
           }}
@@ -537,11 +562,20 @@ export class SpaceTimeView {
       </div>`;
   }
 
+  /** Says which events are missing, if any are. */
+  #coverage(): string | undefined {
+    if (this.columns.first > 0) return texts.onlyEventsFrom(clockText(this.columns.time[0] ?? 0));
+    const isAbridged = this.host.session?.read((engine) => engine.is_abridged?.());
+    return isAbridged ? texts.recordingIsAbridged : undefined;
+  }
+
   /** The button that goes from an event to the client operation that caused it. */
   #operationButton(event: number): TemplateResult | typeof nothing {
     const { host } = this;
     if (!host.lab) return nothing;
-    const operation = host.session?.read((engine) => engine.operation_of(event));
+    const operation = host.session?.read((engine) =>
+      engine.operation_of(this.columns.first + event),
+    );
     if (operation === undefined) return nothing;
     return html`<button
       title=${texts.itsOperationHelp}
@@ -552,10 +586,10 @@ export class SpaceTimeView {
   }
 
   #toOperation(operation: number): void {
-    const { host, columns } = this;
+    const { host } = this;
     const last = host.session?.read((engine) => engine.events_of(operation))?.at(-1);
     // The history ends at the current instant, so seek far enough to include the reply.
-    const endUs = last === undefined ? 0 : (columns.time[last] ?? 0);
+    const endUs = last === undefined ? 0 : this.#timeOf(last);
     if (endUs > (host.clock?.now ?? 0)) host.seek(endUs);
     host.details?.showOperation(operation);
   }

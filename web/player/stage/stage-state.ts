@@ -4,6 +4,7 @@ import * as texts from "#texts";
 import type { TemplateResult } from "lit";
 import { isEngineLoaded } from "../../engine/engine.js";
 import type { CatalogueEntry } from "../../engine/interface.js";
+import type { Session } from "../../engine/session.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Pointer } from "../input/pointer.js";
 import type { Preview } from "../input/preview.js";
@@ -65,10 +66,15 @@ export function stageState(deps: StageStateDeps): StageState {
     awaitsEngine: !session && !hasFailed && !isEngineLoaded(run.scenario),
     violated: violated && !hasFailed,
     offers: guideOffersTemplate(deps, goals),
-    help:
-      pointer.help || tools.help || preview.note || (session?.isComputing ? texts.programRuns : ""),
+    help: pointer.help || tools.help || preview.note || computingNote(session),
     waits: tools.waits,
     armed: pointer.armed,
     starts: isEmpty ? opener.suggestions : [],
   };
+}
+
+/** Says why a move is taking time, while it is. */
+function computingNote(session: Session | undefined): string {
+  if (!session?.isComputing) return "";
+  return session.runsProgram ? texts.programRuns : texts.longRunIsComputed;
 }

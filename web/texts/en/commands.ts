@@ -44,6 +44,10 @@ export const saveAsJepsen = "Save the client history in Jepsen's format";
 export const recordingInJson = "Recording (JSON)";
 export const saveAsRecording = "Save the run as a recording in JSON Lines";
 export const savedAs = (file: string) => `Saved as ${file}.`;
+export const logCoversOnlyTheStart =
+  "This run is long, so the log covers only its first two million events.";
+export const longRecordingIsAbridged =
+  "This run is long, so the recording leaves out most messages.";
 export const notMade = "Could not create the file.";
 export const writeYourOwnNode = "Write your own node";
 export const ownNodeSummary =

@@ -23,6 +23,9 @@ export const happenedBeforeIt = (events: string) => `${events} happened before i
 export const itHappenedBefore = (events: string) => `It happened before ${events}.`;
 export const zoomInToSeeEach =
   "There are too many events to show individually. Zoom in to see them.";
+export const onlyEventsFrom = (time: string) =>
+  `This run is long, so only its events from ${time} on are shown. Use the timeline to see others.`;
+export const recordingIsAbridged = "This recording of a long run leaves out most messages.";
 export const spaceTimeDiagram = "Space-time diagram";
 export const shownOfTheEvent = "Highlight the event's past or future";
 export const past = "Past";

@@ -38,5 +38,6 @@ export const noMoreCaptions = "No caption is coming up soon. Press Play, or inje
 export const logs = "Logs";
 export const blank = "The screen is blank";
 export const programRuns = "The nodes' program is running…";
+export const longRunIsComputed = "Simulating the run up to that instant…";
 export const projectorKeys =
   "PageDown and PageUp step through the captions, B blanks the screen, and Escape leaves.";

@@ -45,6 +45,7 @@ pub fn read<V: Value>(
     }
     let diagram = now.field("diagram").map(|diagram| DiagramEdit::read(&diagram)).transpose();
     change.diagram = diagram.map_err(|error| format!("In the diagram, {error}"))?;
+    change.totals = now.field("totals").map(|it| super::measured::totals(&it)).transpose()?;
     change.cuts = links(recorded, now, "cuts")?;
     change.clogs = links(recorded, now, "clogs")?;
     if now.field("laws").is_some() {

@@ -14,6 +14,9 @@ use alloc::vec::Vec;
 pub fn read<V: Value>(recorded: &mut Recorded, line: &V) -> Read<()> {
     recorded.end_us = recorded.end_us.max(number(line, "end")?);
     recorded.digest = text_or_empty(line, "digest");
+    if let Some(series) = line.field("series") {
+        recorded.series = super::measured::series(&series)?;
+    }
     for value in items_or_empty(line, "violations")? {
         let violated = violated(recorded, &value)?;
         recorded.violations.push(violated);

@@ -137,7 +137,8 @@ fn details<V: Value>(recorded: &mut Recorded, line: &V, event: &mut TraceEvent) 
         }
         TraceEventKind::Lost => {
             let sent = recorded.events.get(event.cause as usize);
-            if sent.is_none_or(|sent| sent.what != TraceEventKind::Send) {
+            let may_lack_send = recorded.is_abridged && event.cause == NONE;
+            if !may_lack_send && sent.is_none_or(|sent| sent.what != TraceEventKind::Send) {
                 return Err("The “cause” of a lost message must be a send event.".to_string());
             }
             event.b = to_u32(number_or(line, "planned", 0)?, "planned")?;

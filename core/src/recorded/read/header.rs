@@ -42,6 +42,7 @@ pub fn read<V: Value>(line: &V) -> Read<Recorded> {
     recorded.scenario = text_or_empty(line, "scenario");
     recorded.title = text_or_empty(line, "title");
     recorded.seed = text_or_empty(line, "seed");
+    recorded.is_abridged = line.field("abridged").and_then(|it| it.truth()).unwrap_or(false);
     recorded.made_by = text_or_empty(line, "made_by");
     recorded.table_note = text_or_empty(line, "rack_note");
     recorded.median_flight_us = number_or(line, "median_flight", 0)?;

@@ -8,6 +8,7 @@ mod end;
 mod event;
 mod fields;
 mod header;
+mod measured;
 
 use super::recording::Recorded;
 use crate::scenario::shorten;

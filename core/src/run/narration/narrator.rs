@@ -100,16 +100,18 @@ impl Narrator {
 
     /// The captions up to the run's cursor.
     pub fn beats(&mut self, run: &Run) -> impl Iterator<Item = &Beat> {
-        let (events, now_us) = (run.events(), run.time_us());
-        while let Some(event) = events.get(self.scanned as usize).filter(|_| !self.is_full()) {
+        let (events, now_us) = (run.event_count(), run.time_us());
+        for (id, event) in run.trace.known(self.scanned..events) {
+            if self.is_full() {
+                break;
+            }
+            self.scanned = id;
             self.sample_until(event.time_us, run);
-            self.read(self.scanned, event, run);
+            self.read(id, &event, run);
             self.scanned += 1;
         }
         self.sample_until(now_us, run);
-        let is_due = move |(needed, beat): &&(u32, Beat)| {
-            *needed as usize <= events.len() && beat.time <= now_us
-        };
+        let is_due = move |(needed, beat): &&(u32, Beat)| *needed <= events && beat.time <= now_us;
         self.beats.iter().filter(is_due).map(|(_, beat)| beat)
     }
 
@@ -144,7 +146,7 @@ impl Narrator {
     fn read(&mut self, id: u32, event: &TraceEvent, run: &Run) {
         let names = self.names.clone();
         let node = names.get(event.node.index()).map_or("", String::as_str);
-        let cause = run.events().get(event.cause as usize);
+        let cause = run.trace.get(event.cause);
         let is_by_line = cause.is_some_and(|cause| cause.what == TraceEventKind::Line);
         self.note_status(event);
         let said = match event.what {
@@ -162,7 +164,7 @@ impl Narrator {
                 let most = if is_dropped { DROPS_MAX } else { 1 };
                 let send =
                     cause.filter(|_| is_notable && self.admits(event, event.sub.into(), most));
-                send.and_then(|it| sentences::lost(event, it, &names, run.declaration()))
+                send.and_then(|it| sentences::lost(event, &it, &names, run.declaration()))
             }
             TraceEventKind::Resume if !is_by_line => self.pause_ends(event),
             TraceEventKind::Exit => {
@@ -225,9 +227,9 @@ impl Narrator {
                 return actions::fated(line.fate, &line.message);
             }
         };
-        let later = run.events()[id as usize + 1..].iter();
+        let later = run.trace.known(id + 1..run.event_count()).map(|(_, other)| other);
         let later = later.take_while(|other| other.time_us == event.time_us);
-        let (skips, effects): (Vec<&TraceEvent>, Vec<&TraceEvent>) = later
+        let (skips, effects): (Vec<TraceEvent>, Vec<TraceEvent>) = later
             .filter(|other| other.cause == id)
             .partition(|effect| effect.what == TraceEventKind::Skipped);
         if effects.is_empty() && !skips.is_empty() {
@@ -247,7 +249,7 @@ impl Narrator {
         let spares_servers = !effects.is_empty()
             && effects.iter().all(|it| it.node.0 >= servers && it.node.index() < names.len());
         let mut nodes: Vec<&str> = Vec::new();
-        for effect in effects {
+        for effect in &effects {
             self.note_status(effect);
             self.note_pause(action, effect);
             let name = names.get(effect.node.index()).map(String::as_str);

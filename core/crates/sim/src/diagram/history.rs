@@ -37,6 +37,8 @@ type Tracks<T> = BTreeMap<(&'static str, NodeId), Vec<(EventId, T)>>;
 #[derive(Clone, Default)]
 pub struct History {
     events: EventId,
+    /// The ID of the first event of the trace that is being read. Only in a long run is it not 0.
+    first: EventId,
     now_us: u64,
     states: Tracks<(u64, Option<Chip>)>,
     points: Tracks<Point>,
@@ -79,7 +81,8 @@ impl History {
 
     /// The label of the message that an event receives, if it receives one.
     pub fn received(&self, event: &TraceEvent) -> Option<&Chip> {
-        self.labels.get(&event.cause).filter(|_| event.what == TraceEventKind::Receive)
+        let send = event.cause.checked_add(self.first)?;
+        self.labels.get(&send).filter(|_| event.what == TraceEventKind::Receive)
     }
 
     /// The latest value of a series.
@@ -92,6 +95,7 @@ impl History {
     pub fn follow(&mut self, world: &World, trace: &[TraceEvent], from: usize, is_first: bool) {
         let kernel = &world.kernel;
         (self.events, self.now_us) = (kernel.events, kernel.now_us);
+        self.first = kernel.events.saturating_sub(trace.len() as EventId);
         let fresh = trace.get(from..).unwrap_or_default();
         let mut nodes: Vec<NodeId> = fresh.iter().map(|event| event.node).collect();
         nodes.retain(|node| node.index() < kernel.nodes.len());
@@ -116,7 +120,7 @@ impl History {
             self.state(PARTITION, NO_NODE, is_split.then(|| Chip::faulty("partitioned")));
         }
         if has(TraceEventKind::Send) {
-            self.labels.extend(labels(world, from as EventId));
+            self.labels.extend(labels(world, self.first + from as EventId));
         }
     }
 }
@@ -236,6 +240,16 @@ impl<'a> Past<'a> {
         }
     }
 
+    /// The ID of the first event of a trace that ends at the instant that is drawn.
+    fn first_of(&self, trace: &[TraceEvent]) -> EventId {
+        self.events.saturating_sub(trace.len() as EventId)
+    }
+
+    /// The label of the message that is sent at this position of the trace.
+    fn label(&self, send: u32, trace: &[TraceEvent]) -> Option<Chip> {
+        self.history().labels.get(&(self.first_of(trace) + send)).cloned()
+    }
+
     /// The latest labelled message that has ended on each link, oldest first.
     fn ended_messages(&self, trace: &[TraceEvent]) -> Vec<EndedMessage> {
         let mut ended: Vec<EndedMessage> = Vec::new();
@@ -246,7 +260,7 @@ impl<'a> Past<'a> {
                 && let Some(sent) = trace.get(event.cause as usize)
                 && let (from, to) = (sent.node.0, sent.peer.0)
                 && !ended.iter().any(|it| (it.from, it.to) == (from, to))
-                && let Some(label) = self.history().labels.get(&event.cause).cloned()
+                && let Some(label) = self.label(event.cause, trace)
             {
                 let (kind, time_us) = (sent.sub, event.time_us);
                 ended.push(EndedMessage { from, to, kind, label, time_us, is_lost });
@@ -261,7 +275,7 @@ impl<'a> Past<'a> {
         let arrow = |send: EventId, end_us: Option<u64>, planned_us: u64, lost_us| {
             let sent = trace.get(send as usize).filter(|sent| lanes.kinds.contains(&sent.sub))?;
             let (from, to) = (lanes.lane_of(sent.node)?, lanes.lane_of(sent.peer)?);
-            let chip = self.history().labels.get(&send).cloned().unwrap_or_default();
+            let chip = self.label(send, trace).unwrap_or_default();
             let end_us = end_us.unwrap_or(sent.time_us + planned_us);
             let arrow = Arrow { from: (from, sent.time_us), to: (to, end_us), chip, lost_us };
             (from != to).then_some((send, arrow))
@@ -279,7 +293,8 @@ impl<'a> Past<'a> {
             // A message that is held has no arrival time yet, so it is shown half way.
             let is_held = flight.held.is_some() || flight.planned_us < now_us;
             let half_way_us = if is_held { 2 * now_us - flight.sent_us } else { 0 };
-            arrow(flight.face.send, Some(flight.planned_us.max(half_way_us)), 0, None)
+            let send = flight.face.send.checked_sub(self.first_of(trace))?;
+            arrow(send, Some(flight.planned_us.max(half_way_us)), 0, None)
         });
         let mut arrows: Vec<_> = flying.take(ITEMS_MAX).chain(ended.take(2 * ITEMS_MAX)).collect();
         arrows.order_by_key(|(send, _)| *send);

@@ -28,6 +28,10 @@ pub enum Limit {
     ProgramWork(u64),
     /// Bytes that users' programs have printed.
     ProgramOutputBytes(u64),
+    /// Events in one second of virtual time, in a run under load.
+    EventsPerSecond(u64),
+    /// Events that a long run keeps of its past, such as faults and clients' operations.
+    KeptEvents(u64),
 }
 
 impl Display for Limit {
@@ -35,6 +39,8 @@ impl Display for Limit {
         const MB: u64 = 1_000_000;
         let (size, unit) = match *self {
             Limit::Events(max) => (max, "events"),
+            Limit::EventsPerSecond(max) => (max, "events in one simulated second"),
+            Limit::KeptEvents(max) => (max, "faults, operations and other events that are kept"),
             Limit::Steps(max) => (max, "steps"),
             Limit::MessagesInFlight(max) => (max, "messages in flight"),
             Limit::Inbox(max) => (max, "messages in the inbox of a paused or slow node"),

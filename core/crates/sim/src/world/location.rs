@@ -94,20 +94,20 @@ impl UntypedView<'_> {
         }
     }
 
-    /// Follows the message that this event sent. Returns the event in which it was handled, or else
-    /// where it is.
+    /// Follows the message that is sent at this position of the trace. Returns the position at which
+    /// it was handled, or else where it is.
     pub fn follow(&self, send: EventId, to: NodeId) -> Result<EventId, Location> {
         let receives =
             |it: &TraceEvent| (it.what, it.cause, it.node) == (TraceEventKind::Receive, send, to);
         if let Some(offset) = self.trace[send as usize..].iter().position(receives) {
             return Ok(send + offset as EventId);
         }
-        let is_it =
-            |input: &Input| matches!(input, Input::Message { face, .. } if face.send == send);
+        let id = self.first_event() + send;
+        let is_it = |input: &Input| matches!(input, Input::Message { face, .. } if face.send == id);
         if self.kernel.node(to).inbox.iter().any(is_it) {
             return Err(Location::Inbox);
         }
-        let copies = self.kernel.flights().filter(|flight| flight.face.send == send);
+        let copies = self.kernel.flights().filter(|flight| flight.face.send == id);
         let loses = |it: &TraceEvent| (it.what, it.cause) == (TraceEventKind::Lost, send);
         let vanished =
             || if self.trace.iter().any(loses) { Location::Lost } else { Location::Gone };

@@ -2,7 +2,7 @@
 //! is compiled once. Its methods are documented there.
 
 use super::processes::History;
-use super::{Kernel, TraceEvent, TraceEventKind};
+use super::{EventId, Kernel, TraceEvent, TraceEventKind};
 use crate::process::NodeId;
 use crate::view::Status;
 use alloc::collections::BTreeMap;
@@ -18,6 +18,11 @@ pub(super) struct UntypedView<'a> {
 }
 
 impl UntypedView<'_> {
+    /// The ID of the trace's first event. Only in a long run is it not 0.
+    pub fn first_event(&self) -> EventId {
+        self.kernel.events.saturating_sub(self.trace.len() as EventId)
+    }
+
     pub fn name(&self, id: NodeId) -> String {
         self.kernel.node(id).name.to_string()
     }
@@ -106,8 +111,13 @@ impl UntypedView<'_> {
         let (trace, now_us) = (self.trace, self.now_us);
         const SECOND_US: u64 = 1_000_000;
         // The window moves in steps, so that the numbers stay still long enough to be read.
-        let until_us = now_us - now_us % crate::measure::SAMPLE_US;
-        let from_us = until_us.saturating_sub(SECOND_US);
+        let mut until_us = now_us - now_us % crate::measure::SAMPLE_US;
+        let mut from_us = until_us.saturating_sub(SECOND_US);
+        // Under very heavy load, the events that a long run holds cover less than that.
+        if let Some(oldest) = trace.first().filter(|_| self.first_event() > 0) {
+            from_us = from_us.max(oldest.time_us + 1);
+            until_us = if until_us > from_us { until_us } else { now_us.max(from_us) };
+        }
         let [first, end] =
             [from_us, until_us].map(|us| trace.partition_point(|it| it.time_us < us));
         let mut rates = BTreeMap::new();

@@ -157,7 +157,8 @@ impl<'a, P: Protocol> WorldView<'a, P> {
         self.untyped.kernel
     }
 
-    /// Every event so far. Search only its end: it can be very long.
+    /// Every event so far. Search only its end: it can be very long. A long run under load has only
+    /// its latest events here, and the `cause` of each is a position among them or out of range.
     pub fn events(&self) -> &'a [TraceEvent] {
         self.untyped.trace
     }
