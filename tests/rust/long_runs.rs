@@ -174,7 +174,7 @@ fn causality_is_answered_within_the_window() {
 fn an_edited_long_run_equals_a_fresh_run_of_its_scenario() {
     let actions =
         ["crash n1", "restart all", "pause n3 for 300ms", "set rate 150", "drift n2 5ppm"];
-    for seed in 0..3 {
+    for seed in crate::test_seeds::test_seeds(3) {
         let mut run = long(STORM);
         for step in 0..8_u64 {
             println!("seed {seed}, step {step}");
@@ -185,7 +185,7 @@ fn an_edited_long_run_equals_a_fresh_run_of_its_scenario() {
             let added = match step % 4 {
                 0 => format!("at {time_us}ms slow n1 by 1ms\n"),
                 1 => format!("expect goodput > 0 at {time_us}ms\n"),
-                2 => format!("drop c1->n3 request {}\n", time_us / 20 + 1),
+                2 => format!("drop c1->n3 request #{}\n", time_us / 20 + 1),
                 _ => "when crash say \"{node} is down.\"\n".to_string(),
             };
             run.edit(&format!("{}{added}", run.text())).expect("a valid scenario");

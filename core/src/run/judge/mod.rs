@@ -98,7 +98,7 @@ impl Condition {
 
 /// A snapshot of the judge's state, for a checkpoint.
 #[derive(Clone, Debug, Default)]
-pub struct Progress(Vec<(Decision, Vec<u64>, NoVerdict, bool)>);
+pub struct Progress(Vec<(Decision, Vec<u64>, NoVerdict, bool, String)>);
 
 /// Why a check had no verdict, and at what time in µs.
 type NoVerdict = Option<(Judgement, u64)>;
@@ -205,7 +205,13 @@ impl Judge {
     /// Saves the state, for [`resume`](Judge::resume).
     pub fn progress(&self) -> Progress {
         let of = |item: &Item| {
-            (item.decided, item.windows.clone(), item.no_verdict.clone(), item.was_met)
+            (
+                item.decided,
+                item.windows.clone(),
+                item.no_verdict.clone(),
+                item.was_met,
+                item.reason.clone(),
+            )
         };
         Progress(self.items.iter().map(of).collect())
     }
@@ -213,7 +219,8 @@ impl Judge {
     /// Restores a saved state.
     pub fn resume(&mut self, progress: &Progress) {
         for (item, state) in self.items.iter_mut().zip(&progress.0) {
-            (item.decided, item.windows, item.no_verdict, item.was_met) = state.clone();
+            (item.decided, item.windows, item.no_verdict, item.was_met, item.reason) =
+                state.clone();
         }
     }
 

@@ -136,18 +136,22 @@ impl Narrator {
 
     /// Counts an event towards its topic, unless the topic has had `most` captions in this episode.
     fn admits(&mut self, event: &TraceEvent, variant: u16, most: usize) -> bool {
-        let topic = (event.what, variant);
-        let is_new = event.time_us >= self.from_us
-            && self.narrated.iter().filter(|other| **other == topic).count() < most;
-        self.narrated.extend(is_new.then_some(topic));
+        let is_new = self.has_room(event, variant, most);
+        self.narrated.extend(is_new.then_some((event.what, variant)));
         is_new
+    }
+
+    fn has_room(&self, event: &TraceEvent, variant: u16, most: usize) -> bool {
+        let topic = (event.what, variant);
+        event.time_us >= self.from_us
+            && self.narrated.iter().filter(|other| **other == topic).count() < most
     }
 
     fn read(&mut self, id: u32, event: &TraceEvent, run: &Run) {
         let names = self.names.clone();
         let node = names.get(event.node.index()).map_or("", String::as_str);
-        let cause = run.trace.get(event.cause);
-        let is_by_line = cause.is_some_and(|cause| cause.what == TraceEventKind::Line);
+        let is_by_line =
+            || run.trace.get(event.cause).is_some_and(|cause| cause.what == TraceEventKind::Line);
         self.note_status(event);
         let said = match event.what {
             TraceEventKind::Line => self.line(id, event, run),
@@ -155,18 +159,8 @@ impl Narrator {
             TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
                 self.operation(event, node, run)
             }
-            TraceEventKind::Lost => {
-                let is_dropped = event.sub == Loss::Dropped as u8;
-                let kind =
-                    cause.and_then(|send| run.declaration().messages.get(usize::from(send.sub)));
-                // Heartbeats are lost after every fault, which says nothing new.
-                let is_notable = is_dropped || kind.is_some_and(|kind| kind.sign != Symbol::Pulse);
-                let most = if is_dropped { DROPS_MAX } else { 1 };
-                let send =
-                    cause.filter(|_| is_notable && self.admits(event, event.sub.into(), most));
-                send.and_then(|it| sentences::lost(event, &it, &names, run.declaration()))
-            }
-            TraceEventKind::Resume if !is_by_line => self.pause_ends(event),
+            TraceEventKind::Lost => self.loss(event, run),
+            TraceEventKind::Resume if !is_by_line() => self.pause_ends(event),
             TraceEventKind::Exit => {
                 let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
                 let reason = run.world().exit_reason(id).filter(|reason| !reason.is_empty());
@@ -186,6 +180,21 @@ impl Narrator {
         if let Some(said) = said {
             self.say(event.time_us, Some(id), said);
         }
+    }
+
+    fn loss(&mut self, event: &TraceEvent, run: &Run) -> Option<Sentences> {
+        let is_dropped = event.sub == Loss::Dropped as u8;
+        let most = if is_dropped { DROPS_MAX } else { 1 };
+        // Check this first, because a long run may need a replay to find the send.
+        if !self.has_room(event, event.sub.into(), most) {
+            return None;
+        }
+        let send = run.event(event.cause)?;
+        let kind = run.declaration().messages.get(usize::from(send.sub));
+        // Heartbeats are lost after every fault, which says nothing new.
+        let is_notable = is_dropped || kind.is_some_and(|kind| kind.sign != Symbol::Pulse);
+        (is_notable && self.admits(event, event.sub.into(), most))
+            .then(|| sentences::lost(event, &send, &self.names, run.declaration()))?
     }
 
     /// Nodes that were paused together get one caption, when the first of them resumes.
