@@ -47,7 +47,7 @@ test("a long run plays to its end, and can be revisited and edited", async ({ pa
   await page.getByRole("combobox", { name: "Command" }).fill("space-time");
   await page.keyboard.press("Enter");
   await expect(page.locator(".spacetime-said")).toContainText("This run is long");
-  await page.locator(".spacetime-field canvas").press("ArrowLeft");
+  await page.locator(".spacetime-field canvas").press("Enter");
   await expect(page.locator(".spacetime-said")).toContainText(/at 79\.9\d+ s/);
 });
 
@@ -65,7 +65,7 @@ test("the recording of a long run shows its measurements @long", async ({ page }
 
   const download = page.waitForEvent("download", { timeout: 120_000 });
   await page.keyboard.press("Control+k");
-  await page.getByRole("combobox", { name: "Command" }).fill("save recording");
+  await page.getByRole("combobox", { name: "Command" }).fill("as a recording");
   await page.keyboard.press("Enter");
   const file = await (await download).path();
 
