@@ -20,7 +20,6 @@ extern crate alloc;
 
 pub mod check;
 pub mod declare;
-pub mod design;
 pub mod diagram;
 pub mod faults;
 pub mod host;

@@ -12,7 +12,6 @@ mod checkpoints;
 mod checks;
 mod clients;
 mod configuration;
-mod designs;
 mod effects;
 mod explanations;
 mod guests;
