@@ -97,8 +97,9 @@ fn an_overwritten_entry_stays_visible_for_a_moment() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     let declared = run.declaration().events.iter().position(|e| e.name == crate::declare::TRUNCATE);
-    let is_it =
-        |e: &&TraceEvent| e.what == TraceEventKind::Mark && Some(usize::from(e.sub)) == declared;
+    let is_it = |e: &&crate::world::TraceEvent| {
+        e.what == TraceEventKind::Mark && Some(usize::from(e.sub)) == declared
+    };
     let at = run.all_events().iter().find(is_it).expect("n3's entry is overwritten").time_us;
     let gone = [(2, 1, 1, crate::view::Gone::Overwritten)];
     // The median latency of 30 ms takes 600 ms on screen, so 50 ms take one second.
