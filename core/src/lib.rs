@@ -117,5 +117,5 @@ pub use happens_before_protocols::kit;
 pub use happens_before_render as picture;
 #[doc(inline)]
 pub use happens_before_sim::{
-    check, declare, diagram, faults, host, measure, process, scenario, stamps, view, world,
+    check, declare, design, diagram, faults, host, measure, process, scenario, stamps, view, world,
 };

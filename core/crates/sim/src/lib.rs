@@ -20,6 +20,7 @@ extern crate alloc;
 
 pub mod check;
 pub mod declare;
+pub mod design;
 pub mod diagram;
 pub mod faults;
 pub mod host;

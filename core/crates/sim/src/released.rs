@@ -466,6 +466,7 @@ pub(crate) mod members {
     use crate::check::{Judgement, Verdict, Violation};
     use crate::chunks::Chunked;
     use crate::declare::Declaration;
+    use crate::design::{Diagnosis, Metric, Period, Subject};
     use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
     use crate::measure::Meter;
     use crate::process::{BootError, Cells, NodeId, NodeStatus};
@@ -553,6 +554,14 @@ pub(crate) mod members {
             fn overrules as overrules(
                 self: &Self, node: Option<NodeId>, servers: u16, parameter: &str
             ) -> Option<(u64, &'static str)> = None;
+        }
+        Designs "use the trait `world::jobs::Designs`" {
+            fn measure_design as measure_design(
+                self: &Self, world: &World, now_us: u64, what: (Subject, Metric), period: Period
+            ) -> Option<u64> = None;
+            fn diagnose_design as diagnose_design(
+                self: &Self, world: &World, now_us: u64, period: Period
+            ) -> Option<Diagnosis> = None;
         }
         Operations "use the trait `world::jobs::Operations`" {
             fn request as invoke(

@@ -26,6 +26,7 @@ use crate::check::Checker;
 use crate::check::{Judgement, Verdict, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
+use crate::design::{Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::measure::Meter;
 use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus};
@@ -96,6 +97,20 @@ pub trait Configuration {
         servers: u16,
         parameter: &str,
     ) -> Option<(u64, &'static str)>;
+}
+
+/// Serves the protocol that runs a user's [design](crate::design).
+pub trait Designs {
+    /// See [`Protocol::measure_design`]. `now_us` may be later than the world's last step.
+    fn measure_design(
+        &self,
+        world: &World,
+        now_us: u64,
+        what: (Subject, Metric),
+        period: Period,
+    ) -> Option<u64>;
+    /// See [`Protocol::diagnose_design`].
+    fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis>;
 }
 
 /// Starts the clients' operations, and keeps their history.

@@ -12,6 +12,7 @@ mod checkpoints;
 mod checks;
 mod clients;
 mod configuration;
+mod designs;
 mod effects;
 mod explanations;
 mod guests;

@@ -9,6 +9,7 @@ use super::trace::TraceEvent;
 use super::{Question, Reason, WhyNot, WorldView};
 use crate::check::{Checker, Judgement, Violation};
 use crate::declare::Declaration;
+use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::machine::Machine;
 use crate::process::{NodeId, Process, Role};
@@ -158,6 +159,7 @@ pub struct Setup {
 /// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
 /// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces) |
 /// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
+/// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
 /// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
 pub trait Protocol: 'static {
     /// The code of every node: servers, services and clients. Its requests and responses are the
@@ -396,6 +398,37 @@ pub trait Protocol: 'static {
     /// such as an error rate of 100%.
     fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
         let _ = (draft, latency_us, core_us);
+    }
+
+    // Designs
+
+    /// For the protocol that runs a user's [`Design`]: takes the design and its settings. It follows
+    /// every call of [`config`](Self::config).
+    fn load_design(config: &mut <Self::Process as Process>::Config, design: &Rc<Design>) {
+        let _ = (config, design);
+    }
+
+    /// For the protocol that runs designs: a measurement, unless there was nothing to measure.
+    fn measure_design(
+        view: &WorldView<'_, Self>,
+        subject: Subject,
+        metric: Metric,
+        period: Period,
+    ) -> Option<u64>
+    where
+        Self: Sized,
+    {
+        let _ = (view, subject, metric, period);
+        None
+    }
+
+    /// For the protocol that runs designs: the bottleneck or the cause of failures in a period.
+    fn diagnose_design(view: &WorldView<'_, Self>, period: Period) -> Option<Diagnosis>
+    where
+        Self: Sized,
+    {
+        let _ = (view, period);
+        None
     }
 
     // Guest nodes

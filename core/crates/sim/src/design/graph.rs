@@ -1,0 +1,113 @@
+//! Who calls whom, as it follows from a design's `request` and `on` lines.
+
+use super::{Design, Handler, PartId, PartKind, Stage, Step, TypeId, Verb};
+use alloc::collections::BTreeSet;
+use alloc::vec::Vec;
+
+/// One part calls another, or a queue delivers to a worker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub struct Call {
+    /// The caller.
+    pub from: PartId,
+    /// The callee.
+    pub to: PartId,
+}
+
+impl Design {
+    /// The `on` line that a part follows for a type of request.
+    pub fn handler(&self, part: PartId, request_type: TypeId) -> Option<&Handler> {
+        let find =
+            |wanted| self.handlers.iter().find(|it| it.part == part && it.request_type == wanted);
+        find(Some(request_type)).or_else(|| find(None))
+    }
+
+    /// The hop that follows a part in the path of a type of request.
+    pub fn next_hop(&self, part: PartId, request_type: TypeId) -> Option<Step> {
+        let mut routes = self.routes.iter().filter(|route| route.request_type == request_type);
+        routes.find_map(|route| {
+            let callers = core::iter::once(Some(route.users));
+            let callers = callers.chain(route.path.iter().map(|hop| hop.target));
+            callers.zip(&route.path).find(|(from, _)| *from == Some(part)).map(|(_, hop)| *hop)
+        })
+    }
+
+    /// Everything that a part does with a request: its `on` line, and then the next hop of the
+    /// path. Unless the line has a `work` step, the part's own work comes first.
+    pub fn stages(&self, part: PartId, request_type: TypeId) -> Vec<Stage> {
+        let handler = self.handler(part, request_type);
+        let mut stages = handler.map(|it| it.stages.clone()).unwrap_or_default();
+        if !stages.iter().flat_map(Stage::steps).any(|step| step.verb == Verb::Work) {
+            stages.insert(0, Stage::of(Step::new(Verb::Work, None)));
+        }
+        stages.extend(self.next_hop(part, request_type).map(Stage::of));
+        stages
+    }
+
+    /// The workers that have an `on` line for a queue. Each gets every message.
+    pub fn subscribers(&self, queue: PartId) -> Vec<PartId> {
+        let messages = self.type_named(&self.parts[queue].name);
+        let subscribes = |it: &&Handler| {
+            messages.is_some()
+                && it.request_type == messages
+                && self.parts[it.part].kind == PartKind::Worker
+        };
+        self.handlers.iter().filter(subscribes).map(|it| it.part).collect()
+    }
+
+    /// The parts that a part passes a request on to, each with the request's type there and the
+    /// verb. A queue passes it on to its workers.
+    pub fn successors(&self, part: PartId, request_type: TypeId) -> Vec<(PartId, TypeId, Verb)> {
+        if self.parts[part].kind == PartKind::Queue {
+            let messages = self.type_named(&self.parts[part].name).unwrap_or(request_type);
+            return self.subscribers(part).iter().map(|&it| (it, messages, Verb::Call)).collect();
+        }
+        let stages = self.stages(part, request_type);
+        let successor = |step: &Step| {
+            Some((step.target?, step.request_type.unwrap_or(request_type), step.verb))
+        };
+        stages.iter().flat_map(Stage::steps).filter_map(successor).collect()
+    }
+
+    /// Each part that handles a request once it has reached `start`, with the request's type there.
+    /// A purge is no request, so it does not lead through a CDN.
+    pub fn reached_from(
+        &self,
+        start: impl IntoIterator<Item = (PartId, TypeId)>,
+    ) -> BTreeSet<(PartId, TypeId)> {
+        let (mut reached, mut open) = (BTreeSet::new(), Vec::from_iter(start));
+        while let Some((part, request_type)) = open.pop() {
+            if reached.insert((part, request_type)) {
+                let next = self.successors(part, request_type).into_iter();
+                open.extend(next.filter(|it| it.2 != Verb::Delete).map(|it| (it.0, it.1)));
+            }
+        }
+        reached
+    }
+
+    /// Each part that the users' requests reach, with their type there.
+    pub fn reached(&self) -> BTreeSet<(PartId, TypeId)> {
+        self.reached_from(self.routes.iter().map(|route| (route.users, route.request_type)))
+    }
+
+    /// The calls that the users' requests lead to, in the order of their parts.
+    pub fn calls(&self) -> Vec<Call> {
+        let mut calls = BTreeSet::new();
+        for (from, request_type) in self.reached() {
+            calls.extend(
+                self.successors(from, request_type).iter().map(|it| Call { from, to: it.0 }),
+            );
+        }
+        calls.into_iter().collect()
+    }
+
+    /// Whether a request at this part can lead to a write, a message or a third party's effect.
+    pub fn is_write(&self, part: PartId, request_type: TypeId) -> bool {
+        let writes = |&(to, _, verb): &(PartId, TypeId, Verb)| {
+            matches!(verb, Verb::Put | Verb::Delete | Verb::Publish)
+                || self.parts[to].kind == PartKind::ThirdParty
+        };
+        let reached = self.reached_from([(part, request_type)]);
+        reached.iter().any(|&(part, it)| self.successors(part, it).iter().any(writes))
+    }
+}

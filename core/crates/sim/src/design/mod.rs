@@ -1,0 +1,173 @@
+//! A user's own architecture: named parts, the requests that pass through them, and their settings.
+//!
+//! A scenario of the protocol `system` describes a [`Design`] with `part`, `request`, `on` and `set`
+//! lines. This module is the result as plain data. The simulator derives the run's nodes from it,
+//! and the protocol gives them their behaviour.
+
+mod graph;
+mod instances;
+mod metrics;
+mod settings;
+mod steps;
+
+pub use graph::Call;
+pub use instances::{Duty, Instance};
+pub use metrics::{Diagnosis, Metric, Period, Subject};
+pub use settings::{Setting, Settings, Unit};
+pub use steps::{Handler, Route, Stage, Step, Verb};
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The name of the protocol that runs designs.
+pub const PROTOCOL: &str = "system";
+/// The most parts in a design, including regions.
+pub const PARTS_MAX: usize = 100;
+/// The most nodes that the parts of a design have together.
+pub const INSTANCES_MAX: usize = 600;
+
+/// A part's index in [`Design::parts`].
+pub type PartId = usize;
+/// A request type's index in [`Design::types`].
+pub type TypeId = usize;
+
+/// What a part is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum PartKind {
+    /// The source of requests.
+    Users,
+    /// Passes requests on to healthy instances.
+    Balancer,
+    /// Works on requests, and calls other parts.
+    Service,
+    /// Keeps values in memory for a while.
+    Cache,
+    /// Keeps values on a disk.
+    Database,
+    /// Keeps messages until workers have processed them.
+    Queue,
+    /// Processes a queue's messages.
+    Worker,
+    /// Keeps whole responses for a while.
+    Cdn,
+    /// Someone else's service, in which each call has an effect.
+    ThirdParty,
+    /// A group of parts in one place.
+    Region,
+}
+
+impl PartKind {
+    /// All kinds.
+    pub const ALL: &[PartKind] = {
+        use PartKind::*;
+        &[Users, Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty, Region]
+    };
+
+    /// Its word in a `part` line.
+    pub const fn word(self) -> &'static str {
+        self.words().0
+    }
+
+    /// Its name in a sentence, such as "load balancer".
+    pub const fn noun(self) -> &'static str {
+        self.words().1
+    }
+
+    /// The kind with this [word](Self::word).
+    pub fn named(word: &str) -> Option<PartKind> {
+        PartKind::ALL.iter().copied().find(|kind| kind.word() == word)
+    }
+
+    /// Whether `on` lines and the paths of requests can make it call other parts.
+    pub const fn runs_steps(self) -> bool {
+        matches!(self, PartKind::Balancer | PartKind::Service | PartKind::Worker | PartKind::Cdn)
+    }
+
+    const fn words(self) -> (&'static str, &'static str) {
+        match self {
+            PartKind::Users => ("users", "users"),
+            PartKind::Balancer => ("balancer", "load balancer"),
+            PartKind::Service => ("service", "service"),
+            PartKind::Cache => ("cache", "cache"),
+            PartKind::Database => ("database", "database"),
+            PartKind::Queue => ("queue", "queue"),
+            PartKind::Worker => ("worker", "worker"),
+            PartKind::Cdn => ("cdn", "CDN"),
+            PartKind::ThirdParty => ("third-party", "third party"),
+            PartKind::Region => ("region", "region"),
+        }
+    }
+}
+
+/// A named part of a design.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Part {
+    /// The name that its author gave it.
+    pub name: String,
+    /// What it is.
+    pub kind: PartKind,
+    /// The values of its `set` lines. Those of calls apply to every call that it makes.
+    pub settings: Settings,
+    /// The most instances that a `set` line asks for at any time. They all get a node at the start.
+    pub instances_most: u64,
+}
+
+impl Part {
+    /// A part with the default settings.
+    pub fn new(name: &str, kind: PartKind) -> Part {
+        Part { name: name.into(), kind, settings: Settings::default(), instances_most: 0 }
+    }
+
+    /// A setting's value, or its default for this kind of part.
+    pub fn get(&self, setting: Setting) -> u64 {
+        self.settings.get(setting).unwrap_or_else(|| setting.default_for(self.kind))
+    }
+
+    /// Whether a setting is neither `off` nor zero.
+    pub fn is_on(&self, setting: Setting) -> bool {
+        self.get(setting) != 0
+    }
+}
+
+/// A whole design, with its settings at one instant.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Design {
+    /// The parts, in the order of their lines.
+    pub parts: Vec<Part>,
+    /// The names of the request types. A queue's messages have the queue's name as their type.
+    pub types: Vec<String>,
+    /// The `request` lines.
+    pub routes: Vec<Route>,
+    /// The `on` lines.
+    pub handlers: Vec<Handler>,
+    /// The values of the `set CALLER->CALLEE` lines.
+    pub call_settings: Vec<((PartId, PartId), Settings)>,
+    /// The checks that the design promises, as indexes into the declaration's checks: those that
+    /// any `expect`, `goal`, `always` or `never` line names.
+    pub promises: Vec<u8>,
+}
+
+impl Design {
+    /// The part with this name.
+    pub fn part_named(&self, name: &str) -> Option<PartId> {
+        self.parts.iter().position(|part| part.name == name)
+    }
+
+    /// The request type with this name.
+    pub fn type_named(&self, name: &str) -> Option<TypeId> {
+        self.types.iter().position(|it| it == name)
+    }
+
+    /// A setting of the calls from one part to another. It is the value set for those calls, or
+    /// else for the caller, or else the default.
+    pub fn call_setting(&self, from: PartId, to: PartId, setting: Setting) -> u64 {
+        let own = self.call_settings.iter().find(|(ends, _)| *ends == (from, to));
+        let (caller, callee) = (&self.parts[from], &self.parts[to]);
+        own.and_then(|(_, settings)| settings.get(setting))
+            .or_else(|| caller.settings.get(setting))
+            .unwrap_or_else(|| setting.default_for_call(caller.kind, callee.kind))
+    }
+}

@@ -1,0 +1,128 @@
+//! What a part does with a request: the contents of `request` and `on` lines.
+
+use super::{PartId, PartKind, TypeId};
+use alloc::vec::Vec;
+
+/// What a step does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum Verb {
+    /// `work` or `work 20ms`: the part's own work.
+    Work,
+    /// `call PART`: hands the request to another part, and waits for its answer.
+    Call,
+    /// `get PART`: reads the request's key.
+    Get,
+    /// `put PART`: writes the request's key.
+    Put,
+    /// `fill CACHE`: stores what the request has read elsewhere, without waiting.
+    Fill,
+    /// `delete PART`: removes the request's key from a cache, or from every edge of a CDN.
+    Delete,
+    /// `publish QUEUE`: adds a message to a queue.
+    Publish,
+}
+
+impl Verb {
+    /// All verbs.
+    pub const ALL: &[Verb] =
+        &[Verb::Work, Verb::Call, Verb::Get, Verb::Put, Verb::Fill, Verb::Delete, Verb::Publish];
+
+    /// Its word in a step.
+    pub const fn word(self) -> &'static str {
+        ["work", "call", "get", "put", "fill", "delete", "publish"][self as usize]
+    }
+
+    /// Whether a step can do this to a part of that kind.
+    pub const fn applies_to(self, kind: PartKind) -> bool {
+        use PartKind::*;
+        match self {
+            Verb::Work => false,
+            Verb::Call => matches!(kind, Balancer | Service | Cdn | ThirdParty),
+            Verb::Get | Verb::Put => matches!(kind, Cache | Database),
+            Verb::Fill => matches!(kind, Cache),
+            Verb::Delete => matches!(kind, Cache | Cdn),
+            Verb::Publish => matches!(kind, Queue),
+        }
+    }
+
+    /// What a bare name in a request's path means, if such a part can be in a path.
+    pub fn usual_for(kind: PartKind) -> Option<Verb> {
+        [Verb::Call, Verb::Get, Verb::Publish].into_iter().find(|verb| verb.applies_to(kind))
+    }
+}
+
+/// One step, such as `get db replica` or `call search suggest times 10`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Step {
+    /// What it does.
+    pub verb: Verb,
+    /// The part that it calls. Only `work` has none.
+    pub target: Option<PartId>,
+    /// Whether a `get` goes to a database's replicas. Without any, it goes to the primary.
+    pub is_replica: bool,
+    /// The type that a `call` gives the request, if it does not keep its own.
+    pub request_type: Option<TypeId>,
+    /// How many calls it makes in parallel: one for the request's key, and one for each key after.
+    pub times: u32,
+    /// The time of a `work` step, if it is not the part's own.
+    pub time_us: Option<u64>,
+}
+
+impl Step {
+    /// The most calls that one step makes.
+    pub const TIMES_MAX: u32 = 100;
+
+    /// A step without options.
+    pub const fn new(verb: Verb, target: Option<PartId>) -> Step {
+        Step { verb, target, is_replica: false, request_type: None, times: 1, time_us: None }
+    }
+}
+
+/// The steps between two commas. The next stage begins when this one has succeeded.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Stage {
+    /// The groups that `else` separates. The steps of a group, joined by `and`, run in parallel.
+    /// The next group runs if one of them fails, or misses in a cache.
+    pub alternatives: Vec<Vec<Step>>,
+}
+
+impl Stage {
+    /// A stage of one step.
+    pub fn of(step: Step) -> Stage {
+        Stage { alternatives: alloc::vec![alloc::vec![step]] }
+    }
+
+    /// All its steps.
+    pub fn steps(&self) -> impl Iterator<Item = &Step> {
+        self.alternatives.iter().flatten()
+    }
+}
+
+/// An `on` line: `on app view: get cache, else get db replica, fill cache`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Handler {
+    /// The part that runs the steps.
+    pub part: PartId,
+    /// The requests that it is for. `None`, written `any`, is for all that have no line of their own.
+    pub request_type: Option<TypeId>,
+    /// What it does, in order.
+    pub stages: Vec<Stage>,
+}
+
+/// A `request` line: `request shoppers view 90% -> gateway -> app`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Route {
+    /// The users who make the request.
+    pub users: PartId,
+    /// Its type.
+    pub request_type: TypeId,
+    /// Its share of those users' requests, in parts per million.
+    pub share_ppm: u64,
+    /// The hops, of which there is at least one. All but the last are calls.
+    pub path: Vec<Step>,
+}
