@@ -6,7 +6,7 @@ use crate::protocols::Registered;
 use crate::scenario::ast::{Name, Scenario};
 use crate::scenario::{Diagnostic, parse};
 use crate::view::Status;
-use crate::world::jobs::{Configuration, Guests};
+use crate::world::jobs::{Configuration, Designs, Guests};
 use crate::world::{
     Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, WallClock, World, find, role_at,
 };
@@ -16,6 +16,9 @@ use alloc::vec::Vec;
 /// The names of a scenario's nodes, indexed by node ID: servers, then services, then clients in the
 /// order of their lines.
 pub fn names_of(scenario: &Scenario, declaration: &Declaration) -> Vec<Name> {
+    if let Some(roster) = scenario.roster() {
+        return roster.names();
+    }
     let servers =
         (0..scenario.nodes()).map(|index| Name { prefix: 'n', ..declaration.server(index) });
     let services = scenario.services(declaration);
@@ -50,9 +53,12 @@ pub(super) fn mention_selection(mut errors: Vec<Diagnostic>) -> Vec<Diagnostic> 
 
 /// The booted world of a validated scenario.
 pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
-    let names = names_of(scenario, protocol.declaration);
-    let (servers, services) =
-        (scenario.nodes(), scenario.services(protocol.declaration).len() as u16);
+    let roster = scenario.roster();
+    let (names, servers) = match &roster {
+        Some(roster) => (roster.names(), roster.servers()),
+        None => (names_of(scenario, protocol.declaration), scenario.nodes()),
+    };
+    let services = scenario.services(protocol.declaration).len() as u16;
     let setup = Setup {
         servers,
         services,
@@ -68,7 +74,7 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
         let role = role_at(index, servers, services);
         fresh_node(name, role)
     });
-    let links = links_of(scenario, &names);
+    let links = Links::new(scenario.latency());
     let mut kernel = Kernel::new(scenario.seed(), nodes.collect(), servers, links, scenario.disk());
     kernel.services = services;
     kernel.set_model(Model { timing: scenario.timing(), failures: scenario.failures() });
@@ -81,6 +87,11 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
         }
     }
     let mut members = (protocol.cast)(&setup);
+    if let Some(roster) = roster {
+        members.set_design(roster.design().clone());
+        kernel.set_roster(roster.into());
+    }
+    set_up_links(scenario, &mut kernel);
     members.load(scenario, &mut kernel);
     for name in scenario.nodes_with_parameters() {
         let Some(id) = find(&names, name) else { continue };
@@ -144,15 +155,14 @@ fn rules_off(scenario: &Scenario, declaration: &Declaration) -> u32 {
     off.fold(0, |rules, bug| rules | bug.rule)
 }
 
-fn links_of(scenario: &Scenario, names: &[Name]) -> Links {
-    let mut links = Links::new(scenario.latency());
+fn set_up_links(scenario: &Scenario, kernel: &mut Kernel) {
     for (link, setting) in scenario.network() {
-        let ends = link.map(|link| (find(names, link.from), find(names, link.to)));
-        match ends {
-            None => links.set(None, setting),
-            Some((Some(from), Some(to))) => links.set(Some((from, to)), setting),
-            Some(_) => {}
+        let Some(link) = link else {
+            kernel.links.set(None, setting);
+            continue;
+        };
+        for ends in kernel.links_named(link.from, link.to) {
+            kernel.links.set(Some(ends), setting);
         }
     }
-    links
 }

@@ -7,7 +7,7 @@ use crate::declare::Declaration;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Caption, Kind, Scenario};
 use crate::scenario::{CAPTIONS_MAX, RunNote, Runs};
-use crate::world::{Raised, TraceEvent, TraceEventKind, World, find, raised_by};
+use crate::world::{Raised, TraceEvent, TraceEventKind, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
@@ -141,7 +141,7 @@ impl Captions {
                 Kind::At { time_us, action } => (Trigger::At(*time_us), false, None, action),
                 Kind::When { event, again, by_us, then } => {
                     let Some(raised) = raised_by(&event.name, declaration) else { continue };
-                    let of = event.of.and_then(|name| find(world.names(), name));
+                    let of = event.of.and_then(|name| world.kernel.source_named(name));
                     (Trigger::On(raised, of), *again, *by_us, then)
                 }
                 _ => continue,
@@ -178,7 +178,7 @@ impl Captions {
         for caption in &mut self.scripted {
             let Trigger::On(wanted, of) = caption.trigger else { continue };
             let due = wanted == raised
-                && of.is_none_or(|of| of == event.node)
+                && world.kernel.is_from(of, event.node)
                 && event.time_us <= caption.by_us
                 && (caption.again || caption.first.is_none())
                 && self.triggered.len() < CAPTIONS_MAX;

@@ -108,6 +108,7 @@ impl Run {
         // A program's errors name the scenario's lines, so it also matters where the program is.
         if !header_lines(&self.scenario).eq(header_lines(scenario))
             || !self.scenario.program().eq(scenario.program())
+            || self.starts_another_design(scenario)
         {
             return 0;
         }
@@ -118,6 +119,12 @@ impl Run {
             .min(when_fates_differ(old, script, self))
             .min(beyond_end)
             .min(self.when_final_judgements_differ(scenario))
+    }
+
+    /// Later lines can change a design from the start: by promising a check, or by asking for more
+    /// instances than it has nodes for.
+    pub(super) fn starts_another_design(&self, scenario: &Scenario) -> bool {
+        self.world.kernel.roster().map(|it| &**it.design()) != scenario.design().as_ref()
     }
 
     /// A violation that the final judgement has found moves with the end.

@@ -35,7 +35,9 @@ impl Run {
         if ALREADY_SO.into_iter().any(is) || stops && is(Skip::IsDown) {
             return Ok(());
         }
-        let (why, hint) = if is(Skip::Nobody) {
+        let (why, hint) = if is(Skip::Nobody) && self.declaration().runs_designs() {
+            ("it applies to no instance".into(), "Name a part or an instance.")
+        } else if is(Skip::Nobody) {
             ("no node has that role".into(), "Name a node, such as n1, or try again later.")
         } else {
             (line_effects::skip_reason(skipped.b, skipped.node, &self.names), "")
@@ -53,6 +55,10 @@ impl Run {
     /// one.
     fn try_line(&self, edit: &Edit) -> Result<Option<TraceEvent>, Vec<Diagnostic>> {
         let scenario = self.parse_scenario(&edit.replaced)?;
+        if self.starts_another_design(&scenario) {
+            // The line asks for instances that this world has no nodes for.
+            return Ok(None);
+        }
         let script = Script::new(&scenario, self.declaration(), self.world.names());
         let Some(rank) = script.at.iter().position(|at| at.line == edit.line) else {
             return Ok(None);

@@ -88,6 +88,7 @@ mod counts;
 mod cursor;
 mod cuts;
 mod describe;
+mod design;
 mod diagram;
 mod edit;
 mod event_fields;
@@ -218,6 +219,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Explain | [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
+/// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
 /// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage) |
 /// | Mark an answer | [`assess`](Self::assess), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
 /// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
@@ -358,8 +360,7 @@ impl Run {
         trace: Trace,
     ) -> Run {
         let world = build::world_of(&scenario, protocol);
-        let names =
-            names_of(&scenario, protocol.declaration).iter().map(ToString::to_string).collect();
+        let names = world.kernel.ids().map(|id| world.kernel.name_of(id)).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
         let mut run = Run {

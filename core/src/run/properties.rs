@@ -3,13 +3,14 @@
 use super::inspect::status_word;
 use crate::check::Judgement;
 use crate::declare::Family;
+use crate::design::{Period, Threshold};
 use crate::process::NodeId;
 use crate::scenario::ast::{Name, Property};
 use crate::scenario::{
-    Comparison, MessageCount, Total, check_index, is_same_time, is_value, shorten,
+    Comparison, MessageCount, Span, Total, check_index, is_same_time, is_value, shorten,
 };
 use crate::view::Status;
-use crate::world::jobs::{Checks, Configuration, Operations, Pictures};
+use crate::world::jobs::{Checks, Configuration, Designs, Operations, Pictures};
 use crate::world::{World, find};
 use alloc::string::{String, ToString};
 
@@ -22,6 +23,7 @@ pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &Wor
     };
     let mut servers = (0..world.kernel.servers).map(NodeId);
     match property {
+        _ if let Some(it) = threshold(property, world) => is_met(&it, now_us, world) == Some(true),
         Property::Check(name) => {
             if let Some((compared, comparison)) = Total::compared_in(name) {
                 return total(compared, now_us, world).and_then(|it| comparison.holds_of(&it))
@@ -57,6 +59,28 @@ pub(super) fn breaks(property: &Property, wanted: bool, now_us: u64, world: &Wor
         }
         _ => holds(property, 0, now_us, world) != wanted,
     }
+}
+
+/// What a property asks of a design's measurement, if it is about one.
+pub(super) fn threshold(property: &Property, world: &World) -> Option<Threshold> {
+    world.kernel.roster()?.design().threshold(property)
+}
+
+/// The value that a threshold is about, or why there is none.
+fn measured(threshold: &Threshold, now_us: u64, world: &World) -> Result<u64, String> {
+    let Threshold { subject, metric, period, .. } = *threshold;
+    if let Period::Between(_, to_us) = period
+        && now_us < to_us
+    {
+        return Err(alloc::format!("the period is not over at {}", Span(now_us)));
+    }
+    let value = world.members.measure_design(world, now_us, (subject, metric), period);
+    value.ok_or_else(|| "there was nothing to measure".to_string())
+}
+
+/// Whether a threshold is met. `None` if there is no value to compare.
+pub(super) fn is_met(threshold: &Threshold, now_us: u64, world: &World) -> Option<bool> {
+    measured(threshold, now_us, world).ok().map(|value| threshold.is_met_by(value))
 }
 
 pub(super) fn is_comparison(property: &Property) -> bool {
@@ -104,6 +128,10 @@ pub(super) fn field_text(node: Name, field: &str, world: &World) -> Option<Strin
 /// Describes the actual value, for a failed line about a field, total or message count. It is empty
 /// for other properties.
 pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> String {
+    if let Some(threshold) = threshold(property, world) {
+        let text = |value| alloc::format!("the value is {}", threshold.metric.unit().text(value));
+        return measured(&threshold, now_us, world).map_or_else(|why| why, text);
+    }
     if let Property::Check(name) = property
         && let Some((compared, _)) = Total::compared_in(name)
     {
@@ -120,6 +148,7 @@ pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> S
     }
     let Property::Field { node, field, value } = property else { return String::new() };
     let Some(id) = find(world.names(), *node) else { return String::new() };
+    let node = world.kernel.name_of(id);
     match field_of(id, field, world) {
         Some(text) if matches(&text, value).is_none() => {
             alloc::format!(

@@ -466,12 +466,13 @@ pub(crate) mod members {
     use crate::check::{Judgement, Verdict, Violation};
     use crate::chunks::Chunked;
     use crate::declare::Declaration;
-    use crate::design::{Diagnosis, Metric, Period, Subject};
+    use crate::design::{Design, Diagnosis, Metric, Period, Subject};
     use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
     use crate::measure::Meter;
     use crate::process::{BootError, Cells, NodeId, NodeStatus};
     use crate::scenario::ast::{OperationCall, Scenario};
     use crate::world::*;
+    use alloc::rc::Rc;
     use alloc::{boxed::Box, string::String, vec::Vec};
     use core::any::Any;
 
@@ -556,6 +557,8 @@ pub(crate) mod members {
             ) -> Option<(u64, &'static str)> = None;
         }
         Designs "use the trait `world::jobs::Designs`" {
+            fn design as design(self: &Self) -> Option<Rc<Design>> = None;
+            fn set_design as set_design(self: &mut Self, design: Rc<Design>) = ();
             fn measure_design as measure_design(
                 self: &Self, world: &World, now_us: u64, what: (Subject, Metric), period: Period
             ) -> Option<u64> = None;

@@ -5,18 +5,20 @@ mod report;
 
 use super::event_fields::raised_of;
 use super::properties::{
-    actual_value, breaks, field_text, holds, is_comparison, matches, no_verdict, total,
+    actual_value, breaks, field_text, holds, is_comparison, is_met, matches, no_verdict, threshold,
+    total,
 };
 use super::unjudged::{judged_with, unjudged};
 use crate::check::Judgement;
 use crate::declare::{Conditional, Declaration};
+use crate::design::{Period, Threshold};
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
-use crate::scenario::ast::{Expectation, Kind, Name, Property, Reached, Scenario};
+use crate::scenario::ast::{Expectation, Kind, Property, Reached, Scenario};
 use crate::scenario::{Total, check_index};
 use crate::world::jobs::Pictures;
-use crate::world::{Raised, TraceEvent, World, find, raised_by};
-use alloc::string::{String, ToString};
+use crate::world::{Raised, TraceEvent, World, raised_by};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A `goal` line of the scenario, and whether it has been reached.
@@ -47,6 +49,25 @@ struct Item {
     no_verdict: NoVerdict,
     /// For `within`: whether it has been met after any of its events.
     was_met: bool,
+    /// What it asks of a design's measurement. Such a line is looked at only when a sample is taken.
+    threshold: Option<Threshold>,
+    /// Whether it is a design's goal for the whole run, which a good beginning must not reach.
+    waits_for_end: bool,
+}
+
+impl Item {
+    /// Compares the measurement of an `always` or `never` line with its threshold.
+    fn sample(&mut self, now_us: u64, world: &World) {
+        let Condition::Always(property, wanted) = &self.condition else { return };
+        match self.threshold.and_then(|threshold| is_met(&threshold, now_us, world)) {
+            Some(is_met) if is_met != *wanted => {
+                self.decided = Some((false, now_us));
+                self.reason = actual_value(property, now_us, world);
+            }
+            Some(_) if self.windows.is_empty() => self.windows.push(now_us),
+            _ => {}
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -81,17 +102,21 @@ impl Condition {
 
     /// The index of the check that it names.
     fn check(&self, declaration: &Declaration) -> Option<usize> {
+        match (self, self.property()) {
+            (Condition::Violated(check, _) | Condition::Break(check), _) => Some(*check),
+            (_, Some(Property::Check(name))) => check_index(declaration, name),
+            _ => None,
+        }
+    }
+
+    fn property(&self) -> Option<&Property> {
         match self {
-            Condition::Violated(check, _) | Condition::Break(check) => Some(*check),
             Condition::Finally(property)
             | Condition::At(property, _)
             | Condition::Within(property, ..)
             | Condition::Always(property, _)
-            | Condition::Reach(property, _) => match property {
-                Property::Check(name) => check_index(declaration, name),
-                _ => None,
-            },
-            Condition::Unjudged => None,
+            | Condition::Reach(property, _) => Some(property),
+            Condition::Violated(..) | Condition::Break(_) | Condition::Unjudged => None,
         }
     }
 }
@@ -126,13 +151,12 @@ pub struct Judge {
 impl Judge {
     /// A judge that has decided nothing yet.
     pub fn new(scenario: &Scenario, declaration: &'static Declaration, world: &World) -> Judge {
-        let names = world.names();
         let unjudged: Vec<&Conditional> = unjudged(scenario, declaration).collect();
         let mut items = Vec::new();
         for (index, statement) in scenario.statements.iter().enumerate() {
             let mut condition = match &statement.kind {
                 Kind::Goal(goal) => {
-                    let Some(condition) = goal_condition(&goal.reached, declaration, names) else {
+                    let Some(condition) = goal_condition(&goal.reached, declaration, world) else {
                         continue;
                     };
                     condition
@@ -144,7 +168,7 @@ impl Judge {
                     Expectation::At(property, time_us) => Condition::At(property.clone(), *time_us),
                     Expectation::Within(property, span_us, event) => {
                         let Some(raised) = raised_by(&event.name, declaration) else { continue };
-                        let of = event.of.and_then(|name| find(names, name));
+                        let of = event.of.and_then(|name| world.kernel.source_named(name));
                         Condition::Within(property.clone(), *span_us, raised, of)
                     }
                     Expectation::Violated(check, by_us) => {
@@ -156,7 +180,7 @@ impl Judge {
             };
             let text = match &statement.kind {
                 Kind::Goal(goal) => goal.text.clone(),
-                kind => kind.to_string(),
+                kind => world.kernel.spell(kind),
             };
             let mut reason = String::new();
             let is_named = |conditional: &&&Conditional| {
@@ -175,6 +199,11 @@ impl Judge {
             let line = index as u32 + 1;
             let (decided, windows, no_verdict) = (None, Vec::new(), None);
             let was_met = false;
+            let threshold = condition.property().and_then(|it| threshold(it, world));
+            let waits_for_end = declaration.runs_designs()
+                && matches!(condition, Condition::Reach(..))
+                && (condition.check(declaration).is_some()
+                    || threshold.is_some_and(|it| it.period == Period::Run));
             items.push(Item {
                 line,
                 condition,
@@ -184,6 +213,8 @@ impl Judge {
                 reason,
                 no_verdict,
                 was_met,
+                threshold,
+                waits_for_end,
             });
         }
         Judge { declaration, items, unjudged }
@@ -230,9 +261,9 @@ impl Judge {
         let first = world.kernel.now_us / SAMPLE_US + 1;
         let samples_us = (first..=first + INTERVALS).map(|number| number * SAMPLE_US);
         for sample_us in samples_us.take_while(|&sample_us| sample_us < next_us) {
-            if world.members.meter().is_some() {
+            if world.members.meter().is_some() || self.declaration.runs_designs() {
                 self.decide_due(sample_us, world);
-                self.observe(&[], sample_us, world);
+                self.observe(&[], sample_us, false, world);
             }
         }
         self.decide_due(next_us, world);
@@ -274,6 +305,9 @@ impl Judge {
                         item.decided = Some((false, late));
                         if item.condition.is_progress() {
                             item.reason = super::stall::explain(world);
+                        } else if item.threshold.is_some() {
+                            item.reason =
+                                actual_value(property, late.max(world.kernel.now_us), world);
                         }
                     }
                 }
@@ -284,15 +318,21 @@ impl Judge {
 
     /// Observes the world after a step that produced `events`.
     pub fn after(&mut self, events: &[TraceEvent], world: &World) {
-        self.observe(events, world.kernel.now_us, world);
+        self.observe(events, world.kernel.now_us, false, world);
     }
 
-    fn observe(&mut self, events: &[TraceEvent], now_us: u64, world: &World) {
+    fn observe(&mut self, events: &[TraceEvent], now_us: u64, is_end: bool, world: &World) {
         for item in &mut self.items {
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
             }
+            let is_due = item.threshold.is_none() || is_end || now_us.is_multiple_of(SAMPLE_US);
             match &item.condition {
+                Condition::Always(..) if item.threshold.is_some() => {
+                    if is_due {
+                        item.sample(now_us, world);
+                    }
+                }
                 Condition::Always(property, wanted) if breaks(property, *wanted, now_us, world) => {
                     item.decided = Some((false, now_us));
                     if is_comparison(property) {
@@ -315,7 +355,7 @@ impl Judge {
                 }
                 Condition::Within(property, span_us, raised, of) => {
                     let happens = |event: &&TraceEvent| {
-                        raised_of(event) == Some(*raised) && of.is_none_or(|of| of == event.node)
+                        raised_of(event) == Some(*raised) && world.kernel.is_from(*of, event.node)
                     };
                     let seen = events.iter().filter(happens).count();
                     item.windows.extend(core::iter::repeat_n(now_us + span_us, seen));
@@ -323,7 +363,7 @@ impl Judge {
                         !holds(property, deadline_us - span_us, now_us, world)
                             || no_verdict(property, now_us, world).is_some()
                     };
-                    if !item.windows.is_empty() {
+                    if is_due && !item.windows.is_empty() {
                         let open = item.windows.len();
                         item.windows.retain(waits);
                         item.was_met |= item.windows.len() < open;
@@ -334,7 +374,7 @@ impl Judge {
                     if let Some((_, raised, of)) = after {
                         let happens = |event: &&TraceEvent| {
                             raised_of(event) == Some(*raised)
-                                && of.is_none_or(|of| of == event.node)
+                                && world.kernel.is_from(*of, event.node)
                         };
                         let seen = events.iter().filter(happens).count();
                         item.windows.extend(core::iter::repeat_n(now_us, seen));
@@ -346,7 +386,7 @@ impl Judge {
                         holds(property, 0, now_us, world)
                             && no_verdict(property, now_us, world).is_none()
                     };
-                    if enough && is_safe && is_met() {
+                    if is_due && (is_end || !item.waits_for_end) && enough && is_safe && is_met() {
                         item.decided = Some((true, now_us));
                     }
                 }
@@ -357,6 +397,9 @@ impl Judge {
 
     /// Decides the remaining lines at the end of the run, except goals and open deadlines.
     pub fn finish(&mut self, now_us: u64, world: &World) {
+        if self.declaration.runs_designs() {
+            self.observe(&[], now_us, true, world);
+        }
         for item in &mut self.items {
             if item.decided.is_some() || item.no_verdict.is_some() {
                 continue;
@@ -391,13 +434,19 @@ impl Judge {
                 {
                     item.reason = match field_text(*node, field, world) {
                         Some(_) => actual_value(property, now_us, world),
-                        None => alloc::format!("{node} has no field called {field}"),
+                        None => {
+                            world.kernel.spell(format_args!("{node} has no field called {field}"))
+                        }
                     };
                     false
                 }
                 Condition::Always(property @ Property::Check(name), _)
                     if item.windows.is_empty()
-                        && matches!(Total::compared_in(name), Some((Total::Measured(_), _))) =>
+                        && (item.threshold.is_some()
+                            || matches!(
+                                Total::compared_in(name),
+                                Some((Total::Measured(_), _))
+                            )) =>
                 {
                     item.reason = actual_value(property, now_us, world);
                     false
@@ -421,13 +470,13 @@ fn violated(check: usize, by_us: Option<u64>, world: &World) -> Decision {
 fn goal_condition(
     reached: &Reached,
     declaration: &Declaration,
-    names: &[Name],
+    world: &World,
 ) -> Option<Condition> {
     Some(match reached {
         Reached::Violated(check) => Condition::Break(check_index(declaration, check)?),
         Reached::Holds(property, None) => Condition::Reach(property.clone(), None),
         Reached::Holds(property, Some((count, event))) => {
-            let of = event.of.and_then(|name| find(names, name));
+            let of = event.of.and_then(|name| world.kernel.source_named(name));
             let after = (*count as usize, raised_by(&event.name, declaration)?, of);
             Condition::Reach(property.clone(), Some(after))
         }

@@ -165,6 +165,13 @@ impl Declaration {
         self.orders.iter().any(|command| command.is_setting() && command.name == parameter)
     }
 
+    /// Whether a command with this index changes a setting. A change to a design has an index past
+    /// the end of [`orders`](Declaration::orders).
+    #[doc(hidden)]
+    pub fn is_setting(&self, command: u8) -> bool {
+        self.orders.get(usize::from(command)).is_none_or(AdminCommand::is_setting)
+    }
+
     /// The number of declared services.
     pub const fn services(&self) -> u16 {
         self.services.len() as u16

@@ -7,12 +7,17 @@
 mod graph;
 mod instances;
 mod metrics;
+mod roster;
 mod settings;
 mod steps;
+mod text;
 
+pub use crate::scenario::design::{Threshold, check_name};
 pub use graph::Call;
 pub use instances::{Duty, Instance};
 pub use metrics::{Diagnosis, Metric, Period, Subject};
+pub use roster::Roster;
+pub(crate) use roster::spell;
 pub use settings::{Setting, Settings, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
 
@@ -25,6 +30,29 @@ pub const PROTOCOL: &str = "system";
 pub const PARTS_MAX: usize = 100;
 /// The most nodes that the parts of a design have together.
 pub const INSTANCES_MAX: usize = 600;
+/// The most characters in the name of a part or of a type of request.
+pub const NAME_CHARS_MAX: usize = 32;
+/// The most types of request, including one for each queue.
+pub const TYPES_MAX: usize = 200;
+/// The most `request` lines.
+pub const ROUTES_MAX: usize = 200;
+/// The most `on` lines.
+pub const HANDLERS_MAX: usize = 1_000;
+/// The most steps in an `on` line, and the most hops in a path.
+pub const STEPS_MAX: usize = 100;
+/// The most calls that one request can lead to, without retries.
+pub const FAN_OUT_MAX: u64 = 10_000;
+/// The most pairs of nodes that a link between two parts or regions can stand for in a fault.
+pub const LINKS_MAX: usize = 25_000;
+
+/// The checks that a design can [promise](Design::promises). They come first in the declaration.
+pub const DATA_CHECKS: [&str; 5] = [
+    "No acknowledged write is lost",
+    "Users read their own writes",
+    "Staleness is bounded",
+    "Effects happen at most once",
+    "Every message is processed",
+];
 
 /// A part's index in [`Design::parts`].
 pub type PartId = usize;

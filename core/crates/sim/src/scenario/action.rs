@@ -2,6 +2,7 @@
 
 use super::ast::*;
 use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design::{self, Assignment};
 use super::diagnose::{Location, nearest, suggest};
 use super::hints::UNKNOWN_ACTION;
 use super::lex::{Token, TokenKind};
@@ -25,7 +26,7 @@ const NAMES_MAX: usize = 1_200;
 pub(super) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
     cursor.offer(Offer::Action);
     let (word, location) = cursor.word("an action", "For example: crash n1")?;
-    if let Some(client) = words::name(word) {
+    if let Some(client) = words::name(word).filter(|_| !cursor.in_design()) {
         let next = cursor.peek_word(0).unwrap_or_default();
         if client.prefix == 'n' && words::usage_of(ACTIONS, next).contains(" n") {
             let message = "the action must come before the node.";
@@ -57,6 +58,12 @@ pub(super) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
         }
         "heal" => heal(cursor),
         "partition" => partition(cursor),
+        "isolate" if cursor.in_design() => Ok(Action::Partition(alloc::vec![selector(cursor)?])),
+        "set" if cursor.in_design() && design::is_assignment(cursor) => Assignment::action(cursor),
+        "tell" | "traitor" | "timeout" | "adversary" if cursor.in_design() => {
+            let hint = "Use a fault such as crash, slow or isolate, or change a setting with set.";
+            Err(cursor.error(location, format!("“{word}” does not apply to a design."), hint))
+        }
         "drift" => drift(cursor),
         "step" => {
             let target = selector(cursor)?;
@@ -119,12 +126,16 @@ fn cut(cursor: &mut Cursor) -> ParseResult<Action> {
 
 /// A selector such as `leader` or `all`, or a list of node names.
 fn selector(cursor: &mut Cursor) -> ParseResult<Selector> {
-    let mut seen = Vec::new();
-    selector_excluding(cursor, &mut seen)
+    selector_excluding(cursor, &mut Vec::new(), &[])
 }
 
-/// Parses a selector that must not repeat any name in `seen`, and adds its names to `seen`.
-fn selector_excluding(cursor: &mut Cursor, seen: &mut Vec<Name>) -> ParseResult<Selector> {
+/// Parses a selector that must not repeat any name in `seen`, and adds its names to `seen`. A
+/// list of names ends before any word in `ends`.
+fn selector_excluding(
+    cursor: &mut Cursor,
+    seen: &mut Vec<Name>,
+    ends: &[&str],
+) -> ParseResult<Selector> {
     cursor.offer(Offer::Selector);
     let word = cursor.peek_word(0);
     if let Some((_, selector)) = SELECTORS.iter().find(|(known, _)| word == Some(known)) {
@@ -132,18 +143,21 @@ fn selector_excluding(cursor: &mut Cursor, seen: &mut Vec<Name>) -> ParseResult<
         return Ok(selector.clone());
     }
     let mut names = Vec::new();
-    let is_name =
-        |word: Option<&str>| word.and_then(|it| words::name(it).or(wildcard(it))).is_some();
+    let in_design = cursor.in_design();
+    let is_name = |word: Option<&str>| match in_design {
+        true => word.is_some_and(design::is_node),
+        false => word.and_then(|it| words::name(it).or(wildcard(it))).is_some(),
+    };
     loop {
         // Commas between names are optional.
         if !names.is_empty() && cursor.next_is(TokenKind::Comma) && is_name(cursor.peek_word(1)) {
             cursor.skip();
         }
-        if !is_name(cursor.peek_word(0)) {
+        if !is_name(cursor.peek_word(0).filter(|word| names.is_empty() || !ends.contains(word))) {
             break;
         }
         let location = cursor.location();
-        let name = match cursor.peek_word(0).and_then(wildcard) {
+        let name = match cursor.peek_word(0).and_then(wildcard).filter(|_| !in_design) {
             Some(all) => {
                 cursor.skip();
                 cursor.mention(location, Mention::Node(all));
@@ -166,6 +180,7 @@ fn selector_excluding(cursor: &mut Cursor, seen: &mut Vec<Name>) -> ParseResult<
         let choices: Vec<&str> = SELECTORS.iter().map(|(word, _)| *word).collect();
         let hint = match word.and_then(|word| nearest(word, &choices)) {
             Some(near) => format!("Did you mean {near}?"),
+            None if in_design => "Name a part, a region or an instance.".to_string(),
             None => format!("Choose from: n1, {}.", choices.join(", ")),
         };
         return Err(cursor.expected("a node", hint));
@@ -252,7 +267,7 @@ fn slow(cursor: &mut Cursor) -> ParseResult<Action> {
 /// `disk n1 lies for 2s`
 fn disk(cursor: &mut Cursor) -> ParseResult<Action> {
     const CHOICES: [&str; 7] = ["lies", "fails", "full", "tears", "slow", "corrupts", "sound"];
-    let target = selector(cursor)?;
+    let target = selector_excluding(cursor, &mut Vec::new(), &CHOICES)?;
     cursor.offer(Offer::Words(&CHOICES));
     let (word, location) = cursor.word("a disk fault", "For example: disk n1 lies")?;
     let fault = match word {
@@ -315,7 +330,7 @@ fn heal(cursor: &mut Cursor) -> ParseResult<Action> {
     if cursor.at_end() {
         return Ok(Action::Heal(None));
     }
-    if cursor.take_word("core") {
+    if !cursor.at_link() && cursor.take_word("core") {
         return Ok(Action::HealCore);
     }
     let location = cursor.location();
@@ -331,7 +346,7 @@ fn partition(cursor: &mut Cursor) -> ParseResult<Action> {
     let mut seen = Vec::new();
     let mut groups = Vec::new();
     loop {
-        groups.push(selector_excluding(cursor, &mut seen)?);
+        groups.push(selector_excluding(cursor, &mut seen, &[])?);
         if !cursor.take(TokenKind::Bar) {
             break;
         }
@@ -380,7 +395,10 @@ pub(super) fn message_fate(cursor: &mut Cursor, word: &str) -> ParseResult<(Fate
 
 /// `n3->n1 append #4`
 pub(super) fn message_name(cursor: &mut Cursor) -> ParseResult<MessageName> {
+    let (first, last) = (cursor.location(), cursor.peek(2).map(|token| token.location));
     let link = cursor.link()?;
+    cursor.mention(first, Mention::OneNode(link.from));
+    cursor.mention(last.unwrap_or(first), Mention::OneNode(link.to));
     cursor.offer(Offer::Message);
     let (kind, location) = cursor.word("a message type", "For example: n3->n1 append #4")?;
     cursor.mention(location, Mention::Message(kind.to_string()));

@@ -65,7 +65,8 @@ pub enum Kind {
     Failures(Failures),
     /// `set heartbeat 75ms`: a parameter of the protocol.
     ///
-    /// This variant also holds the lines of a user's program, which [`Kind::code`] recognises.
+    /// This variant also holds the lines of a user's program, which [`Kind::code`] recognises, and
+    /// those of a design (see [`Kind::design_line`]).
     Set {
         /// The parameter's name. If it is set for one node only, that node's name comes first, as
         /// in `n3 pre-vote`. [`split_parameter`](super::split_parameter) separates the two.
@@ -263,7 +264,7 @@ pub enum Value {
     Word(String),
 }
 
-/// The name of a node, such as `n3` or `c1`.
+/// The name of a node, such as `n3` or `c1`, or a name [in a design](Name::in_design).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
     /// The letter for the kind of node, such as `n` for servers and `c` for clients.
@@ -418,6 +419,8 @@ pub enum Action {
     /// `partition n1 n2 | n3 n4 n5` or `partition leader | majority`: splits the network into
     /// groups. Servers that are not named join the last group, and clients that are not named can
     /// reach everyone.
+    ///
+    /// With a single group, this is a design's `isolate db`.
     Partition(Vec<Selector>),
     /// `drift n2 500ppm`: makes the node's clocks run fast by this many parts per million, or slow
     /// if the rate is negative.
@@ -432,7 +435,7 @@ pub enum Action {
     /// `tell leader transfer n3`: gives the node an operator's command.
     ///
     /// This variant also holds `traitor n2 lies` (see [`TRAITOR`](super::TRAITOR)) and
-    /// `set rate 280` (see [`Action::setting`]).
+    /// `set rate 280` (see [`Action::setting`] and [`Action::design_setting`]).
     Tell(Selector, CommandCall),
     /// `adversary`, `adversary within 200ms` or `adversary off`: starts or stops the adversarial
     /// scheduler.

@@ -1,13 +1,14 @@
 //! The comment `# button: "LABEL" EFFECT`, and the changes that such a button makes to a scenario.
 
 use super::ast::{Kind, Scenario};
+use super::cursor::{Cursor, Dialect};
 use super::edit::{insert_line, replace, splice, statement_bytes};
 use super::lex::lex;
 use super::parse::kind_of;
 use super::picture_note::{label, quoted};
 use super::read::split_parameter;
 use super::validate::unique_setting;
-use super::{action, cursor::Cursor, shorten};
+use super::{action, shorten};
 use crate::declare::Declaration;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -44,7 +45,8 @@ pub enum ScenarioChange {
     Set(String),
     /// An `at` line, which is added unless the scenario has it.
     Add(String),
-    /// `remove TEXT`: removes the `at`, `when` and message lines that start with these words.
+    /// `remove TEXT`: removes the `at`, `when`, message and design lines that start with these
+    /// words.
     Remove(String),
 }
 
@@ -86,7 +88,7 @@ fn change(text: &str) -> Option<ScenarioChange> {
         ["remove", ref words @ ..] if !words.is_empty() => {
             Some(ScenarioChange::Remove(words.join(" ")))
         }
-        _ => match kind_of(text)? {
+        _ => match kind_of(text).or_else(|| Dialect::Design.kind_of(text))? {
             Kind::At { .. } => Some(ScenarioChange::Add(text.to_string())),
             kind => unique_setting(&kind).map(|_| ScenarioChange::Set(text.to_string())),
         },
@@ -95,7 +97,7 @@ fn change(text: &str) -> Option<ScenarioChange> {
 
 fn is_action(text: &str) -> bool {
     lex(1, text).is_ok_and(|lexed| {
-        let mut cursor = Cursor::new(1, lexed);
+        let mut cursor = Cursor::new(1, lexed, Dialect::Numbered);
         action::action(&mut cursor).is_ok() && cursor.finish().is_ok()
     })
 }
@@ -103,7 +105,10 @@ fn is_action(text: &str) -> bool {
 /// The lines that parse, as (number, source, kind). A scenario may be invalid between two changes,
 /// so each line is read by itself.
 fn lines(text: &str) -> impl Iterator<Item = (u32, &str, Kind)> {
-    (1..).zip(text.lines()).filter_map(|(line, source)| Some((line, source, kind_of(source)?)))
+    let dialect = Dialect::of(text.lines());
+    (1..)
+        .zip(text.lines())
+        .filter_map(move |(line, source)| Some((line, source, dialect.kind_of(source)?)))
 }
 
 impl ScenarioChange {
@@ -130,7 +135,8 @@ impl ScenarioChange {
     /// Whether this change only spells out a value that the scenario has anyway, such as a default.
     pub fn restates(&self, scenario: &Scenario, declaration: &Declaration) -> bool {
         let ScenarioChange::Set(setting) = self else { return false };
-        match kind_of(setting) {
+        match Dialect::new(declaration.runs_designs()).kind_of(setting) {
+            Some(kind) if kind.design_line().is_some() => super::design::restates(&kind, scenario),
             Some(Kind::Nodes(nodes)) => nodes == scenario.nodes(),
             Some(Kind::Seed(seed)) => seed == scenario.seed(),
             Some(Kind::Disk(range)) => range == scenario.disk(),
@@ -161,7 +167,7 @@ fn with_bugs(text: &str, edit: impl FnOnce(&mut Vec<String>)) -> String {
 }
 
 fn with_setting(text: &str, setting: &str) -> String {
-    let what = kind_of(setting).and_then(|kind| unique_setting(&kind));
+    let what = Dialect::of(text.lines()).kind_of(setting).and_then(|kind| unique_setting(&kind));
     if let Some((line, ..)) = lines(text).find(|(.., kind)| unique_setting(kind) == what) {
         return replace(text, line, setting, statement_bytes);
     }
@@ -174,7 +180,7 @@ fn with_setting(text: &str, setting: &str) -> String {
 }
 
 fn with_line(text: &str, added: &str) -> String {
-    let new = kind_of(added);
+    let new = Dialect::of(text.lines()).kind_of(added);
     if lines(text).any(|(.., kind)| Some(kind) == new) {
         return text.into();
     }
@@ -186,6 +192,10 @@ fn with_line(text: &str, added: &str) -> String {
 /// `start` must end at the end of a word, so that `at 1s crash n1` spares `at 1s crash n10`.
 fn is_removed(source: &str, kind: &Kind, start: &str) -> bool {
     let words = source.split_whitespace().collect::<Vec<_>>().join(" ");
-    matches!(kind, Kind::At { .. } | Kind::When { .. } | Kind::Fate { .. })
-        && words.strip_prefix(start).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
+    let is_in_word = |rest: &str| {
+        rest.strip_prefix(['-', '_']).unwrap_or(rest).starts_with(char::is_alphanumeric)
+    };
+    let is_removable = matches!(kind, Kind::At { .. } | Kind::When { .. } | Kind::Fate { .. })
+        || kind.design_line().is_some();
+    is_removable && words.strip_prefix(start).is_some_and(|rest| !is_in_word(rest))
 }

@@ -17,6 +17,8 @@ use happens_before_primitives::order::CompactSort;
 
 /// When the faults stop if the scenario has neither `until` nor `end`.
 const DEFAULT_UNTIL_US: u64 = 60_000_000;
+/// What counts as the latency of a design, whose timeouts are far longer than its network takes.
+const DESIGN_UNIT_US: u64 = 100_000;
 /// A `chaos` line stops adding faults once it has generated this many actions.
 pub const CHAOS_ACTIONS_MAX: usize = 10_000;
 
@@ -50,9 +52,17 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
         chaos,
         servers: u64::from(scenario.nodes()),
         nodes: u64::from(scenario.nodes()) + services.len() as u64,
-        services,
-        clients: scenario.clients().map(|client| client.name).collect(),
-        unit_us: scenario.latency().high.max(1_000),
+        names: [scenario.server_names(declaration), services].concat(),
+        clients: if declaration.has_guests() {
+            Vec::new()
+        } else {
+            scenario.client_names(declaration)
+        },
+        unit_us: scenario.latency().high.max(if scenario.is_design() {
+            DESIGN_UNIT_US
+        } else {
+            1_000
+        }),
         outages: Vec::new(),
         actions: Vec::new(),
     };
@@ -110,7 +120,8 @@ struct Plan<'a> {
     servers: u64,
     /// The number of servers and services.
     nodes: u64,
-    services: Vec<Name>,
+    /// The servers, and then the services.
+    names: Vec<Name>,
     clients: Vec<Name>,
     /// The maximum latency, and at least 1 ms. The durations of faults are multiples of it.
     unit_us: u64,
@@ -126,10 +137,7 @@ fn only(name: Name) -> Selector {
 impl Plan<'_> {
     /// The node with this number, counting from 1 through the servers and then the services.
     fn node(&self, number: u64) -> Name {
-        if number > self.servers {
-            return self.services[(number - self.servers - 1) as usize];
-        }
-        self.declaration.server(number as u16 - 1)
+        self.names[number as usize - 1]
     }
 
     /// Turns servers into traitors, if the protocol has a parameter `traitors`. Together with the
@@ -200,8 +208,9 @@ impl Plan<'_> {
     fn take_out(&mut self, names: &[Name], from_us: u64, to_us: u64) -> bool {
         let out = self.out_between(from_us, to_us);
         let prefix = self.declaration.roles.first().map(|role| role.prefix);
-        let servers =
-            |names: &[Name]| names.iter().filter(|name| Some(name.prefix) == prefix).count() as u64;
+        let is_server =
+            |name: &&Name| Some(name.prefix) == prefix || self.declaration.runs_designs();
+        let servers = |names: &[Name]| names.iter().filter(is_server).count() as u64;
         let remaining = self.servers.saturating_sub(servers(&out) + servers(names));
         let too_few = self.chaos.keep_majority && remaining <= self.servers / 2;
         if too_few || names.iter().any(|name| out.contains(name)) {

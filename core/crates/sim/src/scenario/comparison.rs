@@ -12,7 +12,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// Each spelling of an operator with its canonical form. Longer spellings come first.
-const OPERATORS: &[(&str, &str)] = &[
+pub(super) const OPERATORS: &[(&str, &str)] = &[
     ("<=", "<="),
     (">=", ">="),
     ("=<", "<="),

@@ -4,7 +4,7 @@
 
 use super::ast::{Kind, Name, Range};
 use super::comparison::MESSAGES;
-use super::cursor::{Cursor, Offer};
+use super::cursor::{Cursor, Dialect, Offer};
 use super::lex::{Lexed, Token, TokenKind, lex};
 use super::parse::{kind, kind_of};
 use super::print::Span;
@@ -65,7 +65,8 @@ pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Comp
     let caret = tokens.len();
     let location = super::diagnose::Location { column: from as u32 + 1, length: 1 };
     tokens.push(Token { kind: TokenKind::Word, raw: CARET, start: prefix.len(), location });
-    let mut cursor = Cursor::new(1, Lexed { tokens, comment: None, end });
+    let mut cursor =
+        Cursor::new(1, Lexed { tokens, comment: None, end }, Dialect::among(text, protocols));
     cursor.caret = caret;
     // The caret is not a valid word, so the parser's result does not matter. Only its offers do.
     let _ = kind(&mut cursor);

@@ -5,9 +5,11 @@
 //! for completion.
 
 use super::ast::{CommandCall, Link, Name, OperationCall};
+use super::design::{self, Assignment, DesignLine, WrittenThreshold};
 use super::diagnose::{Diagnostic, Location};
 use super::lex::{Lexed, Token, TokenKind};
 use super::words;
+use crate::design::Verb;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -16,6 +18,15 @@ use alloc::vec::Vec;
 pub(super) const TIME_MAX_US: u64 = 3_600_000_000;
 /// The largest count, term or index. Seeds may be larger.
 pub(super) const NUMBER_MAX: u64 = 1_000_000;
+
+/// Which lines and names a scenario can have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Dialect {
+    /// Nodes have names such as `n3`.
+    Numbered,
+    /// The scenario describes a design, whose author names the nodes.
+    Design,
+}
 
 /// A name or value on a line that can be validated only against the protocol's declaration or the
 /// other lines.
@@ -39,6 +50,15 @@ pub(super) enum Mention {
     Client(Name),
     NewClient(Name),
     InitialLog,
+    DesignLine(DesignLine),
+    /// A setting of a design that an action changes.
+    DesignChange(Assignment),
+    Threshold(WrittenThreshold),
+    /// A part, region or instance of a design.
+    DesignNode(String),
+    /// A name that must not stand for several nodes.
+    OneNode(Name),
+    Link(Name, Name),
     /// The answers of a question.
     Question(Vec<String>),
     /// The answer that a caption confirms with `bears out`.
@@ -80,11 +100,18 @@ pub(super) enum Offer {
     Server,
     /// A node's name, or a selector such as `leader`.
     Selector,
+    /// A design's parts, or only those that this verb applies to.
+    Part(Option<Verb>),
+    Region,
+    RequestType,
+    Verb,
+    CallSetting,
 }
 
 /// The parser's state within one line.
 pub(super) struct Cursor<'a> {
     pub line: u32,
+    dialect: Dialect,
     tokens: Vec<Token<'a>>,
     next: usize,
     /// The column after the last token.
@@ -102,10 +129,24 @@ pub(super) struct Cursor<'a> {
 pub(super) type ParseResult<T> = Result<T, Diagnostic>;
 
 impl<'a> Cursor<'a> {
-    pub(super) fn new(line: u32, lexed: Lexed<'a>) -> Self {
+    pub(super) fn new(line: u32, lexed: Lexed<'a>, dialect: Dialect) -> Self {
         let Lexed { tokens, end, .. } = lexed;
         let (mentions, offers) = (Vec::new(), Vec::new());
-        Cursor { line, tokens, next: 0, end, event: None, mentions, caret: usize::MAX, offers }
+        Cursor {
+            line,
+            dialect,
+            tokens,
+            next: 0,
+            end,
+            event: None,
+            mentions,
+            caret: usize::MAX,
+            offers,
+        }
+    }
+
+    pub(super) fn in_design(&self) -> bool {
+        self.dialect == Dialect::Design
     }
 
     /// Whether the next token marks the caret.
@@ -172,6 +213,10 @@ impl<'a> Cursor<'a> {
         message: impl Into<String>,
         hint: impl Into<String>,
     ) -> Diagnostic {
+        let (mut message, mut hint) = (message.into(), hint.into());
+        if self.in_design() {
+            design::spell_error(self, &mut message, &mut hint);
+        }
         Diagnostic::new(self.line, location, message, hint)
     }
 
@@ -224,12 +269,25 @@ impl<'a> Cursor<'a> {
     pub(super) fn node(&mut self) -> ParseResult<Name> {
         let location = self.location();
         self.offer(Offer::Node);
+        if self.in_design() {
+            return design::node(self);
+        }
         let name = self.name()?;
         self.mention(location, Mention::Node(name));
         Ok(name)
     }
 
+    /// The same, but not a design's part or region that stands for several nodes.
+    pub(super) fn one_node(&mut self) -> ParseResult<Name> {
+        let (location, name) = (self.location(), self.node()?);
+        self.mention(location, Mention::OneNode(name));
+        Ok(name)
+    }
+
     pub(super) fn server(&mut self) -> ParseResult<Name> {
+        if self.in_design() {
+            return self.one_node();
+        }
         let location = self.location();
         self.offer(Offer::Server);
         let name = self.name()?;
@@ -270,6 +328,7 @@ impl<'a> Cursor<'a> {
             let message = format!("{to} has no link to itself.");
             return Err(self.error(location, message, "A link joins two nodes."));
         }
+        self.mention(location, Mention::Link(from, to));
         Ok((from, to, both))
     }
 

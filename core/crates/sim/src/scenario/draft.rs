@@ -1,6 +1,6 @@
 //! Builds or changes a scenario's source line by line, for tools that generate scenarios.
 
-use super::parse::kind_of;
+use super::cursor::Dialect;
 use super::validate::unique_setting;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -21,7 +21,8 @@ impl Draft {
     /// `client c1`, replaces the existing one.
     pub fn put(&mut self, line: impl Display) {
         let line = line.to_string();
-        let setting = |line: &str| unique_setting(&kind_of(line)?);
+        let dialect = Dialect::of(self.0.iter().map(String::as_str));
+        let setting = |line: &str| unique_setting(&dialect.kind_of(line)?);
         let first_word = line.split(' ').next().unwrap_or_default();
         let existing = setting(&line).and_then(|new| {
             let is_same = |old: &String| {

@@ -4,7 +4,8 @@
 use super::action;
 use super::ast::*;
 use super::chaos::expand;
-use super::cursor::Cursor;
+use super::cursor::{Cursor, Dialect};
+use super::design::Checked;
 use super::diagnose::Diagnostic;
 use super::lex::{Token, lex};
 use super::print::Span;
@@ -26,7 +27,7 @@ pub fn insert_action(
     action: &Action,
 ) -> (String, u32) {
     let line = insertion_line(scenario, time_us);
-    (insert_line(text, line, &format!("at {} {action}", Span(time_us))), line)
+    (insert_line(text, line, &format!("at {} {}", Span(time_us), scenario.spell(action))), line)
 }
 
 /// The line number at which to insert an action with this time.
@@ -97,13 +98,15 @@ pub fn parse_action(
     declaration: &Declaration,
 ) -> Result<Action, Vec<Diagnostic>> {
     let only_error = |error: Diagnostic| alloc::vec![error];
-    let mut cursor = Cursor::new(1, lex(1, text).map_err(only_error)?);
+    let dialect = Dialect::new(declaration.runs_designs());
+    let mut cursor = Cursor::new(1, lex(1, text).map_err(only_error)?, dialect);
     let action = action::action(&mut cursor).map_err(only_error)?;
     cursor.finish().map_err(only_error)?;
     let context = Context {
         declaration: Some(declaration),
         nodes: Some(scenario.nodes()),
-        clients: Some(scenario.client_names(declaration)),
+        clients: (!cursor.in_design()).then(|| scenario.client_names(declaration)),
+        design: scenario.roster().map(Checked::new),
         services: scenario.services(declaration),
     };
     let errors: Vec<Diagnostic> = cursor
@@ -178,7 +181,7 @@ pub fn freeze_chaos(text: &str, scenario: &Scenario, declaration: &Declaration) 
     for (time_us, action) in expand(scenario, declaration) {
         lines.push_str(&format!("at {} {action}{ending}", Span(time_us)));
     }
-    Some(splice(text, line, &lines))
+    Some(splice(text, line, &scenario.spell(lines)))
 }
 
 /// The byte range from the first to the last token of a line.

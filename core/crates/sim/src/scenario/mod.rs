@@ -50,6 +50,7 @@ mod chaos;
 mod comparison;
 mod complete;
 mod cursor;
+pub(crate) mod design;
 mod diagnose;
 mod draft;
 mod edit;
@@ -106,6 +107,7 @@ pub use lex::LINE_BYTES_MAX;
 pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 #[doc(hidden)]
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
+pub(crate) use print::Percent;
 pub use print::{Shift, Span};
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};

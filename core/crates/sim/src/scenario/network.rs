@@ -30,7 +30,11 @@ pub(super) fn link_setting(
 ) -> ParseResult<(Option<Link>, LinkSetting)> {
     let link = if cursor.at_link() { Some(cursor.link()?) } else { None };
     let setting = match word {
-        "latency" => LinkSetting::Latency(cursor.range("a latency", 1)?, spread(cursor)?),
+        "latency" => {
+            // A design has no cycle of calls, so its time advances even without a delay.
+            let least_us = u64::from(!cursor.in_design());
+            LinkSetting::Latency(cursor.range("a latency", least_us)?, spread(cursor)?)
+        }
         "loss" => LinkSetting::Loss(cursor.percent()?),
         "duplicate" => LinkSetting::Duplicate(cursor.percent()?),
         "reorder" => LinkSetting::Reorder(cursor.percent()?),

@@ -4,7 +4,8 @@
 
 use super::action::{action, message_fate, message_name};
 use super::ast::*;
-use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::cursor::{Cursor, Dialect, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design;
 use super::diagnose::{Diagnostic, Location, nearest, suggest};
 use super::hints::{self, UNKNOWN_KEYWORD};
 use super::lex::{TokenKind, lex};
@@ -52,6 +53,7 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
             (Location { column: 1, length: 1 }, "Check that this file is a scenario.");
         return Err(alloc::vec![Diagnostic::new(1, location, message, hint)]);
     }
+    let dialect = Dialect::among(text, protocols);
     let mut lines = Vec::new();
     let mut errors = Vec::new();
     for (k, source) in text.lines().enumerate() {
@@ -67,7 +69,7 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
             ));
             break;
         }
-        lines.push(line(number, source).unwrap_or_else(|diagnostic| {
+        lines.push(line(number, source, dialect).unwrap_or_else(|diagnostic| {
             errors.push(diagnostic);
             Line::unparsed(source)
         }));
@@ -77,7 +79,15 @@ pub fn parse(text: &str, protocols: &[&Declaration]) -> Result<Scenario, Vec<Dia
         let sources: Vec<&str> = text.lines().take(SCENARIO_LINES_MAX).collect();
         hints::improve(&mut errors, &sources, declaration);
     }
-    errors.extend(validate::scenario(&lines, declaration, protocols));
+    let design = validate::scenario(&lines, declaration, protocols, &mut errors);
+    if let Some((design, declaration)) = design.zip(declaration) {
+        for line in &mut lines {
+            line.statement.kind.use_plain_check_name(declaration);
+            if let Kind::Protocol { name, .. } = &mut line.statement.kind {
+                *name = ProtocolName::stored(declaration.name, None, Some(design.roster.servers()));
+            }
+        }
+    }
     if errors.is_empty() {
         let statements = lines.into_iter().map(|line| line.statement).collect();
         return Ok(Scenario { statements });
@@ -105,11 +115,46 @@ fn resolve_protocol<'a>(
 
 /// Parses one line without validating it. Returns `None` if it has a syntax error.
 pub(super) fn kind_of(source: &str) -> Option<Kind> {
-    line(1, source).ok().map(|line| line.statement.kind)
+    Dialect::Numbered.kind_of(source)
+}
+
+/// The name in the first `protocol` line.
+fn named_protocol<'a>(lines: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    lines.filter(|line| line.contains("protocol")).find_map(|line| {
+        let tokens = lex(1, line).ok()?.tokens;
+        let mut words = tokens.iter().filter(|token| token.kind == TokenKind::Word);
+        words.next().filter(|first| first.raw == "protocol").and(words.next()).map(|it| it.raw)
+    })
+}
+
+impl Dialect {
+    pub(super) fn new(is_design: bool) -> Dialect {
+        if is_design { Dialect::Design } else { Dialect::Numbered }
+    }
+
+    /// The dialect of a scenario's lines, going by the protocol's name alone.
+    pub(super) fn of<'a>(lines: impl Iterator<Item = &'a str>) -> Dialect {
+        Dialect::new(named_protocol(lines) == Some(crate::design::PROTOCOL))
+    }
+
+    /// The dialect of a scenario that should name one of these protocols. If it does not, a `part`
+    /// line shows what was meant.
+    pub(super) fn among(text: &str, protocols: &[&Declaration]) -> Dialect {
+        let name = named_protocol(text.lines());
+        Dialect::new(match name.and_then(|name| protocol_names::resolve(name, protocols)) {
+            Some((declaration, _)) => declaration.runs_designs(),
+            None => text.lines().any(|line| line.split_whitespace().next() == Some("part")),
+        })
+    }
+
+    /// Like [`kind_of`], in this dialect.
+    pub(super) fn kind_of(self, source: &str) -> Option<Kind> {
+        line(1, source, self).ok().map(|line| line.statement.kind)
+    }
 }
 
 /// Parses one line, including its comment.
-fn line(number: u32, source: &str) -> ParseResult<Line> {
+fn line(number: u32, source: &str, dialect: Dialect) -> ParseResult<Line> {
     let code = super::program::read(source).filter(|_| source.len() <= super::LINE_BYTES_MAX);
     let lexed = lex(number, if code.is_some() { "" } else { source })?;
     // With old Mac line endings, one comment would swallow the rest of the file.
@@ -124,7 +169,7 @@ fn line(number: u32, source: &str) -> ParseResult<Line> {
         ));
     }
     let comment = lexed.comment.map(String::from);
-    let mut cursor = Cursor::new(number, lexed);
+    let mut cursor = Cursor::new(number, lexed, dialect);
     let head = cursor.location();
     let kind = if cursor.at_end() { code.unwrap_or(Kind::Blank) } else { kind(&mut cursor)? };
     cursor.finish()?;
@@ -147,6 +192,15 @@ pub(super) fn kind(cursor: &mut Cursor) -> ParseResult<Kind> {
         return Err(cursor.error(cursor.location(), format!("{word} takes no colon."), hint));
     }
     match word {
+        "part" | "request" | "on" if cursor.in_design() => design::statement(cursor, word),
+        "set" if cursor.in_design() && design::is_assignment(cursor) => {
+            design::statement(cursor, word)
+        }
+        "nodes" | "client" | "log" if cursor.in_design() => {
+            let message = format!("a design has no {word} line: its nodes follow from its parts.");
+            let hint = "Use lines such as “part shoppers users” and “set app instances 3”.";
+            Err(cursor.error(location, message, hint))
+        }
         "scenario" => Ok(Kind::Title(cursor.quoted("a title")?.content())),
         "protocol" => protocol(cursor),
         "nodes" => {
@@ -195,7 +249,13 @@ fn unknown_statement(cursor: &Cursor, word: &str, location: Location) -> Diagnos
         let message = format!("“{word}” needs a time or an event.");
         return cursor.error(location, message, format!("For example: at 900ms {usage}"));
     }
-    let keywords = words::keywords(STATEMENTS);
+    let mut keywords = words::keywords(STATEMENTS);
+    if cursor.in_design() {
+        keywords.extend(words::keywords(words::DESIGN_STATEMENTS));
+    } else if word == "part" {
+        let hint = format!("Use “protocol {}”.", crate::design::PROTOCOL);
+        return cursor.error(location, "only a design has parts.", hint);
+    }
     let message = format!("{UNKNOWN_KEYWORD} “{word}”.");
     if nearest(word, &keywords).is_none()
         && let Some(near) = nearest(word, &words::keywords(ACTIONS))

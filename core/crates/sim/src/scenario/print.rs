@@ -41,7 +41,7 @@ impl Display for Shift {
 }
 
 /// A probability in parts per million, printed as `0.5%`.
-struct Percent(u32);
+pub(crate) struct Percent(pub u32);
 
 impl Display for Percent {
     fn fmt(&self, f: &mut Formatter) -> Result {
@@ -104,7 +104,9 @@ fn joined<T: Display>(f: &mut Formatter, items: &[T], separator: &str) -> Result
 
 impl Display for Scenario {
     fn fmt(&self, f: &mut Formatter) -> Result {
-        self.statements.iter().try_for_each(|statement| writeln!(f, "{statement}"))
+        let mut text = alloc::string::String::new();
+        self.statements.iter().try_for_each(|statement| writeln!(text, "{statement}"))?;
+        f.write_str(&self.spell(text))
     }
 }
 
@@ -141,6 +143,9 @@ impl Display for Kind {
             Kind::Failures(failures) => write!(f, "failures {failures}"),
             Kind::Set { .. } if let Some(code) = self.code() => {
                 write!(f, "|{}{code}", if code.is_empty() { "" } else { " " })
+            }
+            Kind::Set { .. } if let Some((head, rest)) = self.design_line() => {
+                write!(f, "{head} {rest}")
             }
             Kind::Set { name, value } => write!(f, "set {name} {value}"),
             Kind::Client { name, at, every_us, operations } => {
@@ -327,7 +332,7 @@ impl Display for Action {
             Action::HealCore => f.write_str("heal core"),
             Action::Heal(Some((a, b))) => write!(f, "heal {a}--{b}"),
             Action::Partition(groups) => {
-                f.write_str("partition ")?;
+                f.write_str(if groups.len() == 1 { "isolate " } else { "partition " })?;
                 joined(f, groups, " | ")
             }
             Action::Drift(target, ppm) => write!(f, "drift {target} {ppm}ppm"),
@@ -337,6 +342,7 @@ impl Display for Action {
             Action::Adversary(Adversary::Within(us)) => {
                 write!(f, "adversary within {}", Span(*us))
             }
+            Action::Tell(..) if let Some(text) = self.assignment_text() => write!(f, "set {text}"),
             Action::Tell(..) if let Some((node, parameter, value)) = self.setting() => match node {
                 Some(node) => write!(f, "set {node} {parameter} {value}"),
                 None => write!(f, "set {parameter} {value}"),
@@ -451,6 +457,9 @@ impl Display for Name {
         if let Some(service) = services.find(|service| service.prefix == self.prefix) {
             return f.write_str(service.name);
         }
+        if let Some(placeholder) = self.placeholder() {
+            return f.write_str(&placeholder);
+        }
         if self.is_wildcard() {
             return write!(f, "{}*", self.prefix);
         }
@@ -529,7 +538,8 @@ impl Display for Property {
             Property::Answered(min) => write!(f, "answered {min}"),
             Property::Field { node, field, value } => {
                 let has_operator = field.contains(super::comparison::OPERATOR_CHARS);
-                match super::lex::is_word(field) && !has_operator {
+                let is_plain = node.placeholder().is_none() || super::design::is_plain_field(field);
+                match super::lex::is_word(field) && !has_operator && is_plain {
                     true => write!(f, "{node} {field} {value}"),
                     false => write!(f, "{node} {} {value}", Quoted(field)),
                 }

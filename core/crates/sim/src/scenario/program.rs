@@ -59,8 +59,19 @@ impl Scenario {
         self.lines().filter_map(|(line, kind)| Some((line, kind.code()?)))
     }
 
+    /// The names of the run's servers, in the order of their IDs.
+    pub fn server_names(&self, declaration: &Declaration) -> Vec<Name> {
+        match self.roster() {
+            Some(roster) => roster.names()[..roster.servers().into()].to_vec(),
+            None => (0..self.nodes()).map(|index| declaration.server(index)).collect(),
+        }
+    }
+
     /// The names of the run's clients, in the order of their IDs.
     pub fn client_names(&self, declaration: &Declaration) -> Vec<Name> {
+        if let Some(roster) = self.roster() {
+            return roster.names().split_off(roster.servers().into());
+        }
         let lines = self.statements.iter().map(|statement| &statement.kind);
         let own = self.clients().map(|client| client.name);
         own.chain(generated_clients(declaration, self.nodes(), lines)).collect()

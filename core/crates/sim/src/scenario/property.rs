@@ -3,6 +3,7 @@
 use super::ast::{Expectation, Goal, Kind, Property, Reached};
 use super::comparison;
 use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design;
 use super::lex::TokenKind;
 use super::parse::event_name;
 use super::print::Quoted;
@@ -72,9 +73,20 @@ fn property_length(cursor: &Cursor) -> usize {
 
 pub(super) fn property(cursor: &mut Cursor) -> ParseResult<Property> {
     cursor.offer(Offer::Property);
+    if cursor.in_design() {
+        if design::is_field(cursor) {
+            return field(cursor);
+        }
+        if let Some(threshold) = design::threshold(cursor)? {
+            return Ok(threshold);
+        }
+    }
     // This comes first, because `p99` also looks like a node's name.
     if let Some(comparison) = comparison::of_total(cursor, property_length(cursor))? {
         return Ok(Property::Check(comparison));
+    }
+    if cursor.in_design() && cursor.peek_word(0) != Some("progress") {
+        return check_name(cursor).map(Property::Check);
     }
     let lacks_operator = cursor.peek_word(0).and_then(Measure::named).is_some()
         && cursor.peek_word(1).is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
@@ -116,7 +128,7 @@ pub(super) fn property(cursor: &mut Cursor) -> ParseResult<Property> {
 /// A field of a node and its value: `n1 log 1 1 2`, or `n1 x 1 | 2` for concurrent values.
 fn field(cursor: &mut Cursor) -> ParseResult<Property> {
     let is_measure = cursor.peek_word(0).and_then(Measure::named).is_some();
-    let node = cursor.node()?;
+    let node = cursor.one_node()?;
     // A percentile such as `p99` gets here while its operator is still to be typed.
     if is_measure {
         cursor.offer(Offer::Operator);

@@ -148,6 +148,11 @@ impl Cursor<'_> {
 
     /// Takes a probability such as `1%` or `0.5%`, and returns it in parts per million.
     pub(super) fn percent(&mut self) -> ParseResult<u32> {
+        self.share("a probability")
+    }
+
+    /// The same for any share of a whole.
+    pub(super) fn share(&mut self, what: &str) -> ParseResult<u32> {
         let hint = "For example 1% or 0.5%, at most 100%.";
         let quantity = self.quantity(0, |unit| unit == "%");
         let ppm = quantity.as_ref().and_then(|it| scaled(it.text.strip_suffix('%')?, 4));
@@ -157,9 +162,9 @@ impl Cursor<'_> {
                 Ok(ppm as u32)
             }
             Some((quantity, _)) => {
-                Err(self.error(quantity.location, "a probability cannot exceed 100%.", hint))
+                Err(self.error(quantity.location, format!("{what} cannot exceed 100%."), hint))
             }
-            None => Err(self.expected("a probability", hint)),
+            None => Err(self.expected(what, hint)),
         }
     }
 }

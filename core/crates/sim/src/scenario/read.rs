@@ -107,13 +107,14 @@ impl Scenario {
     }
 
     /// The initial latency of every link that has no setting of its own. The default is
-    /// `20ms..40ms`.
+    /// `20ms..40ms`, and `250us..750us` for a design.
     pub fn latency(&self) -> Range {
         let general = |(link, setting): (Option<Link>, LinkSetting)| match setting {
             LinkSetting::Latency(range, _) if link.is_none() => Some(range),
             _ => None,
         };
-        self.network().find_map(general).unwrap_or(Range { low: 20_000, high: 40_000 })
+        let (low, high) = if self.is_design() { (250, 750) } else { (20_000, 40_000) };
+        self.network().find_map(general).unwrap_or(Range { low, high })
     }
 
     /// The initial value of one setting, for one link or with `None` for all links. `kind` selects

@@ -5,6 +5,7 @@
 use super::ast::*;
 use super::comparison::MESSAGES;
 use super::cursor::Mention;
+use super::design::{self, Checked};
 use super::diagnose::{Diagnostic, Location, nearest, suggest};
 use super::protocol_names::{DEFAULT_NODES, default_nodes, resolve, suggest_protocol};
 use super::words::{self, LINEARIZABLE, TRAITOR};
@@ -49,16 +50,22 @@ pub(super) struct Context<'a> {
     pub nodes: Option<u16>,
     pub clients: Option<Vec<Name>>,
     pub services: Vec<Name>,
+    pub design: Option<Checked>,
 }
 
-/// Finds the errors in a scenario other than syntax errors.
+/// Finds the errors in a scenario other than syntax errors. Returns its design, if it has a valid
+/// one.
 pub(super) fn scenario(
     lines: &[Line],
     declaration: Option<&Declaration>,
     protocols: &[&Declaration],
-) -> Vec<Diagnostic> {
-    let mut errors = Vec::new();
-    validate_unique_settings(lines, &mut errors);
+    errors: &mut Vec<Diagnostic>,
+) -> Option<Checked> {
+    let syntax_errors = errors.len();
+    validate_unique_settings(lines, errors);
+    let is_design = declaration.is_some_and(Declaration::runs_designs);
+    let design = (is_design && errors.len() == syntax_errors).then(|| design::validate(lines));
+    let design = design.and_then(|it| it.map_err(|found| errors.extend(found)).ok());
     let has_syntax_error = |word: &str| lines.iter().any(|l| l.unparsed.as_deref() == Some(word));
     let numbered = || (1u32..).zip(lines);
     let has_protocol = lines.iter().any(|it| matches!(it.statement.kind, Kind::Protocol { .. }));
@@ -86,13 +93,14 @@ pub(super) fn scenario(
     let clients = clients.chain(generated);
     let context = Context {
         declaration,
+        design,
         nodes: if has_syntax_error("nodes") { None } else { Some(nodes) },
         clients: if has_syntax_error("client") { None } else { Some(clients.collect()) },
         services: declaration.map_or(Vec::new(), |declaration| {
             super::services::names(declaration, lines.iter().map(|line| &line.statement.kind))
         }),
     };
-    validate_questions(lines, &mut errors);
+    validate_questions(lines, errors);
     for (number, line) in numbered() {
         errors.extend(declaration.and_then(|it| super::program::validate(it, number, line)));
         for (location, mention) in &line.mentions {
@@ -109,12 +117,12 @@ pub(super) fn scenario(
                 mention => validate_mention(mention, &context, number, *location),
             };
             errors.extend(found);
-            if errors.len() >= ERRORS_MAX {
-                return errors;
+            if errors.len() >= syntax_errors + ERRORS_MAX {
+                return None;
             }
         }
     }
-    errors
+    context.design
 }
 
 /// If a scenario may have this setting only once, its description, worded to follow "line 3 already
@@ -144,6 +152,13 @@ pub(super) fn unique_setting(kind: &Kind) -> Option<String> {
         Kind::Disk(_) => Some("the disk's sync time".to_string()),
         Kind::Timing(_) => Some("the timing model".to_string()),
         Kind::Failures(_) => Some("the failure model".to_string()),
+        Kind::Set { .. } if let Some((head, _)) = kind.design_line() => {
+            Some(match head.split_once(' ')? {
+                ("set", what) => what.to_string(),
+                ("on", what) => format!("the steps for “{}”", what.trim_end_matches(':')),
+                (keyword, what) => format!("up the {keyword} “{what}”"),
+            })
+        }
         Kind::Set { name, .. } if kind.code().is_none() => Some(name.clone()),
         Kind::Client { name, .. } => Some(format!("up {name}")),
         Kind::Log { node, .. } => Some(format!("the log of {node}")),
@@ -158,6 +173,7 @@ fn validate_unique_settings(lines: &[Line], errors: &mut Vec<Diagnostic>) {
         let Some(what) = unique_setting(&line.statement.kind) else { continue };
         match seen.iter().find(|(earlier, _)| *earlier == what) {
             Some((_, first)) => {
+                let what = design::spell_mentioned(&what, &line.mentions);
                 let message = format!("line {first} already sets {what}.");
                 errors.push(Diagnostic::new(number, line.head, message, "Remove one of the two."));
             }
@@ -235,6 +251,9 @@ pub(super) fn validate_mention(
             if !usage.is_empty() && !error.hint.starts_with("Did you mean") {
                 error.hint = format!("Write it without set. For example: {usage}");
             }
+            if let Some(hint) = context.design.as_ref().and_then(|it| it.parameter_hint(name)) {
+                error.hint = hint;
+            }
             Some(error)
         }
         Mention::LiveParameter(name) if !declaration.is_live(name) => {
@@ -266,7 +285,7 @@ pub(super) fn validate_mention(
         Mention::Placeholder { event, field } => {
             validate_placeholder(declaration, event.as_deref(), field, line, location)
         }
-        _ => None,
+        _ => context.design.as_ref()?.error_in(mention, line, location),
     }
 }
 
@@ -469,7 +488,9 @@ fn validate_check(
     if words::check_index(declaration, name).is_some() {
         return None;
     }
-    if let Some(measure) = name.split(' ').next().and_then(Measure::named) {
+    if let Some(measure) = name.split(' ').next().and_then(Measure::named)
+        && !declaration.runs_designs()
+    {
         let (word, example) =
             (measure.word(), if measure.is_duration() { "< 200ms" } else { "> 3" });
         let message = format!("the measurement {word} needs a comparison.");
@@ -508,11 +529,14 @@ fn validate_check(
     if words::check_index(declaration, LINEARIZABLE).is_some() {
         known.push(LINEARIZABLE);
     }
-    known.extend(["progress", "leader", "no leader", "committed 5", "answered 10", "n1 term 2"]);
+    known.extend_from_slice(match declaration.runs_designs() {
+        true => &["progress", "p99 < 300ms", "PART METRIC < VALUE"],
+        false => &["progress", "leader", "no leader", "committed 5", "answered 10", "n1 term 2"],
+    });
     let message = format!("unknown check “{name}”.");
     let hint = match nearest(name, &known) {
         Some(near) => format!("Did you mean {near}?"),
-        None if is_compared => {
+        None if is_compared && !declaration.runs_designs() => {
             let mut totals = alloc::vec!["answered", "refused", "committed", MESSAGES];
             if declaration.is_live("rate") {
                 totals.extend(Measure::ALL.iter().map(|measure| measure.word()));

@@ -49,6 +49,13 @@ pub(super) const STATEMENTS: &[Keyword] = &[
     keyword("end", "end 4s"),
 ];
 
+/// The keywords that begin a line only in a design.
+pub(super) const DESIGN_STATEMENTS: &[Keyword] = &[
+    keyword("part", "part app service"),
+    keyword("request", "request shoppers view 90% -> gateway -> app"),
+    keyword("on", "on app view: get cache, else get db, fill cache"),
+];
+
 /// The keywords that begin an action. A client's name can also begin one.
 pub(super) const ACTIONS: &[Keyword] = &[
     keyword("crash", "crash n3"),

@@ -17,7 +17,7 @@ use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
 use crate::process::NodeId;
 use crate::quorum::majority;
-use crate::scenario::ast::{Action, CommandCall, CommandValue, DiskFault, Name, Selector};
+use crate::scenario::ast::{Action, CommandCall, CommandValue, DiskFault, Selector};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;
@@ -76,6 +76,9 @@ impl World {
                 self.for_each_selected(selector, line, World::force_timeout)
             }
             Action::Adversary(adversary) => self.set_adversary(*adversary),
+            Action::Tell(..) if action.assignment_text().is_some() => {
+                self.change_design(action, line)
+            }
             Action::Tell(..) if let Some((node, name, value)) = action.setting() => {
                 self.set_parameter((node, &name, &value), line)
             }
@@ -89,6 +92,7 @@ impl World {
             Action::Cut { a, b, both } => self.cut(*a, *b, *both),
             Action::Heal(link) => self.heal(*link),
             Action::HealCore => self.heal_core(line),
+            Action::Partition(groups) if groups.len() == 1 => self.isolate(&groups[0], line),
             Action::Partition(groups) => self.partition(groups, line),
             Action::Request(client, call) => {
                 let id = find(self.names(), *client).ok_or((Skip::Nobody, None))?;
@@ -121,11 +125,7 @@ impl World {
         let leader = servers.clone().filter(|id| leads(id).is_some()).max_by_key(epoch);
         match selector {
             Selector::Names(names) => {
-                let selected = |name: Name| {
-                    let nodes = (0..).map(NodeId).zip(self.names());
-                    nodes.filter(move |(_, node)| name.selects(**node)).map(|(id, _)| id)
-                };
-                names.iter().copied().flat_map(selected).collect()
+                names.iter().flat_map(|name| self.kernel.nodes_named(*name)).collect()
             }
             Selector::Leader => leader.into_iter().collect(),
             Selector::OldLeader => {
@@ -175,7 +175,7 @@ impl World {
     pub(super) fn note_if_ignored(&mut self, index: usize) {
         if let Some((kind, arguments)) = self.kernel.orders.get(index)
             && let Some(command) = self.commands.get_mut(index)
-            && !self.members.declaration().orders[usize::from(*kind)].is_setting()
+            && !self.members.declaration().is_setting(*kind)
         {
             command.ignored = self.members.ignores_command(command.node, *kind, arguments);
         }

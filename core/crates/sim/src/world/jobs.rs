@@ -26,12 +26,13 @@ use crate::check::Checker;
 use crate::check::{Judgement, Verdict, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
-use crate::design::{Diagnosis, Metric, Period, Subject};
+use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::measure::Meter;
 use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus};
 use crate::scenario::ast::{OperationCall, Scenario};
 use alloc::boxed::Box;
+use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::any::Any;
@@ -101,6 +102,10 @@ pub trait Configuration {
 
 /// Serves the protocol that runs a user's [design](crate::design).
 pub trait Designs {
+    /// The design with its current settings.
+    fn design(&self) -> Option<Rc<Design>>;
+    /// Replaces the design, and makes a new configuration from it.
+    fn set_design(&mut self, design: Rc<Design>);
     /// See [`Protocol::measure_design`]. `now_us` may be later than the world's last step.
     fn measure_design(
         &self,

@@ -14,9 +14,11 @@ use super::queue::Queue;
 use super::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use super::traffic::{NODES_MAX, Traffic};
 use crate::check::Violation;
+use crate::design::Roster;
 use crate::draw::StableHasher;
 use crate::process::NodeId;
 use crate::scenario::ast::{Adversary, Range};
+use crate::scenario::design::Change;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -76,6 +78,10 @@ pub struct Kernel {
     pub(super) guest_work: u64,
     /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
+    /// The design, if the run has one.
+    pub(super) roster: Option<Rc<Roster>>,
+    /// Every change to the design so far, with its time.
+    pub(super) design_changes: Vec<(u64, Change)>,
     /// How many expiries have been scheduled.
     expiries: u32,
     digest: StableHasher,
@@ -118,6 +124,8 @@ impl Kernel {
             limit: None,
             guest_work: 0,
             expiries: 0,
+            roster: None,
+            design_changes: Vec::new(),
             digest: StableHasher::default(),
             sequence: 0,
             orders: Vec::new(),
@@ -163,6 +171,7 @@ impl Kernel {
             + self.nodes.iter().map(of_node).sum::<usize>()
             + self.links.heap_size()
             + size_of_val(&*self.fates)
+            + size_of_val(&*self.design_changes)
             + size_of_val(&*self.out)
             + size_of_val(&*self.raised)
             + self.queue.heap_size()

@@ -11,6 +11,7 @@ mod actions;
 mod adversary;
 mod clock;
 mod delivery;
+mod designs;
 mod explored;
 mod flights;
 mod guests;

@@ -113,7 +113,7 @@ impl<P: Protocol> Processes<P> {
         };
         Processes {
             runtime: Runtime::new(P::DECLARATION, setup, guard),
-            config: configuration::config::<P>(setup),
+            config: configuration::config::<P>(setup, None),
             nodes: (0..count).map(node).collect(),
             payloads: Slab::new(),
             checker: P::Check::new(setup.servers),

@@ -29,7 +29,8 @@ pub struct AtLine {
 pub struct WhenLine {
     /// The event that triggers it.
     pub event: Raised,
-    /// The node at which the event must happen, or `None` for any node.
+    /// The node at which the event must happen, or `None` for any node. A design's part or region
+    /// has an ID past those of the nodes.
     pub of: Option<NodeId>,
     /// Whether it acts every time, and not only the first time.
     pub again: bool,
@@ -92,6 +93,8 @@ impl Script {
     /// order.
     pub fn new(scenario: &Scenario, declaration: &Declaration, names: &[Name]) -> Script {
         let mut script = Script::default();
+        let roster = scenario.roster();
+        let source = |name| find(names, name).or_else(|| roster.as_ref()?.id_of(name));
         for (index, statement) in scenario.statements.iter().enumerate() {
             let line = index as u32 + 1;
             match &statement.kind {
@@ -104,7 +107,7 @@ impl Script {
                     let Some(raised) = raised_by(&event.name, declaration) else { continue };
                     script.when.push(WhenLine {
                         event: raised,
-                        of: event.of.and_then(|name| find(names, name)),
+                        of: event.of.and_then(source),
                         again: *again,
                         by_us: *by_us,
                         action: then.clone(),

@@ -2,6 +2,7 @@
 
 use super::actions::Skipped;
 use super::{Input, LineClass, Setup, Skip, World, find};
+use crate::design::Design;
 use crate::process::NodeId;
 use crate::scenario::ast::{Name, Value};
 use crate::view::Status;
@@ -14,6 +15,8 @@ use alloc::vec::Vec;
 pub(super) struct Settings {
     pub shared: Setup,
     pub own: Vec<(NodeId, Setup)>,
+    /// The design with its current settings, if the run has one.
+    pub design: Option<Rc<Design>>,
 }
 
 impl Settings {
@@ -41,7 +44,7 @@ impl Settings {
             setup.parameters[parameter] = value;
             return Settings::configure(settings, node, &setup);
         }
-        let Settings { shared, own } = Rc::make_mut(settings);
+        let Settings { shared, own, .. } = Rc::make_mut(settings);
         shared.parameters[parameter] = value;
         own.iter_mut().for_each(|(_, setup)| setup.parameters[parameter] = value);
     }
@@ -62,17 +65,26 @@ impl World {
         let node = node.map(|name| find(self.names(), name).ok_or(NOBODY)).transpose()?;
         let (low, high) = value.numbers(&declaration.parameters[parameter]);
         self.members.set_parameter(node, parameter, (low, high));
-        let arguments: Rc<[u64]> = Rc::new([low, high]);
+        self.reconfigure(node, (command as u8, Rc::new([low, high])), line);
+        Ok(())
+    }
+
+    /// Hands the new configuration to one node or to all, unless they are down.
+    pub(super) fn reconfigure(
+        &mut self,
+        node: Option<NodeId>,
+        change: (u8, Rc<[u64]>),
+        line: (LineClass, u32),
+    ) {
         let cause = self.kernel.cause;
         for id in self.kernel.ids().filter(|id| node.is_none_or(|node| node == *id)) {
             if self.kernel.node(id).effective_status() != Status::Down {
                 self.kernel.cause = cause;
                 let input = Input::Order { place: self.kernel.orders.len() as u32 };
-                self.kernel.orders.push((command as u8, arguments.clone()));
+                self.kernel.orders.push(change.clone());
                 self.commands.push(super::Command { line, node: id, ignored: None });
                 self.arrive(id, input);
             }
         }
-        Ok(())
     }
 }

@@ -24,7 +24,7 @@ impl World {
             for (rank, line) in script.when.iter().enumerate() {
                 let now_us = self.kernel.now_us;
                 let due = line.event == raised
-                    && line.of.is_none_or(|of| of == id)
+                    && self.kernel.is_from(line.of, id)
                     && line.by_us.is_none_or(|by_us| now_us <= by_us)
                     && (line.again || !self.fired[rank]);
                 if self.triggers.0 != now_us {

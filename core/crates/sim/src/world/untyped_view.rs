@@ -7,7 +7,7 @@ use crate::process::NodeId;
 use crate::view::Status;
 use alloc::collections::BTreeMap;
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 pub(super) struct UntypedView<'a> {
@@ -24,7 +24,7 @@ impl UntypedView<'_> {
     }
 
     pub fn name(&self, id: NodeId) -> String {
-        self.kernel.node(id).name.to_string()
+        self.kernel.name_of(id)
     }
 
     pub fn list(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> String {

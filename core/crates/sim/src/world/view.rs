@@ -75,6 +75,11 @@ impl<'a, P: Protocol> WorldView<'a, P> {
         (kernel.servers + kernel.services..kernel.nodes.len() as u16).map(NodeId)
     }
 
+    /// The run's design, with the settings that it had at this time.
+    pub fn design_at(&self, time_us: u64) -> Option<alloc::rc::Rc<crate::design::Design>> {
+        self.untyped.kernel.design_at(time_us)
+    }
+
     /// A node's name in scenarios, such as "n3".
     pub fn name(&self, id: NodeId) -> String {
         self.untyped.name(id)

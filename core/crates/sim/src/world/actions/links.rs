@@ -1,48 +1,63 @@
 //! Faults of links, and their repair: settings, cuts, clogs and partitions.
 
-use super::{LineId, Outcome};
+use super::{LineId, Outcome, Skipped};
 use crate::process::NodeId;
 use crate::scenario::ast::{Link, LinkSetting, MessageName, Name, Selector};
+use crate::world::jobs::Configuration;
 use crate::world::trace::with_link_setting;
 use crate::world::{
-    CLOG, CUT, HEAL, Held, Loss, NO_NODE, PARTITION, Skip, TraceEvent, TraceEventKind, World, find,
+    CLOG, CUT, HEAL, Held, Loss, NO_NODE, PARTITION, Raised, Skip, TraceEvent, TraceEventKind,
+    World,
 };
 use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
 
 impl World {
+    /// The links that two names stand for. There are several if one is a design's part or region.
+    fn links_between(&self, from: Name, to: Name) -> Result<Vec<(NodeId, NodeId)>, Skipped> {
+        let links = self.kernel.links_named(from, to);
+        if links.is_empty() { Err((Skip::Nobody, None)) } else { Ok(links) }
+    }
+
+    /// Records the fault of one link. A line raises its event only once for each sender.
+    fn record_link_fault(&mut self, event: TraceEvent, raised: u8) {
+        let is_repeat = self.kernel.roster().is_some()
+            && self.kernel.raised.contains(&(Raised::World(raised), event.node));
+        self.record_fault(event, (!is_repeat).then_some(raised));
+    }
+
     pub(super) fn cut(&mut self, a: Name, b: Name, both: bool) -> Outcome {
-        let (Some(a), Some(b)) = (find(self.names(), a), find(self.names(), b)) else {
-            return Err((Skip::Nobody, None));
-        };
-        let mut is_new = self.kernel.links.cut(a, b);
-        if both {
-            is_new |= self.kernel.links.cut(b, a);
+        let links = self.links_between(a, b)?;
+        let mut outcome = Err((Skip::IsCut, Some(links[0].0)));
+        for (a, b) in links {
+            if self.kernel.links.cut(a, b) | (both && self.kernel.links.cut(b, a)) {
+                let event = self.kernel.event(TraceEventKind::Cut, a);
+                self.record_link_fault(TraceEvent { peer: b, a: u32::from(both), ..event }, CUT);
+                outcome = Ok(());
+            }
         }
-        if !is_new {
-            return Err((Skip::IsCut, Some(a)));
-        }
-        let event =
-            TraceEvent { peer: b, a: u32::from(both), ..self.kernel.event(TraceEventKind::Cut, a) };
-        self.record_fault(event, Some(CUT));
-        self.lose_severed_flights();
-        Ok(())
+        outcome.map(|()| self.lose_severed_flights())
     }
 
     /// One direction of a link stops carrying one kind of message.
     pub(super) fn cut_kind(&mut self, name: &MessageName) -> Outcome {
-        let (from, to, kind, _) = self.message_key(name).ok_or((Skip::Nobody, None))?;
-        if self.kernel.links.kind_cuts.contains(&(from, to, kind)) {
-            return Err((Skip::IsCut, Some(NodeId(from))));
+        let kinds = self.members.declaration().messages;
+        let kind = kinds.iter().position(|kind| kind.name == name.kind);
+        let kind = kind.ok_or((Skip::Nobody, None))? as u8;
+        let links = self.links_between(name.link.from, name.link.to)?;
+        let mut outcome = Err((Skip::IsCut, Some(links[0].0)));
+        for (from, to) in links {
+            if self.kernel.links.cut_kind(from, to, kind) {
+                self.kernel.digest(&kind);
+                let event = self.kernel.event(TraceEventKind::Cut, from);
+                self.record_link_fault(
+                    TraceEvent { peer: to, c: u32::from(kind) + 1, ..event },
+                    CUT,
+                );
+                outcome = Ok(());
+            }
         }
-        self.kernel.links.kind_cuts.push((from, to, kind));
-        self.kernel.digest(&kind);
-        let event = self.kernel.event(TraceEventKind::Cut, NodeId(from));
-        self.record_fault(
-            TraceEvent { peer: NodeId(to), c: u32::from(kind) + 1, ..event },
-            Some(CUT),
-        );
-        self.lose_severed_flights();
-        Ok(())
+        outcome.map(|()| self.lose_severed_flights())
     }
 
     /// Changes a link setting for the messages that are sent from now on.
@@ -51,37 +66,34 @@ impl World {
         link: Option<Link>,
         setting: LinkSetting,
     ) -> Outcome {
-        let mut event = with_link_setting(self.kernel.event(TraceEventKind::Law, NO_NODE), setting);
-        let endpoints = match link {
-            None => None,
-            Some(link) => {
-                let endpoints = (find(self.names(), link.from), find(self.names(), link.to));
-                let (Some(from), Some(to)) = endpoints else { return Err((Skip::Nobody, None)) };
-                (event.node, event.peer) = (from, to);
-                Some((from, to))
-            }
+        let event = with_link_setting(self.kernel.event(TraceEventKind::Law, NO_NODE), setting);
+        let links = match link {
+            None => alloc::vec![(NO_NODE, NO_NODE)],
+            Some(link) => self.links_between(link.from, link.to)?,
         };
-        self.kernel.links.set(endpoints, setting);
+        for &ends in &links {
+            self.kernel.links.set(link.map(|_| ends), setting);
+        }
         if matches!(setting, LinkSetting::Fifo(false)) {
             self.kernel.release_unordered_flights();
         }
         self.kernel.digest(&setting);
-        self.record_fault(event, None);
+        for (node, peer) in links {
+            self.record_fault(TraceEvent { node, peer, ..event }, None);
+        }
         Ok(())
     }
 
     pub(super) fn clog(&mut self, a: Name, b: Name, both: bool, span_us: Option<u64>) -> Outcome {
-        let (Some(a), Some(b)) = (find(self.names(), a), find(self.names(), b)) else {
-            return Err((Skip::Nobody, None));
-        };
+        let mut links = self.links_between(a, b)?;
+        if both {
+            links.extend(self.links_between(b, a)?);
+        }
         let expiry = self.kernel.schedule_expiry(span_us);
-        let directions = [(a, b), (b, a)];
-        for &(from, to) in directions.iter().take(1 + usize::from(both)) {
-            let clogs = &mut self.kernel.links.clogs;
-            clogs.retain(|clog| (clog.0, clog.1) != (from.0, to.0));
-            clogs.push((from.0, to.0, expiry));
+        for (from, to) in links {
+            self.kernel.links.clog(from, to, expiry);
             let event = self.kernel.event(TraceEventKind::Clog, from);
-            self.record_fault(TraceEvent { peer: to, a: 1, ..event }, Some(CLOG));
+            self.record_link_fault(TraceEvent { peer: to, a: 1, ..event }, CLOG);
         }
         Ok(())
     }
@@ -93,14 +105,22 @@ impl World {
         let ended: Vec<(u16, u16, u32)> =
             clogs.iter().filter(|clog| matches(clog)).copied().collect();
         clogs.retain(|clog| !matches(clog));
+        if ended.is_empty() {
+            return false;
+        }
+        let held = self.kernel.flights.iter().filter(|(_, it)| it.held == Some(Held::ByClog));
+        let mut held: Vec<_> =
+            held.map(|(slot, it)| ((it.from.0, it.to.0), it.face.send, slot)).collect();
+        held.order();
         for &(from, to, _) in &ended {
             let event = self.kernel.event(TraceEventKind::Clog, NodeId(from));
-            self.record_fault(TraceEvent { peer: NodeId(to), ..event }, Some(CLOG));
-            self.kernel.release_flights(|flight| {
-                (flight.from.0, flight.to.0) == (from, to) && flight.held == Some(Held::ByClog)
-            });
+            self.record_link_fault(TraceEvent { peer: NodeId(to), ..event }, CLOG);
+            let first = held.partition_point(|(link, ..)| *link < (from, to));
+            for (.., slot) in held[first..].iter().take_while(|(link, ..)| *link == (from, to)) {
+                self.kernel.reschedule(*slot, self.kernel.now_us);
+            }
         }
-        !ended.is_empty()
+        true
     }
 
     /// Ends all cuts and clogs and the partition, or only the cuts and clogs between two nodes.
@@ -115,15 +135,11 @@ impl World {
                 self.unclog(|_| true) || !had_no_cuts
             }
             Some((a, b)) => {
-                let (Some(a), Some(b)) = (find(&self.names, a), find(&self.names, b)) else {
-                    return Err((Skip::Nobody, None));
-                };
-                let had_cuts =
-                    links.uncut(|from, to| [(a.0, b.0), (b.0, a.0)].contains(&(from, to)));
-                let is_on_link = |clog: &(u16, u16, u32)| {
-                    (clog.0, clog.1) == (a.0, b.0) || (clog.0, clog.1) == (b.0, a.0)
-                };
-                self.unclog(is_on_link) || had_cuts
+                let links = self.links_between(a, b)?;
+                let has = |from, to| links.binary_search(&(NodeId(from), NodeId(to))).is_ok();
+                let is_named = |from, to| has(from, to) || has(to, from);
+                let had_cuts = self.kernel.links.uncut(is_named);
+                self.unclog(|clog| is_named(clog.0, clog.1)) || had_cuts
             }
         };
         if !healed {
@@ -149,6 +165,39 @@ impl World {
                 *group = groups.len() as u16;
             }
         }
+        self.divide(group_of)
+    }
+
+    /// Cuts some nodes off from all others, in addition to any partition that is in force.
+    pub(super) fn isolate(&mut self, selector: &Selector, line: LineId) -> Outcome {
+        let isolated = self.select(selector, line);
+        let mut group_of = self.kernel.links.groups.clone();
+        group_of.resize(self.kernel.nodes.len(), 1);
+        // Each group splits in two. Users in no group go on reaching all other nodes.
+        let (mut groups, mut has_new_cuts) = (Vec::new(), false);
+        for (id, group) in self.kernel.ids().zip(&mut group_of) {
+            let half = (*group, isolated.contains(&id));
+            if half == (0, false) {
+                let links = &mut self.kernel.links;
+                for &node in &isolated {
+                    has_new_cuts |= links.cut(id, node) | links.cut(node, id);
+                }
+                continue;
+            }
+            if !groups.contains(&half) {
+                groups.push(half);
+            }
+            *group = groups.iter().take_while(|it| **it != half).count() as u16 + 1;
+        }
+        if has_new_cuts {
+            // The line has an effect even if the groups stay as they are.
+            self.kernel.links.groups.clear();
+        }
+        self.divide(group_of)
+    }
+
+    /// Replaces the partition, given each node's group.
+    fn divide(&mut self, group_of: Vec<u16>) -> Outcome {
         let mut named = group_of.iter().filter(|&&group| group != 0);
         let first = named.next();
         if named.all(|group| Some(group) == first) || self.kernel.links.groups == group_of {

@@ -4,6 +4,7 @@ use crate::process::NodeId;
 use crate::scenario::ast::{LinkSetting, Range, Spread};
 use crate::world::guests;
 use alloc::vec::Vec;
+use core::cmp::Ordering;
 use litemap::LiteMap;
 
 /// The settings of one direction of a link.
@@ -70,6 +71,11 @@ pub struct Links {
     /// random.
     pub(in crate::world) direct_from: u16,
     pub(in crate::world) is_exponential: bool,
+    /// Whether some messages take longer because they cross between a design's regions.
+    pub(in crate::world) has_regions: bool,
+    /// Whether the cuts and clogs are in ascending order, and not in that of their faults. One fault
+    /// of a design can affect thousands of links, which would be too slow to scan for each message.
+    pub(in crate::world) is_sorted: bool,
 }
 
 impl Links {
@@ -92,6 +98,8 @@ impl Links {
             groups: Vec::new(),
             direct_from: u16::MAX,
             is_exponential: false,
+            has_regions: false,
+            is_sorted: false,
         }
     }
 
@@ -170,18 +178,19 @@ impl Links {
 
     /// Whether the link is clogged, so that messages wait at its end.
     pub fn clogged(&self, from: NodeId, to: NodeId) -> bool {
-        self.clogs.iter().any(|&(a, b, _)| (a, b) == (from.0, to.0))
+        self.find_clog(from, to).is_ok()
     }
 
     /// Whether neither a cut nor the partition blocks messages from `from` to `to`.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
-        !self.cuts.contains(&(from.0, to.0)) && !self.divided(from, to)
+        (self.cuts.is_empty() || self.find_cut(from, to).is_err()) && !self.divided(from, to)
     }
 
     /// Whether a message of this kind can get through now.
     pub(in crate::world) fn carries(&self, from: NodeId, to: NodeId, kind: u8) -> bool {
-        self.connected(from, to) && !self.kind_cuts.contains(&(from.0, to.0, kind))
+        self.connected(from, to)
+            && self.find(&self.kind_cuts, |it| it.cmp(&(from.0, to.0, kind))).is_err()
     }
 
     /// Whether any link is cut, wholly or in part, or there is a partition.
@@ -201,11 +210,40 @@ impl Links {
 
     /// Cuts one direction of a link. Returns false if it was already cut.
     pub fn cut(&mut self, from: NodeId, to: NodeId) -> bool {
-        let is_new = !self.cuts.contains(&(from.0, to.0));
-        if is_new {
-            self.cuts.push((from.0, to.0));
+        self.find_cut(from, to).map_err(|index| self.cuts.insert(index, (from.0, to.0))).is_err()
+    }
+
+    /// The same for one kind of message.
+    pub(in crate::world) fn cut_kind(&mut self, from: NodeId, to: NodeId, kind: u8) -> bool {
+        let cut = (from.0, to.0, kind);
+        let found = self.find(&self.kind_cuts, |it| it.cmp(&cut));
+        found.map_err(|index| self.kind_cuts.insert(index, cut)).is_err()
+    }
+
+    /// Clogs one direction of a link, in place of any earlier clog.
+    pub(in crate::world) fn clog(&mut self, from: NodeId, to: NodeId, expiry: u32) {
+        if let Ok(index) = self.find_clog(from, to) {
+            self.clogs.remove(index);
         }
-        is_new
+        let (Ok(index) | Err(index)) = self.find_clog(from, to);
+        self.clogs.insert(index, (from.0, to.0, expiry));
+    }
+
+    #[inline(never)]
+    fn find_cut(&self, from: NodeId, to: NodeId) -> Result<usize, usize> {
+        self.find(&self.cuts, |cut| cut.cmp(&(from.0, to.0)))
+    }
+
+    fn find_clog(&self, from: NodeId, to: NodeId) -> Result<usize, usize> {
+        self.find(&self.clogs, |clog| (clog.0, clog.1).cmp(&(from.0, to.0)))
+    }
+
+    /// The index of a cut or clog, or else the index at which to insert it.
+    fn find<T>(&self, list: &[T], compare: impl Fn(&T) -> Ordering) -> Result<usize, usize> {
+        if self.is_sorted {
+            return list.binary_search_by(compare);
+        }
+        list.iter().position(|it| compare(it).is_eq()).ok_or(list.len())
     }
 
     /// Whether the partition separates two nodes.

@@ -112,6 +112,7 @@ impl Kernel {
         self.links.overrides.is_empty()
             && from.0.max(to.0) < self.links.direct_from
             && !self.links.is_exponential
+            && !self.links.has_regions
             && self.links.kind_cuts.is_empty()
             && bandwidth == 0
             && self.model.timing.is_none()
@@ -230,7 +231,8 @@ impl Kernel {
             sample_latency_us(drawn, range, spread)
         };
         let propagation_us = latency_us + reorder_delay_us(draws, &settings);
-        let transmission_us = self.transmission_us((from.0, to.0), bytes, settings.bandwidth);
+        let transmission_us = self.transmission_us((from.0, to.0), bytes, settings.bandwidth)
+            + self.roster().map_or(0, |roster| roster.region_latency_us(from, to));
         Plan {
             draws,
             settings,
@@ -332,7 +334,7 @@ struct Plan {
     draws: Draws,
     settings: LinkSettings,
     spread: Spread,
-    /// The time until the message is on the wire.
+    /// The time until the message is on the wire, and in the receiver's region.
     transmission_us: u64,
     /// The time from there to the receiver.
     propagation_us: u64,

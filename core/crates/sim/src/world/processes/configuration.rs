@@ -2,6 +2,7 @@
 
 use super::Processes;
 use crate::declare::Declaration;
+use crate::design::Design;
 use crate::process::NodeId;
 use crate::world::jobs::Configuration;
 use crate::world::settings::Settings;
@@ -14,15 +15,17 @@ impl<P: Protocol> Configuration for Processes<P> {
     }
 
     fn configure(&mut self, node: NodeId, setup: &Setup) {
-        self.nodes[node.index()].config = Some(config::<P>(setup));
+        self.nodes[node.index()].config =
+            Some(config::<P>(setup, self.runtime.settings.design.as_ref()));
         Settings::configure(&mut self.runtime.settings, node, setup);
     }
 
     fn set_parameter(&mut self, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
         Settings::change(&mut self.runtime.settings, node, parameter, value);
-        self.config = config::<P>(&self.runtime.settings.shared);
+        let design = self.runtime.settings.design.as_ref();
+        self.config = config::<P>(&self.runtime.settings.shared, design);
         for (node, setup) in &self.runtime.settings.own {
-            self.nodes[node.index()].config = Some(config::<P>(setup));
+            self.nodes[node.index()].config = Some(config::<P>(setup, design));
         }
     }
 
@@ -62,6 +65,10 @@ impl<P: Protocol> Processes<P> {
 }
 
 #[inline(never)]
-pub(super) fn config<P: Protocol>(setup: &Setup) -> Rc<ConfigOf<P>> {
-    Rc::new(P::config(setup))
+pub(super) fn config<P: Protocol>(setup: &Setup, design: Option<&Rc<Design>>) -> Rc<ConfigOf<P>> {
+    let mut config = P::config(setup);
+    if let Some(design) = design {
+        P::load_design(&mut config, design);
+    }
+    Rc::new(config)
 }

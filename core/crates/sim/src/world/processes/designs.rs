@@ -1,11 +1,22 @@
 //! The [`Designs`] job.
 
 use super::Processes;
-use crate::design::{Diagnosis, Metric, Period, Subject};
+use super::configuration::config;
+use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::world::jobs::Designs;
 use crate::world::{Protocol, World, WorldView};
+use alloc::rc::Rc;
 
 impl<P: Protocol> Designs for Processes<P> {
+    fn design(&self) -> Option<Rc<Design>> {
+        self.runtime.settings.design.clone()
+    }
+
+    fn set_design(&mut self, design: Rc<Design>) {
+        self.config = config::<P>(&self.runtime.settings.shared, Some(&design));
+        Rc::make_mut(&mut self.runtime.settings).design = Some(design);
+    }
+
     fn measure_design(
         &self,
         world: &World,

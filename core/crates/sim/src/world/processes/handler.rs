@@ -102,7 +102,7 @@ impl<P: Protocol> Processes<P> {
             }
             Input::Order { place } => {
                 let Some((command, arguments)) = kernel.orders.get(place as usize) else { return };
-                if P::DECLARATION.orders[usize::from(*command)].is_setting() {
+                if P::DECLARATION.is_setting(*command) {
                     process.reconfigure(node.config.as_ref().unwrap_or(&self.config), cx);
                 } else {
                     forward::on_command(process, *command, arguments, cx);

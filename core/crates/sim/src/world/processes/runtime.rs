@@ -46,7 +46,7 @@ impl Runtime {
         };
         Runtime {
             declaration,
-            settings: Rc::new(Settings { shared: setup.clone(), own: Vec::new() }),
+            settings: Rc::new(Settings { shared: setup.clone(), own: Vec::new(), design: None }),
             meter: Meter::default(),
             nodes: (0..setup.servers + setup.services + setup.clients).map(node).collect(),
             guest_output: GuestOutput::default(),

@@ -1,0 +1,98 @@
+//! What the world does for a user's [design](crate::design): it knows the author's names, some of
+//! which stand for several nodes, and changes the design's settings during the run.
+
+use super::actions::{LineId, Skipped};
+use super::jobs::Designs;
+use super::{Kernel, Skip, World};
+use crate::design::{Design, Roster};
+use crate::process::NodeId;
+use crate::scenario::ast::{Action, Name};
+use alloc::rc::Rc;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt::Display;
+
+/// Among [`Kernel::orders`], a change to the design. No declaration lists it.
+const DESIGN_CHANGE: u8 = u8::MAX;
+
+impl Kernel {
+    /// Makes this the kernel of a design. Call it before the first step.
+    pub fn set_roster(&mut self, roster: Rc<Roster>) {
+        self.links.has_regions = roster.instances().iter().any(|it| it.region.is_some());
+        self.links.is_sorted = true;
+        self.roster = Some(roster);
+    }
+
+    /// The design that this run began with, and its nodes.
+    pub fn roster(&self) -> Option<&Roster> {
+        self.roster.as_deref()
+    }
+
+    /// The design with the settings that it had at this time, which must not be in the future.
+    pub fn design_at(&self, time_us: u64) -> Option<Rc<Design>> {
+        let mut design = self.roster()?.design().clone();
+        for (_, change) in self.design_changes.iter().take_while(|(at_us, _)| *at_us <= time_us) {
+            change.apply(Rc::make_mut(&mut design));
+        }
+        Some(design)
+    }
+
+    /// A node's name in scenarios, such as `n3` or `app-2`.
+    pub fn name_of(&self, id: NodeId) -> String {
+        match self.roster() {
+            Some(roster) => roster.instances()[id.index()].name.clone(),
+            None => self.node(id).name.to_string(),
+        }
+    }
+
+    /// Like [`Scenario::spell`](crate::scenario::Scenario::spell), but cheaper.
+    pub fn spell(&self, text: impl Display) -> String {
+        self.roster().map_or_else(|| text.to_string(), |roster| roster.spell(&text))
+    }
+
+    /// The nodes that a name stands for, in order.
+    pub fn nodes_named(&self, name: Name) -> Vec<NodeId> {
+        match self.roster() {
+            Some(roster) => roster.nodes(name),
+            None => self.ids().filter(|id| name.selects(self.node(*id).name)).collect(),
+        }
+    }
+
+    /// The links from the nodes of one name to those of another, in ascending order.
+    pub fn links_named(&self, from: Name, to: Name) -> Vec<(NodeId, NodeId)> {
+        let (senders, receivers) = (self.nodes_named(from), self.nodes_named(to));
+        let pairs = senders.iter().flat_map(|from| receivers.iter().map(|to| (*from, *to)));
+        pairs.filter(|(from, to)| from != to).collect()
+    }
+
+    /// Resolves the name after `of`, for [`is_from`](Kernel::is_from).
+    #[doc(hidden)]
+    pub fn source_named(&self, name: Name) -> Option<NodeId> {
+        match self.roster() {
+            Some(roster) => roster.id_of(name),
+            None => self.ids().find(|id| self.node(*id).name == name),
+        }
+    }
+
+    /// Whether an event at this node counts for a line that waits for those of `source`, which may
+    /// be a design's part or region.
+    #[doc(hidden)]
+    pub fn is_from(&self, source: Option<NodeId>, node: NodeId) -> bool {
+        source.is_none_or(|id| id == node || self.roster().is_some_and(|it| it.covers(id, node)))
+    }
+}
+
+impl World {
+    /// Executes `set PART SETTING VALUE`. Nodes that are down start with the new value.
+    pub(super) fn change_design(&mut self, action: &Action, line: LineId) -> Result<(), Skipped> {
+        const NOBODY: Skipped = (Skip::Nobody, None);
+        let mut design = self.members.design().ok_or(NOBODY)?;
+        let change = action.change_in(&design).ok_or(NOBODY)?;
+        change.apply(Rc::make_mut(&mut design));
+        self.members.set_design(design);
+        self.kernel.design_changes.push((self.kernel.now_us, change));
+        self.kernel.digest(&action.assignment_text().unwrap_or_default());
+        self.reconfigure(None, (DESIGN_CHANGE, Rc::new([])), line);
+        Ok(())
+    }
+}
