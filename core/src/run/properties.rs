@@ -86,9 +86,7 @@ pub(super) fn is_met(threshold: &Threshold, now_us: u64, world: &World) -> Optio
 pub(super) fn is_comparison(property: &Property) -> bool {
     match property {
         Property::Field { value, .. } => Comparison::parse(value).is_some(),
-        Property::Check(name) => {
-            Total::compared_in(name).is_some() || MessageCount::compared_in(name).is_some()
-        }
+        Property::Check(name) => name.contains(['<', '>', '=']),
         _ => false,
     }
 }
