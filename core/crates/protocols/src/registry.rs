@@ -58,6 +58,7 @@ macro_rules! registry {
             cache::Caching,
             cdn::ContentDelivery,
             access::AccessControl,
+            system::OwnSystem,
         }
     };
 }

@@ -2,6 +2,7 @@
 
 use super::Config;
 use super::rules::Rule;
+use crate::common::traffic::balance::Streak;
 
 /// A server in slow start gets at least this percentage of its share.
 const LEAST_SHARE_PERCENT: u64 = 10;
@@ -21,8 +22,7 @@ pub struct Backend {
     pub is_ejected: bool,
     /// The probe that it has yet to answer.
     pub probe: Option<u64>,
-    /// How many probes in a row have contradicted `is_ejected`.
-    streak: u32,
+    streak: Streak,
     /// When it was added or readmitted, unless it has been there from the beginning.
     joined_us: Option<u64>,
 }
@@ -42,11 +42,11 @@ impl Backend {
     /// Counts the result of a probe, and says whether that has ejected or readmitted the server.
     pub fn count_probe(&mut self, has_passed: bool, config: &Config, now_us: u64) -> bool {
         self.probe = None;
-        self.streak = if has_passed == self.is_ejected { self.streak + 1 } else { 0 };
-        if self.streak < config.threshold || !config.rules.is_on(Rule::EjectFailed) {
+        let flips = self.streak.flips(has_passed, self.is_ejected, config.threshold);
+        if !flips || !config.rules.is_on(Rule::EjectFailed) {
             return false;
         }
-        (self.is_ejected, self.streak, self.joined_us) = (!has_passed, 0, Some(now_us));
+        (self.is_ejected, self.joined_us) = (!has_passed, Some(now_us));
         true
     }
 

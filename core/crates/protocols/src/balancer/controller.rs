@@ -1,13 +1,13 @@
 //! The controller's loop. At each sync it acts on the answers to its previous poll, stores any
 //! change to its plan, and sends the plan out again, which also repairs lost messages.
 
-use super::autoscaler::{Stabiliser, recommend};
 use super::declare::{Event, State};
 use super::message::{Endpoints, Servers, Usage, latest_record};
 use super::rollout::{Plan, Seen, Stage};
 use super::rules::Rule;
 use super::server::Phase;
 use super::{Config, Message, Node, Record, Timer};
+use crate::common::traffic::autoscaler::{Stabiliser, recommend};
 use crate::kit::*;
 
 /// The controller's memory. Only `plan` is also on disk.

@@ -5,7 +5,6 @@
 //! balancers which servers are in service.
 
 mod activator;
-mod autoscaler;
 mod backend;
 mod check;
 mod client;

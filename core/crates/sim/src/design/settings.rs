@@ -229,6 +229,7 @@ impl Setting {
                 | It::Replicas
                 | It::MaxInstances
                 | It::Failover
+                | It::FailoverAfter
                 | It::Replication
                 | It::Durable
                 | It::Load

@@ -1,20 +1,62 @@
 //! A histogram of latencies whose memory does not grow with the number of requests.
 
+use alloc::rc::Rc;
 use alloc::vec::Vec;
 
 /// Each doubling of a value is split into 2^6 buckets, so a bucket's middle is within 1% of its
 /// values.
 const PRECISION_BITS: u32 = 6;
 
+/// Counts of values, in buckets that grow with the values.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Histogram {
+pub struct Histogram {
     buckets: Vec<u64>,
     count: u64,
     sum: u64,
 }
 
+/// A histogram without its empty buckets, for keeping many.
+#[derive(Clone, Debug, Default)]
+pub struct PackedHistogram {
+    /// Buckets and their counts, in ascending order. A large count takes several entries.
+    buckets: Rc<[(u16, u16)]>,
+    sum: u64,
+}
+
+impl PackedHistogram {
+    /// The bytes that it owns.
+    pub fn heap_size(&self) -> usize {
+        size_of_val(&*self.buckets)
+    }
+}
+
 impl Histogram {
-    pub(super) fn add(&mut self, value: u64) {
+    /// The same counts in less memory.
+    pub fn pack(&self) -> PackedHistogram {
+        let mut buckets = Vec::new();
+        for (bucket, mut left) in (0..).zip(self.buckets.iter().copied()) {
+            while left > 0 {
+                let count = u16::try_from(left).unwrap_or(u16::MAX);
+                buckets.push((bucket, count));
+                left -= u64::from(count);
+            }
+        }
+        PackedHistogram { buckets: buckets.into(), sum: self.sum }
+    }
+
+    /// Counts another histogram's values too.
+    pub fn merge(&mut self, other: &PackedHistogram) {
+        let needed = other.buckets.last().map_or(0, |(bucket, _)| usize::from(*bucket) + 1);
+        self.buckets.resize(self.buckets.len().max(needed), 0);
+        for &(bucket, count) in other.buckets.iter() {
+            self.buckets[usize::from(bucket)] += u64::from(count);
+            self.count += u64::from(count);
+        }
+        self.sum = self.sum.saturating_add(other.sum);
+    }
+
+    /// Counts a value.
+    pub fn add(&mut self, value: u64) {
         let shift = (value | 1).ilog2().saturating_sub(PRECISION_BITS);
         let bucket = ((u64::from(shift) << PRECISION_BITS) + (value >> shift)) as usize;
         if bucket >= self.buckets.len() {
@@ -25,12 +67,13 @@ impl Histogram {
         self.sum = self.sum.saturating_add(value);
     }
 
-    pub(super) fn mean(&self) -> Option<u64> {
+    /// The exact mean.
+    pub fn mean(&self) -> Option<u64> {
         self.sum.checked_div(self.count)
     }
 
     /// The nearest-rank percentile.
-    pub(super) fn percentile(&self, percent: u64) -> Option<u64> {
+    pub fn percentile(&self, percent: u64) -> Option<u64> {
         let (rank, mut seen) = ((self.count * percent).div_ceil(100), 0);
         let reaches_rank = |count: &u64| {
             seen += count;
@@ -42,7 +85,8 @@ impl Histogram {
         Some(lowest + (1 << shift) / 2)
     }
 
-    pub(super) fn heap_size(&self) -> usize {
+    /// The bytes that it owns.
+    pub fn heap_size(&self) -> usize {
         size_of_val(&*self.buckets)
     }
 }

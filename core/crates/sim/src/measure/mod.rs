@@ -15,7 +15,8 @@ use crate::scenario::Span;
 use alloc::collections::VecDeque;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use histogram::Histogram;
+#[doc(hidden)]
+pub use histogram::{Histogram, PackedHistogram};
 use progress::Progress;
 
 /// The time between two samples.

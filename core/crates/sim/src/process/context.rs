@@ -137,6 +137,13 @@ impl<P: Process> Context<'_, P> {
         self.host.wall_us
     }
 
+    /// The true time, for a protocol that models perfectly synchronised clocks. Outside a world it
+    /// is the monotonic clock.
+    #[doc(hidden)]
+    pub fn true_time_us(&self) -> u64 {
+        self.meter.as_ref().map_or(self.host.monotonic_us, |(_, now_us)| *now_us)
+    }
+
     /// Sets a timer to fire once, after `delay_us` on the monotonic clock, or never if that is
     /// `u64::MAX`. It replaces an equal timer that is already set. A node can have 256 timers set
     /// at once.

@@ -1,8 +1,8 @@
 //! The controller against the examples in Kubernetes' documentation, and under faults.
 
-use super::super::autoscaler::recommend;
 use super::super::declare::{Event, Invariant};
 use super::*;
+use crate::common::traffic::autoscaler::recommend;
 
 /// The fewest servers that were ready, and the most that ran, as the servers themselves show it.
 fn extremes(run: &Run, at_start: usize) -> (usize, usize) {

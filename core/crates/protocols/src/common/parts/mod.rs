@@ -5,6 +5,7 @@ pub mod epoch_log;
 pub(crate) mod http_cache;
 pub(crate) mod loopback;
 pub(crate) mod numbered;
+pub(crate) mod paged_map;
 pub(crate) mod placement;
 pub(crate) mod signature;
 pub(crate) mod timeouts;

@@ -85,6 +85,19 @@ impl Picker {
     }
 }
 
+/// How many health checks in a row have contradicted what a balancer believes about a backend.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Streak(u32);
+
+impl Streak {
+    /// Counts a probe, and says whether the backend is now to be ejected or readmitted.
+    pub fn flips(&mut self, has_passed: bool, is_ejected: bool, threshold: u32) -> bool {
+        let length = if has_passed == is_ejected { self.0 + 1 } else { 0 };
+        self.0 = if length < threshold { length } else { 0 };
+        length >= threshold
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

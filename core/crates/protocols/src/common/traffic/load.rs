@@ -19,6 +19,16 @@ impl Spread {
     }
 }
 
+/// A log-normal time with this median and 99th percentile, by the Box-Muller transform.
+pub fn log_normal<P: Process>(median_us: u64, p99_us: u64, cx: &mut Context<P>) -> u64 {
+    const STEPS: u64 = 1 << 52;
+    const NORMAL_P99: f64 = 2.326_347_874;
+    let [radius, angle] = [(); 2].map(|()| cx.random(1, STEPS) as f64 / STEPS as f64);
+    let normal = libm::sqrt(-2.0 * libm::log(radius)) * libm::cos(core::f64::consts::TAU * angle);
+    let ratio = p99_us.max(median_us).max(1) as f64 / median_us.max(1) as f64;
+    (libm::round(median_us as f64 * libm::pow(ratio, normal / NORMAL_P99)) as u64).min(secs(86_400))
+}
+
 /// The load of one client: `load: Load = rate(50); arrivals()`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Load {
@@ -120,7 +130,12 @@ pub const fn popularity() -> Param {
 impl Setting for Keys {
     const PARAMETERS: usize = 2;
     fn read(values: &[(u64, u64)], setup: &Setup) -> Self {
-        let (count, popularity) = (values[0].0, Popularity::read(&values[1..], setup));
+        Keys::new(values[0].0, Popularity::read(&values[1..], setup))
+    }
+}
+
+impl Keys {
+    pub fn new(count: u64, popularity: Popularity) -> Keys {
         let ranks = (1..=count).filter(|_| popularity == Popularity::Zipf);
         let cumulative = ranks.scan(0, |sum, rank| {
             *sum += (1 << 40) / rank;
@@ -128,9 +143,7 @@ impl Setting for Keys {
         });
         Keys { count, popularity, cumulative: cumulative.collect() }
     }
-}
 
-impl Keys {
     /// A key from 0, which is the most popular, to `count - 1`.
     pub fn draw<P: Process>(&self, cx: &mut Context<P>) -> u64 {
         if let Some(&total) = self.cumulative.last() {

@@ -1,6 +1,7 @@
 //! The parts that systems under load are built from. Each is a plain value that an actor owns.
 
 pub(crate) mod alarms;
+pub(crate) mod autoscaler;
 pub(crate) mod balance;
 pub(crate) mod breaker;
 pub(crate) mod cache;

@@ -3,7 +3,8 @@
 
 use super::load::Spread;
 use crate::kit::*;
-use alloc::collections::VecDeque;
+use alloc::collections::{BinaryHeap, VecDeque};
+use core::cmp::Reverse;
 
 /// A server's capacity: `work: Work = workers(4); queue(100); service_time(ms(40)); service_times()`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +61,8 @@ pub type Worker = usize;
 #[derive(Clone, Debug)]
 pub struct Pool<Job> {
     workers: Vec<Option<Job>>,
+    /// The positions in `workers` that have no job.
+    idle: BinaryHeap<Reverse<Worker>>,
     busy: usize,
     waiting: VecDeque<Job>,
     /// The queue depth that the meter knows of.
@@ -68,7 +71,8 @@ pub struct Pool<Job> {
 
 impl<Job> Default for Pool<Job> {
     fn default() -> Self {
-        Pool { workers: Vec::new(), busy: 0, waiting: VecDeque::new(), reported: 0 }
+        let (workers, idle, waiting) = Default::default();
+        Pool { workers, idle, busy: 0, waiting, reported: 0 }
     }
 }
 
@@ -90,11 +94,24 @@ impl<Job> Pool<Job> {
             }
             return None;
         }
-        let worker = self.workers.iter().position(Option::is_none).unwrap_or(self.workers.len());
+        let worker = self.idle.pop().map_or(self.workers.len(), |Reverse(lowest)| lowest);
         self.workers.resize_with(self.workers.len().max(worker + 1), || None);
         self.workers[worker] = self.waiting.pop_front();
         self.busy += 1;
         Some(worker)
+    }
+
+    /// Like [`start_next`](Self::start_next), but last come, first served.
+    pub fn start_newest<P: Process>(&mut self, work: &Work, cx: &mut Context<P>) -> Option<Worker> {
+        if self.busy < work.workers && !self.waiting.is_empty() {
+            self.waiting.rotate_right(1);
+        }
+        self.start_next(work, cx)
+    }
+
+    /// Adds a job that was admitted earlier and needs a worker again, even if the queue is full.
+    pub fn resume(&mut self, job: Job) {
+        self.waiting.push_back(job);
     }
 
     pub fn job(&self, worker: Worker) -> Option<&Job> {
@@ -104,6 +121,7 @@ impl<Job> Pool<Job> {
     /// Frees a worker, and returns its job.
     pub fn finish(&mut self, worker: Worker) -> Option<Job> {
         let job = self.workers.get_mut(worker)?.take()?;
+        self.idle.push(Reverse(worker));
         self.busy -= 1;
         Some(job)
     }

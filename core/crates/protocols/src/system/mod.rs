@@ -1,0 +1,73 @@
+//! Runs a user's own design: named parts, wired into any graph.
+//!
+//! `plan` prepares the design for running, and `node` is the code of every part. Nodes report what
+//! they do to `watch`, which measures it, traces it and checks the data. `picture` and `why` see
+//! the result through `readings`.
+
+mod declare;
+mod message;
+mod node;
+mod plan;
+mod readings;
+mod report;
+mod watch;
+
+use crate::kit::*;
+use declare::Config;
+use happens_before_sim::design::{Design, Metric, Period, Subject};
+use message::{Message, Outcome, Reply};
+
+/// The protocol.
+pub struct OwnSystem;
+
+type View<'a> = WorldView<'a, OwnSystem>;
+
+impl Protocol for OwnSystem {
+    type Process = node::Node;
+    type Machine = NoMachine;
+    type Check = watch::Watch;
+    const DECLARATION: &'static Declaration = &declare::DECLARATION;
+
+    fn config(setup: &Setup) -> Config {
+        Config::new(setup)
+    }
+
+    fn load_design(config: &mut Config, design: &Rc<Design>) {
+        config.plan = plan::Plan::new(design);
+    }
+
+    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
+        None
+    }
+
+    fn connection_refused(message: &Message) -> Option<Message> {
+        let Message::Request(attempt, _) = message else { return None };
+        Some(Message::Reply(*attempt, Reply::of(Outcome::Down)))
+    }
+
+    /// Any part may be a single point of failure.
+    fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
+        up.len() >= usize::from(servers)
+    }
+
+    fn judgement(view: &View, check: u8) -> Judgement {
+        watch::judgement(view, check)
+    }
+
+    fn final_judgement(view: &View, check: u8) -> Result<Judgement, Violation> {
+        watch::final_judgement(view, check)
+    }
+
+    fn measure_design(
+        view: &View,
+        subject: Subject,
+        metric: Metric,
+        period: Period,
+    ) -> Option<u64> {
+        readings::Readings::of(view).measure(subject, metric, period)
+    }
+
+    fn traces(view: &View) -> Vec<RequestTrace> {
+        watch::waterfalls(view)
+    }
+}

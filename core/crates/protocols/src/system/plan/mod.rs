@@ -1,0 +1,151 @@
+//! A design, prepared for running: each part's nodes, settings, links and programs.
+
+mod program;
+mod tuning;
+
+pub use program::{Action, Program};
+pub use tuning::Tuning;
+
+use crate::common::parts::placement::jump;
+use crate::common::traffic::pool::Work;
+use crate::kit::{NodeId, Rc, Vec};
+use alloc::collections::{BTreeMap, BTreeSet};
+use core::ops::Range;
+use happens_before_sim::design::{Design, Duty, Instance, PartId, PartKind, Setting, Stage, Step};
+
+#[derive(Default)]
+pub struct Plan {
+    pub design: Rc<Design>,
+    pub instances: Vec<Instance>,
+    pub parts: Vec<PartPlan>,
+    /// In the order of their ends.
+    pub links: Vec<LinkPlan>,
+}
+
+pub struct PartPlan {
+    pub id: PartId,
+    pub kind: PartKind,
+    pub tuning: Tuning,
+    pub work: Work,
+    /// Its nodes, without the controller.
+    pub nodes: Range<u16>,
+    pub controller: Option<NodeId>,
+    /// The links on which it calls or delivers.
+    pub links: Range<usize>,
+    /// What it does with each type of request that can reach it.
+    pub programs: BTreeMap<u16, Program>,
+}
+
+/// The calls from one part to another. Those to a database's replicas have a link of their own.
+pub struct LinkPlan {
+    pub from: PartId,
+    pub to: PartId,
+    pub is_replica: bool,
+    pub tuning: Tuning,
+}
+
+impl Plan {
+    pub fn new(design: &Rc<Design>) -> Plan {
+        let (instances, links) = (design.instances(), links(design));
+        let part = |id| PartPlan::new(design, id, &instances, &links);
+        let parts = (0..design.parts.len()).map(part).collect();
+        let mut plan = Plan { design: design.clone(), instances, parts, links };
+        for route in &design.routes {
+            plan.compile(route.users, route.request_type);
+        }
+        plan
+    }
+
+    pub fn link(&self, from: PartId, to: PartId, is_replica: bool) -> Option<usize> {
+        let ends = |link: &LinkPlan| (link.from, link.to, link.is_replica);
+        self.links.binary_search_by_key(&(from, to, is_replica), ends).ok()
+    }
+
+    pub fn part_of(&self, node: NodeId) -> &PartPlan {
+        &self.parts[self.instances[node.index()].part]
+    }
+
+    pub fn part_name(&self, part: PartId) -> &str {
+        &self.design.parts[part].name
+    }
+
+    pub fn node_name(&self, node: NodeId) -> &str {
+        &self.instances[node.index()].name
+    }
+
+    /// The nodes that call a part, or deliver to it.
+    pub fn callers(&self, part: PartId) -> impl Iterator<Item = NodeId> {
+        let links = self.links.iter().filter(|link| link.to == part);
+        let parts: BTreeSet<PartId> = links.map(|link| link.from).collect();
+        parts.into_iter().flat_map(|caller| self.parts[caller].nodes.clone().map(NodeId))
+    }
+}
+
+impl PartPlan {
+    fn new(design: &Design, id: PartId, instances: &[Instance], links: &[LinkPlan]) -> PartPlan {
+        let part = &design.parts[id];
+        let serves = |it: &Instance| it.part == id && it.duty != Duty::Controls;
+        let first = instances.iter().position(serves).unwrap_or(0) as u16;
+        let end = first + instances.iter().filter(|it| serves(it)).count() as u16;
+        let tuning = Tuning::new(|setting| part.get(setting));
+        PartPlan {
+            id,
+            kind: part.kind,
+            work: tuning.work(part.kind),
+            tuning,
+            nodes: first..end,
+            controller: part.has_controller().then_some(NodeId(end)),
+            links: links.partition_point(|it| it.from < id)
+                ..links.partition_point(|it| it.from <= id),
+            programs: BTreeMap::new(),
+        }
+    }
+
+    pub fn node(&self, index: u16) -> NodeId {
+        NodeId(self.nodes.start + index)
+    }
+
+    pub fn index_of(&self, node: NodeId) -> u16 {
+        node.0 - self.nodes.start
+    }
+
+    /// How many copies each shard has.
+    pub fn copies(&self) -> u16 {
+        self.tuning.get(Setting::Replicas) as u16 + 1
+    }
+
+    pub fn shard_of(&self, key: u32) -> u16 {
+        jump(key.into(), self.tuning.get(Setting::Shards) as usize) as u16
+    }
+
+    /// How many of its nodes are in use, if its autoscaler last asked for `scaled`.
+    pub fn in_use(&self, scaled: u16) -> u16 {
+        let all = self.nodes.len() as u16;
+        match self.kind {
+            PartKind::Cache | PartKind::Database => all,
+            _ => (self.tuning.get(Setting::Instances) as u16).max(scaled).min(all),
+        }
+    }
+}
+
+/// Whether a step reads from replicas that really exist.
+fn reads_replica(design: &Design, step: &Step) -> bool {
+    step.is_replica && step.target.is_some_and(|it| design.parts[it].is_on(Setting::Replicas))
+}
+
+fn links(design: &Design) -> Vec<LinkPlan> {
+    let mut ends = BTreeSet::new();
+    for (from, request_type) in design.reached() {
+        if design.parts[from].kind == PartKind::Queue {
+            ends.extend(design.subscribers(from).into_iter().map(|to| (from, to, false)));
+        }
+        for step in design.stages(from, request_type).iter().flat_map(Stage::steps) {
+            ends.extend(step.target.map(|to| (from, to, reads_replica(design, step))));
+        }
+    }
+    let link = |(from, to, is_replica)| {
+        let tuning = Tuning::new(|setting| design.call_setting(from, to, setting));
+        LinkPlan { from, to, is_replica, tuning }
+    };
+    ends.into_iter().map(link).collect()
+}

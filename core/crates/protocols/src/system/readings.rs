@@ -1,0 +1,141 @@
+//! What the picture and the diagnosis can know about a run: measurements, and the nodes' state.
+
+use super::View;
+use super::message::Outcome;
+use super::node::{Server, Specialty};
+use super::plan::Plan;
+use super::watch::{Count, Watch, Window, share};
+use crate::kit::NodeId;
+use happens_before_sim::design::{Design, Instance, Metric, PartId, Period, Setting, Subject};
+use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
+
+#[derive(Clone, Copy)]
+pub struct Readings<'a> {
+    view: &'a View<'a>,
+    plan: &'a Plan,
+    watch: &'a Watch,
+}
+
+/// One node at the present instant.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NodeReading {
+    /// It has a process, which may be paused.
+    pub is_up: bool,
+    /// It is neither a spare instance nor a controller.
+    pub is_in_use: bool,
+    /// It is its shard's newest primary, even if it is down.
+    pub is_primary: bool,
+    pub busy: u64,
+    pub workers: u64,
+    pub waiting: u64,
+    /// It would refuse the next request.
+    pub is_full: bool,
+    /// Its keys, cached responses or messages.
+    pub entries: u64,
+}
+
+impl<'a> Readings<'a> {
+    pub fn of(view: &'a View<'a>) -> Readings<'a> {
+        Readings { view, plan: &view.config().plan, watch: view.checker() }
+    }
+
+    pub fn design(&self) -> &'a Design {
+        &self.plan.design
+    }
+
+    pub fn instances(&self) -> &'a [Instance] {
+        &self.plan.instances
+    }
+
+    /// The part of a period that has passed, if any has.
+    fn window(&self, period: Period) -> Option<Window> {
+        let now_us = self.view.now_us();
+        let current = now_us / SAMPLE_US;
+        let intervals = match period {
+            Period::Recent => current.saturating_sub(INTERVALS)..current,
+            Period::Between(from_us, to_us) => {
+                from_us / SAMPLE_US..(to_us / SAMPLE_US).min(current + 1)
+            }
+            _ => self.view.config().warm_up_us / SAMPLE_US..current + 1,
+        };
+        (!intervals.is_empty())
+            .then(|| Window { end_us: now_us.min(intervals.end * SAMPLE_US), intervals })
+    }
+
+    pub fn measure(&self, subject: Subject, metric: Metric, period: Period) -> Option<u64> {
+        let window = self.window(period).filter(|_| self.design().measures(subject, metric))?;
+        self.watch.ledger.measure(subject, metric, &window, self.plan)
+    }
+
+    /// How many of a subject's requests or attempts ended like this.
+    pub fn ended_with(&self, subject: Subject, outcome: Outcome, period: Period) -> u64 {
+        let both = self.watch.ledger.account(subject, self.plan).zip(self.window(period));
+        both.map_or(0, |(account, window)| account.series.totals(&window).ended_with(outcome))
+    }
+
+    /// The share of a part's workers that did its own work rather than wait for calls.
+    pub fn own_work(&self, subject: Subject, period: Period) -> Option<u64> {
+        let (account, window) =
+            (self.watch.ledger.account(subject, self.plan)?, self.window(period)?);
+        let (work_us, capacity_us) =
+            (account.series.totals(&window).count(Count::WorkUs), account.workers.area(&window));
+        share(work_us.min(capacity_us), capacity_us)
+    }
+
+    /// The share of one node's workers that were busy. It is measured only if there are shards.
+    pub fn shard_utilisation(&self, node: NodeId, period: Period) -> Option<u64> {
+        let part = Some(self.plan.part_of(node)).filter(|it| it.tuning.get(Setting::Shards) > 1)?;
+        let ((_, busy), window) =
+            (self.watch.ledger.nodes.get(node.index())?, self.window(period)?);
+        let capacity_us = window.length_us() * part.work.workers as u64;
+        share(busy.area(&window).min(capacity_us), capacity_us)
+    }
+
+    /// Whether a node was its shard's newest primary at this time.
+    pub fn is_primary_at(&self, node: NodeId, time_us: u64) -> bool {
+        let part = self.plan.part_of(node);
+        let shard =
+            |it: NodeId| part.nodes.contains(&it.0).then(|| part.index_of(it) / part.copies());
+        let earlier =
+            self.watch.primaries.iter().filter(|it| it.0 <= time_us && shard(it.1) == shard(node));
+        earlier.max_by_key(|(.., epoch)| *epoch).is_some_and(|it| it.1 == node)
+    }
+
+    fn server(&self, node: NodeId) -> Option<&'a Server> {
+        self.view.process(node)?.server()
+    }
+
+    pub fn node(&self, node: NodeId) -> NodeReading {
+        let idle = NodeReading {
+            is_up: self.view.process(node).is_some(),
+            is_in_use: self.watch.ledger.nodes.get(node.index()).is_some_and(|it| it.0.is_in_use),
+            is_primary: self.is_primary_at(node, u64::MAX),
+            ..NodeReading::default()
+        };
+        let (Some(server), part) = (self.server(node), self.plan.part_of(node)) else {
+            return idle;
+        };
+        let (now, entries) = (server.occupancy(part), server.specialty.entries() as u64);
+        let is_full = match server.specialty {
+            Specialty::Queue(_) => entries >= part.tuning.get(Setting::Size),
+            _ => now.busy + now.waiting >= (part.work.workers + part.work.queue) as u64,
+        };
+        NodeReading {
+            busy: now.busy,
+            workers: now.workers,
+            waiting: now.waiting,
+            is_full,
+            entries,
+            ..idle
+        }
+    }
+
+    /// Whether any instance of a part has an open or half-open breaker for another part.
+    pub fn is_breaker_open(&self, from: PartId, to: PartId) -> bool {
+        let caller = &self.plan.parts[from];
+        let servers = caller.nodes.clone().filter_map(|node| self.server(NodeId(node)));
+        let mut links = servers
+            .flat_map(|it| it.caller.links.iter().zip(&self.plan.links[caller.links.clone()]));
+        links.any(|(link, plan)| plan.to == to && link.is_breaker_open())
+    }
+}

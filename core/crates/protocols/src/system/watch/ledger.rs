@@ -1,0 +1,250 @@
+//! The measurements of the whole system, of each part and of each call.
+
+use super::series::{Count, Level, Series, Tally, Window};
+use crate::kit::{NodeId, Vec, secs};
+use crate::system::declare::Config;
+use crate::system::message::Outcome;
+use crate::system::plan::Plan;
+use crate::system::report::{Occupancy, Report};
+use happens_before_sim::design::{Metric, PartId, PartKind, Setting, Subject};
+
+/// One subject's measurements.
+#[derive(Clone, Default)]
+pub struct Account {
+    pub series: Series,
+    busy: Level,
+    pub workers: Level,
+    waiting: Level,
+    instances: Level,
+}
+
+#[derive(Clone, Default)]
+pub struct Ledger {
+    /// The whole system, then each part and its replicas, then each link.
+    accounts: Vec<Account>,
+    /// Each node's last known occupancy, and its busy workers over time if it holds a shard.
+    pub nodes: Vec<(Occupancy, Level)>,
+}
+
+const WHOLE: usize = 0;
+
+fn of_part(part: PartId, is_replica: bool) -> usize {
+    1 + 2 * part + usize::from(is_replica)
+}
+
+fn of_link(link: usize, plan: &Plan) -> usize {
+    of_part(plan.parts.len(), false) + link
+}
+
+/// A quotient in parts per million, rounded down.
+pub fn share(part: u64, whole: u64) -> Option<u64> {
+    Some((u128::from(part) * 1_000_000).checked_div(whole.into())? as u64)
+}
+
+impl Ledger {
+    pub fn new(config: &Config) -> Ledger {
+        let plan = &config.plan;
+        let account = Account { series: Series::new(config.warm_up_us), ..Account::default() };
+        Ledger {
+            accounts: alloc::vec![account; of_link(plan.links.len(), plan)],
+            nodes: alloc::vec![Default::default(); plan.instances.len()],
+        }
+    }
+
+    pub fn account(&self, subject: Subject, plan: &Plan) -> Option<&Account> {
+        self.accounts.get(match subject {
+            Subject::Part(part) => of_part(part, false),
+            Subject::Replicas(part) => of_part(part, true),
+            Subject::Call(from, to) => of_link(plan.link(from, to, false)?, plan),
+            Subject::ReplicaCall(from, to) => of_link(plan.link(from, to, true)?, plan),
+            _ => WHOLE,
+        })
+    }
+
+    fn of_node(&self, node: NodeId, plan: &Plan) -> usize {
+        of_part(plan.part_of(node).id, self.nodes[node.index()].0.is_replica)
+    }
+
+    fn update(&mut self, accounts: &[usize], now_us: u64, change: impl Fn(&mut Tally)) {
+        accounts.iter().for_each(|&it| change(self.accounts[it].series.at(now_us)));
+    }
+
+    pub fn record(&mut self, node: NodeId, report: &Report, plan: &Plan, now_us: u64) {
+        let (own, part) = (self.of_node(node, plan), plan.part_of(node));
+        match *report {
+            Report::Began(_) => self.update(&[own, WHOLE], now_us, |it| it.begin(false)),
+            Report::Ended { request, outcome, .. } => {
+                let latency_us = now_us.saturating_sub(request.stamp.began_us());
+                self.update(&[own, WHOLE], now_us, |it| it.end(outcome, latency_us));
+            }
+            Report::Arrived { is_retry } => self.update(&[own], now_us, |it| it.begin(is_retry)),
+            Report::Works(time_us) => {
+                self.update(&[own], now_us, |it| it.add(Count::WorkUs, time_us))
+            }
+            Report::Answered(ticket, outcome) => {
+                self.update(&[own], now_us, |it| it.end(outcome, now_us - ticket.arrived_us));
+            }
+            Report::Sent { attempt, .. } if attempt.to.is_some() => {
+                let is_retry = attempt.request.is_retry;
+                self.update(&[of_link(attempt.link, plan)], now_us, |it| it.begin(is_retry));
+                if is_retry {
+                    let accounts: &[usize] =
+                        if part.kind == PartKind::Users { &[WHOLE, own] } else { &[WHOLE] };
+                    self.update(accounts, now_us, |it| it.add(Count::Retries, true));
+                }
+            }
+            Report::Returned { attempt, outcome, .. } => {
+                let link = of_link(attempt.link, plan);
+                self.update(&[link], now_us, |it| it.end(outcome, now_us - attempt.sent_us));
+            }
+            Report::Lookup { is_hit } => self.update(&[own], now_us, |it| {
+                it.add(Count::Lookups, true);
+                it.add(Count::Hits, is_hit);
+            }),
+            Report::Lag(lag_us) => {
+                let accounts =
+                    [false, part.kind == PartKind::Database].map(|it| of_part(part.id, it));
+                self.update(&accounts, now_us, |it| {
+                    it.totals.lag_us = it.totals.lag_us.max(Some(lag_us))
+                });
+            }
+            Report::Effect(..) => {
+                self.update(&[own, WHOLE], now_us, |it| it.add(Count::Effects, true))
+            }
+            Report::Removed { is_dead_letter: true, .. } => {
+                self.update(&[own, WHOLE], now_us, |it| it.add(Count::DeadLetters, true));
+            }
+            _ => {}
+        }
+    }
+
+    /// Counts an answer with values. `stale_source` is the node that gave its stalest value.
+    pub fn record_read(
+        &mut self,
+        users: NodeId,
+        stale_source: Option<NodeId>,
+        plan: &Plan,
+        now_us: u64,
+    ) {
+        let users = self.of_node(users, plan);
+        self.update(&[WHOLE, users], now_us, |it| it.add(Count::Reads, true));
+        if let Some(source) = stale_source {
+            self.update(&[WHOLE, users, self.of_node(source, plan)], now_us, |it| {
+                it.add(Count::StaleReads, true)
+            });
+        }
+    }
+
+    pub fn occupy(&mut self, node: NodeId, new: Occupancy, plan: &Plan, now_us: u64) {
+        let (part, (known, busy)) = (plan.part_of(node), &mut self.nodes[node.index()]);
+        let old = core::mem::replace(known, new);
+        if old == new || part.kind == PartKind::Users {
+            return;
+        }
+        if part.tuning.get(Setting::Shards) > 1 {
+            busy.replace(old.busy, new.busy, now_us);
+        }
+        let ([left, joined], none) =
+            ([old, new].map(|it| of_part(part.id, it.is_replica)), Occupancy::default());
+        if left != joined {
+            self.accounts[left].replace(old, none, now_us);
+        }
+        self.accounts[joined].replace(if left == joined { old } else { none }, new, now_us);
+        // A third party's machines are not the design's.
+        if part.kind != PartKind::ThirdParty {
+            self.accounts[WHOLE].replace(old, new, now_us);
+        }
+    }
+
+    /// A node that is down has no workers and no queue, but is still paid for.
+    pub fn stop(&mut self, node: NodeId, plan: &Plan, now_us: u64) {
+        let idle = Occupancy { busy: 0, workers: 0, waiting: 0, ..self.nodes[node.index()].0 };
+        self.occupy(node, idle, plan, now_us);
+    }
+
+    pub fn measure(
+        &self,
+        subject: Subject,
+        metric: Metric,
+        window: &Window,
+        plan: &Plan,
+    ) -> Option<u64> {
+        let account = self.account(subject, plan)?;
+        let totals = account.series.totals(window);
+        let count = |count| totals.count(count);
+        let length_us = window.length_us();
+        let per_time = |sum: u64| (sum + length_us / 2).checked_div(length_us);
+        let availability =
+            || share(count(Count::Successes), count(Count::Successes) + count(Count::Errors));
+        let percentile = |percent| {
+            let (shortest_us, longest_us) = totals.extremes_us?;
+            Some(
+                account
+                    .series
+                    .latencies_us(window)
+                    .percentile(percent)?
+                    .clamp(shortest_us, longest_us),
+            )
+        };
+        match metric {
+            Metric::Requests => Some(count(Count::Requests)),
+            Metric::Load => per_time(secs(count(Count::Requests))),
+            Metric::Throughput => per_time(secs(count(Count::Successes))),
+            Metric::Errors => Some(count(Count::Errors)),
+            Metric::ErrorRate => Some(1_000_000 - availability()?),
+            Metric::Availability => availability(),
+            Metric::Refused => Some(count(Count::Refused)),
+            Metric::Timeouts => {
+                Some(totals.ended_with(Outcome::Timeout) + totals.ended_with(Outcome::Expired))
+            }
+            Metric::Retries => Some(count(Count::Retries)),
+            Metric::MeanLatency => account.series.latencies_us(window).mean(),
+            Metric::P50 => percentile(50),
+            Metric::P95 => percentile(95),
+            Metric::P99 => percentile(99),
+            Metric::Utilisation => share(account.busy.area(window), account.workers.area(window)),
+            Metric::QueueLength => per_time(account.waiting.area(window)),
+            Metric::MaxQueueLength => Some(account.waiting.peak(window)),
+            Metric::HitRatio => share(count(Count::Hits), count(Count::Lookups)),
+            Metric::Lag => totals.lag_us,
+            Metric::StaleReads => {
+                let has_read = self.accounts[WHOLE].series.totals(window).count(Count::Reads) > 0;
+                has_read.then(|| count(Count::StaleReads))
+            }
+            Metric::DeadLetters => Some(count(Count::DeadLetters)),
+            Metric::Effects => Some(count(Count::Effects)),
+            Metric::Instances => Some(account.instances.peak(window)),
+            _ => None,
+        }
+    }
+
+    pub fn heap_size(&self, later: Option<&Ledger>) -> usize {
+        let accounts =
+            self.accounts.iter().enumerate().map(|(index, account)| {
+                account.heap_size(later.and_then(|it| it.accounts.get(index)))
+            });
+        let nodes = self.nodes.iter().enumerate().map(|(index, (_, busy))| {
+            busy.heap_size(later.and_then(|it| Some(&it.nodes.get(index)?.1)))
+        });
+        size_of_val(&*self.accounts)
+            + size_of_val(&*self.nodes)
+            + accounts.chain(nodes).sum::<usize>()
+    }
+}
+
+impl Account {
+    fn replace(&mut self, old: Occupancy, new: Occupancy, now_us: u64) {
+        self.busy.replace(old.busy, new.busy, now_us);
+        self.workers.replace(old.workers, new.workers, now_us);
+        self.waiting.replace(old.waiting, new.waiting, now_us);
+        self.instances.replace(old.is_in_use.into(), new.is_in_use.into(), now_us);
+    }
+
+    fn heap_size(&self, later: Option<&Account>) -> usize {
+        self.series.heap_size(later.map(|it| &it.series))
+            + self.busy.heap_size(later.map(|it| &it.busy))
+            + self.workers.heap_size(later.map(|it| &it.workers))
+            + self.waiting.heap_size(later.map(|it| &it.waiting))
+            + self.instances.heap_size(later.map(|it| &it.instances))
+    }
+}

@@ -1,0 +1,185 @@
+//! Checks that each message that a queue has acknowledged is processed by each of its workers.
+
+use super::{Case, Finding};
+use crate::common::parts::paged_map::{Key, PagedMap};
+use crate::kit::{Judgement, NodeId, Vec, duration_text};
+use crate::system::View;
+use crate::system::declare::Invariant;
+use crate::system::message::{Message, Outcome, Stamp};
+use crate::system::node::message_number;
+use crate::system::plan::Plan;
+use crate::system::report::Report;
+use alloc::format;
+use happens_before_sim::design::{PartId, PartKind, Setting, Verb};
+
+/// Why a queue no longer has a message.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Loss {
+    Restart,
+    DeadLetter,
+    Deleted,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Unprocessed {
+    stamp: Stamp,
+    is_acknowledged: bool,
+    /// The deliveries that a worker may still process.
+    open: u32,
+    loss: Option<Loss>,
+}
+
+#[derive(Clone, Default)]
+pub struct Processing {
+    messages: PagedMap<Unprocessed, 18>,
+    /// A message that can no longer be processed, until it is reported.
+    lost: Option<Key>,
+}
+
+fn key(number: u64, queue: PartId, worker: PartId) -> Key {
+    (number, (queue << 16 | worker) as u32)
+}
+
+/// A key's queue and worker.
+fn parts((_, both): Key) -> (PartId, PartId) {
+    (both as usize >> 16, both as usize & 0xffff)
+}
+
+fn keys(number: u64, queue: PartId, plan: &Plan) -> impl Iterator<Item = Key> {
+    plan.links[plan.parts[queue].links.clone()].iter().map(move |link| key(number, queue, link.to))
+}
+
+impl Processing {
+    pub(super) fn record(&mut self, report: &Report, case: &mut Case) {
+        if !case.is_open(Invariant::Processing) {
+            return;
+        }
+        let (plan, part) = (case.plan, case.plan.part_of(case.node));
+        match *report {
+            Report::Enqueued { number, stamp } => {
+                for key in keys(number, part.id, plan) {
+                    self.messages.or_insert(key, Unprocessed { stamp, ..Unprocessed::default() });
+                }
+            }
+            Report::Returned { attempt, outcome: Outcome::Ok, token }
+                if attempt.request.verb == Verb::Publish =>
+            {
+                for key in keys(token, plan.links[attempt.link].to, plan) {
+                    self.update(key, |it| it.is_acknowledged = true);
+                }
+            }
+            Report::Sent { attempt, .. } if part.kind == PartKind::Queue => {
+                let key = key(message_number(attempt.number), part.id, plan.links[attempt.link].to);
+                self.update(key, |it| it.open += 1);
+            }
+            Report::Answered(ticket, outcome) if part.kind == PartKind::Worker => {
+                let (queue, attempt) = ticket.attempt;
+                let key = key(message_number(attempt), plan.part_of(queue).id, part.id);
+                if !outcome.is_success() {
+                    self.update(key, |it| it.open = it.open.saturating_sub(1));
+                } else if self.messages.remove(key).is_some() {
+                    case.examined.note(Invariant::Processing.index());
+                }
+            }
+            Report::Removed { number, worker, is_dead_letter } => {
+                let loss = if is_dead_letter { Loss::DeadLetter } else { Loss::Deleted };
+                self.update(key(number, part.id, worker), |it| it.loss = Some(loss));
+            }
+            _ => {}
+        }
+    }
+
+    fn update(&mut self, key: Key, change: impl FnOnce(&mut Unprocessed)) {
+        let Some(message) = self.messages.get_mut(key) else { return };
+        change(message);
+        if message.is_acknowledged && message.loss.is_some() && message.open == 0 {
+            self.lost.get_or_insert(key);
+        }
+    }
+
+    /// A queue has started, and `holds` says whether it has a message for a worker.
+    pub fn recover(&mut self, queue: PartId, holds: impl Fn(u64, PartId) -> bool) {
+        let own: Vec<Key> =
+            self.messages.iter().map(|it| it.0).filter(|it| parts(*it).0 == queue).collect();
+        for key in own {
+            let is_gone = !holds(key.0, parts(key).1);
+            self.update(key, |it| it.loss = is_gone.then(|| it.loss.unwrap_or(Loss::Restart)));
+        }
+    }
+
+    pub(super) fn report_loss(&mut self, case: &mut Case) {
+        if let Some(it) = self.lost.take().and_then(|key| self.finding(key, case.plan)) {
+            case.violate(it.check, it.node, it.stamp, it.statement);
+        }
+    }
+
+    fn finding(&self, key: Key, plan: &Plan) -> Option<Finding> {
+        let (message, (queue, worker)) = (self.messages.get(key)?, parts(key));
+        let loss = match message.loss? {
+            Loss::Restart => "lost it in a restart",
+            Loss::DeadLetter => "moved it to the dead-letter queue",
+            Loss::Deleted => "deleted it",
+        };
+        let statement = format!(
+            "{} accepted a message at {} and {loss}, but {} never processed it",
+            plan.part_name(queue),
+            duration_text(key.0),
+            plan.part_name(worker)
+        );
+        Some(Finding {
+            check: Invariant::Processing,
+            node: plan.parts[queue].node(0),
+            stamp: message.stamp,
+            statement,
+        })
+    }
+
+    fn acknowledged(&self) -> impl Iterator<Item = (Key, &Unprocessed)> {
+        self.messages.iter().filter(|(_, message)| message.is_acknowledged)
+    }
+
+    /// A message that is neither in its queue, nor on its way to a worker, nor at one.
+    pub(super) fn abandoned(&self, view: &View) -> Option<Finding> {
+        let plan = &view.config().plan;
+        let is_somewhere = |key: Key| {
+            let (queue, worker) = (plan.parts[parts(key).0].node(0), &plan.parts[parts(key).1]);
+            let is_delivery = |it: &Message| matches!(it, Message::Request(attempt, _) if message_number(*attempt) == key.0);
+            worker.nodes.clone().map(NodeId).any(|node| {
+                let server = view.process(node).and_then(|it| it.server());
+                let mut attempts =
+                    server.into_iter().flat_map(|it| it.tickets()).map(|it| it.attempt);
+                attempts.any(|(from, attempt)| (from, message_number(attempt)) == (queue, key.0))
+                    || view.locate(queue, node, &is_delivery).is_some()
+            })
+        };
+        let (key, _) =
+            self.acknowledged().find(|(key, it)| it.loss.is_some() && !is_somewhere(*key))?;
+        self.finding(key, plan)
+    }
+
+    /// Under constant load, some messages are always on their way. One is overdue once it has had
+    /// time for two deliveries.
+    pub fn judgement(&self, examined: Judgement, view: &View) -> Judgement {
+        let (plan, mut recent) = (&view.config().plan, 0);
+        for (key, _) in self.acknowledged() {
+            let (queue, worker) = parts(key);
+            if key.0 + 2 * plan.parts[queue].tuning.get(Setting::RedeliverAfter) < view.now_us() {
+                let (worker, time) = (plan.part_name(worker), duration_text(key.0));
+                return Judgement::TooEarly(format!(
+                    "{worker} has yet to process a message that was published at {time}"
+                ));
+            }
+            recent += 1;
+        }
+        match examined {
+            Judgement::Holds(what) if recent > 0 => {
+                Judgement::Holds(format!("{what}, and {recent} too recent to judge"))
+            }
+            other => other,
+        }
+    }
+
+    pub fn heap_size(&self, later: Option<&Processing>) -> usize {
+        self.messages.heap_size(later.map(|it| &it.messages))
+    }
+}

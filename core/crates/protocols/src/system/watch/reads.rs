@@ -1,0 +1,112 @@
+//! Compares what users read with the writes that users had been told of before the read began.
+
+use super::Case;
+use crate::common::parts::paged_map::{Key, PagedMap};
+use crate::kit::{Chunked, NodeId, duration_text};
+use crate::system::declare::Invariant;
+use crate::system::message::{Request, Stamp, Value};
+use alloc::format;
+
+/// A write whose user has been told that it succeeded.
+#[derive(Clone, Copy)]
+struct Saved {
+    time_us: u64,
+    stamp: Stamp,
+    /// The highest stamp of this write and all that were acknowledged before it.
+    highest: Stamp,
+    user: (NodeId, u32),
+}
+
+#[derive(Clone, Default)]
+pub struct Reads {
+    /// By key and store, in the order of their acknowledgements.
+    saved: PagedMap<Chunked<Saved, 8>, 4>,
+    /// When each user first saved each key. It is kept only while users must read their own writes.
+    first_saved_us: PagedMap<u64, 16>,
+}
+
+fn own_key((users, user): (NodeId, u32), store: u16, key: u32) -> Key {
+    (u64::from(users.0) << 48 | u64::from(user) << 16 | u64::from(store), key)
+}
+
+impl Reads {
+    /// Judges a successful request's values and notes its writes. Returns the stalest value, if any
+    /// is stale.
+    pub(super) fn record(
+        &mut self,
+        request: &Request,
+        user: u32,
+        values: &[Value],
+        case: &mut Case,
+    ) -> Option<Value> {
+        let (user, stamp) = ((case.node, user), request.stamp);
+        let stale = values.iter().filter_map(|it| Some((self.judge(stamp, user, it, case)?, *it)));
+        let stalest = stale.min_by_key(|(since_us, _)| *since_us).map(|(_, value)| value);
+
+        let program = &case.plan.part_of(case.node).programs[&request.request_type];
+        for (&store, &keys) in &program.footprint.writes {
+            for key in request.key..request.key + keys {
+                let saved = self.saved.or_insert((key.into(), store as u32), Chunked::default());
+                let highest = saved.last().map_or(stamp, |it| it.highest.max(stamp));
+                saved.push(Saved { time_us: case.now_us, stamp, highest, user });
+                if case.is_open(Invariant::OwnWrites) {
+                    self.first_saved_us.or_insert(own_key(user, store as u16, key), case.now_us);
+                }
+            }
+        }
+        stalest
+    }
+
+    /// Since when a value has been stale, if it was when its read began.
+    fn judge(
+        &self,
+        read: Stamp,
+        user: (NodeId, u32),
+        value: &Value,
+        case: &mut Case,
+    ) -> Option<u64> {
+        let (Value { key, stamp, store, source }, began_us) = (*value, read.began_us());
+        let saved = self.saved.get((key.into(), store.into()))?;
+        let is_overdue = |it: &Saved| it.time_us + case.config.max_staleness_us < began_us;
+        let first_missed = saved.partition_point(|it| it.highest <= stamp);
+        let missed = || saved.iter_from(first_missed).take_while(|it| it.time_us < began_us);
+        let source_name = case.plan.node_name(source);
+
+        if case.is_open(Invariant::Staleness) && saved.get(0).is_some_and(is_overdue) {
+            case.examined.note(Invariant::Staleness.index());
+            if let Some(write) = missed().next().filter(|it| is_overdue(it)) {
+                let [saved, later, bound] =
+                    [write.time_us, began_us - write.time_us, case.config.max_staleness_us]
+                        .map(duration_text);
+                let statement = format!(
+                    "Key {key} was saved at {saved}, and {later} later a user read an older value \
+                     from {source_name}, although the bound is {bound}"
+                );
+                case.violate(Invariant::Staleness, source, read, statement);
+            }
+        }
+        if case.is_open(Invariant::OwnWrites)
+            && self.first_saved_us.get(own_key(user, store, key)).is_some_and(|it| *it < began_us)
+        {
+            case.examined.note(Invariant::OwnWrites.index());
+            if let Some(write) = missed().find(|it| it.user == user && it.stamp > stamp) {
+                let [saved, began] = [write.time_us, began_us].map(duration_text);
+                let statement = format!(
+                    "A user saved key {key} at {saved}, and at {began} read an older value from {source_name}"
+                );
+                case.violate(Invariant::OwnWrites, source, read, statement);
+            }
+        }
+        missed().next().map(|write| write.time_us)
+    }
+
+    pub fn heap_size(&self, later: Option<&Reads>) -> usize {
+        let lists = self
+            .saved
+            .iter()
+            .map(|(key, list)| list.weight(later.and_then(|it| it.saved.get(key)), |_| 0));
+        lists.sum::<usize>()
+            + self.saved.heap_size(later.map(|it| &it.saved))
+            + self.first_saved_us.heap_size(later.map(|it| &it.first_saved_us))
+    }
+}

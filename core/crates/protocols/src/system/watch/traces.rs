@@ -1,0 +1,271 @@
+//! The spans of the latest requests, and of those that violated a check, as waterfalls.
+
+use super::Case;
+use crate::kit::*;
+use crate::system::View;
+use crate::system::declare::Invariant;
+use crate::system::message::{Outcome, Request, Stamp, Value};
+use crate::system::plan::Plan;
+use crate::system::report::{AttemptId, Report};
+use alloc::collections::{BTreeMap, VecDeque};
+use alloc::format;
+use happens_before_sim::design::Verb;
+
+const SPANS_MAX: usize = 200;
+
+/// Why the trace of a request that has ended is still kept.
+#[derive(Clone, Copy)]
+enum Shelf {
+    Violating,
+    Troubled,
+    Latest,
+    /// A check may yet find that a write was lost, or that its effect was repeated.
+    Writing,
+}
+
+/// How many traces each shelf holds.
+const SHELF_SIZES: [usize; 4] = [Invariant::ALL.len(), 10, 30, 2_000];
+
+/// One attempt, as its caller saw it.
+#[derive(Clone, Copy)]
+struct Span {
+    id: AttemptId,
+    parent: Option<u8>,
+    link: u16,
+    to: Option<NodeId>,
+    verb: Verb,
+    key: u32,
+    is_retry: bool,
+    sent_us: u64,
+    /// From when to when it waited in the callee's queue.
+    queued_us: (u64, u64),
+    end: Option<(u64, Outcome)>,
+}
+
+#[derive(Clone)]
+struct Trace {
+    /// Its position among all requests of the run.
+    number: u64,
+    users: NodeId,
+    request: Request,
+    end: Option<(u64, Outcome)>,
+    stale: Option<Value>,
+    spans: Vec<Span>,
+}
+
+#[derive(Clone, Default)]
+pub struct Traces {
+    /// The open requests and those on shelves, each with the number of its shelves.
+    kept: BTreeMap<Stamp, (Rc<Trace>, u8)>,
+    shelves: [VecDeque<Stamp>; 4],
+    requests: u64,
+}
+
+impl Traces {
+    fn trace(&mut self, stamp: Stamp) -> Option<&mut Trace> {
+        Some(Rc::make_mut(&mut self.kept.get_mut(&stamp)?.0))
+    }
+
+    fn span(&mut self, stamp: Stamp, id: AttemptId) -> Option<&mut Span> {
+        self.trace(stamp)?.spans.iter_mut().rfind(|span| span.id == id)
+    }
+
+    /// Returns `None` if the report's trace or span is not kept.
+    pub(super) fn record(&mut self, report: &Report, case: &Case) -> Option<()> {
+        let Case { node, now_us, plan, .. } = *case;
+        match *report {
+            Report::Began(request) => {
+                self.requests += 1;
+                let trace = Trace {
+                    number: self.requests,
+                    users: node,
+                    request,
+                    end: None,
+                    stale: None,
+                    spans: Vec::new(),
+                };
+                self.kept.entry(request.stamp).or_insert((Rc::new(trace), 0));
+            }
+            Report::Sent { attempt, parent } => {
+                let Request { stamp, verb, key, is_retry, .. } = attempt.request;
+                let spans = &mut self.trace(stamp).filter(|it| it.spans.len() < SPANS_MAX)?.spans;
+                // A delivery belongs under the call that published its message.
+                let is_parent = |it: &Span| {
+                    parent.map_or(it.to == Some(node) && it.key == key, |id| it.id == id)
+                };
+                spans.push(Span {
+                    id: (node, attempt.number),
+                    parent: spans.iter().rposition(is_parent).map(|it| it as u8),
+                    link: attempt.link as u16,
+                    to: attempt.to,
+                    verb,
+                    key,
+                    is_retry,
+                    sent_us: now_us,
+                    queued_us: (0, 0),
+                    end: None,
+                });
+            }
+            Report::Waited(ticket) => {
+                self.span(ticket.request.stamp, ticket.attempt)?.queued_us =
+                    (ticket.arrived_us, now_us)
+            }
+            Report::Returned { attempt, outcome, .. } => {
+                // A queue gives the same number to its deliveries to different workers.
+                let is_it = |it: &&mut Span| it.id == (node, attempt.number) && it.to == attempt.to;
+                self.trace(attempt.request.stamp)?.spans.iter_mut().rfind(is_it)?.end =
+                    Some((now_us, outcome));
+            }
+            Report::Ended { request, outcome, .. } => {
+                self.trace(request.stamp)?.end = Some((now_us, outcome));
+                self.shelve(request.stamp, Shelf::Latest);
+                if !outcome.is_success() {
+                    self.shelve(request.stamp, Shelf::Troubled);
+                }
+                let of_writes =
+                    [Invariant::Durability, Invariant::EffectsOnce, Invariant::Processing];
+                if of_writes.into_iter().any(|check| case.is_open(check))
+                    && plan.part_of(node).programs[&request.request_type].footprint.is_write
+                {
+                    self.shelve(request.stamp, Shelf::Writing);
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn shelve(&mut self, stamp: Stamp, shelf: Shelf) {
+        let Some((_, shelves)) = self.kept.get_mut(&stamp) else { return };
+        *shelves += 1;
+        let stamps = &mut self.shelves[shelf as usize];
+        stamps.push_back(stamp);
+        if stamps.len() > SHELF_SIZES[shelf as usize]
+            && let Some(oldest) = stamps.pop_front()
+            && let Some((_, shelves)) = self.kept.get_mut(&oldest)
+        {
+            *shelves -= 1;
+            if *shelves == 0 {
+                self.kept.remove(&oldest);
+            }
+        }
+    }
+
+    pub fn mark_stale(&mut self, stamp: Stamp, value: Value) {
+        if let Some(trace) = self.trace(stamp) {
+            trace.stale = Some(value);
+            self.shelve(stamp, Shelf::Troubled);
+        }
+    }
+
+    /// Keeps a request that violated a check for the rest of the run.
+    pub fn pin(&mut self, stamp: Stamp) {
+        self.shelve(stamp, Shelf::Violating);
+    }
+
+    pub fn name(&self, stamp: Stamp, plan: &Plan) -> Option<String> {
+        Some(self.kept.get(&stamp)?.0.name(plan))
+    }
+
+    pub fn heap_size(&self, later: Option<&Traces>) -> usize {
+        let size = |(stamp, (trace, _)): (_, &(Rc<Trace>, u8))| {
+            let is_shared =
+                later.and_then(|it| it.kept.get(stamp)).is_some_and(|it| Rc::ptr_eq(&it.0, trace));
+            if is_shared { 0 } else { size_of::<Trace>() + size_of_val(&*trace.spans) }
+        };
+        self.kept.iter().map(size).sum::<usize>() + 6 * self.kept.len() * size_of::<Stamp>()
+    }
+}
+
+/// The requests that violated a check, and then the latest that ended, failed or were stale.
+pub fn waterfalls(view: &View) -> Vec<RequestTrace> {
+    let (watch, plan) = (view.checker(), &view.config().plan);
+    let [violating, troubled, latest, _] = &watch.traces.shelves;
+    let mut stamps: Vec<Stamp> = violating.iter().copied().collect();
+    if view.violations().iter().any(|it| it.check == Invariant::Processing.index())
+        && watch.findings.iter().all(|it| it.check != Invariant::Processing)
+    {
+        stamps.extend(watch.processing.abandoned(view).map(|finding| finding.stamp));
+    }
+    let wrong = stamps.len();
+    stamps.extend(latest.iter().rev().chain(troubled.iter().rev()));
+    let distinct = stamps.iter().enumerate().filter(|(index, it)| !stamps[..*index].contains(it));
+    distinct
+        .filter_map(|(index, it)| {
+            Some(watch.traces.kept.get(it)?.0.draw(index < wrong, plan, view.now_us()))
+        })
+        .collect()
+}
+
+fn chip(end: Option<(u64, Outcome)>, is_stale: bool) -> Chip {
+    match end {
+        None => Chip::pending("unfinished"),
+        Some((_, Outcome::Ok)) if is_stale => Chip::new(Fill::Outlined, "stale"),
+        Some((_, outcome)) if outcome.is_success() => Chip::new(Fill::Outlined, outcome.word()),
+        Some((_, outcome)) => Chip::new(Fill::Faulty, outcome.word()),
+    }
+}
+
+impl Trace {
+    fn name(&self, plan: &Plan) -> String {
+        format!("{} {}", plan.design.types[usize::from(self.request.request_type)], self.number)
+    }
+
+    fn draw(&self, is_wrong: bool, plan: &Plan, now_us: u64) -> RequestTrace {
+        let (name, began_us) = (self.name(plan), self.request.stamp.began_us());
+        let offset = |time_us: u64| time_us.saturating_sub(began_us) as i64;
+        let until = |end: Option<(u64, Outcome)>| offset(end.map_or(now_us, |it| it.0));
+        let mut subtitle = format!("key {}", self.request.key);
+        if self.spans.len() == SPANS_MAX {
+            subtitle += &format!(", the first {SPANS_MAX} calls");
+        }
+        let outcome = chip(self.end, self.stale.is_some()).wrong_if(is_wrong);
+        let mut rows = Waterfall::new(&name, subtitle).span(
+            plan.node_name(self.users),
+            0,
+            0,
+            until(self.end),
+            outcome.clone(),
+        );
+
+        let children = |parent: Option<u8>, depth: u8| {
+            let positions = (0..self.spans.len() as u8).rev();
+            positions
+                .filter(move |&it| self.spans[usize::from(it)].parent == parent)
+                .map(move |it| (it, depth))
+        };
+        let mut open: Vec<(u8, u8)> = children(None, 1).collect();
+        while let Some((position, depth)) = open.pop() {
+            let span = &self.spans[usize::from(position)];
+            let part = plan.part_name(plan.links[usize::from(span.link)].to);
+            let callee = span.to.map_or(part, |node| plan.node_name(node));
+            let label = format!(
+                "{} {callee}{}",
+                span.verb.word(),
+                if span.is_retry { " again" } else { "" }
+            );
+            let is_stale = matches!(span.verb, Verb::Get | Verb::Call)
+                && self.stale.is_some_and(|it| (Some(it.source), it.key) == (span.to, span.key));
+            let chip = chip(span.end, is_stale).colour(1 + u64::from(span.is_retry));
+            rows = rows.span(
+                label,
+                depth,
+                offset(span.sent_us),
+                until(span.end),
+                chip.wrong_if(is_wrong && is_stale),
+            );
+            if let (from_us, to_us @ 1..) = span.queued_us {
+                rows = rows.span(
+                    "wait for a worker",
+                    depth + 1,
+                    offset(from_us),
+                    offset(to_us),
+                    Chip::pending(""),
+                );
+            }
+            open.extend(children(Some(position), depth + 1));
+        }
+        RequestTrace::new(name, outcome, began_us, until(self.end) as u64)
+            .waterfalls(rows.clone(), rows)
+    }
+}
