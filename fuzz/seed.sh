@@ -10,6 +10,7 @@ mkdir -p "$corpus"/{scenario,edn,text_log,recording}
 
 cp "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
 cp "$root"/core/crates/protocols/src/*/scenarios/*.hb "$corpus/scenario"
+cat "$root"/core/crates/sim/src/scenario/design/tests/{shop,other_lines}.txt > "$corpus/scenario/every-line-of-a-design.hb"
 cp "$faults"/files/*.edn "$corpus/edn"
 cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
 cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"

@@ -90,6 +90,13 @@ export function languageReference() {
     selectors: table("selectors"),
     events: table("events"),
     properties: table("properties"),
+    design: {
+      lines: rowsOf(/^## Designs\n[^|]*(\|.*(?:\n\|.*)+)/m.exec(manual)?.[1] ?? ""),
+      steps: table("steps"),
+      partSettings: table("part-settings"),
+      callSettings: table("call-settings"),
+      metrics: table("metrics"),
+    },
     library: [
       ...read(join(ROOT, LIBRARY)).matchAll(/^\| (?:Call|Method) \|.*(?:\n\|.*)+/gm),
     ].flatMap(([body]) => rowsOf(body)),

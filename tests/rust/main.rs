@@ -9,6 +9,7 @@ mod ids;
 mod allocations;
 mod bugs;
 mod causality;
+mod designs;
 mod exports;
 mod faults;
 mod language;

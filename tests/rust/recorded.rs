@@ -36,7 +36,7 @@ pub fn read(file: &str) -> Result<Recorded, ReadError> {
     Recorded::read(file.lines().map(parse))
 }
 
-fn written(text: &str) -> (Run, String) {
+pub fn written(text: &str) -> (Run, String) {
     let mut run = Run::new(text).expect("a text");
     let until_us = run.end_us().unwrap_or(PLAY_US);
     let mut file = String::new();

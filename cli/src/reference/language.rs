@@ -93,7 +93,7 @@ pub fn named(name: &str) -> Option<String> {
             ["Fault", "What it models"],
             FAULTS.iter().map(|it| [code(it.word), plain(it.models)]),
         ),
-        _ => return None,
+        _ => return super::design::named(name),
     })
 }
 
@@ -134,7 +134,7 @@ mod tests {
         let fresh = replaced(document, named).expect("marks that fit");
         let command = "cargo run -p happens-before-cli -- reference --update docs/scenario.md";
         assert!(fresh == document, "the tables of docs/scenario.md are old: {command}");
-        for (name, _) in TABLES {
+        for (name, _) in TABLES.iter().chain(&super::super::design::TABLES) {
             assert!(document.contains(&format!("<!-- table: {name} -->")), "{name}");
         }
     }

@@ -3,6 +3,7 @@
 //! each protocol. Knows no word by itself.
 
 mod about;
+mod design;
 mod language;
 mod protocol;
 mod table;

@@ -40,6 +40,7 @@ pub fn page(declaration: &Declaration, fenced: bool) -> String {
         head(declaration),
         first(&runs, fenced),
         about::of(declaration.name).map(|about| about.sections).unwrap_or_default(),
+        if declaration.runs_designs() { super::design::sections() } else { String::new() },
         parameters(declaration),
         requests(declaration),
         rules(declaration, &runs, fenced),

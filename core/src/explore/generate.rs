@@ -7,6 +7,7 @@
 //! the order of the draws within a stream changes the scenario of every seed.
 
 mod cluster;
+mod design;
 mod faults;
 mod hanging_disk;
 mod messages;

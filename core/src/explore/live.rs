@@ -8,6 +8,7 @@ mod hanging_disk;
 pub(super) use hanging_disk::STILL_HANGS;
 
 use crate::declare::{Parameter, Unit};
+use crate::design::Setting;
 use crate::protocols::{DECLARATIONS, profile};
 use crate::scenario::ast::*;
 use crate::scenario::{Draft, parse};
@@ -19,6 +20,8 @@ use alloc::vec::Vec;
 const ELECTION_TIMEOUTS_ALLOWED: u64 = 20;
 /// The deadline also allows a client to try every server this many times.
 const CLIENT_ROUNDS_ALLOWED: u64 = 4;
+/// The deadline for a design, whose breakers, health checks and backlogs take seconds to recover.
+const DESIGN_RECOVERY_US: u64 = 15_000_000;
 
 /// Turns a scenario into a liveness test: its faults stop by two thirds of its length, then a core
 /// is healed and must make progress.
@@ -66,11 +69,16 @@ pub(super) fn demand_progress_under(
     timing: impl Fn(u64, u64) -> Timing,
 ) -> Scenario {
     let Deadlines { bound_us, within_us, .. } = relax_timeouts(&mut scenario);
+    let within_us = if scenario.is_design() { DESIGN_RECOVERY_US } else { within_us };
+    let promises = scenario.promise_lines();
     let end_us = scenario.end_us().unwrap_or(10_000_000);
     let core_us = (end_us / 1_500).max(10) * 1_000;
     let faults_end_us = core_us * 8 / 10;
     for statement in &mut scenario.statements {
         match &mut statement.kind {
+            // A design's nodes follow from these lines, and its faults may name those nodes.
+            Kind::At { action, .. }
+                if matches!(action.design_setting(), Some((_, Setting::Instances, _))) => {}
             Kind::At { time_us, action }
                 if *time_us > faults_end_us && !matches!(action, Action::Request(..)) =>
             {
@@ -97,9 +105,13 @@ pub(super) fn demand_progress_under(
             _ => {}
         }
     }
+    scenario.statements.extend(promises);
     let latency_us = scenario.latency().high;
     end_own_faults(&mut scenario, latency_us, core_us);
-    let clients: Vec<Name> = scenario.clients().map(|client| client.name).collect();
+    let clients: Vec<Name> = match scenario.roster() {
+        Some(roster) => roster.names().split_off(roster.servers().into()),
+        None => scenario.clients().map(|client| client.name).collect(),
+    };
     let at = |action| Kind::At { time_us: core_us, action };
     let core = EventName { name: "core".to_string(), of: None };
     let mut added = vec![

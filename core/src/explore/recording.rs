@@ -54,6 +54,8 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
         };
         let action = if trace[first..].iter().any(skipped) {
             None
+        } else if world.kernel.roster().is_some() {
+            Some(action)
         } else {
             Some(narrow_to_affected(action, &trace, first as EventId, world.names()))
         };
@@ -90,6 +92,10 @@ fn reordered_since(first: usize, trace: &[TraceEvent], world: &World) -> Vec<(Ev
 fn resolve(world: &World, action: &Action, rank: u32) -> Action {
     let line = (LineClass::At, rank);
     let names = |selector: &Selector| -> Vec<Name> {
+        // The name of a part or region is as explicit as a list of its nodes.
+        if let (Selector::Names(names), Some(_)) = (selector, world.kernel.roster()) {
+            return names.clone();
+        }
         world.select(selector, line).iter().map(|id| world.names()[id.index()]).collect()
     };
     let mut action = action.clone();

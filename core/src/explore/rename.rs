@@ -6,8 +6,11 @@ use crate::scenario::split_parameter;
 use alloc::vec::Vec;
 
 /// The selector of an action that applies to each selected node. A partition has none, because its
-/// selectors are groups.
+/// selectors are groups, and neither has a setting for all nodes.
 pub fn selector_mut(action: &mut Action) -> Option<&mut Selector> {
+    if action.design_setting().is_some() || matches!(action.setting(), Some((None, ..))) {
+        return None;
+    }
     match action {
         Action::Crash(selector)
         | Action::Kill(selector)

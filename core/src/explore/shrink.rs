@@ -110,11 +110,14 @@ impl Proposal {
     /// Runs the candidate. Returns where it reproduces the failure, if it does, and the number of
     /// steps taken.
     pub fn play(&self) -> (Option<Hit>, u64) {
+        let is_valid = || parse(&self.scenario.to_string(), &[self.protocol.declaration]).is_ok();
+        // A design that has lost a line may be unfit to run at all.
+        if self.protocol.declaration.runs_designs() && !is_valid() {
+            return (None, 0);
+        }
         let (hit, steps) = reproduce(&self.scenario, self.protocol, &self.failure, self.limit);
         // Accept only a scenario that still parses when it is printed.
-        let parses =
-            |_: &Hit| parse(&self.scenario.to_string(), &[self.protocol.declaration]).is_ok();
-        (hit.filter(parses), steps)
+        (hit.filter(|_| is_valid()), steps)
     }
 }
 
@@ -278,18 +281,23 @@ impl Shrink {
         // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();
         violated.order_by_key(|&check| check != self.failure.check);
+        let words = |check: u8| check_words(checks[usize::from(check)].plain);
+        // These lines replace a design's promises of the same checks.
+        scenario
+            .statements
+            .retain(|it| violated.iter().all(|&check| it.kind.check_name() != Some(words(check))));
         let end = scenario.statements.iter().position(|s| matches!(s.kind, Kind::End(_)));
         let at = end.unwrap_or(scenario.statements.len());
         for check in violated.into_iter().rev() {
-            let words = check_words(checks[usize::from(check)].plain);
-            let kind = Kind::Expect(Expectation::Violated(words, None));
+            let kind = Kind::Expect(Expectation::Violated(words(check), None));
             scenario.statements.insert(at, Statement { kind, comment: None });
         }
         scenario.to_string()
     }
 }
 
-/// Keeps only what affects the run, dropping captions, comments and expectations.
+/// Keeps only what affects the run, dropping captions, comments and expectations. A design keeps
+/// its promises.
 fn without_annotations(scenario: &Scenario) -> Scenario {
     let affects_run = |statement: &&Statement| match &statement.kind {
         Kind::Blank | Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) => false,
@@ -300,7 +308,7 @@ fn without_annotations(scenario: &Scenario) -> Scenario {
     };
     let kept = scenario.statements.iter().filter(affects_run);
     let bare = kept.map(|statement| Statement { kind: statement.kind.clone(), comment: None });
-    Scenario { statements: bare.collect() }
+    Scenario { statements: bare.chain(scenario.promise_lines()).collect() }
 }
 
 /// Whether the scenario violates any check when it runs with this seed.

@@ -204,6 +204,8 @@ pub fn system_text(
     system: SystemModel,
 ) -> Result<String, Vec<Diagnostic>> {
     let mut scenario = base_scenario(protocol, settings, seed)?;
+    let declared = DECLARATIONS.iter().find(|it| it.name == protocol);
+    let clients = declared.map_or(Vec::new(), |it| scenario.client_names(it));
     let is_crash_stop = system.failures == "crash-stop";
     // A synchronous system also meets the protocol's assumptions about wall clocks.
     let needs_steady_clocks = system.timing == "synchronous" && relies_on_wall_clocks(protocol);
@@ -217,7 +219,7 @@ pub fn system_text(
             }
             // A client must survive to make requests.
             Kind::At { action: Action::Crash(selector) | Action::Kill(selector), .. }
-                if is_crash_stop && names_a_client(selector) =>
+                if is_crash_stop && names_a_client(selector, &clients) =>
             {
                 statement.kind = Kind::Blank;
             }
@@ -243,18 +245,24 @@ fn relies_on_wall_clocks(protocol: &str) -> bool {
     untolerated.iter().any(|fault| fault.fault == "step" && fault.given.is_empty())
 }
 
-fn names_a_client(selector: &Selector) -> bool {
-    matches!(selector, Selector::Names(names) if names.iter().any(|name| name.prefix == 'c'))
+fn names_a_client(selector: &Selector, clients: &[Name]) -> bool {
+    matches!(selector, Selector::Names(names) if names.iter().any(|name| clients.contains(name)))
 }
 
 /// Parses `settings` for this protocol and returns its `set` lines.
 fn parse_settings(protocol: &str, settings: &str) -> Result<Vec<Statement>, Vec<Diagnostic>> {
     let declared = DECLARATIONS.iter().find(|it| it.name == protocol);
     let nodes = declared.map_or(1, |it| it.nodes.0);
+    let cluster = match declared.is_some_and(|it| it.runs_designs()) {
+        true => "part users users\npart app service\nrequest users read -> app".to_string(),
+        false => alloc::format!("nodes {nodes}"),
+    };
     // The settings come first, so that errors have the right line numbers.
-    let text = alloc::format!("{settings}\nprotocol {protocol}\nnodes {nodes}\n");
+    let text = alloc::format!("{settings}\nprotocol {protocol}\n{cluster}\n");
     let mut statements = parse(&text, DECLARATIONS)?.statements;
-    statements.retain(|statement| matches!(statement.kind, Kind::Set { .. }));
+    statements.retain(|statement| {
+        matches!(statement.kind, Kind::Set { .. }) && statement.kind.design_line().is_none()
+    });
     Ok(statements)
 }
 

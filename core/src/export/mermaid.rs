@@ -6,7 +6,7 @@ use crate::declare::{Declaration, Symbol};
 use crate::run::{Run, seconds, words_of};
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The limit on messages and notes. Above it, heartbeats are left out first, and then the latest
@@ -18,8 +18,10 @@ pub const LINES_MAX: usize = 250;
 /// that take an active role.
 pub fn mermaid(run: &Run) -> String {
     let mut out = String::from("sequenceDiagram\n");
-    for name in run.names() {
-        out += &format!("    participant {name}\n");
+    for (index, name) in run.names().iter().enumerate() {
+        let id = participant(run, index).unwrap_or_default();
+        let label = if id == *name { String::new() } else { format!(" as {name}") };
+        out += &format!("    participant {id}{label}\n");
     }
     let mut lines: Vec<Line> = Vec::new();
     let (events, cut_us) = run.opening_events();
@@ -61,7 +63,7 @@ struct Line {
 
 fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
     let declaration = run.declaration();
-    let name = |node: crate::process::NodeId| run.names().get(node.index());
+    let name = |node: crate::process::NodeId| participant(run, node.index());
     let mut is_heartbeat = false;
     let text = match event.what {
         TraceEventKind::Receive | TraceEventKind::Lost => {
@@ -89,7 +91,7 @@ fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
         kind if is_fault(kind) => {
             let participants = match (name(event.node), name(event.peer)) {
                 (Some(node), Some(peer)) if node != peer => format!("{node},{peer}"),
-                (Some(node), _) => node.clone(),
+                (Some(node), _) => node,
                 (None, _) => all_participants(run),
             };
             let label = format!("{} {}", seconds(event.time_us), words_of(run, id));
@@ -100,13 +102,18 @@ fn line_of(run: &Run, id: u32, event: &TraceEvent) -> Option<Line> {
     Some(Line { time_us: event.time_us, is_heartbeat, text })
 }
 
+/// How the diagram refers to a node. A design's names are only labels, because Mermaid would read
+/// one such as `end` or `app-x` as syntax.
+fn participant(run: &Run, index: usize) -> Option<String> {
+    let name = run.names().get(index)?;
+    Some(if run.declaration().runs_designs() { format!("p{}", index + 1) } else { name.clone() })
+}
+
 /// The first and the last participant, which make a note span them all.
 fn all_participants(run: &Run) -> String {
-    match run.names() {
-        [] => String::new(),
-        [only] => only.to_string(),
-        [first, .., last] => format!("{first},{last}"),
-    }
+    let [first, last] = [0, run.names().len().saturating_sub(1)]
+        .map(|index| participant(run, index).unwrap_or_default());
+    if first == last { first } else { format!("{first},{last}") }
 }
 
 fn epoch_suffix(declaration: &Declaration, number: u32) -> String {

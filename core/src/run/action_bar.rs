@@ -27,7 +27,7 @@ pub struct ActionView {
     pub resolved: String,
 }
 
-fn action(label: impl Into<String>, writes: impl Into<String>, key: &str) -> ActionView {
+pub(super) fn action(label: impl Into<String>, writes: impl Into<String>, key: &str) -> ActionView {
     ActionView {
         label: label.into(),
         action: writes.into(),
@@ -53,13 +53,6 @@ impl Run {
         {
             return self.actions_at_violation();
         }
-        let kernel = &self.world.kernel;
-        let name = |id: NodeId| self.names[id.index()].clone();
-        let servers = || (0..kernel.servers).map(NodeId);
-        let down = servers().find(|&id| kernel.node(id).effective_status() == Status::Down);
-        let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
-        // The scenario's timing and failure models rule out some actions.
-        let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
         let mut bar = self.scenario_buttons();
         if self.picture_notes().buttons.is_empty() {
             bar.extend(self.fix_action());
@@ -67,6 +60,30 @@ impl Run {
         if self.is_cut() {
             bar.push(action("Heal the network", "heal", "H"));
         }
+        bar.extend(match self.world.kernel.roster() {
+            Some(roster) => self.design_actions(roster),
+            None => self.cluster_actions(),
+        });
+        // A scenario's button replaces the usual one that does the same, and takes over its key.
+        let mut distinct: Vec<ActionView> = Vec::new();
+        for offered in bar {
+            match distinct.iter_mut().find(|it| it.action == offered.action) {
+                Some(first) => first.key = offered.key,
+                None => distinct.push(offered),
+            }
+        }
+        distinct
+    }
+
+    fn cluster_actions(&self) -> Vec<ActionView> {
+        let kernel = &self.world.kernel;
+        let name = |id: NodeId| self.names[id.index()].clone();
+        let servers = || (0..kernel.servers).map(NodeId);
+        let down = servers().find(|&id| kernel.node(id).effective_status() == Status::Down);
+        let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
+        // The scenario's timing and failure models rule out some actions.
+        let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
+        let mut bar = Vec::new();
         if let Some(id) = down.filter(|_| is_permitted(Action::Restart(Selector::All))) {
             bar.push(action(format!("Restart {}", name(id)), format!("restart {}", name(id)), "R"));
         }
@@ -84,15 +101,7 @@ impl Run {
         });
         // A guest program understands only the requests of its workload.
         bar.extend(self.write_action().filter(|_| !self.declaration().has_guests()));
-        // A scenario's button replaces the usual one that does the same, and takes over its key.
-        let mut distinct: Vec<ActionView> = Vec::new();
-        for offered in bar {
-            match distinct.iter_mut().find(|it| it.action == offered.action) {
-                Some(first) => first.key = offered.key,
-                None => distinct.push(offered),
-            }
-        }
-        distinct
+        bar
     }
 
     fn actions_at_violation(&self) -> Vec<ActionView> {

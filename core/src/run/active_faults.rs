@@ -6,6 +6,7 @@ use crate::scenario::ast::{Action, DiskFault, LinkSetting};
 use crate::scenario::{Shift, Span};
 use crate::view::{LinkOverride, NodeFault, Status};
 use crate::world::{Links, Node, WALL_START_US};
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -68,16 +69,25 @@ pub(super) fn link_overrides(
 ) -> Vec<LinkOverride> {
     let shared = links.laws.each();
     let mut views = Vec::new();
+    // One line of a design can give thousands of links the same settings.
+    let (mut described, mut words) = (&[][..], String::new());
     for ((from, to), settings) in links.overrides() {
-        let words: Vec<String> =
-            settings.iter().filter(|setting| !shared.contains(setting)).map(short_text).collect();
+        if settings != described {
+            let own = settings.iter().filter(|setting| !shared.contains(setting));
+            (described, words) = (settings, own.map(short_text).collect::<Vec<_>>().join(", "));
+        }
         if !words.is_empty() {
-            views.push(LinkOverride { from, to, words: words.join(", ") });
+            views.push(LinkOverride { from, to, words: words.clone() });
         }
     }
+    if links.kind_cuts.is_empty() {
+        return views;
+    }
+    let mut indexes: BTreeMap<_, _> = views.iter().map(|it| (it.from, it.to)).zip(0..).collect();
     for &(from, to, kind) in &links.kind_cuts {
         let words = format!("no {}", declaration.messages[usize::from(kind)].name);
-        match views.iter_mut().find(|view| (view.from, view.to) == (from, to)) {
+        let index = *indexes.entry((from, to)).or_insert(views.len());
+        match views.get_mut(index) {
             Some(view) => view.words += &format!(", {words}"),
             None => views.push(LinkOverride { from, to, words }),
         }

@@ -83,7 +83,7 @@ impl Run {
     pub(super) fn scenario_buttons(&self) -> Vec<ActionView> {
         let offered = |(number, button): (usize, &ScenarioButton)| {
             let action = match &button.press {
-                Press::Act(action) if self.applies(action) => action.to_string(),
+                Press::Act(action) if self.applies(action) => self.world.kernel.spell(action),
                 Press::Edit(_) => format!("!edit {number}"),
                 _ => return None,
             };

@@ -63,7 +63,7 @@ impl Run {
             if event.what == TraceEventKind::Send {
                 cache.first_sent.entry(event.sub).or_insert(id);
             }
-            cache.outages.follow(id as usize, &event, &self.names);
+            cache.outages.follow(id as usize, &event, &self.names, self.world.kernel.roster());
         }
         if diagram.plots_load() {
             for panel in &mut diagram.panels {

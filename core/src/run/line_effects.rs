@@ -308,12 +308,11 @@ impl LineEffects {
                 class if class == LineClass::When as u8 => &script.when.get(rank)?.action,
                 _ => return None,
             };
-            let action = action.to_string();
+            let action = world.kernel.spell(action);
             let note = match execution.skip {
                 Some((why, node)) => alloc::format!("no effect: {}", skip_reason(why, node, names)),
                 None => {
-                    let named =
-                        |name: &str| action.split([' ', '-', '>', ',']).any(|it| it == name);
+                    let named = |name: &str| action.split(' ').any(|it| it == name);
                     let affected = execution.nodes.iter().map(|node| names[node.index()].as_str());
                     affected.filter(|name| !named(name)).collect::<Vec<&str>>().join(" ")
                 }
@@ -332,7 +331,7 @@ impl LineEffects {
                 Kind::At { action: Action::Say(..), .. } => {}
                 Kind::At { time_us, action } => flags.push(FlagView {
                     time: *time_us,
-                    label: action.to_string(),
+                    label: world.kernel.spell(action),
                     line,
                     played: *time_us <= now_us,
                 }),
@@ -342,7 +341,7 @@ impl LineEffects {
                         if execution.class == class as u8 && execution.rank == rank {
                             flags.push(FlagView {
                                 time: execution.time_us,
-                                label: then.to_string(),
+                                label: world.kernel.spell(then),
                                 line,
                                 played: execution.time_us <= now_us,
                             });
@@ -353,7 +352,7 @@ impl LineEffects {
                     let drawn = world.script().at.iter().filter(|at| at.line == line);
                     flags.extend(drawn.map(|at| FlagView {
                         time: at.time_us,
-                        label: at.action.to_string(),
+                        label: world.kernel.spell(&at.action),
                         line,
                         played: at.time_us <= now_us,
                     }));

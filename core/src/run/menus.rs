@@ -4,6 +4,7 @@
 
 use super::Run;
 use crate::declare::{CommandArgument, Family};
+use crate::design::{PartKind, Roster};
 use crate::faults;
 use crate::process::NodeId;
 use crate::scenario::ast::{Action, Link, Name};
@@ -49,6 +50,7 @@ const CUT: u16 = 1 << 11;
 const FORWARD_OPEN: u16 = 1 << 12;
 const BACKWARD_OPEN: u16 = 1 << 13;
 const HELD: u16 = 1 << 14;
+const DESIGN: u16 = 1 << 15;
 
 /// A menu entry: (required conditions, submenu, label, action).
 type Row = (u16, &'static str, &'static str, &'static str);
@@ -60,11 +62,13 @@ const NODE: &[Row] = &[
     (PAUSED, "", "Resume", "resume {n}"),
     (RUNNING, "", "Pause for 300 ms", "pause {n} for 300ms"),
     (HAS_PEERS, "", "Cut off", "partition {n} | {others}"),
+    (DESIGN, "", "Cut off", "isolate {n}"),
     (SERVER, "", "Wipe its disk", "wipe {n}"),
     (CUT, "", "Heal the network", "heal"),
     (SLOW, "", "Restore full speed", "slow {n} by 0s"),
     (DRIFTS, "", "Stop the clock drift", "drift {n} 0ppm"),
     (DISK_FAULTY, "", "Repair the disk", "disk {n} sound"),
+    (DESIGN | RUNNING, "Process", "Pause for 5 s", "pause {n} for 5s"),
     (UP, "Process", "Kill the process", "kill {n}"),
     (RUNNING, "Process", "Pause until resumed", "pause {n}"),
     (RUNNING, "Process", "Suspend the machine for 500 ms", "suspend {n} for 500ms"),
@@ -96,6 +100,7 @@ const LINK: &[Row] = &[
 /// scenario's latency, and `{long}` is ten times its maximum.
 const LINK_SETTINGS: &[Row] = &[
     (ALWAYS, "", "Ten times the latency", "latency{l} {long}"),
+    (DESIGN, "", "A latency of 200 ms", "latency{l} 200ms"),
     (ALWAYS, "", "Long-tailed latency", "latency{l} {range} heavy"),
     (ALWAYS, "", "Lose 20% of messages", "loss{l} 20%"),
     (ALWAYS, "", "Duplicate 20% of messages", "duplicate{l} 20%"),
@@ -147,7 +152,8 @@ impl Run {
     }
 
     fn choice(&self, menu: &mut Vec<Choice>, group: &str, label: String, action: String) {
-        let group = group.to_string();
+        let [group, label, action] =
+            [group.to_string(), label, action].map(|it| self.world.kernel.spell(it));
         if action.starts_with('!') {
             if self.is_useful(&action) {
                 menu.push(Choice { group, label, action, models: "", beyond: "" });
@@ -181,6 +187,29 @@ impl Run {
     fn node_named(&self, name: &str) -> Option<NodeId> {
         let index = self.names.iter().position(|known| known == name)?;
         Some(NodeId(index as u16))
+    }
+
+    /// What a name refers to: a node, or a design's part or region.
+    fn target_named(&self, name: &str) -> Option<Name> {
+        match self.world.kernel.roster() {
+            Some(_) => Some(Name::in_design(name)),
+            None => self.node_named(name).map(|id| self.world.names()[id.index()]),
+        }
+    }
+
+    /// The actions for a design's part, region or instance: those that apply to any of its nodes.
+    fn design_menu(&self, roster: &Roster, name: &str) -> Vec<Choice> {
+        let conditions_of = |id: NodeId| {
+            let kind = roster.design().parts[roster.instances()[id.index()].part].kind;
+            let has_disk = matches!(kind, PartKind::Database | PartKind::Queue);
+            self.conditions_of(id) & !(HAS_PEERS | if has_disk { 0 } else { SERVER })
+        };
+        let all = roster.nodes(Name::in_design(name)).into_iter().map(conditions_of);
+        let mut menu = Vec::new();
+        if let Some(conditions) = all.reduce(|any, conditions| any | conditions) {
+            self.offer(&mut menu, NODE, conditions | DESIGN, "", &[("{n}", name)]);
+        }
+        menu
     }
 
     /// The conditions that hold for a node.
@@ -218,7 +247,11 @@ impl Run {
     }
 
     /// The actions that apply to the named node at the cursor. Empty if there is no such node.
+    /// In a design, the name may also be that of a part or region.
     pub fn menu(&self, name: &str) -> Vec<Choice> {
+        if let Some(roster) = self.world.kernel.roster() {
+            return self.design_menu(roster, name);
+        }
         let mut menu = Vec::new();
         let Some(id) = self.node_named(name) else { return menu };
         let servers = &self.names[..usize::from(self.world.kernel.servers)];
@@ -256,10 +289,14 @@ impl Run {
         }
     }
 
-    /// The actions that apply to the link between two named nodes at the cursor.
+    /// The actions that apply to the link between two named nodes, parts or regions at the cursor.
     pub fn link_menu(&self, a: &str, b: &str) -> Vec<Choice> {
         let mut menu = Vec::new();
-        let (Some(first), Some(second)) = (self.node_named(a), self.node_named(b)) else {
+        let (Some(from), Some(to)) = (self.target_named(a), self.target_named(b)) else {
+            return menu;
+        };
+        // The first of several links stands for them all.
+        let Some(&(first, second)) = self.world.kernel.links_named(from, to).first() else {
             return menu;
         };
         let links = &self.world.kernel.links;
@@ -271,14 +308,8 @@ impl Run {
         conditions |= if backward { 0 } else { BACKWARD_OPEN };
         let rows = if forward && backward { &LINK[3..] } else { LINK };
         self.offer(&mut menu, rows, conditions, "", &[("{a}", a), ("{b}", b)]);
-        for (from, to) in [(first, second), (second, first)] {
-            let end = |id: NodeId| self.world.names()[id.index()];
-            self.add_link_settings(
-                &mut menu,
-                Some((from, to)),
-                Some(Link { from: end(from), to: end(to) }),
-            );
-        }
+        self.add_link_settings(&mut menu, Some((first, second)), Some(Link { from, to }));
+        self.add_link_settings(&mut menu, Some((second, first)), Some(Link { from: to, to: from }));
         menu
     }
 
@@ -321,7 +352,8 @@ impl Run {
         let long = Span(range.high.saturating_mul(10)).to_string();
         let range = range.to_string();
         let words = [("{l}", &*link_suffix), ("{long}", &*long), ("{range}", &*range)];
-        self.offer(menu, LINK_SETTINGS, 0, &group, &words);
+        let conditions = if self.declaration().runs_designs() { DESIGN } else { ALWAYS };
+        self.offer(menu, LINK_SETTINGS, conditions, &group, &words);
     }
 
     /// The actions that apply to a message in flight. `id` is the event that sent it.

@@ -1,6 +1,8 @@
 //! When nodes were down or paused or the network was partitioned, for the bands of a plot.
 
+use crate::design::Roster;
 use crate::diagram::{Band, Chip};
+use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::collections::BTreeMap;
@@ -22,7 +24,13 @@ pub(super) struct Outages {
 
 impl Outages {
     /// Takes the next event of the trace.
-    pub fn follow(&mut self, index: usize, event: &TraceEvent, names: &[String]) {
+    pub fn follow(
+        &mut self,
+        index: usize,
+        event: &TraceEvent,
+        names: &[String],
+        roster: Option<&Roster>,
+    ) {
         let node = event.node.index();
         match event.what {
             TraceEventKind::Face if event.b == Status::Down as u32 => {
@@ -40,14 +48,28 @@ impl Outages {
             _ if self.is_partitioned => "partitioned".into(),
             (None, _) => String::new(),
             (Some((&node, word)), 1) => format!("{} {word}", names[node]),
+            (Some((&node, word)), count)
+                if let Some(name) = roster.and_then(|it| self.group(it, node, count)) =>
+            {
+                format!("{name} {word}")
+            }
             (Some((_, word)), count) if self.stopped.values().all(|it| it == word) => {
                 format!("{count} nodes {word}")
             }
             (_, count) => format!("{count} nodes stopped"),
         };
+        // The many nodes of one fault must not push earlier outages out of the plot.
+        self.changes.pop_if(|(_, time_us, _)| roster.is_some() && *time_us == event.time_us);
         if self.changes.last().map_or("", |(_, _, last)| last) != words {
             self.changes.push((index, event.time_us, words));
         }
+    }
+
+    /// The part or region of a design that consists of the `count` nodes that are stopped like this one.
+    fn group<'a>(&self, roster: &'a Roster, node: usize, count: usize) -> Option<&'a str> {
+        let is_alike = |id: NodeId| self.stopped.get(&id.index()) == self.stopped.get(&node);
+        let (name, nodes) = roster.widest_name(NodeId(node as u16), is_alike);
+        (nodes == count).then_some(name)
     }
 
     /// The outages among the first `events` events.

@@ -80,8 +80,13 @@ fn is_stale(read: &Operation, writes: &[Write]) -> bool {
 }
 
 impl Run {
-    /// The cost of the first partition, or `None` if there was none or no side had a client.
+    /// The cost of the first partition, or `None` if there was none or no side had a client. A design
+    /// has no such report.
     pub fn partition_report(&self) -> Option<PartitionReport> {
+        if self.declaration().runs_designs() {
+            // Its users' requests are measured, and are not in the history.
+            return None;
+        }
         let mut changes = self
             .notable_events()
             .map(|(_, it)| it)

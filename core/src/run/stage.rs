@@ -91,7 +91,9 @@ impl Run {
         let role = match reported {
             Some(reported) if declaration.states[usize::from(reported.state)].shown => {
                 let word = declaration.states[usize::from(reported.state)].name;
-                let lacks_quorum = family == Family::Leads && !self.reaches_quorum(id);
+                let lacks_quorum = family == Family::Leads
+                    && !declaration.runs_designs()
+                    && !self.reaches_quorum(id);
                 if lacks_quorum { format!("{word}, cannot commit") } else { word.to_string() }
             }
             _ => String::new(),
@@ -232,15 +234,18 @@ impl Run {
             1 => " with a bug",
             _ => " with bugs",
         };
+        let title = self.declaration().title;
+        if self.declaration().runs_designs() {
+            return format!("{title}{with} · seed {}", scenario.seed());
+        }
         let nodes = scenario.nodes();
         let plural = if nodes == 1 { "" } else { "s" };
-        let title = self.declaration().title;
         format!("{title}{with} · {nodes} node{plural} · seed {}", scenario.seed())
     }
 
     /// The midpoint of the network's latency range, in µs. It sets a player's default pace.
     pub fn median_flight_us(&self) -> u64 {
         let (range, _) = self.world.kernel.links.laws.latency;
-        (range.low + range.high) / 2
+        ((range.low + range.high) / 2).max(1)
     }
 }

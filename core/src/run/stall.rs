@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 /// The reason for the lack of progress, in one sentence.
 pub fn explain(world: &World) -> String {
     let kernel = &world.kernel;
-    let name = |id: NodeId| world.names()[id.index()].to_string();
+    let name = |id: NodeId| kernel.name_of(id);
     let servers = || (0..kernel.servers).map(NodeId);
     let is_core = |id: &NodeId| kernel.links.groups.get(id.index()).is_none_or(|group| *group == 1);
     let up = |id: &NodeId| kernel.node(*id).effective_status() == Status::Up;

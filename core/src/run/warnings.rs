@@ -25,7 +25,9 @@ impl Run {
         let mut warnings = self.ignored_commands();
         for (line, kind) in self.scenario.lines() {
             let why = match kind {
-                Kind::Set { name, value } => self.unused_value(name, value),
+                Kind::Set { name, value } if kind.design_line().is_none() => {
+                    self.unused_value(name, value)
+                }
                 Kind::Never(Property::Field { node, field, value }) => {
                     self.comparison_in_words(*node, field, value)
                 }
@@ -189,7 +191,7 @@ impl Run {
         if !words.starts_with(char::is_alphabetic) || !is_number(number) {
             return None;
         }
-        let fields = self.inspect(&node.to_string())?;
+        let fields = self.inspect(&self.world.kernel.spell(node))?;
         fields.iter().any(|(name, text)| name == field && is_number(text)).then(|| {
             format!("{field} is a number, so it is never “{value}”; compare with <, <=, > or >=")
         })

@@ -146,9 +146,12 @@ export function withSolution(text: string, solution: string): string {
 
 const SETTINGS = [
   /^(?:scenario|protocol|nodes|seed|chaos|disk|timing|failures|end)(?= |$)/,
-  /^(?:latency|loss|duplicate|reorder|bandwidth|order)(?: \w+->\w+)?(?= )/,
-  /^set (?:[a-z]\d+ )?\S+/,
-  /^(?:client|log) \S+/,
+  /^(?:latency|loss|duplicate|reorder|bandwidth|order)(?: \S+->\S+)?(?= )/,
+  // A node, or a design's part or call, comes before the setting's name.
+  /^set \S+ [a-z]\S*(?= [^#/])/,
+  /^set \S+/,
+  /^(?:client|log|part) \S+/,
+  /^(?:request|on) \S+ [^\s:]+/,
 ];
 
 /** The words that name a setting which a scenario can have only once, such as `set n3 pre-vote`. */

@@ -23,6 +23,14 @@ interface Row {
   readonly meaning: string;
 }
 
+const DESIGN_SECTIONS = [
+  [texts.referenceDesignLines, LANGUAGE.design.lines],
+  [texts.referenceSteps, LANGUAGE.design.steps],
+  [texts.referencePartSettings, LANGUAGE.design.partSettings],
+  [texts.referenceCallSettings, LANGUAGE.design.callSettings],
+  [texts.referenceMetrics, LANGUAGE.design.metrics],
+] as const;
+
 export class Reference {
   readonly #deps: ReferenceDeps;
   readonly #sections: readonly (readonly [title: string, rows: readonly Row[]])[];
@@ -39,6 +47,7 @@ export class Reference {
       subject === "library"
         ? [library]
         : [
+            ...(declaration?.name === "system" ? DESIGN_SECTIONS : []),
             [texts.referenceStatements, LANGUAGE.statements],
             [texts.referenceActions, LANGUAGE.actions],
             [texts.referenceSelectors, LANGUAGE.selectors],

@@ -385,7 +385,9 @@ export class SpaceTimeView {
     const nodes = names.length;
     // Clients get the first lanes, then servers, then the protocol's services.
     const servers = description?.servers ?? nodes;
-    const clients = names.findIndex((name, k) => k >= servers && name.startsWith("c"));
+    const hasServices = session.read((engine) => engine.declaration().name) !== "system";
+    const isClient = (name: string): boolean => !hasServices || name.startsWith("c");
+    const clients = names.findIndex((name, k) => k >= servers && isClient(name));
     const before = clients < 0 ? nodes : clients;
     this.#fullOrder = names.map((_, k) => (k + before) % nodes);
     this.#unused = new Set(this.#fullOrder.filter((node) => isNamedService(names[node] ?? "")));

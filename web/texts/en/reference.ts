@@ -9,6 +9,11 @@ export const referenceStatements = "Statements";
 export const referenceActions = "Actions, which follow “at TIME” or “when EVENT:”";
 export const referenceSelectors = "Words that select nodes";
 export const referenceEvents = "Events, which follow “when”";
+export const referenceDesignLines = "Lines of a design";
+export const referenceSteps = "Steps, which follow “on PART TYPE:”";
+export const referencePartSettings = "Settings, which follow “set PART”";
+export const referenceCallSettings = "Settings, which follow “set CALLER->CALLEE”";
+export const referenceMetrics = "Metrics, which follow “expect” or “expect PART”";
 export const referenceProperties = "Properties, which follow “expect”, “always” or “never”";
 export const referenceProtocol = (protocol: string) => `What ${protocol} adds`;
 export const libraryHelp =

@@ -18,7 +18,8 @@ pub const HANGING_DISK: &str = "the disk hangs";
 pub(super) fn add_hanging_disk(scenario: &mut Scenario, declaration: &Declaration, seed: u64) {
     let mut rng = Rng::new(seed, Purpose::Generate, 26);
     let Some(end_us) = scenario.end_us().filter(|_| rng.percent(20)) else { return };
-    let server = declaration.server(rng.between(1, scenario.nodes().into()) as u16 - 1);
+    let servers = scenario.server_names(declaration);
+    let server = servers[rng.between(1, servers.len() as u64) as usize - 1];
     let time_us = end_us * rng.between(1, 15) / 100;
     let hang_us = end_us * rng.between(3, 30) / 100;
     // Only a sync that begins within the span is slow.

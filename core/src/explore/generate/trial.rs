@@ -3,6 +3,7 @@
 //! single faults. The faults either stay within the protocol's fault model or go beyond it, so that
 //! a promise can be tested both where it holds and where it does not.
 
+use super::design::design_text;
 use crate::declare::{
     Argument, CheckKind, Declaration, FaultModel, LOST_DISKS, Operation, Parameter, Unit,
 };
@@ -59,6 +60,11 @@ impl Trial<'_> {
         } else {
             format!(" with bug {}", self.bugs.join(", "))
         };
+        let declaration = DECLARATIONS.iter().find(|it| it.name == self.protocol);
+        if declaration.is_some_and(|it| it.runs_designs()) {
+            let header = format!("protocol {}{bugs}\n{}", self.protocol, self.lines);
+            return self.expand_chaos(&design_text(&header, seed));
+        }
         let mut text = format!(
             "protocol {}{bugs}\nnodes {}\nseed {seed}\nlatency {}us..{}us\ndisk {}us..{}us\n",
             self.protocol,
@@ -71,7 +77,6 @@ impl Trial<'_> {
         text += self.lines;
         text.push('\n');
         let client_timeout_us = latency_us.1 * rng.between(5, 15);
-        let declaration = DECLARATIONS.iter().find(|it| it.name == self.protocol);
         let has_services = declaration.is_some_and(|declaration| !declaration.services.is_empty());
         for param in profile(self.protocol).map_or(&[][..], |profile| profile.params) {
             let exactly = |us: u64| (us, us);

@@ -3,6 +3,7 @@
 //! the list. This module never runs a candidate.
 
 use super::reproduce::Hit;
+use crate::design::Setting;
 use crate::explore::freeze::{
     expand_chaos, expand_rates, expand_trigger, expand_workloads, is_rate, name_trigger_nodes,
     resolve_selectors, trigger_lines,
@@ -200,7 +201,9 @@ fn propose(best: &Best, protocol: &Registered, pass: Pass, position: usize) -> C
         Pass::Workloads if position == 0 && has_workloads(scenario) => {
             Candidate::Try(expand_workloads(scenario, &recording()))
         }
-        Pass::Nodes => match scenario.nodes().checked_sub(position as u16) {
+        // A design loses its nodes with its `set` lines.
+        Pass::Nodes if !scenario.is_design() => match scenario.nodes().checked_sub(position as u16)
+        {
             Some(number) if number > 0 && scenario.nodes() > protocol.declaration.nodes.0 => {
                 Candidate::Try(without_server(scenario, protocol.declaration.server(number - 1)))
             }
@@ -251,6 +254,15 @@ fn class(kind: &Kind) -> Class {
     }
 }
 
+/// Whether a design must keep this line: its parts and steps, the bounds of its checks, and its
+/// safeguards. Without a safeguard it would fail for a new and obvious reason.
+fn defines_design(kind: &Kind) -> bool {
+    use Setting::{Idempotency, Leases, Replication};
+    let Some((head, _)) = kind.design_line() else { return matches!(kind, Kind::Set { .. }) };
+    let setting = head.strip_prefix("set ").and_then(|it| Setting::named(it.rsplit(' ').next()?));
+    matches!(setting, None | Some(Idempotency | Leases | Replication))
+}
+
 /// The number of lines that inject faults, as opposed to requests and settings.
 pub fn fault_lines(scenario: &Scenario) -> usize {
     scenario.statements.iter().filter(|s| class(&s.kind) == Class::Fault).count()
@@ -259,9 +271,10 @@ pub fn fault_lines(scenario: &Scenario) -> usize {
 /// Removes `cursor.chunk_size` lines of a class, and halves that size after each pass over them. It
 /// starts from the end, because removing a late line disturbs the run least.
 fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Candidate {
+    let is_design = scenario.is_design();
     let is_removable = |index: &usize| {
         let kind = &scenario.statements[*index].kind;
-        class(kind) == wanted && kind.code().is_none()
+        class(kind) == wanted && kind.code().is_none() && !(is_design && defines_design(kind))
     };
     let mut indices: Vec<usize> = (0..scenario.statements.len()).filter(is_removable).collect();
     indices.reverse();
@@ -447,6 +460,7 @@ fn rounder_value(scenario: &Scenario, position: usize) -> Candidate {
         }
     };
     match &mut kind {
+        Kind::Set { .. } if scenario.is_design() => return Candidate::Skip,
         Kind::Disk(range) | Kind::Set { value: Value::Duration(range), .. } => round_range(range),
         Kind::Network { law: LinkSetting::Latency(range, spread), .. } => {
             *spread = Spread::Uniform;

@@ -223,7 +223,9 @@ fn action_name(action: &Action) -> &'static str {
         Action::Slew(..) => "slew",
         Action::Network(_, law) => link_setting_name(*law),
         Action::Timeout(_) => "timeout",
-        Action::Tell(..) if action.setting().is_some() => "set",
+        Action::Tell(..) if action.setting().is_some() || action.design_setting().is_some() => {
+            "set"
+        }
         Action::Tell(..) => "tell",
         Action::Adversary(_) => "adversary",
         Action::Request(..) => "request",

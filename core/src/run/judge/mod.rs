@@ -1,6 +1,7 @@
 //! Judges a scenario's expectations and goals. It looks at the world between steps, decides each
 //! line once, and remembers when.
 
+mod condition;
 mod report;
 
 use super::event_fields::raised_of;
@@ -13,13 +14,13 @@ use crate::check::Judgement;
 use crate::declare::{Conditional, Declaration};
 use crate::design::{Period, Threshold};
 use crate::measure::{INTERVALS, SAMPLE_US};
-use crate::process::NodeId;
-use crate::scenario::ast::{Expectation, Kind, Property, Reached, Scenario};
+use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Total, check_index};
 use crate::world::jobs::Pictures;
-use crate::world::{Raised, TraceEvent, World, raised_by};
+use crate::world::{TraceEvent, World, raised_by};
 use alloc::string::String;
 use alloc::vec::Vec;
+use condition::{Condition, goal_condition};
 
 /// A `goal` line of the scenario, and whether it has been reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +39,8 @@ pub struct GoalView {
 struct Item {
     line: u32,
     condition: Condition,
+    /// The index of the check that it names.
+    check: Option<usize>,
     text: String,
     decided: Decision,
     /// For `within`: the deadlines that are still open, in µs. For `always` or `never` on a value:
@@ -66,57 +69,6 @@ impl Item {
             }
             Some(_) if self.windows.is_empty() => self.windows.push(now_us),
             _ => {}
-        }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq)]
-enum Condition {
-    /// `expect P`, judged at the end.
-    Finally(Property),
-    /// `expect P at TIME`.
-    At(Property, u64),
-    /// `expect P within TIME of EVENT`, optionally only for events of one node.
-    Within(Property, u64, Raised, Option<NodeId>),
-    /// `expect violated CHECK`, with an optional deadline.
-    Violated(usize, Option<u64>),
-    /// `always P` if true, and `never P` if false.
-    Always(Property, bool),
-    /// A goal that is reached when this check is violated.
-    Break(usize),
-    /// A goal that is reached when the property holds with no check violated, optionally only after
-    /// a number of events.
-    Reach(Property, Option<(usize, Raised, Option<NodeId>)>),
-    /// The line names a check that the settings switch off, so it can never be decided.
-    Unjudged,
-}
-
-impl Condition {
-    fn is_goal(&self) -> bool {
-        matches!(self, Condition::Break(_) | Condition::Reach(..))
-    }
-
-    fn is_progress(&self) -> bool {
-        matches!(self, Condition::Within(Property::Progress, ..))
-    }
-
-    /// The index of the check that it names.
-    fn check(&self, declaration: &Declaration) -> Option<usize> {
-        match (self, self.property()) {
-            (Condition::Violated(check, _) | Condition::Break(check), _) => Some(*check),
-            (_, Some(Property::Check(name))) => check_index(declaration, name),
-            _ => None,
-        }
-    }
-
-    fn property(&self) -> Option<&Property> {
-        match self {
-            Condition::Finally(property)
-            | Condition::At(property, _)
-            | Condition::Within(property, ..)
-            | Condition::Always(property, _)
-            | Condition::Reach(property, _) => Some(property),
-            Condition::Violated(..) | Condition::Break(_) | Condition::Unjudged => None,
         }
     }
 }
@@ -206,6 +158,7 @@ impl Judge {
                     || threshold.is_some_and(|it| it.period == Period::Run));
             items.push(Item {
                 line,
+                check: condition.check(declaration),
                 condition,
                 text,
                 decided,
@@ -328,11 +281,10 @@ impl Judge {
             }
             let is_due = item.threshold.is_none() || is_end || now_us.is_multiple_of(SAMPLE_US);
             match &item.condition {
-                Condition::Always(..) if item.threshold.is_some() => {
-                    if is_due {
-                        item.sample(now_us, world);
-                    }
-                }
+                Condition::Always(_, true)
+                    if item.check.is_some() && world.violations().is_empty() => {}
+                Condition::Always(..) if !is_due => {}
+                Condition::Always(..) if item.threshold.is_some() => item.sample(now_us, world),
                 Condition::Always(property, wanted) if breaks(property, *wanted, now_us, world) => {
                     item.decided = Some((false, now_us));
                     if is_comparison(property) {
@@ -465,20 +417,4 @@ impl Judge {
 fn violated(check: usize, by_us: Option<u64>, world: &World) -> Decision {
     let at_us = world.violations().iter().find(|it| usize::from(it.check) == check)?.time_us;
     by_us.is_none_or(|by_us| at_us <= by_us).then_some((true, at_us))
-}
-
-fn goal_condition(
-    reached: &Reached,
-    declaration: &Declaration,
-    world: &World,
-) -> Option<Condition> {
-    Some(match reached {
-        Reached::Violated(check) => Condition::Break(check_index(declaration, check)?),
-        Reached::Holds(property, None) => Condition::Reach(property.clone(), None),
-        Reached::Holds(property, Some((count, event))) => {
-            let of = event.of.and_then(|name| world.kernel.source_named(name));
-            let after = (*count as usize, raised_by(&event.name, declaration)?, of);
-            Condition::Reach(property.clone(), Some(after))
-        }
-    })
 }

@@ -17,8 +17,8 @@ use alloc::vec::Vec;
 impl Judge {
     /// Whether a line of the scenario has failed, which is cheaper to ask than all verdicts.
     pub(crate) fn has_failed_line(&self, world: &World) -> bool {
-        self.items.iter().any(|item| match item.condition.check(self.declaration) {
-            Some(check) if self.is_a_check(item) => {
+        self.items.iter().any(|item| match item.check {
+            Some(check) if matches!(item.condition, Condition::Finally(_)) => {
                 violated(check, None, world).is_some() && !self.expects(check)
             }
             _ => matches!(item.decided, Some((false, _))),

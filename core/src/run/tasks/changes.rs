@@ -3,7 +3,7 @@
 use crate::declare::{Declaration, Unit};
 use crate::run::{LineState, Run, parameters_at};
 use crate::scenario::ast::{Action, Kind, Scenario};
-use crate::scenario::{is_caption, split_parameter};
+use crate::scenario::{ScenarioChange, is_caption, split_parameter};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -51,6 +51,13 @@ pub(super) fn between(old: &Scenario, run: &Run) -> Vec<Change> {
     if !code(old).eq(code(new)) {
         changes.push(Change::from_start("the given program", "another program", "program".into()));
     }
+    for roster in old.roster().iter().chain(run.world().kernel.roster()) {
+        for change in &mut changes {
+            for text in [&mut change.before, &mut change.after, &mut change.words] {
+                *text = roster.spell(text);
+            }
+        }
+    }
     changes
 }
 
@@ -86,6 +93,7 @@ fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec
 /// The words that name a setting, such as `set r` or `loss n1->n2`. A scenario has each only once.
 fn setting_name(kind: &Kind) -> Option<String> {
     let words = match kind {
+        _ if let Some((head, _)) = kind.design_line() => return Some(head.into()),
         Kind::Set { name, .. } => return kind.code().is_none().then(|| format!("set {name}")),
         Kind::Network { link: Some(_), .. } | Kind::Client { .. } | Kind::Log { .. } => 2,
         Kind::Network { .. }
@@ -120,12 +128,19 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
         let (before, after) = (line(&before, name), line(&after, name));
         let default = || in_force(kind, new, declaration);
         let is_same = in_force(kind, old, declaration).is_some_and(|it| Some(it) == default());
-        if before == after || is_same {
+        let restates =
+            |line: &str, other| ScenarioChange::Set(line.into()).restates(other, declaration);
+        let is_design = kind.design_line().is_some();
+        let is_default = || {
+            before.is_empty() && restates(&after, old) || after.is_empty() && restates(&before, new)
+        };
+        if before == after || is_same || is_design && is_default() {
             return None;
         }
         let words = match kind {
             _ if !after.is_empty() => after.clone(),
             Kind::Client { .. } | Kind::Log { .. } | Kind::Chaos(_) => format!("remove {before}"),
+            _ if is_design && !name.starts_with("set ") => format!("remove {before}"),
             _ => default().unwrap_or_else(|| name.clone()),
         };
         let time_us = match kind {
@@ -150,7 +165,9 @@ fn in_force(kind: &Kind, scenario: &Scenario, declaration: &Declaration) -> Opti
         &Kind::Network { link, law } => {
             Kind::Network { link, law: scenario.initial_link_setting(link, law) }
         }
-        Kind::Set { name, .. } if scenario.protocol() == declaration.name => {
+        Kind::Set { name, .. }
+            if scenario.protocol() == declaration.name && kind.design_line().is_none() =>
+        {
             let (node, parameter) = split_parameter(name);
             let index = declaration.parameters.iter().position(|it| it.name == parameter)?;
             let (low, high) = parameters_at(scenario, declaration, node)[index];

@@ -9,7 +9,7 @@ mod tests;
 
 pub use changes::Change;
 
-use super::Run;
+use super::{PLAY_US, Run};
 use crate::scenario::ast::{Kind, Scenario};
 use crate::scenario::{Diagnostic, Draft, Span};
 use alloc::format;
@@ -83,7 +83,8 @@ impl Run {
                 }
                 let is_earlier = |it: &&Change| it.time_us.is_some_and(|at_us| at_us <= time_us);
                 let earlier: Vec<&Change> = changes.iter().filter(is_earlier).collect();
-                assessment.objection = task.objection(&earlier);
+                assessment.objection =
+                    self.eased_terms(original, time_us).unwrap_or_else(|| task.objection(&earlier));
                 if assessment.objection.is_empty() {
                     assessment.reached = Some(time_us);
                     assessment.explanation = task.explanation(&earlier).to_string();
@@ -95,6 +96,21 @@ impl Run {
         tasks_in(original).iter().map(assess).collect()
     }
 
+    /// Why a design's goal does not count, if the answer has changed what it is judged by.
+    fn eased_terms(&self, original: &Scenario, reached_us: u64) -> Option<String> {
+        let (old, new) = (original.design()?, self.design()?);
+        if let Some(&check) = old.promises.iter().find(|check| !new.promises.contains(check)) {
+            return Some(format!(
+                "This task must keep the check “{}”.",
+                self.declaration().checks[usize::from(check)].plain
+            ));
+        }
+        let [old_us, new_us] = [original.end_us(), self.end_us()].map(|it| it.unwrap_or(PLAY_US));
+        (reached_us >= new_us && old_us != new_us).then(|| {
+            format!("This task is judged over the whole run, which must end at {}.", Span(old_us))
+        })
+    }
+
     /// If the run ends before an answer has had its effect: the time at which one more task of the
     /// `original` would be done, in virtual µs. It plays a copy of the run with a later end.
     ///
@@ -103,7 +119,9 @@ impl Run {
     pub fn end_needed(&self, original: &str) -> Result<Option<u64>, Vec<Diagnostic>> {
         let original = self.parse_scenario(original)?;
         // Users' programs may take any amount of work, and their goals wait for the clients anyway.
-        let Some(end_us) = self.end_us().filter(|_| !self.declaration().has_guests()) else {
+        // A design's goals are about a run of the given length.
+        let may_extend = !self.declaration().has_guests() && !self.declaration().runs_designs();
+        let Some(end_us) = self.end_us().filter(|_| may_extend) else {
             return Ok(None);
         };
         let extension_us = original.end_us().unwrap_or(end_us).max(EXTENSION_MIN_US);

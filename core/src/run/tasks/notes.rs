@@ -37,7 +37,7 @@ pub(super) fn tasks_in(scenario: &Scenario) -> Vec<Task<'_>> {
         }
         let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
         if let (Some(task), Some((keyword, text)), true) = (tasks.last_mut(), note, is_under_goal) {
-            task.read(line, keyword.trim(), text.trim());
+            task.read(line, keyword.trim(), text.trim(), scenario.is_design());
         }
     }
     tasks
@@ -57,9 +57,9 @@ impl<'a> Task<'a> {
         }
     }
 
-    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str) {
+    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str, is_design: bool) {
         let mut list = |text: &'a str| {
-            let list = Pattern::list(text);
+            let list = Pattern::list(text, is_design);
             self.patterns.extend(list.iter().map(|pattern| (line, pattern.clone())));
             list
         };

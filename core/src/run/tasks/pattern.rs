@@ -2,6 +2,7 @@
 
 use super::Change;
 use crate::declare::Declaration;
+use crate::design::Setting;
 use crate::scenario::{name, span_us};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -9,7 +10,7 @@ use alloc::vec::Vec;
 use core::ops::RangeInclusive;
 
 /// The words that a change can begin with, and how a sentence refers to such a change.
-const VERBS: [(&str, &str); 40] = [
+const VERBS: [(&str, &str); 43] = [
     ("crash", "a crash"),
     ("kill", "a killed process"),
     ("restart", "a restart"),
@@ -22,6 +23,9 @@ const VERBS: [(&str, &str); 40] = [
     ("cut", "a cut link"),
     ("heal", "a healed network"),
     ("partition", "a partition"),
+    ("isolate", "a part that is cut off"),
+    ("part", "another part"),
+    ("on", "a change to the steps"),
     ("clog", "a clogged link"),
     ("drift", "a drifting clock"),
     ("step", "a clock that jumps"),
@@ -62,16 +66,17 @@ pub(super) struct Pattern<'a> {
     words: Vec<&'a str>,
     /// When the change must take effect, in µs.
     times_us: RangeInclusive<u64>,
+    is_of_design: bool,
 }
 
 impl<'a> Pattern<'a> {
     /// Reads a list of patterns that are separated by commas.
-    pub fn list(text: &'a str) -> Vec<Pattern<'a>> {
-        text.split(',').map(Pattern::read).collect()
+    pub fn list(text: &'a str, is_of_design: bool) -> Vec<Pattern<'a>> {
+        text.split(',').map(|text| Pattern::read(text, is_of_design)).collect()
     }
 
     /// The words may end with `after TIME`, `before TIME` or both.
-    fn read(text: &'a str) -> Pattern<'a> {
+    fn read(text: &'a str, is_of_design: bool) -> Pattern<'a> {
         let mut words: Vec<&str> = text.split_whitespace().collect();
         let (mut from_us, mut until_us) = (0, u64::MAX);
         while let [.., bound @ ("after" | "before"), time] = words[..]
@@ -80,7 +85,7 @@ impl<'a> Pattern<'a> {
             *(if bound == "after" { &mut from_us } else { &mut until_us }) = time_us;
             words.truncate(words.len() - 2);
         }
-        Pattern { words, times_us: from_us..=until_us }
+        Pattern { words, times_us: from_us..=until_us, is_of_design }
     }
 
     /// Whether the change begins with the same word, and has the others in the same order.
@@ -92,7 +97,7 @@ impl<'a> Pattern<'a> {
         if first == Some("request") && verb != "request" {
             first = words.next();
         }
-        let mut words = words.flat_map(spellings);
+        let mut words = words.map(|word| word.trim_end_matches([':', ','])).flat_map(spellings);
         let is_in_time = change.time_us.is_some_and(|time_us| self.times_us.contains(&time_us));
         is_in_time
             && first == Some(verb)
@@ -118,6 +123,17 @@ impl<'a> Pattern<'a> {
         let mut nouns = self.words.iter().skip(1).filter(|word| name(word).is_none());
         let names_a_node = self.words.iter().skip(1).any(is_place);
         match (self.words.first().copied().unwrap_or_default(), nouns.next()) {
+            ("set", _)
+                if let [_, _, setting, ..] = self.words[..]
+                    && self.is_of_design
+                    && Setting::named(setting).is_some() =>
+            {
+                format!("the right value for {setting}")
+            }
+            ("set", Some(part)) if self.is_of_design && Setting::named(part).is_none() => {
+                format!("another setting for {part}")
+            }
+            ("request", _) if self.is_of_design => "a change to the requests".into(),
             ("set", Some(parameter)) if nouns.next().is_some() => {
                 format!("the right value for {parameter}")
             }
@@ -147,11 +163,24 @@ impl<'a> Pattern<'a> {
             Some(format!("{} has no {what} called “{noun}”", declaration.name))
         };
         match verb {
+            // The first word may be a part that the reader has yet to add.
+            "set" if self.is_of_design => {
+                let is_known = |word| {
+                    Setting::named(word).is_some()
+                        || declaration.parameters.iter().any(|it| it.name == word)
+                };
+                let [first, second, ..] = *rest else { return None };
+                (!is_known(first) && !is_known(second))
+                    .then(|| format!("a design has no setting called “{second}”"))
+            }
             "set" => {
                 unknown("parameter", &|it| declaration.parameters.iter().any(|p| p.name == it))
             }
             "bug" | "fix" => {
                 unknown("bug", &|it| declaration.bugs.iter().any(|bug| bug.name == it))
+            }
+            "isolate" | "part" | "on" if !self.is_of_design => {
+                Some(format!("only a design has changes that begin with “{verb}”"))
             }
             _ if VERBS.iter().any(|(known, _)| *known == verb) => None,
             _ if NOUNS.contains(&verb) || name(verb).is_some() => None,

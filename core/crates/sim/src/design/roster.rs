@@ -124,6 +124,19 @@ impl Roster {
         all.filter(|node| self.covers(id, *node)).collect()
     }
 
+    /// The name of a node's region, or else of its part, if all their nodes pass a test. Otherwise it
+    /// is the node's own. The second value is how many nodes that name stands for.
+    pub fn widest_name(&self, node: NodeId, passes: impl Fn(NodeId) -> bool) -> (&str, usize) {
+        let instance = &self.instances[node.index()];
+        let whole = instance.region.into_iter().chain([instance.part]).find_map(|group| {
+            let name = self.design.parts[group].name.as_str();
+            let nodes = self.nodes(Name::in_design(name));
+            (nodes.contains(&node) && nodes.iter().all(|it| passes(*it)))
+                .then_some((name, nodes.len()))
+        });
+        whole.filter(|(_, count)| *count > 1).unwrap_or((&instance.name, 1))
+    }
+
     /// The name that an [ID](Roster::id_of) has, and its part.
     pub(crate) fn entry(&self, id: NodeId) -> (&str, PartId) {
         match id.index().checked_sub(self.instances.len()) {

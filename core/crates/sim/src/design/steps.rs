@@ -33,6 +33,19 @@ impl Verb {
         ["work", "call", "get", "put", "fill", "delete", "publish"][self as usize]
     }
 
+    /// What it does, in one sentence.
+    pub const fn about(self) -> &'static str {
+        match self {
+            Verb::Work => "Does the part's own work, for its usual time or for the one given.",
+            Verb::Call => "Hands the request to another part, and waits for the answer.",
+            Verb::Get => "Reads the request's key.",
+            Verb::Put => "Writes the request's key.",
+            Verb::Fill => "Stores what the request has read elsewhere, without waiting.",
+            Verb::Delete => "Removes the request's key from a cache, or from every edge of a CDN.",
+            Verb::Publish => "Adds a message to a queue.",
+        }
+    }
+
     /// Whether a step can do this to a part of that kind.
     pub const fn applies_to(self, kind: PartKind) -> bool {
         use PartKind::*;

@@ -60,7 +60,7 @@ pub(super) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
         "partition" => partition(cursor),
         "isolate" if cursor.in_design() => Ok(Action::Partition(alloc::vec![selector(cursor)?])),
         "set" if cursor.in_design() && design::is_assignment(cursor) => Assignment::action(cursor),
-        "tell" | "traitor" | "timeout" | "adversary" if cursor.in_design() => {
+        _ if cursor.in_design() && words::NOT_IN_DESIGNS.contains(&word) => {
             let hint = "Use a fault such as crash, slow or isolate, or change a setting with set.";
             Err(cursor.error(location, format!("“{word}” does not apply to a design."), hint))
         }
@@ -92,7 +92,12 @@ pub(super) fn action(cursor: &mut Cursor) -> ParseResult<Action> {
         "say" => say(cursor),
         _ => {
             let message = format!("{UNKNOWN_ACTION} “{word}”.");
-            Err(cursor.error(location, message, suggest(word, &words::keywords(ACTIONS))))
+            let mut known = words::keywords(ACTIONS);
+            if cursor.in_design() {
+                known.retain(|it| !words::NOT_IN_DESIGNS.contains(it));
+                known.push("isolate");
+            }
+            Err(cursor.error(location, message, suggest(word, &known)))
         }
     }
 }

@@ -8,6 +8,7 @@
 use super::TRAITOR;
 use super::ast::*;
 use crate::declare::Declaration;
+use crate::design::{Call, Duty, Roster};
 use crate::draw::Purpose;
 use crate::faults;
 use crate::rng::Rng;
@@ -63,6 +64,7 @@ pub fn expand(scenario: &Scenario, declaration: &Declaration) -> Vec<(u64, Actio
         } else {
             1_000
         }),
+        design: scenario.roster().map(|roster| (roster.design().calls(), roster)),
         outages: Vec::new(),
         actions: Vec::new(),
     };
@@ -123,6 +125,8 @@ struct Plan<'a> {
     /// The servers, and then the services.
     names: Vec<Name>,
     clients: Vec<Name>,
+    /// A design's calls and nodes.
+    design: Option<(Vec<Call>, Roster)>,
     /// The maximum latency, and at least 1 ms. The durations of faults are multiples of it.
     unit_us: u64,
     /// Each node that a fault takes out of service, with the start and end of that outage in µs.
@@ -243,6 +247,17 @@ impl Plan<'_> {
                     let index = (first + second) as usize % self.clients.len();
                     vec![self.clients[index]]
                 });
+            }
+            // In a design, a whole region or part fails together.
+            9..=24 if let Some((_, roster)) = &self.design => {
+                let (servers, one) =
+                    (&roster.instances()[..self.nodes as usize], first as usize - 1);
+                let region = servers[one].region.filter(|_| roll <= 16);
+                let together = (1..).zip(servers).filter(|(_, it)| match region {
+                    Some(_) => it.region == region,
+                    None => it.part == servers[one].part,
+                });
+                together.map(|(number, _)| number).collect()
             }
             9..=14 => (1..=self.nodes).collect(),
             15..=30 if second != first => vec![first, second],
@@ -378,6 +393,23 @@ impl Plan<'_> {
         }
     }
 
+    /// The numbers of two nodes of a design that talk to each other, as most pairs never do: a
+    /// caller and its callee, or two nodes of a database.
+    fn used_link(&self, rng: &mut Rng) -> Option<(u64, u64)> {
+        let (calls, roster) = self.design.as_ref().filter(|(calls, _)| !calls.is_empty())?;
+        let call = *rng.pick(calls);
+        let nodes = |part| (1..).zip(roster.instances()).filter(move |(_, it)| it.part == part);
+        let has_replicas =
+            nodes(call.to).any(|(_, it)| matches!(it.duty, Duty::Stores { copy: 1.., .. }));
+        let from = if has_replicas && rng.percent(50) { call.to } else { call.from };
+        let mut pick = |part, except| {
+            let numbers = nodes(part).map(|(number, _)| number).filter(|number| *number != except);
+            *rng.pick(&numbers.collect::<Vec<u64>>())
+        };
+        let callee = pick(call.to, 0);
+        Some((callee, pick(from, callee)))
+    }
+
     fn link(&mut self, rng: &mut Rng, from_us: u64, to_us: u64) {
         let ends = self.nodes + self.clients.len() as u64;
         if ends < 2 {
@@ -386,6 +418,7 @@ impl Plan<'_> {
         // At least one end is a server or a service, because clients do not talk to each other.
         let (server, other) = (rng.between(1, self.nodes), rng.between(1, ends - 1));
         let other = if other >= server { other + 1 } else { other };
+        let (server, other) = self.used_link(rng).unwrap_or((server, other));
         let (first, second) = if rng.percent(50) { (server, other) } else { (other, server) };
         let (roll, ppm) = (rng.between(0, 19), 10_000 * (rng.small(39) as u32 + 1));
         let factor = rng.between(2, 20);

@@ -5,13 +5,15 @@
 use super::ast::{Kind, Name, Range};
 use super::comparison::MESSAGES;
 use super::cursor::{Cursor, Dialect, Offer};
+use super::design;
 use super::lex::{Lexed, Token, TokenKind, lex};
-use super::parse::{kind, kind_of};
+use super::parse::kind;
 use super::print::Span;
 use super::protocol_names::{DEFAULT_NODES, default_nodes, resolve};
 use super::run_note::{RUN_WORDS, word_being_typed};
 use super::words::{self, ACTIONS, CHAOS, Keyword, LINEARIZABLE, SELECTORS, STATEMENTS};
 use crate::declare::{Declaration, Parameter, Unit, WORLD_EVENTS};
+use crate::design::Design;
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -65,8 +67,11 @@ pub fn completions(text: &str, prefix: &str, protocols: &[&Declaration]) -> Comp
     let caret = tokens.len();
     let location = super::diagnose::Location { column: from as u32 + 1, length: 1 };
     tokens.push(Token { kind: TokenKind::Word, raw: CARET, start: prefix.len(), location });
-    let mut cursor =
-        Cursor::new(1, Lexed { tokens, comment: None, end }, Dialect::among(text, protocols));
+    let mut cursor = Cursor::new(
+        1,
+        Lexed { tokens, comment: None, end },
+        Dialect::new(context.design.is_some()),
+    );
     cursor.caret = caret;
     // The caret is not a valid word, so the parser's result does not matter. Only its offers do.
     let _ = kind(&mut cursor);
@@ -92,6 +97,8 @@ struct Context<'a> {
     nodes: u16,
     clients: Vec<Name>,
     settings: Vec<Kind>,
+    /// As much of the design as is valid.
+    design: Option<Design>,
 }
 
 impl<'a> Context<'a> {
@@ -102,9 +109,11 @@ impl<'a> Context<'a> {
             nodes: DEFAULT_NODES,
             clients: Vec::new(),
             settings: Vec::new(),
+            design: None,
         };
         let mut nodes = None;
-        for line in text.lines().filter_map(kind_of) {
+        let dialect = Dialect::among(text, protocols);
+        for line in text.lines().filter_map(|line| dialect.kind_of(line)) {
             match line {
                 Kind::Protocol { name, .. } => {
                     context.declaration = resolve(&name, protocols).map(|(known, _)| known);
@@ -120,6 +129,8 @@ impl<'a> Context<'a> {
             let (nodes, lines) = (context.nodes, context.settings.iter());
             context.clients.extend(super::program::generated_clients(declaration, nodes, lines));
         }
+        context.design =
+            (dialect == Dialect::Design).then(|| design::design_of(context.settings.iter()));
         context
     }
 
@@ -149,6 +160,9 @@ impl<'a> Context<'a> {
                 words.push(Completion { word: word.to_string(), about: about.to_string() });
             }
         };
+        if self.design.as_ref().is_some_and(|it| design::complete(it, offer, &mut add)) {
+            return;
+        }
         let mut keywords = |table: &[Keyword]| table.iter().for_each(|it| add(it.word, it.usage));
         match offer {
             Offer::Statement => keywords(STATEMENTS),

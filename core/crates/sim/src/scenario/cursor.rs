@@ -106,6 +106,8 @@ pub(super) enum Offer {
     RequestType,
     Verb,
     CallSetting,
+    /// A metric of the part with this name, or else of a call that it makes.
+    Metric(String, bool),
 }
 
 /// The parser's state within one line.

@@ -1,10 +1,12 @@
 //! Better hints for syntax errors, once the protocol is known: a parameter without `set`, a command
 //! without `tell`, an operation without a client, or a program whose lines lack their `|`.
 
+use super::design::with_parts;
 use super::diagnose::{Diagnostic, Location, nearest};
 use super::lex::is_blank;
 use super::words::{self, ACTIONS, STATEMENTS};
 use crate::declare::{AdminCommand, CommandArgument, Declaration};
+use crate::design::{PartKind, Setting};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -55,6 +57,7 @@ pub(super) fn improve(
         let (column, length) = (error.column, error.length);
         let word: String = source.chars().skip(column as usize - 1).take(length as usize).collect();
         let hint = match declaration {
+            Some(it) if it.runs_designs() => in_design(&word, error, it),
             Some(it) if error.message.starts_with(UNKNOWN_KEYWORD) => keyword(&word, it),
             Some(it) if error.message.starts_with(UNKNOWN_ACTION) => action(&word, &error.hint, it),
             _ => None,
@@ -91,6 +94,21 @@ fn guessed(guesses: &[(&[&str], &str)], word: &str) -> Option<String> {
 
 fn is_parameter(word: &str, declaration: &Declaration) -> bool {
     declaration.parameters.iter().any(|parameter| parameter.name == word)
+}
+
+fn in_design(word: &str, error: &Diagnostic, declaration: &Declaration) -> Option<String> {
+    if error.message.starts_with(UNKNOWN_ACTION) {
+        return guessed(ACTION_GUESSES, word).map(|hint| with_parts(&hint));
+    }
+    error.message.strip_prefix(UNKNOWN_KEYWORD)?;
+    if PartKind::named(word).is_some() {
+        return Some(format!("Did you mean: part NAME {word}"));
+    }
+    if Setting::named(word).is_some() {
+        return Some(format!("{word} is a setting. Write: set PART {word} VALUE"));
+    }
+    let is_usable = |hint: &String| !hint.split(' ').any(|it| words::NOT_IN_DESIGNS.contains(&it));
+    keyword(word, declaration).filter(is_usable)
 }
 
 fn keyword(word: &str, declaration: &Declaration) -> Option<String> {

@@ -30,12 +30,15 @@ pub(super) fn read(
 ) -> ParseResult<(Option<Name>, String, Value)> {
     let parameter = || if is_live { Offer::LiveParameter } else { Offer::Parameter };
     cursor.offer(parameter());
-    cursor.offer(Offer::Node);
+    if !cursor.in_design() {
+        cursor.offer(Offer::Node);
+    }
     // A parameter may itself look like a node's name, in which case its value follows directly.
     let has_parameter =
         cursor.peek_word(1).is_some_and(|word| !word.starts_with(|c: char| c.is_ascii_digit()))
             && (cursor.peek(2).is_some() || cursor.caret != usize::MAX);
-    let is_for_one = has_parameter && cursor.peek_word(0).and_then(words::name).is_some();
+    let is_for_one =
+        has_parameter && !cursor.in_design() && cursor.peek_word(0).and_then(words::name).is_some();
     let node = if is_for_one { Some(cursor.node()?) } else { None };
     cursor.offer(parameter());
     let (name, location) = cursor.word("a parameter name", "For example: set NAME 75ms")?;

@@ -55,7 +55,7 @@ pub struct DisabledLine {
 /// # Errors
 ///
 /// Returns the scenario's errors under `from`, or an error if `to` cannot run with its number of
-/// nodes.
+/// nodes, or if either protocol runs designs.
 pub fn switch(
     text: &str,
     from: &Declaration,
@@ -65,13 +65,19 @@ pub fn switch(
     if from.name == to.name {
         return Ok(Switched { text: text.to_string(), aside: Vec::new() });
     }
+    let protocol = scenario.lines().find(|(_, kind)| matches!(kind, Kind::Protocol { .. }));
+    let (line, location) =
+        (protocol.map_or(1, |(line, _)| line), Location { column: 1, length: 8 });
+    if from.runs_designs() || to.runs_designs() {
+        let other = if from.runs_designs() { to.title } else { from.title };
+        let message = format!("a design and {other} cannot run the same scenario.");
+        let hint = "A design has its own parts, so it can only be compared with another design.";
+        return Err(alloc::vec![Diagnostic::new(line, location, message, hint)]);
+    }
     // The other protocol's default must not change the number of nodes.
     let nodes = scenario.nodes();
     let has_nodes = scenario.lines().any(|(_, kind)| matches!(kind, Kind::Nodes(_)));
     if !has_nodes && nodes != default_nodes(to) {
-        let protocol = scenario.lines().find(|(_, kind)| matches!(kind, Kind::Protocol { .. }));
-        let (line, location) =
-            (protocol.map_or(1, |(line, _)| line), Location { column: 1, length: 8 });
         return match nodes_in_range(to, nodes, line, location) {
             Some(error) => Err(alloc::vec![error]),
             None => switch(&insert_line(text, line + 1, &format!("nodes {nodes}")), from, to),

@@ -56,6 +56,10 @@ pub(super) const DESIGN_STATEMENTS: &[Keyword] = &[
     keyword("on", "on app view: get cache, else get db, fill cache"),
 ];
 
+/// The keywords of lines and actions that a design cannot have.
+pub(super) const NOT_IN_DESIGNS: &[&str] =
+    &["nodes", "client", "log", "tell", "traitor", "timeout", "adversary"];
+
 /// The keywords that begin an action. A client's name can also begin one.
 pub(super) const ACTIONS: &[Keyword] = &[
     keyword("crash", "crash n3"),

@@ -92,7 +92,9 @@ impl World {
             Action::Cut { a, b, both } => self.cut(*a, *b, *both),
             Action::Heal(link) => self.heal(*link),
             Action::HealCore => self.heal_core(line),
-            Action::Partition(groups) if groups.len() == 1 => self.isolate(&groups[0], line),
+            Action::Partition(groups) if groups.len() == 1 && self.kernel.roster().is_some() => {
+                self.isolate(&groups[0], line)
+            }
             Action::Partition(groups) => self.partition(groups, line),
             Action::Request(client, call) => {
                 let id = find(self.names(), *client).ok_or((Skip::Nobody, None))?;

@@ -9,6 +9,7 @@
 
 mod assignment;
 mod build;
+mod complete;
 mod lines;
 mod names;
 mod steps;
@@ -20,9 +21,10 @@ mod wiring;
 
 pub(crate) use assignment::Change;
 pub(super) use assignment::{Assignment, is_assignment};
+pub(super) use complete::complete;
 pub(super) use lines::{DesignLine, statement};
 pub use names::check_name;
-pub(super) use names::{is_node, node, spell_error, spell_mentioned};
+pub(super) use names::{is_node, node, spell_error, spell_mentioned, with_parts};
 pub(crate) use steps::stages_text;
 pub use threshold::Threshold;
 pub(super) use threshold::{WrittenThreshold, is_field, is_plain_field, threshold};
@@ -148,6 +150,16 @@ impl Scenario {
     /// The design that it describes, with the settings of time 0.
     pub fn design(&self) -> Option<Design> {
         self.is_design().then(|| design_of(self.lines().map(|(_, kind)| kind)))
+    }
+
+    /// One `expect` line for each check that its design promises. A tool that removes the
+    /// scenario's expectations adds these, so that the checks stay on.
+    pub fn promise_lines(&self) -> Vec<Statement> {
+        let line = |index: u8| {
+            let check = Property::Check(check_words(DATA_CHECKS[usize::from(index)]));
+            Statement { kind: Kind::Expect(Expectation::Finally(check)), comment: None }
+        };
+        self.design().into_iter().flat_map(|design| design.promises).map(line).collect()
     }
 
     /// The nodes of its design, and their names.

@@ -152,16 +152,18 @@ pub(in crate::scenario) fn node(cursor: &mut Cursor) -> ParseResult<Name> {
 /// Puts the names that a line has mentioned into its syntax error, and replaces the nodes in the
 /// hint's example with parts.
 pub(in crate::scenario) fn spell_error(cursor: &Cursor, message: &mut String, hint: &mut String) {
-    if hint.starts_with("For example") {
-        for (node, part) in [("n1", "app"), ("n2", "db"), ("n3", "cache")] {
-            for before in [' ', '>', '-'] {
-                *hint = hint.replace(&format!("{before}{node}"), &format!("{before}{part}"));
-            }
-        }
+    if hint.starts_with("For example") || hint.starts_with("Did you mean:") {
+        *hint = with_parts(hint);
     }
     for text in [message, hint] {
         *text = spell_mentioned(text, &cursor.mentions);
     }
+}
+
+/// An example with parts in place of its numbered nodes.
+pub(in crate::scenario) fn with_parts(example: &str) -> String {
+    let parts = [(" n4 n5", ""), ("n1", "app"), ("n2", "db"), ("n3", "cache")];
+    parts.iter().fold(example.into(), |example, (node, part)| example.replace(node, part))
 }
 
 /// Replaces the placeholders of the names that a line has mentioned.

@@ -78,10 +78,24 @@ pub(in crate::scenario) fn is_field(cursor: &Cursor) -> bool {
 /// Parses the property that comes next, if it is meant as a threshold.
 pub(in crate::scenario) fn threshold(cursor: &mut Cursor) -> ParseResult<Option<Property>> {
     let location = cursor.location();
-    let Some(written) = WrittenThreshold::parse(cursor)? else { return Ok(None) };
+    let Some(written) = WrittenThreshold::parse(cursor)? else {
+        offer_next_word(cursor);
+        return Ok(None);
+    };
     let text = written.to_string();
     cursor.mention(location, Mention::Threshold(written));
     Ok(Some(Property::Check(text)))
+}
+
+/// During completion, offers what can follow a threshold that has not reached its operator.
+fn offer_next_word(cursor: &mut Cursor) {
+    let tokens: Vec<Token> = (0..).map_while(|k| cursor.peek(k)).collect();
+    let ([.., last, _caret], true) = (&tokens[..], cursor.caret != usize::MAX) else { return };
+    cursor.offers.push(match last.kind {
+        TokenKind::Arrow => Offer::Part(None),
+        _ if metric_named(last.raw).is_some() => Offer::Operator,
+        _ => Offer::Metric(tokens[0].raw.into(), tokens[1].kind == TokenKind::Arrow),
+    });
 }
 
 fn metric_named(word: &str) -> Option<Metric> {

@@ -2,7 +2,7 @@
 
 mod errors;
 
-use crate::declare::{CheckInfo, Declaration, NodeKind};
+use crate::declare::{self, CheckInfo, Declaration, NodeKind, Symbol, message, parameter};
 use crate::design::{
     DATA_CHECKS, Design, Metric, PROTOCOL, PartKind, Period, Setting, Subject, Unit,
 };
@@ -23,59 +23,15 @@ const SYSTEM: Declaration = Declaration {
         CheckInfo { plain: DATA_CHECKS[0], formal: "Durability", ..CheckInfo::ASSERTIONS },
         CheckInfo { plain: DATA_CHECKS[1], formal: "Read your writes", ..CheckInfo::ASSERTIONS },
     ],
+    messages: &[message("request", Symbol::Request, "request")],
+    parameters: &[parameter("warm-up", declare::Unit::Duration, (0, 0), (0, 1_000_000), "")],
     ..RAFT
 };
 
-const SHOP: &str = "\
-protocol system
-part users users
-part gateway balancer
-part app service
-part cache cache
-part db database
-part emails queue
-part mailer worker
-part eu region
-request users view 90% -> gateway -> app
-request users edit -> gateway -> app
-on app view: get cache, else get db replica, fill cache
-on app edit: put db, delete cache and publish emails
-on mailer emails: work 20ms
-set app instances 3
-set app region eu
-set db replicas 1
-set db failover on
-set app->db timeout 200ms
-";
+const SHOP: &str = include_str!("shop.txt");
 
 /// One of each other kind of line, in canonical form.
-const REST: &str = "\
-latency 0s
-loss app->db 1%
-set heartbeat 75ms
-drop app-1->cache append #4
-at 1s crash cache app-2 # both
-at 2s restart eu
-at 3s slow db by 5ms for 2s
-at 3s disk db-primary emails slow by 5ms
-at 4s cut app--db
-at 4s cut app->db append
-at 5s isolate eu
-at 6s partition eu gateway | db
-at 7s heal app--db
-at 8s set users rate 900
-at 8s set app instances 4
-when crash of app: set app->db hedge-after off
-expect users read their own writes
-expect app->db replica timeouts = 0
-expect availability >= 99.9% from 10s to 20s at 25s
-expect recent throughput > 50/s within 2s of restart of db
-expect app-2 status down
-expect app-2 \"queue\" > 3
-expect messages append < 5
-always db replica recent lag < 1s
-goal \"Quick\" p99 < 300ms after 2 crash
-";
+const REST: &str = include_str!("other_lines.txt");
 
 fn read(text: &str) -> Scenario {
     parse(text, &[&SYSTEM]).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"))
@@ -164,7 +120,7 @@ fn lines_may_come_in_any_order() {
 #[test]
 fn natural_names_work_everywhere() {
     let names = "queue api s3 db1 n1 c1 Web_App-2 Zürich 数据库 core replica slow get work p99 \
-                 errors messages status timeout part at heartbeat lin-kv";
+                 errors messages status timeout part at warm-up lin-kv";
     for name in names.split(' ') {
         let text = format!(
             "protocol system\npart u users\npart {name} service\nrequest u {name} -> {name}\n\
@@ -222,6 +178,43 @@ fn edits_write_the_authors_names() {
         draft.to_string(),
         SHOP.replace("instances 3", "instances 5") + "set app workers 2\n"
     );
+}
+
+#[test]
+fn completions_fit_the_design() {
+    for (prefix, offered, left_out) in [
+        ("", "request", "nodes"),
+        ("part search ", "third-party", "app"),
+        ("request users find -> ", "gateway", "app-1"),
+        ("on app ", "edit", "db"),
+        ("on app view: get cache, else ", "get", "db"),
+        ("on app view: get ", "db", "emails"),
+        ("on app view: get db ", "replica", "db"),
+        ("set ", "app", "app-1"),
+        ("set db re", "replicas", "timeout"),
+        ("set app->db ", "timeout", "workers"),
+        ("set app order ", "lifo", "on"),
+        ("set db region ", "eu", "app"),
+        ("at 1s ", "isolate", "tell"),
+        ("at 1s crash ", "db-replica", "n1"),
+        ("expect ", "availability", "leader"),
+        ("expect ", "users read their own writes", "hit-ratio"),
+        ("expect cache ", "hit-ratio", "lag"),
+        ("expect app->db ", "timeouts", "utilisation"),
+        ("expect app p99 ", "<", "p99"),
+    ] {
+        let words = crate::scenario::completions(SHOP, prefix, &[&SYSTEM]).words;
+        let has = |word| words.iter().any(|it| it.word == word);
+        assert!(has(offered) && !has(left_out), "{prefix}: {words:?}");
+    }
+}
+
+#[test]
+fn a_design_does_not_switch_protocols() {
+    for (text, from, to) in [(SHOP, &SYSTEM, &RAFT), ("protocol raft", &RAFT, &SYSTEM)] {
+        let errors = crate::scenario::switch(text, from, to).expect_err("it is refused");
+        assert_eq!(errors[0].message, "a design and Raft cannot run the same scenario.");
+    }
 }
 
 #[test]
