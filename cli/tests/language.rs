@@ -26,7 +26,8 @@ fn digest(text: &str) -> String {
 
 #[test]
 fn every_protocol_runs_with_its_name_alone() {
-    for declaration in DECLARATIONS {
+    // A design also needs its parts.
+    for declaration in DECLARATIONS.iter().filter(|it| !it.runs_designs()) {
         assert_says("run -", &format!("protocol {}", declaration.name), HOLDS, "the end");
     }
 }

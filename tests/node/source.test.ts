@@ -36,7 +36,9 @@ function fewestNodes(protocol: string): number | undefined {
 }
 
 function declarationOf(protocol: string) {
-  const engine = new Engine(`protocol ${protocol}\nnodes ${fewestNodes(protocol)}\nend 1ms\n`);
+  const design = "part users users\npart app service\nrequest users read -> app";
+  const nodes = protocol === "system" ? design : `nodes ${fewestNodes(protocol)}`;
+  const engine = new Engine(`protocol ${protocol}\n${nodes}\nend 1ms\n`);
   const declaration: {
     messages: { name: string }[];
     events: { name: string }[];

@@ -30,7 +30,8 @@ fn there_and_back(stride: usize) {
         for (_, other) in others.filter(|(kind, _)| (index + kind) % stride == 0) {
             let name = format!("{} as {}", entry.name, other.name);
             let servers = here.world().kernel.servers;
-            if !(other.nodes.0..=other.nodes.1).contains(&servers) {
+            let is_one_a_design = other.runs_designs() != here.declaration().runs_designs();
+            if is_one_a_design || !(other.nodes.0..=other.nodes.1).contains(&servers) {
                 assert!(here.switched(other.name).is_err(), "{name}");
                 continue;
             }
@@ -60,7 +61,7 @@ fn a_random_scenario_survives_switching_through_every_protocol() {
         let text = crate::explore::random_text(seed, &[]);
         let from = Run::new(&text).expect("a random text can be read").declaration();
         let mut here = (text.clone(), from);
-        for other in declared().chain([from]) {
+        for other in declared().filter(|it| !it.runs_designs()).chain([from]) {
             let there = switch(&here.0, here.1, other);
             here = match there {
                 Ok(there) => (there.text, other),

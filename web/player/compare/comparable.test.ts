@@ -26,6 +26,13 @@ test("having no client operations is not enough, but solving the same problem is
   expect(comparable(bully, [bully, ring, clocks], [])).toEqual([ring]);
 });
 
+test("a design is compared with no protocol, even one with the same checks", () => {
+  const design = { name: "system", operations: [], checks: ["Durability"] };
+  const other = { ...design, name: "cache" };
+  expect(comparable(design, [design, other], [])).toEqual([]);
+  expect(comparable(other, [design, other], [])).toEqual([]);
+});
+
 test("a compare comment puts its protocols first, and keeps the others for later", () => {
   const [raft, abd, zab] = [{ name: "raft" }, { name: "abd" }, { name: "zab" }];
   const split = (text: string) => featuredFirst([raft, abd, zab], featuredIn(text));

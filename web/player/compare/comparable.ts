@@ -2,13 +2,16 @@
 
 import type { ProtocolEntry } from "../../engine/interface.js";
 
-type Declared = Pick<ProtocolEntry, "operations" | "checks">;
+type Declared = Pick<ProtocolEntry, "operations" | "checks"> & { readonly name?: string };
 
 /** The simulator's own checks, which say nothing about the problem that a protocol solves. */
 const GENERIC_CHECKS = ["Assertions", "Linearizable"];
 
 const shared = (a: readonly string[], b: readonly string[]): string[] =>
   a.filter((item) => b.includes(item));
+
+/** A design has its own parts, so no other protocol can run its scenario. */
+const isDesign = ({ name }: Declared): boolean => name === "system";
 
 /** They have two client operations in common, such as `put` and `get`, or the only one of either. */
 function haveSameInterface(a: Declared, b: Declared): boolean {
@@ -32,6 +35,7 @@ export function comparable<P extends Declared>(own: P, all: readonly P[], used: 
   const closeness = (other: P): number => shared(own.operations, other.operations).length;
   return all
     .filter((other) => other !== own && needed.every((it) => other.operations.includes(it)))
+    .filter((other) => !isDesign(own) && !isDesign(other))
     .filter((other) => haveSameInterface(own, other) || solveSameProblem(own, other))
     .toSorted((a, b) => closeness(b) - closeness(a));
 }

@@ -20,8 +20,8 @@ const SYSTEM: Declaration = Declaration {
     name: PROTOCOL,
     roles: &[NodeKind::INSTANCE, NodeKind { prefix: 'c', name: "users" }],
     checks: &[
-        CheckInfo { plain: DATA_CHECKS[0], formal: "Durability", ..CheckInfo::ASSERTIONS },
-        CheckInfo { plain: DATA_CHECKS[1], formal: "Read your writes", ..CheckInfo::ASSERTIONS },
+        CheckInfo { plain: DATA_CHECKS[0], formal: "Durability" },
+        CheckInfo { plain: DATA_CHECKS[1], formal: "Read your writes" },
     ],
     messages: &[message("request", Symbol::Request, "request")],
     parameters: &[parameter("warm-up", declare::Unit::Duration, (0, 0), (0, 1_000_000), "")],
