@@ -159,6 +159,7 @@ pub use partition_report::{PartitionReport, Side};
 pub use state_change::{FieldChange, StateChange};
 pub use tasks::{Assessment, Change};
 pub use trace::LONG_RUN_EVENTS_MAX;
+#[cfg(feature = "serde")]
 pub(crate) use trace::is_routine;
 pub use unjudged::why_unjudged;
 pub use verdict::{Outcome, Verdict, VerdictStatus};

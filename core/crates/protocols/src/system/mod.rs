@@ -8,8 +8,11 @@ mod declare;
 mod message;
 mod node;
 mod plan;
+mod random;
 mod readings;
 mod report;
+#[cfg(test)]
+mod tests;
 mod watch;
 
 use crate::kit::*;
@@ -38,6 +41,14 @@ impl Protocol for OwnSystem {
 
     fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
         None
+    }
+
+    fn adjust_random_run(draft: &mut Draft, _: u64, rng: &mut Rng) {
+        random::design(draft, rng);
+    }
+
+    fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
+        random::remove_obstacles(draft);
     }
 
     fn connection_refused(message: &Message) -> Option<Message> {

@@ -1,0 +1,48 @@
+//! Whole runs of designs. Lines are separated by `;` to keep each design short.
+
+mod calls;
+mod data;
+mod parts;
+mod values;
+
+use super::declare::{Invariant, Rule};
+use crate::kit::*;
+use crate::testing::{play, random_runs_find, verdict_on};
+use alloc::format;
+use happens_before::run::Run;
+use happens_before_sim::design::DATA_CHECKS;
+
+/// Users and a service, with one type of request.
+const APP: &str = "part users users; part app service; request users view -> app";
+
+/// The same with a database, and with reads and writes. It lacks the steps.
+const STORE: &str = "part users users; part app service; part db database
+    request users view 50% -> app; request users edit 50% -> app";
+
+fn scenario(base: &str, lines: &str) -> String {
+    format!("protocol system\n{base}\n{lines}\n").replace(';', "\n")
+}
+
+/// Plays a design, and asserts that all its expectations are met.
+#[track_caller]
+fn passes(base: &str, lines: &str) -> Run {
+    let text = scenario(base, lines);
+    assert!(text.contains("expect "), "the design expects nothing");
+    let run = play(&text);
+    let failed = run.verdicts().into_iter().filter(|it| it.fails);
+    let failed: Vec<String> = failed.map(|it| format!("{}: {}", it.plain, it.detail)).collect();
+    assert!(failed.is_empty(), "{failed:#?}");
+    run
+}
+
+#[test]
+fn the_language_knows_the_data_checks_in_their_order() {
+    let declared: Vec<&str> = Invariant::TABLE.iter().map(|check| check.plain).collect();
+    assert_eq!(declared[..DATA_CHECKS.len()], DATA_CHECKS);
+}
+
+#[test]
+#[ignore = "long"]
+fn random_designs_expose_every_bug() {
+    random_runs_find("system", Rule::TABLE, 0..20_000);
+}
