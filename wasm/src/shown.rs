@@ -2,7 +2,7 @@
 
 use crate::objects::object;
 use happens_before::declare::Declaration;
-use happens_before::diagram::Diagram;
+use happens_before::diagram::{Diagram, ServiceMap};
 use happens_before::draw::StableHasher;
 use happens_before::picture::{Group, Picture, Places, Shape, Size, Stage, StageLayout};
 use happens_before::view::StageView;
@@ -83,7 +83,8 @@ impl Instant {
         Some(DiagramView {
             area: stage.nodes_area()?,
             is_space_time: stage.is_space_time(),
-            figure: diagram.figure.name.clone(),
+            figure: if diagram.map.is_empty() { &diagram.figure.name } else { ServiceMap::NAME }
+                .into(),
             figures: diagram.figures.clone(),
             boxes: stage.node_boxes().into_iter().map(named).collect(),
         })
@@ -171,7 +172,8 @@ fn key(group: &Group) -> (&'static str, String) {
 
 /// The keys of the panels and parts. A stage draws each of them every time, changed or not.
 fn panels(groups: &[Group]) -> Vec<(&'static str, String)> {
-    let is_panel = |it: &&Group| it.key.starts_with("panel:") || it.key.starts_with("part:");
+    let prefixes = ["panel:", "part:", "replicas:", "call:"];
+    let is_panel = |it: &&Group| prefixes.iter().any(|prefix| it.key.starts_with(prefix));
     groups.iter().filter(is_panel).map(key).collect()
 }
 

@@ -20,6 +20,7 @@ export interface Narrated {
   /** The first violation up to the cursor. */
   violation(): Pick<Violation, "time" | "statement"> | undefined;
   hasRandomFaults?(): boolean;
+  isDesign?(): boolean;
 }
 
 /** One headline: a caption, or the statement of the violation. */
@@ -171,7 +172,9 @@ export class Narrator implements Reader {
     this.#linesRead.add(source);
     // Random faults come too fast to wait for each, and a bare opening only stands in for a title.
     const isBareOpening = beat.time === 0 && beat.under === "";
-    if (isNarrated(beat) && (isBareOpening || this.#run.hasRandomFaults?.())) this.#skip();
+    // A design's narration is a running commentary, so its traffic keeps flowing.
+    const isLive = this.#run.hasRandomFaults?.() || this.#run.isDesign?.();
+    if (isNarrated(beat) && (isBareOpening || isLive)) this.#skip();
   }
 
   #skip(): void {

@@ -81,6 +81,7 @@ export class Session {
       seek: (time) => this.read((engine) => engine.seek(time)),
       beats: () => this.read((engine) => engine.beats().spoken) ?? [],
       violation: () => this.read((engine) => engine.violation()),
+      isDesign: () => /^\s*protocol\s+system\b/m.test(this.lastText),
       hasRandomFaults: () => /^\s*chaos\b/m.test(this.lastText),
     });
     this.clock = new Clock(

@@ -200,6 +200,9 @@ export class Pointer {
       case "link":
         this.#deps.contextMenus.openLink(hit.a, hit.b, at);
         break;
+      case "trace":
+        this.#deps.actions.perform("!traces");
+        break;
       case "wall-end":
       case "wall":
       case "panel":

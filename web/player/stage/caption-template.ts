@@ -13,6 +13,7 @@ import type { Views } from "../views.js";
 import { captionPlace } from "./caption-place.js";
 import { figureChoice } from "./figures.js";
 import type { FigureDeps } from "./figures.js";
+import { isServiceMap } from "./fit.js";
 import type { StageState } from "./stage-state.js";
 
 export interface CaptionDeps extends FigureDeps {
@@ -95,6 +96,7 @@ function tipOf(deps: CaptionDeps, state: StageState): string | TemplateResult {
     return texts.stoppedAtTheEvent;
   const diagram = deps.drawings.stage?.picture?.diagram;
   if (diagram?.is_space_time) return state.waits ?? texts.lanesHelp;
+  if (isServiceMap(deps.drawings.stage?.picture)) return state.waits ?? texts.serviceMapHelp;
   if (deps.run.view?.description.shows_flows) return state.waits ?? texts.flowsHelp;
   return state.waits ?? (diagram ? texts.diagramHelp : texts.stageHelp);
 }

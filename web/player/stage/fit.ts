@@ -55,6 +55,11 @@ export function hasFigure({ groups }: Picture): boolean {
   return groups.some(({ key }) => key === "panel:figure");
 }
 
+/** Whether a picture shows a user's design. */
+export function isServiceMap(picture: Picture | undefined): boolean {
+  return picture?.diagram?.figure === "service-map";
+}
+
 /** Lays a picture out for a room. For a distant audience a diagram is laid out for a smaller room
  * and then enlarged, as far as it still fits and by no more than `mostZoom`. */
 export function fitPicture(source: Source, room: Room, from: Distance, mostZoom = Infinity): Fit {

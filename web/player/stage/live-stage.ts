@@ -5,6 +5,7 @@ import type { Message } from "./flight.js";
 import { curvePoint } from "../../shared/geometry.js";
 import { areaDistance, distance } from "../input/proximity.js";
 import type { Point, Segment } from "../../shared/geometry.js";
+import { isServiceMap } from "./fit.js";
 import { areaOf, outlineOf } from "./outline.js";
 import { Stage, SVG } from "./stage.js";
 import { linkAt } from "./wires.js";
@@ -25,6 +26,7 @@ export type Hit =
   | { kind: "wall-end"; end: Point; other: Point }
   | { kind: "wall" }
   | { kind: "panel" }
+  | { kind: "trace" }
   | { kind: "empty" };
 
 export class LiveStage extends Stage {
@@ -86,6 +88,8 @@ export class LiveStage extends Stage {
   hit(point: Point, now: number, target: EventTarget | null): Hit {
     const picture = this.picture;
     if (picture === undefined) return { kind: "empty" };
+    const named = target instanceof Element ? hitOnMap(target) : undefined;
+    if (named) return named;
     const smallest = SMALLEST_TARGET / 2 / this.scale;
     const boxes = picture.diagram?.boxes ?? [];
     const node = picture.nodes.find(
@@ -135,9 +139,9 @@ export class LiveStage extends Stage {
     return this.#current;
   }
 
-  /** Whether the user can move nodes. At the starts of lanes they are fixed. */
+  /** Whether the user can move nodes. At the starts of lanes and in a service map they are fixed. */
   get hasMovableNodes(): boolean {
-    return !this.picture?.diagram?.is_space_time;
+    return !this.picture?.diagram?.is_space_time && !isServiceMap(this.picture);
   }
 
   /** Names of nodes, in order. */
@@ -201,6 +205,16 @@ export class LiveStage extends Stage {
     this.#node(name)?.setAttribute("tabindex", "0");
     this.#current = name;
   }
+}
+
+/** The elements of a service map say what they are. A whole part counts as a node. */
+function hitOnMap(target: Element): Hit | undefined {
+  if (target.matches(".hb-offer")) return { kind: "trace" };
+  const { instance, part, call } = target.closest<SVGElement>(".hb-target")?.dataset ?? {};
+  const name = instance ?? part;
+  if (name !== undefined) return { kind: "node", name, isBox: true };
+  const [a, b] = call?.split("->") ?? [];
+  return a && b ? { kind: "link", a, b } : undefined;
 }
 
 function centreOf(drawn: SVGCircleElement): Point {

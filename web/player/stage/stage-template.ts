@@ -22,6 +22,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
     <div
       class="picture"
       ?inert=${state.starts.length > 0 || deps.views.mode !== "stage"}
+      ?data-traced=${deps.run.view?.hasTraces}
       data-armed=${state.armed}
       @scroll=${markPage}
     >

@@ -204,7 +204,7 @@ export class Stage {
     if (node !== undefined && group.drawing === "ring") this.makeNode(g, node);
     if (group.key.startsWith("panel:")) g.setAttribute("role", "img");
     // The figure's description covers its parts, whose texts would be read as loose words.
-    if (group.key.startsWith("part:")) g.setAttribute("aria-hidden", "true");
+    if (/^(?:part|replicas):/.test(group.key)) g.setAttribute("aria-hidden", "true");
     this.groups.set(key, g);
     this.elements[group.drawing].append(g);
     return g;

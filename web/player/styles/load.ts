@@ -76,6 +76,12 @@ export const loadStyles = css`
     color: var(--hb-ink);
   }
 
+  [data-traced] .hb-offer {
+    display: inline;
+    pointer-events: auto;
+    text-decoration: underline;
+    cursor: pointer;
+  }
   dialog.traces {
     width: min(1056px, calc(100vw - 24px));
     max-width: none;

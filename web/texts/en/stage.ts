@@ -10,6 +10,7 @@ export const diagramHelp =
   "Click a node, a message or a link. Drag a line between the nodes to partition the network.";
 export const flowsHelp =
   "Click a node or a link. Drag a line between the nodes to partition the network.";
+export const serviceMapHelp = "Click a part, an instance or an arrow.";
 export const lanesHelp = "Time runs from left to right. Click a node or a message to act on it.";
 export const guessFirst = "Paused. Make a prediction.";
 export const waitingForReader =

@@ -27,7 +27,8 @@ impl crate::Stage<'_> {
     /// The nodes that a figure draws as boxes: each one's index in the view, and its left, top,
     /// right and bottom.
     pub fn node_boxes(&self) -> Vec<(usize, [f64; 4])> {
-        self.figure.as_ref().map(|figure| figure.boxes()).unwrap_or_default()
+        let of_map = self.map.as_ref().map(|map| map.boxes());
+        self.figure.as_ref().map(|figure| figure.boxes()).or(of_map).unwrap_or_default()
     }
 
     /// The part of a diagram's first drawing that belongs to the nodes and not to panels: left,

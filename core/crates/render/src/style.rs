@@ -110,6 +110,8 @@ const CLASSES: &str = r#"
 .hb-rail,.hb-lane,.hb-strike-out,.hb-glow{fill:none}.hb-rail{stroke:var(--hb-l);stroke-width:2px}
 .hb-lane{stroke:var(--hb-edge);stroke-width:1.25px}.hb-strike-out{stroke:var(--hb-ink);stroke-width:1.1px;opacity:.7}
 .hb-glow{stroke:var(--hb-ink);stroke-width:6px;opacity:.24}
+.hb-traffic{fill:none;stroke:var(--hb-f);opacity:.28}.hb-traffic.hb-e2{opacity:.65}
+.hb-call{fill:none;stroke:transparent;stroke-width:16px}.hb-clear{fill:transparent}.hb-offer{display:none}
 "#;
 
 /// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints
@@ -117,6 +119,7 @@ const CLASSES: &str = r#"
 const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}.hb-part{transition:transform .16s cubic-bezier(.2,0,0,1)}}
 [data-still] :is(.hb-node,.hb-part),:host([data-still]) :is(.hb-node,.hb-part){transition:none}
 [data-key^="part:"],[data-key=links],[data-key=arrows],[data-key=paths],[data-key=accused]{pointer-events:none}
+.hb-target{pointer-events:auto}
 @media print{canvas{image-rendering:pixelated}}
 "#;
 

@@ -75,9 +75,9 @@ impl Stage<'_> {
         let legend = (shape == Shape::Phone && self.placed.is_some()).then(|| self.legend());
         let (body, rack) = match shape {
             Shape::Wide => {
-                let width = match self.figure {
-                    Some(_) => ring.width,
-                    None if self.is_diagram() => ring.width + 20.0,
+                let width = match self.placed {
+                    Some(_) => ring.width + 20.0,
+                    None if self.is_diagram() => ring.width,
                     None => 904.0,
                 };
                 (Size { width, height: ring.height + BELOW }, (588.0, 0.0))

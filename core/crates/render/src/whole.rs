@@ -1,7 +1,7 @@
 //! The whole stage at one instant, laid out once for everything that is drawn from it.
 
 use crate::declare::Declaration;
-use crate::diagram::{self, Placed, Scene};
+use crate::diagram::{self, MapScene, Placed, Scene};
 use crate::layout::{Layout, Shape, Size};
 use crate::pen::Pen;
 use crate::view::StageView;
@@ -16,9 +16,10 @@ pub struct Stage<'a> {
     declaration: &'a Declaration,
     diagram: Option<&'a Diagram>,
     pub(crate) layout: Layout,
-    /// A diagram without a figure. With neither, the picture is the ring and log table.
+    /// A diagram without a figure. With none of the three, the picture is the ring and log table.
     pub(crate) placed: Option<Placed<'a>>,
     pub(crate) figure: Option<Scene<'a>>,
+    pub(crate) map: Option<MapScene<'a>>,
 }
 
 /// The rooms that a figure has unless it is given one.
@@ -38,7 +39,7 @@ impl<'a> Stage<'a> {
         shape: Shape,
     ) -> Stage<'a> {
         let size = match shape {
-            _ if diagram.is_none_or(|it| it.figure.is_empty()) => diagram::usual_size(shape),
+            _ if diagram.is_none_or(|it| !it.has_lead()) => diagram::usual_size(shape),
             Shape::Wide => WIDE_FIGURE,
             Shape::Phone => PHONE_FIGURE,
         };
@@ -59,7 +60,7 @@ impl<'a> Stage<'a> {
         room: Size,
     ) -> Stage<'a> {
         let (shape, mut size) = diagram::fitted(room);
-        if diagram.is_some_and(|it| !it.figure.is_empty()) {
+        if diagram.is_some_and(Diagram::has_lead) {
             size = figure_size(room, shape);
         }
         Stage::laid_out(view, declaration, diagram, shape, size)
@@ -72,10 +73,23 @@ impl<'a> Stage<'a> {
         shape: Shape,
         size: Size,
     ) -> Stage<'a> {
+        let bare = |layout| Stage {
+            view,
+            declaration,
+            diagram,
+            layout,
+            placed: None,
+            figure: None,
+            map: None,
+        };
+        if let Some(map) = diagram.and_then(|it| MapScene::new(view, it, size)) {
+            let layout = Layout::of_figure(shape, map.size, map.spots());
+            return Stage { map: Some(map), ..bare(layout) };
+        }
         if let Some(own) = diagram.filter(|it| !it.figure.is_empty()) {
             let scene = Scene::new(view, own, size);
             let layout = Layout::of_figure(shape, scene.size, scene.spots());
-            return Stage { view, declaration, diagram, layout, placed: None, figure: Some(scene) };
+            return Stage { figure: Some(scene), ..bare(layout) };
         }
         let (placed, layout) = match diagram.filter(|it| it.arrangement != Arrangement::Logs) {
             Some(diagram) => {
@@ -84,7 +98,7 @@ impl<'a> Stage<'a> {
             }
             None => (None, Layout::new(view, shape)),
         };
-        Stage { view, declaration, diagram, layout, placed, figure: None }
+        Stage { placed, ..bare(layout) }
     }
 
     /// Its layout and all groups.
@@ -102,6 +116,7 @@ impl<'a> Stage<'a> {
         let curves: Vec<_> = match (&self.figure, &self.placed) {
             (Some(figure), _) => figure.links().collect(),
             (_, Some(placed)) => placed.links().into_iter().map(curve).collect(),
+            _ if self.map.is_some() => Vec::new(),
             _ => stage::pairs(view, layout).into_iter().map(curve).collect(),
         };
         let links = curves.into_iter().map(|([a, b], [(x0, y0), (cx, cy), (x1, y1)])| {
@@ -112,7 +127,7 @@ impl<'a> Stage<'a> {
             ring: layout.ring,
             rack: layout.rack,
             nodes: nodes.collect(),
-            links: links.collect(),
+            links: links.chain(self.map.iter().flat_map(MapScene::links)).collect(),
             groups: self.groups(),
         }
     }
@@ -156,6 +171,9 @@ impl<'a> Stage<'a> {
     }
 
     fn groups_since(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
+        if let Some(map) = &self.map {
+            return map.groups();
+        }
         if let Some(figure) = &self.figure {
             return figure.groups(self.declaration);
         }
@@ -213,21 +231,23 @@ impl<'a> Stage<'a> {
     /// Its figure and each of its panels as text, and its flows if it has any.
     pub fn describe(&self) -> Vec<String> {
         let panels = self.diagram.map(|it| diagram::describe(self.view, it)).unwrap_or_default();
-        self.figure.iter().map(Scene::describe).chain(panels).collect()
+        let map = self.map.iter().map(MapScene::describe);
+        self.figure.iter().map(Scene::describe).chain(map).chain(panels).collect()
     }
 
     /// Whether it is anything but the ring and log table.
     pub(crate) fn is_diagram(&self) -> bool {
-        self.placed.is_some() || self.figure.is_some()
+        self.placed.is_some() || self.figure.is_some() || self.map.is_some()
     }
 
     /// Whether a part, arrow or node of this name is drawn, or a chip with this text in a panel of
     /// the figure.
     pub fn has_part(&self, name: &str) -> bool {
         let node = self.view.nodes.iter().position(|node| node.name == name);
-        match &self.figure {
-            Some(figure) => figure.has_part(name),
-            None => node.is_some_and(|node| self.layout.spots[node].r > 0.0),
+        match (&self.figure, &self.map) {
+            (Some(figure), _) => figure.has_part(name),
+            (_, Some(map)) => map.has_part(name),
+            _ => node.is_some_and(|node| self.layout.spots[node].r > 0.0),
         }
     }
 

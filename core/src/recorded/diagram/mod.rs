@@ -18,8 +18,8 @@ use crate::diagram::figure::{
 };
 use crate::diagram::{
     Arrangement, Arrow, Bar, Bars, Chip, Diagram, Edge, Fill, Flow, Gauge, Graph, KeyRing, Lane,
-    Lanes, Look, Panel, Plot, Point, Queue, Queues, RingArc, Row, Scatter, ScatterBand, ScatterDot,
-    Series, Span, Table, TraceSpan, Waterfall,
+    Lanes, Look, MapCall, MapCard, Panel, Plot, Point, Queue, Queues, RingArc, Row, Scatter,
+    ScatterBand, ScatterDot, Series, ServiceMap, Span, Table, TraceSpan, Waterfall,
 };
 use crate::view::Votes;
 use part::{Part, Schema, Typed, keywords, structs, variants};
@@ -41,7 +41,11 @@ variants! {
 
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
-        kinds delay_us end_us figure figures names highlights;
+        kinds delay_us end_us figure figures names highlights map;
+    ServiceMap: cards calls regions violation;
+    MapCard: part title kind fault reading backlog busy_percent instances controller region
+        is_replica is_detached;
+    MapCall: from to noun rate retry_rate trouble;
     Figure: name parts arrows notes brackets hidden quiet linger ended;
     Element: depth kind name chip title subtitle node direction scale side count spacing width
         is_struck is_marked is_round is_optional grows is_flush keeps_order shows_timer;

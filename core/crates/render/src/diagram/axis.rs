@@ -64,6 +64,7 @@ impl Axis {
         let least = if is_space_time { NODES_WIDTH } else { 0.0 };
         let margins = diagram.panels.iter().map(|panel| match panel {
             Panel::Lanes(it) => lanes::margins(it, diagram, width),
+            Panel::Plot(_) if !diagram.map.is_empty() => load_plot::SMALL_MARGINS,
             Panel::Plot(it) if diagram.plots_load() => load_plot::margins(it, width),
             Panel::Plot(it) => plot::margins(it, width),
             _ => (0.0, 0.0),

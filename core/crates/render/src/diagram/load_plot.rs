@@ -17,6 +17,8 @@ use happens_before_sim::diagram::{Chip, Diagram, Fill, Plot, Series, duration_te
 
 /// The room for the values at the left.
 const SCALE: f64 = 49.0;
+/// The margins of a plot below a service map, which has its present value in its heading.
+pub(super) const SMALL_MARGINS: (f64, f64) = (SCALE, 18.0);
 const LINE: f64 = 14.0;
 /// The room before a name for a piece of its line.
 const SAMPLE: f64 = 22.0;
@@ -112,8 +114,10 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
     }
     axis.draw_ticks(ink, bottom);
     let of_bands = bands(ink, plot, axis, frame, now_us);
+    let is_small = !diagram.map.is_empty();
     for (value, _) in &plot.rules {
-        ink.line(RULE, (axis.left, y(*value)), (axis.clamped(now_us), y(*value)));
+        let end = if is_small { axis.right } else { axis.clamped(now_us) };
+        ink.line(RULE, (axis.left, y(*value)), (end, y(*value)));
     }
     for (series, line) in plot.series.iter().zip(&lines) {
         let (mut data, mut under) = (Pen::default(), Pen::default());
@@ -156,11 +160,17 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
         stroke: RULE.into(),
         colour: "hb-e0",
     });
-    write_names(
-        ink,
-        of_lines.chain(of_rules).collect(),
-        [playhead, top - 7.0, right, bottom + 3.0],
-    );
+    if is_small {
+        let value = plot.series.first().map_or("", |series| &series.label.text);
+        ink.text(Style::MONO, (right, ink.bounds[1] + 9.0), Anchor::End, value);
+        for Name { y, text, style, .. } in of_rules {
+            let x = axis.right - style.width(text) / 2.0;
+            lanes::plate(ink, style, text, &[(x, y - 9.0), (x, y + 9.0)]);
+        }
+    } else {
+        let column = [playhead, top - 7.0, right, bottom + 3.0];
+        write_names(ink, of_lines.chain(of_rules).collect(), column);
+    }
     let peak = lines.iter().flatten().flatten().max_by_key(|(_, value)| *value);
     if let Some(&(time_us, value)) = peak.filter(|(_, value)| *value > high) {
         let (x, text) = (axis.clamped(time_us), format!("peak {}", value_text(plot, value)));

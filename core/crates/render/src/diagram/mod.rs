@@ -16,6 +16,7 @@ mod load_plan;
 mod load_plot;
 #[cfg(test)]
 mod load_tests;
+mod map;
 mod nodes;
 mod plan;
 mod plot;
@@ -32,6 +33,7 @@ mod waterfall;
 
 pub(crate) use axis::Axis;
 pub(crate) use figure::Scene;
+pub(crate) use map::MapScene;
 pub(crate) use plan::{fitted, usual_size};
 
 use crate::declare::{Declaration, Family};

@@ -13,6 +13,7 @@ mod lanes;
 mod load;
 mod panels;
 mod scatter;
+mod service_map;
 mod table;
 mod waterfall;
 
@@ -23,6 +24,7 @@ pub use lanes::{Arrow, Band, Lane, Lanes, Point, Span};
 pub use load::{Bar, Bars, Flow, Queue, Queues};
 pub use panels::{Edge, Gauge, Graph, Plot, Series};
 pub use scatter::{Scatter, ScatterBand, ScatterDot};
+pub use service_map::{MapCall, MapCard, ServiceMap};
 pub use table::{Row, Table};
 pub use waterfall::{RequestTrace, TraceSpan, Waterfall};
 
@@ -164,6 +166,9 @@ pub struct Diagram {
     /// columns, flows and looks are not drawn.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Figure::is_empty"))]
     pub figure: Figure,
+    /// A service map. Unless it is empty, it is the lead figure, and the panels are below it.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "ServiceMap::is_empty"))]
+    pub map: ServiceMap,
     /// The names of the figures that a scenario can choose from, if there are several.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     pub figures: Vec<String>,
@@ -228,6 +233,16 @@ impl Diagram {
     pub fn of(mut figure: Figure) -> Diagram {
         let panels = core::mem::take(&mut figure.panels);
         Diagram { figure, panels, ..Diagram::new(Arrangement::Ring) }
+    }
+
+    /// A diagram that shows a service map. Its plots span the whole run.
+    pub fn of_map(map: ServiceMap) -> Diagram {
+        Diagram { map, ..Diagram::new(Arrangement::Ring) }.without_messages().whole_run()
+    }
+
+    /// Whether it has a lead figure or a service map.
+    pub fn has_lead(&self) -> bool {
+        !self.figure.is_empty() || !self.map.is_empty()
     }
 
     /// Names all the figures that the protocol can draw for this scenario. See

@@ -76,6 +76,7 @@ pub struct Kernel {
     /// The first limit that the run has reached.
     pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
+    pub(super) fault_log: Vec<Rc<super::FaultState>>,
     /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// The design, if the run has one.
@@ -123,6 +124,7 @@ impl Kernel {
             found: Vec::new(),
             limit: None,
             guest_work: 0,
+            fault_log: Vec::new(),
             expiries: 0,
             roster: None,
             design_changes: Vec::new(),
@@ -172,6 +174,7 @@ impl Kernel {
             + self.links.heap_size()
             + size_of_val(&*self.fates)
             + size_of_val(&*self.design_changes)
+            + size_of_val(&*self.fault_log)
             + size_of_val(&*self.out)
             + size_of_val(&*self.raised)
             + self.queue.heap_size()

@@ -7,14 +7,14 @@
 mod arrange;
 mod arrows;
 mod demands;
-mod geometry;
+pub(super) mod geometry;
 mod leaves;
 mod level;
 mod measure;
 mod messages;
 mod network;
 mod notes;
-mod paint;
+pub(super) mod paint;
 mod panels;
 mod router;
 mod scene;
@@ -24,7 +24,7 @@ mod speech;
 mod tests;
 mod tracks;
 mod tree;
-mod words;
+pub(super) mod words;
 
 pub(crate) use scene::Scene;
 

@@ -1,0 +1,233 @@
+//! Draws the calls of a service map as bands whose width shows their rate, and labels them.
+
+use super::plan::Plan;
+use crate::diagram::figure::geometry::{Path, crossing, grown, mid, on_axis, union};
+use crate::diagram::figure::paint::rect;
+use crate::diagram::ink::{Ink, around, centre};
+use crate::diagram::text::{Style, count};
+use crate::pen::{Anchor, Pen};
+use crate::place::{Area, meet};
+use crate::plane::{Point, direction, moved, right_of};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::{Fill, MapCall, ServiceMap};
+
+/// In a map with more calls than this, bands are thinner, and only retries and troubles get labels.
+const LABELLED_MAX: usize = 32;
+const LABEL_HEIGHT: f64 = 15.0;
+/// A bend is approximated by this many segments.
+const STEPS: u8 = 8;
+
+/// A call as it is drawn.
+pub struct Band<'a> {
+    pub call: &'a MapCall,
+    pub path: Path,
+    bounds: Area,
+    route: Vec<Point>,
+    axis: usize,
+    /// The widths of the first attempts and of the retries.
+    widths: [f64; 2],
+}
+
+/// The control points of a curve that leaves and arrives in the direction of flow.
+fn controls(axis: usize, from: Point, to: Point) -> [Point; 2] {
+    let [from, to]: [[f64; 2]; 2] = [from.into(), to.into()];
+    [from, to].map(|end| on_axis(axis, (from[axis] + to[axis]) / 2.0, end[1 - axis]))
+}
+
+fn flattened(axis: usize, route: &[Point]) -> Path {
+    let mut points = alloc::vec![route[0]];
+    for pair in route.windows(2) {
+        let ([b, c], a, d) = (controls(axis, pair[0], pair[1]), pair[0], pair[1]);
+        let steps = if b == c { 1 } else { STEPS };
+        points.extend((1..=steps).map(|step| {
+            let t = f64::from(step) / f64::from(steps);
+            let s = 1.0 - t;
+            let mix = |a, b, c, d| s * s * (s * a + 3.0 * t * b) + t * t * (3.0 * s * c + t * d);
+            (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
+        }));
+    }
+    Path(points)
+}
+
+pub fn bands<'a>(map: &'a ServiceMap, plan: &Plan) -> Vec<Band<'a>> {
+    let usual = map.calls.iter().map(|call| call.rate).fold(100, u64::max) as f64;
+    let full = if map.calls.len() > LABELLED_MAX { 6.0 } else { 14.0 };
+    let width = |rate: u64| match rate {
+        0 => 0.0,
+        _ => libm::round(full * libm::sqrt(rate as f64 / usual).min(1.4)).max(2.0),
+    };
+    let routed = map.calls.iter().zip(&plan.routes).filter(|(_, route)| route.len() > 1);
+    let band = |(call, route): (&'a MapCall, &Vec<Point>)| Band {
+        call,
+        path: flattened(plan.axis, route),
+        bounds: route.iter().map(|it| around(*it, 1.0, 1.0)).reduce(union).unwrap_or_default(),
+        route: route.clone(),
+        axis: plan.axis,
+        widths: match call.trouble.fill {
+            Fill::Plain => [call.rate, call.retry_rate].map(width),
+            _ => [0.0, width(call.retry_rate)],
+        },
+    };
+    routed.map(band).collect()
+}
+
+fn cross_out(ink: &mut Ink, (x, y): Point) {
+    let mut cross = Pen::default();
+    for side in [-5.0, 5.0] {
+        cross.stroke((x - 5.0, y + side), (x + 5.0, y - side));
+    }
+    ink.pen.circle("hb-fs", (x, y), 7.0).path("hb-si hb-thin", &cross.out);
+}
+
+impl Band<'_> {
+    /// Its path data, shifted across the flow.
+    fn data(&self, shift: f64) -> String {
+        let at = |point: Point| moved(point, on_axis(self.axis, 0.0, 1.0), shift);
+        let mut data = Pen::default();
+        data.raw("M").point(at(self.route[0]));
+        for pair in self.route.windows(2) {
+            match controls(self.axis, at(pair[0]), at(pair[1])) {
+                [b, c] if b == c => data.raw("L"),
+                [b, c] => data.raw("C").point(b).raw(" ").point(c).raw(" "),
+            }
+            .point(at(pair[1]));
+        }
+        data.take()
+    }
+
+    pub fn middle(&self) -> Point {
+        self.path.at(self.path.length() / 2.0).0
+    }
+
+    /// Whether its centre line passes through an area.
+    pub fn crosses(&self, area: Area) -> bool {
+        meet(&self.bounds, &area)
+            && self.path.segments().any(|(a, b)| crossing(a, b, area).is_some())
+    }
+
+    fn half_width(&self) -> f64 {
+        (self.widths[0] + self.widths[1]) / 2.0
+    }
+
+    pub fn draw(&self, ink: &mut Ink, is_highlighted: bool) {
+        let ([first, retries], line) = (self.widths, self.data(0.0));
+        ink.pen.path("hb-call hb-flow", &line);
+        for (class, width, shift) in [
+            ("hb-traffic hb-flow hb-e1", first, -retries / 2.0),
+            ("hb-traffic hb-flow hb-e2", retries, first / 2.0),
+        ] {
+            if width > 0.0 {
+                let data = if shift == 0.0 { &line } else { &self.data(shift) };
+                ink.pen.open("path", class).attribute("stroke-width", width);
+                ink.pen.raw(" d=\"").raw(data).raw("\"/>");
+            }
+        }
+        match self.call.trouble.fill {
+            Fill::Plain if first > 0.0 => {}
+            Fill::Plain => _ = ink.pen.path("hb-lane", &line),
+            _ => _ = ink.pen.path("hb-way hb-dashed", &line),
+        }
+        if is_highlighted {
+            ink.pen.path("hb-glow", &line);
+        }
+        let [start, end]: [[f64; 2]; 2] = [self.path.start().into(), self.path.end().into()];
+        let heading = on_axis(self.axis, 0.85 * (end[self.axis] - start[self.axis]).signum(), 0.0);
+        ink.arrow_head(if first > 0.0 { "hb-fl hb-e1" } else { "hb-f3" }, end.into(), heading);
+        if self.call.trouble.fill == Fill::Faulty {
+            cross_out(ink, self.middle());
+        }
+    }
+
+    /// The places for a label beside it, the best first. `side` is the side that it prefers.
+    fn places(&self, width: f64, side: f64) -> impl Iterator<Item = Area> {
+        let length = self.path.length();
+        let shares = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
+        [side, -side].into_iter().flat_map(move |side| {
+            shares.into_iter().map(move |share| {
+                let (at, heading) = self.path.at(length * share);
+                let normal = right_of(heading);
+                let reach = (normal.0.abs() * width + normal.1.abs() * LABEL_HEIGHT) / 2.0;
+                let away = (reach + self.half_width() + 4.0) * [side, -side][self.axis];
+                around(moved(at, normal, away), width, LABEL_HEIGHT)
+            })
+        })
+    }
+}
+
+/// A call's trouble, retries and rate in words, each in full and then briefly. Some may be empty.
+pub fn labels(call: &MapCall) -> [[String; 2]; 3] {
+    let rate = |rate: u64, noun: &str| match rate {
+        0 => Default::default(),
+        _ => [noun, ""].map(|noun| [format!("{} {noun}", count(rate)).trim_end(), "/s"].concat()),
+    };
+    let flowing = if call.trouble.fill == Fill::Plain { call.rate } else { 0 };
+    let trouble = [call.trouble.text.clone(), String::new()];
+    [trouble, rate(call.retry_rate, "retries"), rate(flowing, &call.noun)]
+}
+
+/// Writes the labels that have room, the most urgent first.
+pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
+    let is_crowded = bands.len() > LABELLED_MAX;
+    let texts: Vec<_> = bands.iter().map(|band| labels(band.call)).collect();
+    let cuts = bands.iter().filter(|band| band.call.trouble.fill == Fill::Faulty);
+    ink.taken.extend(cuts.map(|band| around(band.middle(), 10.0, 7.0)));
+    let kinds = [("hb-fi", -1.0), ("hb-fl hb-e2", 1.0), ("hb-fl hb-e1", -1.0)];
+    for (kind, (colour, side)) in kinds.into_iter().enumerate().take(3 - usize::from(is_crowded)) {
+        let style = Style::SMALL_BOLD.coloured(colour);
+        let labelled = bands.iter().zip(&texts).filter(|(_, texts)| !texts[kind][0].is_empty());
+        for (band, texts) in labelled.take(LABELLED_MAX) {
+            let forms = texts[kind].iter().filter(|it| !it.is_empty());
+            let forms = forms.map(|text| (text, style.width(text) + 2.0));
+            let beside = forms
+                .clone()
+                .flat_map(|(text, width)| band.places(width, side).map(move |it| (text, it)));
+            let is_clear = |area| {
+                is_crowded || !bands.iter().any(|it| it.crosses(grown(area, it.half_width() * 0.7)))
+            };
+            let mut clear = beside.filter(|it| ink.is_free(it.1) && is_clear(it.1));
+            // Failing that, it covers its band. An urgent label may also move out past the cards.
+            let shifts = [0.0, 16.0, -16.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0];
+            let shifts = shifts.into_iter().take(if kind < 2 { shifts.len() } else { 1 });
+            let mut over = shifts.flat_map(|shift| {
+                let at = moved(band.middle(), on_axis(band.axis, 0.0, side), shift);
+                forms.clone().map(move |(text, width)| (text, around(at, width, LABEL_HEIGHT)))
+            });
+            let found = clear.next().or_else(|| over.find(|it| ink.is_free(it.1)));
+            drop(clear);
+            if let Some((text, area)) = found {
+                ink.taken.push(area);
+                rect(ink, "hb-plate", area, 4.0);
+                ink.write(style, centre(area), Anchor::Middle, text);
+            }
+        }
+    }
+}
+
+/// The line from a primary to its replicas. It goes around any cards between them.
+pub fn replication(plan: &Plan, replica: usize) -> Path {
+    let (axis, from, to) = (plan.axis, plan.cards[replica - 1], plan.cards[replica]);
+    let between = plan.cards.iter().filter(|card| meet(card, &union(from, to)));
+    if between.clone().count() > 2 {
+        let beyond = between.map(|card| card[axis + 2]).fold(0.0, f64::max) + 15.0;
+        let corners = [(from[axis + 2], from), (beyond, from), (beyond, to), (to[axis + 2], to)];
+        return Path(corners.map(|(along, card)| on_axis(axis, along, mid(card, 1 - axis))).into());
+    }
+    let along = mid(from, axis).min(mid(to, axis));
+    let sides = match from[1 - axis] < to[1 - axis] {
+        true => [from[3 - axis], to[1 - axis]],
+        false => [from[1 - axis], to[3 - axis]],
+    };
+    Path(sides.map(|across| on_axis(axis, along, across)).into())
+}
+
+pub fn draw_replication(ink: &mut Ink, path: &Path, is_cut: bool) {
+    for (from, to) in path.segments() {
+        ink.line(if is_cut { "hb-way hb-dashed" } else { "hb-way" }, from, to);
+    }
+    ink.arrow_head("hb-f3", path.end(), direction(path.0[path.0.len() - 2], path.end()));
+    if is_cut {
+        cross_out(ink, path.at(path.length() / 2.0).0);
+    }
+}

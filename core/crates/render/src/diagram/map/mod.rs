@@ -1,0 +1,150 @@
+//! Lays out a service map with its plots below it. [`layers`], [`order`] and [`spread`] are the
+//! steps of the layout, [`plan`] fits it to the room, and [`groups`] draws it.
+//!
+//! The layout is our own because it must build without `std`, wrap its layers to a phone's width,
+//! and keep regions together.
+
+mod calls;
+mod cards;
+mod groups;
+mod layers;
+mod note;
+mod order;
+mod plan;
+mod spread;
+
+use super::figure::geometry::{extent, shifted};
+use super::ink::centre;
+use crate::LinkPlace;
+use crate::declare::Family;
+use crate::layout::{Outline, Size, Spot};
+use crate::place::{Area, meet};
+use crate::plane::Point;
+use crate::view::StageView;
+use alloc::vec::Vec;
+use calls::Band;
+use happens_before_sim::design::PARTS_MAX;
+use happens_before_sim::diagram::{Diagram, MapCard, ServiceMap};
+use note::PlacedNote;
+use plan::Plan;
+
+/// From this width on, requests flow to the right and the plots are in a row.
+const WIDE_MIN: f64 = 600.0;
+/// A wide room that is lower than this has no plots.
+const PLOTTED_HEIGHT_MIN: f64 = 400.0;
+const GAP: f64 = 12.0;
+
+/// A service map at one instant, with everything placed.
+pub(crate) struct MapScene<'a> {
+    view: &'a StageView,
+    diagram: &'a Diagram,
+    /// The room, or more if the map does not fit.
+    pub size: Size,
+    /// The plan, the bands and the note are relative to this point.
+    origin: Point,
+    plan: Plan,
+    bands: Vec<Band<'a>>,
+    note: Option<PlacedNote>,
+    plots: Vec<Area>,
+}
+
+/// Whether all of a map's references are valid, which those in a damaged recording may not be.
+fn is_sound(map: &ServiceMap, nodes: usize) -> bool {
+    let is_sound = |(index, card): (usize, &MapCard)| {
+        let mut own = card.instances.iter().map(|it| it.0).chain(card.controller);
+        own.all(|node| usize::from(node) < nodes)
+            && card.region.is_none_or(|region| region < map.regions.len())
+            && (!card.is_replica || index > 0 && !map.cards[index - 1].is_replica)
+    };
+    (1..=2 * PARTS_MAX).contains(&map.cards.len())
+        && map.regions.len() <= PARTS_MAX
+        && map.cards.iter().enumerate().all(is_sound)
+        && map.calls.iter().all(|call| call.from.max(call.to) < map.cards.len())
+}
+
+impl<'a> MapScene<'a> {
+    /// Returns `None` unless the diagram has a map that can be drawn.
+    pub fn new(view: &'a StageView, diagram: &'a Diagram, room: Size) -> Option<MapScene<'a>> {
+        let map = Some(&diagram.map).filter(|map| is_sound(map, view.nodes.len()))?;
+        let is_wide = room.width >= WIDE_MIN;
+        let is_landscape = is_wide || room.width > 1.25 * room.height;
+        let has_plots = !is_landscape || is_wide && room.height >= PLOTTED_HEIGHT_MIN;
+        let plots = if has_plots { diagram.panels.len() } else { 0 };
+        let plot_height = libm::round(room.height / 4.0).clamp(108.0, 150.0);
+        // On a phone the map has the whole room, and the plots follow it.
+        let reserved = f64::from(is_wide && plots > 0) * plot_height;
+        let margin = if is_wide { 20.0 } else { 8.0 };
+        let inner = [room.width - 2.0 * margin, room.height - reserved - 2.0 * GAP];
+        let plan = Plan::new(map, inner, is_landscape);
+        let bands = calls::bands(map, &plan);
+
+        let mut origin = (margin, GAP);
+        let is_free = |area: Area| {
+            !plan.cards.iter().chain(plan.regions.iter().flatten()).any(|it| meet(it, &area))
+                && !bands.iter().any(|band| band.crosses(area))
+        };
+        let note = map.violation.as_ref().map(|note| {
+            PlacedNote::within(note, inner, &is_free).unwrap_or_else(|| {
+                let mut above = PlacedNote::new(note, inner[0]);
+                let height = above.area[3] + GAP;
+                (origin.1, above.area) = (origin.1 + height, shifted(above.area, (0.0, -height)));
+                above
+            })
+        });
+
+        let (top, columns) =
+            (origin.1 + plan.size[1] + GAP, if is_wide { plots.max(1) } else { 1 });
+        let pitch = (inner[0] + 2.0 * GAP) / columns as f64;
+        let plot = |index: usize| {
+            let (column, row) = ((index % columns) as f64, (index / columns) as f64);
+            let area = [0.0, 0.0, pitch - 2.0 * GAP, plot_height - 4.0];
+            shifted(area, (margin + column * pitch, top + row * plot_height))
+        };
+        let size = Size {
+            width: libm::round(plan.size[0] + 2.0 * margin),
+            height: libm::round(top + plots.div_ceil(columns) as f64 * plot_height),
+        };
+        let plots = (0..plots).map(plot).collect();
+        Some(MapScene { view, diagram, size, origin, plan, bands, note, plots })
+    }
+
+    /// Each card, with its area in the drawing.
+    fn cards(&self) -> impl Iterator<Item = (&'a MapCard, Area)> {
+        let areas = self.plan.cards.iter().map(|area| shifted(*area, self.origin));
+        self.diagram.map.cards.iter().zip(areas)
+    }
+
+    /// Each node, with the area in which it can be clicked.
+    pub fn boxes(&self) -> Vec<(usize, Area)> {
+        self.cards()
+            .flat_map(|(card, area)| cards::node_areas(card, self.plan.detail, area))
+            .collect()
+    }
+
+    /// Where each node is.
+    pub fn spots(&self) -> Vec<Spot> {
+        let mut areas = alloc::vec![[0.0; 4]; self.view.nodes.len()];
+        self.boxes().into_iter().for_each(|(node, area)| areas[node] = area);
+        let spots = self.view.nodes.iter().zip(areas).map(|(node, area)| Spot {
+            at: centre(area),
+            r: extent(area)[0].min(extent(area)[1]) / 2.0,
+            gap: 0.0,
+            server: node.family != Family::Client,
+            outline: Outline::Circle,
+        });
+        spots.collect()
+    }
+
+    /// The middle of each link between two parts. The page finds the rest of it by its element.
+    pub fn links(&self) -> Vec<LinkPlace> {
+        let links = self.bands.iter().map(|band| {
+            let [a, b] =
+                [band.call.from, band.call.to].map(|it| self.diagram.map.cards[it].part.clone());
+            let (x, y) = crate::plane::moved(band.middle(), self.origin, 1.0);
+            LinkPlace { a, b, x0: x - 1.0, y0: y, cx: x, cy: y, x1: x + 1.0, y1: y }
+        });
+        let mut links: Vec<LinkPlace> = links.collect();
+        links.dedup_by(|one, other| (&one.a, &one.b) == (&other.a, &other.b));
+        links
+    }
+}

@@ -1,0 +1,171 @@
+//! Chooses the direction and the size of cards that suit a room, and places cards, regions and
+//! calls. Nothing here reads a measurement.
+
+use super::cards::{self, Detail};
+use super::layers::Layers;
+use super::order::order;
+use super::spread::{REGION_HEADING, REGION_PADDING, spread};
+use crate::diagram::figure::geometry::{Extent, extent, mid, on_axis};
+use crate::place::Area;
+use crate::plane::Point;
+use alloc::vec;
+use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
+use happens_before_sim::diagram::ServiceMap;
+
+/// The least gap between two layers, and the most, for each direction of flow.
+const GAPS: [(f64, f64); 2] = [(22.0, 150.0), (30.0, 70.0)];
+/// The most that the ends of two calls are apart on one side of a card.
+const PORT_PITCH: f64 = 24.0;
+
+/// Where everything is.
+pub struct Plan {
+    /// The direction of flow: 0 is to the right, and 1 is downwards.
+    pub axis: usize,
+    pub detail: Detail,
+    /// The room, or more if the map does not fit.
+    pub size: Extent,
+    pub cards: Vec<Area>,
+    pub regions: Vec<Option<Area>>,
+    /// The points that each call passes in the direction of flow, from caller to callee.
+    pub routes: Vec<Vec<Point>>,
+}
+
+fn area(axis: usize, along: [f64; 2], across: [f64; 2]) -> Area {
+    let [from, to] = [0, 1].map(|end| on_axis(axis, along[end], across[end]));
+    [from.0, from.1, to.0, to.1]
+}
+
+impl Plan {
+    /// The most detailed plan that fits. Failing that it grows downwards, as a page scrolls.
+    pub fn new(map: &ServiceMap, room: Extent, is_landscape: bool) -> Plan {
+        let attempt = |axis, detail, share, limit: Extent| {
+            let plan = Plan::attempt(map, room, (axis, detail, share), limit)?;
+            (plan.size[0] <= limit[0] && plan.size[1] <= limit[1]).then_some(plan)
+        };
+        let (tall, any) = ([room[0], f64::INFINITY], f64::INFINITY);
+        let level =
+            || attempt(0, Detail::Full, any, room).or_else(|| attempt(0, Detail::Brief, any, tall));
+        let upright = |share| attempt(1, Detail::Brief, share, tall);
+        (is_landscape.then(level).flatten())
+            .or_else(|| attempt(1, Detail::Full, 1.0, room))
+            .or_else(|| [1.0, 0.75, 0.5].into_iter().find_map(upright))
+            .or_else(|| attempt(1, Detail::Brief, 0.75, [any; 2]))
+            .expect("every plan fits an infinite room")
+    }
+
+    /// Cards fill at most `share` of a layer. Gives up early if the plan cannot be within `limit`.
+    fn attempt(
+        map: &ServiceMap,
+        room: Extent,
+        (axis, detail, share): (usize, Detail, f64),
+        limit: Extent,
+    ) -> Option<Plan> {
+        let sizes: Vec<Extent> = map.cards.iter().map(|it| cards::size(map, it, detail)).collect();
+        let covered = sizes.iter().map(|it| it[0] * it[1]).sum::<f64>();
+        if covered > limit[0] * limit[1] {
+            return None;
+        }
+        let breadths: Vec<f64> = sizes.iter().map(|size| size[1 - axis]).collect();
+        let graph = Layers::new(map, &breadths, room[1 - axis] * share);
+        let paddings = [REGION_PADDING, REGION_HEADING];
+        let (bands, length) = bands(&graph, &sizes, (axis, detail), room[axis]);
+        if length > limit[axis] {
+            return None;
+        }
+        let across = spread(&graph, &order(&graph), &breadths, paddings[1 - axis], room[1 - axis]);
+        let card = |(card, size): (usize, &Extent)| {
+            let [start, end] = bands[graph.vertices[card].layer];
+            let side = libm::round(across.middles[card] - size[1 - axis] / 2.0);
+            let end = if axis == 0 { end } else { start + size[1] };
+            area(axis, [start, end], [side, side + size[1 - axis]])
+        };
+        let region = |(span, borders): (&Option<(usize, usize)>, &[f64; 2])| {
+            let (first, last) = (*span)?;
+            let along = [bands[first][0] - paddings[axis], bands[last][1] + REGION_PADDING];
+            Some(area(axis, along, *borders))
+        };
+        let mut plan = Plan {
+            axis,
+            detail,
+            size: on_axis(axis, length, across.breadth).into(),
+            cards: sizes.iter().enumerate().map(card).collect(),
+            regions: graph.spans.iter().zip(&across.borders).map(region).collect(),
+            routes: Vec::new(),
+        };
+        plan.route(map, graph, &bands, &across.middles);
+        Some(plan)
+    }
+
+    /// Calls run straight through a layer and bend only between layers, so they touch no card.
+    fn route(&mut self, map: &ServiceMap, mut graph: Layers, bands: &[[f64; 2]], middles: &[f64]) {
+        let axis = self.axis;
+        for side in graph.vertices[..map.cards.len()].iter_mut().flat_map(|it| &mut it.neighbours) {
+            side.order_by(|a, b| middles[*a].total_cmp(&middles[*b]));
+        }
+        let port = |card: usize, side: usize, other: usize| {
+            let (all, area) = (&graph.vertices[card].neighbours[side], self.cards[card]);
+            let index = all.iter().position(|it| *it == other).unwrap_or(0) as f64;
+            let pitch = PORT_PITCH.min((extent(area)[1 - axis] - 12.0) / all.len() as f64);
+            mid(area, 1 - axis) + pitch * (index - (all.len() - 1) as f64 / 2.0)
+        };
+        for (call, chain) in map.calls.iter().zip(&graph.chains) {
+            let mut points = Vec::new();
+            if let [first, ref waypoints @ .., last] = chain[..] {
+                let band = |vertex: usize| bands[graph.vertices[vertex].layer];
+                let start = [self.cards[first][axis + 2], band(first)[1]];
+                points.extend(start.map(|along| on_axis(axis, along, port(first, 1, chain[1]))));
+                for &it in waypoints {
+                    points.extend(band(it).map(|along| on_axis(axis, along, middles[it])));
+                }
+                points.push(on_axis(axis, band(last)[0], port(last, 0, chain[chain.len() - 2])));
+                points.dedup();
+                if first != call.from {
+                    points.reverse();
+                }
+            }
+            self.routes.push(points);
+        }
+    }
+}
+
+/// Where each layer begins and ends along the flow, and the length of the whole.
+fn bands(
+    graph: &Layers,
+    sizes: &[Extent],
+    (axis, detail): (usize, Detail),
+    room: f64,
+) -> (Vec<[f64; 2]>, f64) {
+    let (mut depths, mut edges) = (vec![0.0_f64; graph.count], vec![0; graph.count]);
+    for (index, vertex) in graph.vertices.iter().enumerate() {
+        let depth = sizes.get(index).map_or(0.0, |size| size[axis]);
+        depths[vertex.layer] = depths[vertex.layer].max(depth);
+        edges[vertex.layer] += vertex.neighbours[0].len();
+    }
+    // The gap before each layer, and one after the last. Calls that fan out need more.
+    let (least, most) = GAPS[axis];
+    let gap = |layer: usize| {
+        let opens = graph.spans.iter().flatten().any(|span| span.0 == layer);
+        let closes = graph.spans.iter().flatten().any(|span| span.1 + 1 == layer);
+        let borders = f64::from(opens) * [REGION_PADDING, REGION_HEADING][axis]
+            + f64::from(closes) * REGION_PADDING;
+        match edges.get(layer).copied().unwrap_or(0) {
+            _ if layer == 0 || layer == graph.count => (borders, 0.0),
+            0 | 1 => (least + borders, 1.0),
+            _ if axis == 0 && detail == Detail::Full => (3.0 * least + borders, 2.5),
+            count => ((least + 4.0 * count as f64).min([2.0 * least, most][axis]) + borders, 2.5),
+        }
+    };
+    let gaps: Vec<(f64, f64)> = (0..=graph.count).map(gap).collect();
+    let filled = depths.iter().sum::<f64>();
+    let length = room.max(filled + gaps.iter().map(|it| it.0).sum::<f64>());
+    let spare = length - filled - gaps.iter().map(|it| it.0).sum::<f64>();
+    let unit = spare / gaps.iter().map(|it| it.1).sum::<f64>().max(1.0);
+    let gaps = gaps.iter().map(|(gap, weight)| (gap + unit * weight).min(gap.max(most)));
+    let mut end = (length - filled - gaps.clone().sum::<f64>()) / 2.0;
+    let band = |(gap, depth): (f64, &f64)| {
+        end += gap + depth;
+        [end - depth, end].map(libm::round)
+    };
+    (gaps.zip(&depths).map(band).collect(), length)
+}
