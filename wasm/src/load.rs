@@ -27,6 +27,8 @@ struct TracedRequest {
     duration: f64,
     /// Some of its spans have reached the collector.
     is_collected: bool,
+    /// It violated a check.
+    is_wrong: bool,
 }
 
 #[derive(Serialize)]
@@ -66,6 +68,7 @@ impl Engine {
     pub fn traces(&self) -> JsValue {
         let listed = self.run.traces().into_iter().map(|trace| TracedRequest {
             is_collected: !trace.collected.spans.is_empty(),
+            is_wrong: trace.outcome.is_wrong,
             name: trace.name,
             outcome: trace.outcome.text,
             started: trace.started_us as f64,
@@ -75,12 +78,14 @@ impl Engine {
     }
 
     /// The two waterfalls of a request among `traces`: as collected, and as it really happened.
+    /// A design has no collector, so its requests have one.
     #[must_use]
     pub fn waterfalls(&self, request: &str, width: f64) -> JsValue {
         let trace = self.run.traces().into_iter().find(|trace| trace.name == request);
         let drawings = trace.iter().flat_map(|it| request_trace(it, width)).map(|(group, size)| {
             Drawing { svg: group.svg, label: group.label, width: size.width, height: size.height }
         });
-        object(&drawings.collect::<Vec<_>>())
+        let skipped = usize::from(self.run.declaration().runs_designs());
+        object(&drawings.skip(skipped).collect::<Vec<_>>())
     }
 }

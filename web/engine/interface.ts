@@ -414,6 +414,8 @@ export interface TracedRequest {
   duration: number;
   /** Some of its spans have reached the collector. */
   is_collected: boolean;
+  /** It violated a check. */
+  is_wrong: boolean;
 }
 /** The markup of a waterfall, and the same in words. */
 export interface Waterfall {

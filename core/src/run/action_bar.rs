@@ -106,6 +106,9 @@ impl Run {
 
     fn actions_at_violation(&self) -> Vec<ActionView> {
         let mut bar = alloc::vec![action("Why?", "!why", "Y")];
+        if self.declaration().runs_designs() && self.diagram().map.is_violation_traced {
+            bar.insert(0, action("Show that request", "!traces", ""));
+        }
         let own = self.scenario_buttons();
         bar.extend(self.fix_action().filter(|_| own.is_empty()));
         bar.extend(own);

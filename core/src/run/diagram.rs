@@ -5,10 +5,14 @@
 
 use super::Run;
 use super::outages::Outages;
-use crate::diagram::{Diagram, History, Panel, Past, RequestTrace};
+use super::properties::threshold;
+use crate::design::{Metric, Subject};
+use crate::diagram::{Diagram, History, Panel, Past, RequestTrace, duration_text};
+use crate::scenario::ast::{Expectation, Goal, Kind, Reached};
 use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEventKind, World};
 use alloc::collections::BTreeMap;
+use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
@@ -65,7 +69,9 @@ impl Run {
             }
             cache.outages.follow(id as usize, &event, &self.names, self.world.kernel.roster());
         }
-        if diagram.plots_load() {
+        if !diagram.map.is_empty() {
+            self.add_latency_goal(&mut diagram);
+        } else if diagram.plots_load() {
             for panel in &mut diagram.panels {
                 if let Panel::Plot(plot) = panel {
                     plot.bands.extend(cache.outages.bands(cursor as usize));
@@ -76,6 +82,30 @@ impl Run {
         let sent = cache.first_sent.iter().filter(|(_, first)| **first < cursor);
         diagram.kinds = sent.map(|(kind, _)| *kind).collect();
         diagram
+    }
+
+    /// Rules the strictest bound on a design's p99 latency across its plot.
+    fn add_latency_goal(&self, diagram: &mut Diagram) {
+        let bounds = self.scenario.statements.iter().filter_map(|statement| {
+            let (property, direction) = match &statement.kind {
+                Kind::Expect(Expectation::Finally(it) | Expectation::At(it, _))
+                | Kind::Goal(Goal { reached: Reached::Holds(it, _), .. })
+                | Kind::Always(it) => (it, '<'),
+                Kind::Never(it) => (it, '>'),
+                _ => return None,
+            };
+            let bound = threshold(property, &self.world)?;
+            let is_latency = (bound.subject, bound.metric) == (Subject::Whole, Metric::P99);
+            (is_latency && bound.operator.starts_with(direction)).then_some(bound.value)
+        });
+        let Some(goal_us) = bounds.min() else { return };
+        for panel in &mut diagram.panels {
+            if let Panel::Plot(plot) = panel
+                && plot.is_duration
+            {
+                plot.rules.push((goal_us as i64, format!("goal: {}", duration_text(goal_us))));
+            }
+        }
     }
 
     /// The latest traced requests at the cursor, newest first. Most protocols have none.

@@ -1,4 +1,4 @@
-// The dialog of traced requests: a list, and the chosen request's spans as two waterfalls.
+// The dialog of traced requests: a list, and the chosen request's spans as waterfalls.
 
 import * as texts from "#texts";
 import { html } from "lit";
@@ -41,7 +41,7 @@ export class Traces {
     const width =
       Math.min(innerWidth, DIALOG_PX) - MARGINS_PX - (innerWidth >= BESIDE_PX ? LIST_PX : 0);
     const drawings = session?.read((engine) => engine.waterfalls(chosen.name, width)) ?? [];
-    return html`<p>${texts.tracesHelp}</p>
+    return html`<p>${drawings.length > 1 ? texts.tracesHelp : texts.designTracesHelp}</p>
       <div class="trace-view">
         <ul class="trace-list" aria-label=${texts.tracedRequests}>
           ${requests.map((request) => this.#request(request, request === chosen))}
@@ -63,7 +63,8 @@ export class Traces {
       </div>`;
   }
 
-  #request({ name, outcome, started, duration }: TracedRequest, isChosen: boolean): TemplateResult {
+  #request(request: TracedRequest, isChosen: boolean): TemplateResult {
+    const { name, outcome, started, duration } = request;
     const choose = (): void => {
       this.#chosen = name;
       this.#deps.shell.requestUpdate();
@@ -71,7 +72,8 @@ export class Traces {
     return html`<li>
       <button aria-pressed=${isChosen} @click=${choose}>
         <strong>${name}</strong> <span class="mono">${durationText(duration)}</span>
-        <span class="dim">${texts.startedAt(clockText(started))}</span> <span>${outcome}</span>
+        <span class="dim">${texts.startedAt(clockText(started))}</span>
+        <span>${request.is_wrong ? texts.violatesACheck(outcome) : outcome}</span>
       </button>
     </li>`;
   }

@@ -42,7 +42,7 @@ variants! {
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
         kinds delay_us end_us figure figures names highlights map;
-    ServiceMap: cards calls regions violation;
+    ServiceMap: cards calls regions violation is_violation_traced;
     MapCard: part title kind fault reading backlog busy_percent instances controller region
         is_replica is_detached;
     MapCall: from to noun rate retry_rate trouble;

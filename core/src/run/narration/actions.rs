@@ -41,13 +41,14 @@ pub(super) struct Effect<'a> {
 /// Requests and dropped messages have no caption here, because their effects are narrated instead.
 pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Sentences> {
     let &Effect { nodes, up, spares_servers, are_disks_sound } = effect;
-    let who = Subject(nodes);
+    let (who, is_design) = (Subject(nodes), run.declaration().runs_designs());
     let stopped = |stored: &str| {
         let lost = match are_disks_sound {
             true => format!("Memory is lost, but whatever was {stored} to disk survives."),
             false => "Everything in memory is lost.".to_string(),
         };
         match up {
+            _ if is_design => lost,
             [] => lost,
             _ => format!("{lost} {}", Subject(up).does("is still up", "are still up")),
         }
@@ -85,6 +86,14 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
             let (what, under) = disk(*fault);
             (format!("On {}, {what}.", who.name()), under)
         }
+        Action::Partition(groups) if is_design && groups.len() == 1 => (
+            format!("The network cuts off {}.", groups[0]),
+            "Messages to and from everything else are lost, and no caller is told.",
+        ),
+        Action::Tell(..) if let Some((target, setting, value)) = action.design_setting() => (
+            format!("The scenario sets {} to {value} for {target}.", setting.word()),
+            &format!("{}: {}", setting.word(), setting.about()),
+        ),
         Action::Partition(groups) => (
             format!("The network splits: {}.", action.to_string().split_once(' ')?.1),
             if groups.len() > 1 {

@@ -2,6 +2,7 @@
 //! true. Nothing is computed until a player asks for it.
 
 mod actions;
+mod commentary;
 mod narrator;
 mod sentences;
 mod table;

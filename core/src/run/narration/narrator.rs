@@ -2,6 +2,7 @@
 //! only on the run up to that instant, so seeking never changes a caption.
 
 use super::actions::{self, Effect};
+use super::commentary::Commentary;
 use super::sentences::{self, Health, Sentences};
 use super::table::{Condition, Entry, Table};
 use crate::declare::Symbol;
@@ -69,6 +70,8 @@ pub(super) struct Narrator {
     load_due_us: Option<u64>,
     /// The last caption about the load, and its time.
     load: Option<(Health, u64)>,
+    /// A design is diagnosed instead.
+    commentary: Option<Commentary>,
 }
 
 impl Narrator {
@@ -93,6 +96,7 @@ impl Narrator {
             next_sample_us: SAMPLE_US,
             load_due_us: Some(from_us + WINDOW_US),
             load: None,
+            commentary: run.declaration().runs_designs().then(Commentary::default),
         };
         narrator.say(0, None, sentences::opening(run));
         narrator
@@ -159,7 +163,7 @@ impl Narrator {
             TraceEventKind::Request | TraceEventKind::Answer | TraceEventKind::GiveUp => {
                 self.operation(event, node, run)
             }
-            TraceEventKind::Lost => self.loss(event, run),
+            TraceEventKind::Lost if self.commentary.is_none() => self.loss(event, run),
             TraceEventKind::Resume if !is_by_line() => self.pause_ends(event),
             TraceEventKind::Exit => {
                 let what = if event.sub == 1 { "refuses to start" } else { "shuts itself down" };
@@ -233,7 +237,8 @@ impl Narrator {
             _ => {
                 self.begin_episode(event.time_us);
                 let line = script.fates.get(rank)?;
-                return actions::fated(line.fate, &line.message);
+                let (text, under) = actions::fated(line.fate, &line.message)?;
+                return Some((run.world().kernel.spell(text), run.world().kernel.spell(under)));
             }
         };
         let later = run.trace.known(id + 1..run.event_count()).map(|(_, other)| other);
@@ -277,7 +282,8 @@ impl Narrator {
             _ => matches!(action, Action::Timeout(_)),
         };
         self.stand_in = is_trigger.then_some(self.beats.len());
-        actions::describe(run, action, &effect)
+        let (text, under) = actions::describe(run, action, &effect)?;
+        Some((run.world().kernel.spell(text), run.world().kernel.spell(under)))
     }
 
     fn note_pause(&mut self, action: &Action, effect: &TraceEvent) {
@@ -369,6 +375,13 @@ impl Narrator {
         while self.next_sample_us <= time_us {
             let sample_us = self.next_sample_us;
             self.next_sample_us += SAMPLE_US;
+            let latest_us = self.beats.last().map_or(self.from_us, |(_, beat)| beat.time);
+            if let Some(commentary) = &mut self.commentary {
+                if let Some(said) = commentary.at(run, sample_us, latest_us) {
+                    self.say(sample_us, None, said);
+                }
+                continue;
+            }
             let Some(meter) = run.world().members.meter() else { continue };
             if sample_us < self.from_us.max(WINDOW_US) {
                 continue;

@@ -1,6 +1,7 @@
 //! What the narration says about the start and the end of a run, lost messages, clients and load.
 
 use crate::declare::Declaration;
+use crate::design::Period;
 use crate::diagram::duration_text;
 use crate::measure::{Measure, Meter, SAMPLE_US};
 use crate::run::{Run, seconds};
@@ -22,7 +23,10 @@ pub(super) fn opening(run: &Run) -> Sentences {
     let (scenario, declaration) = (run.scenario(), run.declaration());
     let nodes = scenario.nodes();
     let plural = if nodes == 1 { "" } else { "s" };
-    let start = format!("{}: the run starts with {nodes} node{plural}", declaration.title);
+    let start = match run.design() {
+        Some(design) => format!("The system starts with {} parts", design.parts.len()),
+        None => format!("{}: the run starts with {nodes} node{plural}", declaration.title),
+    };
     match scenario.bugs() {
         [] => (format!("{start}."), String::new()),
         [name] => {
@@ -38,6 +42,9 @@ pub(super) fn closing(run: &Run) -> Sentences {
     if let Some(violation) = run.violations().first() {
         let text = format!("The run ends after a violation at {}.", seconds(violation.time_us));
         return (text, format!("At that moment: {}", violation.statement));
+    }
+    if let Some(found) = run.diagnose_design(Period::Recent) {
+        return (found.sentence, found.evidence);
     }
     let members = &run.world().members;
     if let Some((_, (text, under))) = members.meter().and_then(|it| load(it, run.time_us())) {

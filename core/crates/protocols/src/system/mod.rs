@@ -2,22 +2,25 @@
 //!
 //! `plan` prepares the design for running, and `node` is the code of every part. Nodes report what
 //! they do to `watch`, which measures it, traces it and checks the data. `picture` and `why` see
-//! the result through `readings`.
+//! the result through `readings` and `survey`.
 
 mod declare;
 mod message;
 mod node;
+mod picture;
 mod plan;
 mod random;
 mod readings;
 mod report;
+mod survey;
 #[cfg(test)]
 mod tests;
 mod watch;
+mod why;
 
 use crate::kit::*;
 use declare::Config;
-use happens_before_sim::design::{Design, Metric, Period, Subject};
+use happens_before_sim::design::{Design, Diagnosis, Metric, Period, Subject};
 use message::{Message, Outcome, Reply};
 
 /// The protocol.
@@ -76,6 +79,18 @@ impl Protocol for OwnSystem {
         period: Period,
     ) -> Option<u64> {
         readings::Readings::of(view).measure(subject, metric, period)
+    }
+
+    fn diagnose_design(view: &View, period: Period) -> Option<Diagnosis> {
+        why::diagnose(view, period)
+    }
+
+    fn diagram(view: &View, _: &Past) -> Diagram {
+        picture::diagram(view)
+    }
+
+    fn narration() -> &'static str {
+        include_str!("narration.txt")
     }
 
     fn traces(view: &View) -> Vec<RequestTrace> {

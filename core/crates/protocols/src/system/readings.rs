@@ -2,11 +2,11 @@
 
 use super::View;
 use super::message::Outcome;
-use super::node::{Server, Specialty};
+use super::node::Server;
 use super::plan::Plan;
 use super::watch::{Count, Watch, Window, share};
 use crate::kit::NodeId;
-use happens_before_sim::design::{Design, Instance, Metric, PartId, Period, Setting, Subject};
+use happens_before_sim::design::{Metric, PartId, Period, Setting, Subject};
 use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
 
 #[derive(Clone, Copy)]
@@ -16,35 +16,9 @@ pub struct Readings<'a> {
     watch: &'a Watch,
 }
 
-/// One node at the present instant.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct NodeReading {
-    /// It has a process, which may be paused.
-    pub is_up: bool,
-    /// It is neither a spare instance nor a controller.
-    pub is_in_use: bool,
-    /// It is its shard's newest primary, even if it is down.
-    pub is_primary: bool,
-    pub busy: u64,
-    pub workers: u64,
-    pub waiting: u64,
-    /// It would refuse the next request.
-    pub is_full: bool,
-    /// Its keys, cached responses or messages.
-    pub entries: u64,
-}
-
 impl<'a> Readings<'a> {
     pub fn of(view: &'a View<'a>) -> Readings<'a> {
         Readings { view, plan: &view.config().plan, watch: view.checker() }
-    }
-
-    pub fn design(&self) -> &'a Design {
-        &self.plan.design
-    }
-
-    pub fn instances(&self) -> &'a [Instance] {
-        &self.plan.instances
     }
 
     /// The part of a period that has passed, if any has.
@@ -63,7 +37,7 @@ impl<'a> Readings<'a> {
     }
 
     pub fn measure(&self, subject: Subject, metric: Metric, period: Period) -> Option<u64> {
-        let window = self.window(period).filter(|_| self.design().measures(subject, metric))?;
+        let window = self.window(period).filter(|_| self.plan.design.measures(subject, metric))?;
         self.watch.ledger.measure(subject, metric, &window, self.plan)
     }
 
@@ -103,31 +77,6 @@ impl<'a> Readings<'a> {
 
     fn server(&self, node: NodeId) -> Option<&'a Server> {
         self.view.process(node)?.server()
-    }
-
-    pub fn node(&self, node: NodeId) -> NodeReading {
-        let idle = NodeReading {
-            is_up: self.view.process(node).is_some(),
-            is_in_use: self.watch.ledger.nodes.get(node.index()).is_some_and(|it| it.0.is_in_use),
-            is_primary: self.is_primary_at(node, u64::MAX),
-            ..NodeReading::default()
-        };
-        let (Some(server), part) = (self.server(node), self.plan.part_of(node)) else {
-            return idle;
-        };
-        let (now, entries) = (server.occupancy(part), server.specialty.entries() as u64);
-        let is_full = match server.specialty {
-            Specialty::Queue(_) => entries >= part.tuning.get(Setting::Size),
-            _ => now.busy + now.waiting >= (part.work.workers + part.work.queue) as u64,
-        };
-        NodeReading {
-            busy: now.busy,
-            workers: now.workers,
-            waiting: now.waiting,
-            is_full,
-            entries,
-            ..idle
-        }
     }
 
     /// Whether any instance of a part has an open or half-open breaker for another part.

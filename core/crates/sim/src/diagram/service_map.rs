@@ -20,6 +20,8 @@ pub struct ServiceMap {
     pub regions: Vec<(String, String)>,
     /// The note about a violated check.
     pub violation: Option<Note>,
+    /// The request that violated it has a trace.
+    pub is_violation_traced: bool,
 }
 
 impl ServiceMap {

@@ -224,7 +224,7 @@ impl World {
     fn record_fault(&mut self, event: TraceEvent, raised: Option<u8>) {
         self.kernel.digest(&(event.time_us, event.what as u8, event.node, event.peer, event.a));
         self.kernel.emit(event);
-        self.log_faults();
+        self.kernel.has_unlogged_faults = true;
         if let Some(world_event) = raised {
             self.kernel.raised.push((Raised::World(world_event), event.node));
         }

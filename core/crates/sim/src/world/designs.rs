@@ -37,6 +37,11 @@ impl Kernel {
         Some(design)
     }
 
+    /// The times at which the design's settings have changed so far.
+    pub fn design_change_times(&self) -> impl Iterator<Item = u64> {
+        self.design_changes.iter().map(|(time_us, _)| *time_us)
+    }
+
     /// A node's name in scenarios, such as `n3` or `app-2`.
     pub fn name_of(&self, id: NodeId) -> String {
         match self.roster() {

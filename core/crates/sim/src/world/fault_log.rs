@@ -1,7 +1,6 @@
 //! The faults that were in effect at each time, so that a design's past can be diagnosed after its
 //! events have left the trace. Other protocols keep no such log.
 
-use super::jobs::Configuration;
 use super::{Kernel, Links, Node, World};
 use crate::process::NodeId;
 use crate::scenario::ast::DiskFault;
@@ -72,8 +71,10 @@ impl Kernel {
 
 impl World {
     /// Notes the faults that are in effect now.
+    #[cold]
     pub(super) fn log_faults(&mut self) {
-        if self.members.declaration().name != crate::design::PROTOCOL {
+        self.kernel.has_unlogged_faults = false;
+        if self.kernel.roster().is_none() {
             return;
         }
         let kernel = &mut self.kernel;

@@ -165,9 +165,7 @@ impl World {
 
     #[cold]
     fn record_status(&mut self, id: NodeId, process: Option<NodeStatus>, status: Status) {
-        if self.traced_statuses[id.index()].1 != status || self.kernel.fault_log.is_empty() {
-            self.log_faults();
-        }
+        self.kernel.has_unlogged_faults |= self.traced_statuses[id.index()].1 != status;
         self.traced_statuses[id.index()] = (process, status);
         let shown = process.unwrap_or(NodeStatus { state: 0, epoch: 0 });
         let mut event = self.kernel.event(TraceEventKind::Face, id);

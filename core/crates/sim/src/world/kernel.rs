@@ -77,6 +77,8 @@ pub struct Kernel {
     pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
     pub(super) fault_log: Vec<Rc<super::FaultState>>,
+    /// One step may have many faults, so they are logged together at its end.
+    pub(super) has_unlogged_faults: bool,
     /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// The design, if the run has one.
@@ -125,6 +127,7 @@ impl Kernel {
             limit: None,
             guest_work: 0,
             fault_log: Vec::new(),
+            has_unlogged_faults: true,
             expiries: 0,
             roster: None,
             design_changes: Vec::new(),

@@ -45,6 +45,9 @@ impl World {
     pub(super) fn end_step(&mut self) {
         self.fire_triggers();
         self.kernel.steps += 1;
+        if self.kernel.has_unlogged_faults {
+            self.log_faults();
+        }
         if !self.kernel.found.is_empty() {
             self.record_violations();
         }

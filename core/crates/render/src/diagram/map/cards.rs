@@ -102,7 +102,7 @@ pub fn draw(ink: &mut Ink, view: &StageView, card: &MapCard, detail: Detail, siz
     for depth in (1..in_use.min(3)).rev().map(|it| 3.0 * it as f64) {
         rect(ink, "hb-box hb-hair hb-fs hb-e0", shifted(area, (depth, -depth)), RADIUS);
     }
-    let dashes = if stopped == in_use { " hb-dashed" } else { "" };
+    let dashes = if stopped > 0 && stopped == in_use { " hb-dashed" } else { "" };
     rect(ink, &["hb-card hb-box hb-fs", dashes].concat(), area, RADIUS);
     let is_hatched = stopped > 0 || !card.fault.is_empty();
     if is_hatched {

@@ -132,7 +132,9 @@ impl MapScene<'_> {
             }
             self.write_labels(ink);
         }));
-        let note = |ink: &mut Ink| self.note.iter().for_each(|note| note.draw(ink));
+        let note = |ink: &mut Ink| {
+            self.note.iter().for_each(|note| note.draw(ink, map.is_violation_traced))
+        };
         groups.push(self.group("notes".into(), origin, &[], &note));
         for (index, (panel, area)) in self.diagram.panels.iter().zip(&self.plots).enumerate() {
             let mut ink = crate::diagram::draw_panel(self.diagram, panel, *area, self.view.time_us);

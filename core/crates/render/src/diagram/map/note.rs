@@ -44,14 +44,19 @@ impl PlacedNote {
         })
     }
 
-    pub fn draw(&self, ink: &mut Ink) {
+    pub fn draw(&self, ink: &mut Ink, is_traced: bool) {
         let [.., right, bottom] = self.area;
         ink.pen.open("g", "hb-violation hb-eb").raw(">");
         rect(ink, "hb-box hb-hair hb-ft", self.area, 9.0);
         self.words.draw(ink, grown(self.area, -PADDING), Anchor::Start, None);
         // The style sheet hides this unless a player can open the trace.
         let style = Style::SMALL_BOLD.coloured("hb-fi hb-offer");
-        ink.write(style, (right - PADDING, bottom - 13.0), Anchor::End, OFFER);
+        ink.write(
+            style,
+            (right - PADDING, bottom - 13.0),
+            Anchor::End,
+            if is_traced { OFFER } else { "" },
+        );
         ink.pen.raw("</g>");
     }
 }

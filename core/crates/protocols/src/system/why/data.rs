@@ -1,0 +1,90 @@
+//! Trouble that fails no request: a queue's backlog, and stale reads.
+
+use super::{Finding, calls, faults};
+use crate::common::pictures::text::{counted, thousands};
+use crate::common::traffic::picture::rounded;
+use crate::kit::String;
+use crate::system::declare::Invariant;
+use crate::system::message::Outcome;
+use crate::system::survey::{Survey, Tier};
+use alloc::format;
+use happens_before_sim::design::{Metric, PartId, PartKind, Period, Setting, Subject};
+use happens_before_sim::measure::SAMPLE_US;
+
+/// Fewer waiting messages than this are no backlog, unless they fill the queue.
+const BACKLOG_MIN: u64 = 20;
+/// Caches and replicas always cause some stale reads. More than one in this many is trouble.
+const STALE_ONE_IN: u64 = 10;
+
+pub fn backlog(survey: &Survey) -> Option<Finding> {
+    let queues = survey.tiers().filter(|it| survey.kind(it.part) == PartKind::Queue);
+    backlog_of(survey, queues.max_by_key(|it| survey.get(*it, Metric::QueueLength))?.part, 0)
+}
+
+pub fn backlog_of(survey: &Survey, part: PartId, depth: usize) -> Option<Finding> {
+    let (queue, name) = (Tier::of(part), survey.plan.part_name(part));
+    let [before, after] = [survey.from_us, survey.to_us].map(|end_us| {
+        let sample = Period::Between(end_us.saturating_sub(SAMPLE_US), end_us);
+        survey.readings.measure(queue.into(), Metric::QueueLength, sample).unwrap_or(0)
+    });
+    let is_full = survey.ended_with(queue, Outcome::Full) > 0;
+    if after < BACKLOG_MIN && !is_full {
+        return None;
+    }
+    let link =
+        survey.links_from(part).iter().min_by_key(|it| survey.get(*it, Metric::Throughput))?;
+    let (worker, worker_name) = (Tier::of(link.to), survey.plan.part_name(link.to));
+    let [added, done, waiting] =
+        [survey.get(queue, Metric::Load), survey.get(link, Metric::Throughput), after]
+            .map(thousands);
+    let evidence = format!(
+        "{name} is offered {added}/s, {worker_name} finishes {done}/s, and the backlog is {waiting}."
+    );
+    if after < before && !is_full {
+        return Some(Finding::new(queue, format!("The backlog in {name} is shrinking"), evidence));
+    }
+    let found = faults::on_tier(survey, queue).or_else(|| calls::cause(survey, link, depth + 1));
+    let found = found.unwrap_or_else(|| {
+        Finding::new(worker, format!("{worker_name} cannot keep up"), String::new())
+    });
+    let effect = match is_full {
+        true => format!("{name} is full"),
+        false => {
+            format!("the backlog in {name} {}", if after > before { "grows" } else { "remains" })
+        }
+    };
+    Some(Finding { evidence, ..found.so(effect) })
+}
+
+pub fn stale_reads(survey: &Survey) -> Option<Finding> {
+    let sources = survey.tiers().filter(|it| survey.kind(it.part) != PartKind::Users);
+    let counts = sources.map(|tier| (tier, survey.get(tier, Metric::StaleReads)));
+    let (tier, count) = counts.filter(|it| it.1 > 0).max_by_key(|it| it.1)?;
+    let checks = [Invariant::OwnWrites.index(), Invariant::Staleness.index()];
+    let is_violated = survey
+        .view
+        .violations()
+        .iter()
+        .any(|it| checks.contains(&it.check) && it.time_us < survey.to_us);
+    if count * STALE_ONE_IN < survey.ended_with(Subject::Whole, Outcome::Ok) && !is_violated {
+        return None;
+    }
+    let name = survey.name(tier);
+    let (cause, detail) = match survey.kind(tier.part) {
+        _ if tier.is_replica => (
+            "lags behind the primary",
+            survey.duration(tier, Metric::Lag).map(|it| format!(", and is up to {it} behind")),
+        ),
+        PartKind::Database => ("lacks writes that users were told of", None),
+        _ => {
+            let ttl = rounded(survey.setting(tier.part, Setting::Ttl));
+            ("holds outdated values", Some(format!(", and its time to live is {ttl}")))
+        }
+    };
+    let evidence = format!(
+        "It gives {}{}.",
+        counted(count as usize, "stale answer"),
+        detail.unwrap_or_default()
+    );
+    Some(Finding::new(tier, format!("{name} {cause}"), evidence).so("users read stale data"))
+}
