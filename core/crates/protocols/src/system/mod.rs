@@ -72,6 +72,10 @@ impl Protocol for OwnSystem {
         watch::final_judgement(view, check)
     }
 
+    fn explain(violation: &Violation, _: &[TraceEvent], names: &[String]) -> Cause {
+        watch::explain(violation, names).unwrap_or_default()
+    }
+
     fn measure_design(
         view: &View,
         subject: Subject,

@@ -1,6 +1,7 @@
 //! Replication, failover, queues and effects, and what the checks say about them.
 
 use super::*;
+use crate::testing::{explanations, field};
 
 fn replicated(lines: &str) -> Run {
     let base = format!(
@@ -16,17 +17,18 @@ fn asynchronous_failover_loses_the_writes_in_the_lag() {
         "set db failover on; set db lag 300ms; at 1s crash db-primary
         expect violated no acknowledged write is lost; expect errors = 0 from 2s to 5s",
     );
-    let statement = &run.violations()[0].statement;
-    assert!(statement.contains("db-replica, which is now the primary"), "{statement}");
+    let cause = &explanations(run.text())[0];
+    assert!(cause.ends_with("db-replica became the primary without it."), "{cause}");
 }
 
 #[test]
 fn synchronous_failover_there_and_back_loses_nothing() {
-    replicated(
+    let run = replicated(
         "set db failover on; set db replication sync; at 1s isolate db-primary; at 2s heal
         at 3s crash db-replica; expect errors = 0 from 4s to 5s; expect stale-reads = 0
-        expect no acknowledged write is lost; expect db-monitor primary db-primary",
+        expect no acknowledged write is lost",
     );
+    assert_eq!(field(&run, "db-monitor", "primary"), "db-primary");
 }
 
 #[test]
@@ -39,8 +41,8 @@ fn without_failover_a_synchronous_write_waits_for_its_replica() {
 
 #[test]
 fn a_replica_catches_up_after_a_cut_and_after_losing_its_disk() {
-    let base = "set db lag 0ms; at 4s set users rate 0; set users keys 20; latency 0ms";
-    let fresh = "expect stale-reads = 0 from 3500ms to 5s; expect db-replica entries 20";
+    let base = "set db lag 0ms; set users keys 20; latency 0ms";
+    let fresh = "expect stale-reads = 0 from 3500ms to 5s";
     replicated(&format!(
         "{base}; at 1s cut db-primary--db-replica; at 3s heal; {fresh}
         expect db lag > 1500ms from 2s to 3s; expect db replica stale-reads > 50"

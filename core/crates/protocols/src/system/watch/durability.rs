@@ -1,9 +1,9 @@
 //! Checks that each shard's newest primary has every write that the database has acknowledged, or a
 //! later value of its key.
 
-use super::Case;
+use super::{Case, Finding};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{NodeId, String, duration_text};
+use crate::kit::{NodeId, String};
 use crate::system::declare::Invariant;
 use crate::system::message::{Outcome, Request, Stamp};
 use crate::system::node::{Data, Specialty};
@@ -112,15 +112,12 @@ impl Shard {
         let Some(primary) = self.primary.filter(|_| self.data.get(key) < write.stamp) else {
             return;
         };
-        let loss = match primary == write.by {
-            true => "no longer has it".into(),
-            false => format!(
-                "{}, which is now the primary, does not have it",
-                case.plan.node_name(primary)
-            ),
-        };
-        let (by, time) = (case.plan.node_name(write.by), duration_text(write.time_us));
-        let statement = format!("{by} acknowledged a write of key {key} at {time}, but {loss}");
-        case.violate(Invariant::Durability, primary, write.stamp, statement);
+        case.violate(Finding {
+            check: Invariant::Durability,
+            stamp: write.stamp,
+            node: primary,
+            earlier: (write.by, write.time_us),
+            statement: format!("An acknowledged write of key {key} is lost"),
+        });
     }
 }

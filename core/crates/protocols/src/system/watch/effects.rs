@@ -1,8 +1,8 @@
 //! Checks that third parties carry out each effect of a user's request at most once.
 
-use super::Case;
+use super::{Case, Finding};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{NodeId, duration_text};
+use crate::kit::NodeId;
 use crate::system::declare::Invariant;
 use crate::system::message::Stamp;
 use alloc::format;
@@ -17,19 +17,13 @@ impl Effects {
             return;
         }
         case.examined.note(Invariant::EffectsOnce.index());
-        let Some(&(first, first_us)) = self.0.get((stamp.0, effect)) else {
+        let Some(&earlier) = self.0.get((stamp.0, effect)) else {
             self.0.or_insert((stamp.0, effect), (case.node, case.now_us));
             return;
         };
-        let [earlier, now] = [first_us, case.now_us].map(duration_text);
-        let [one, other] = [first, case.node].map(|node| case.plan.node_name(node));
-        let statement = match first == case.node {
-            true => format!("{one} carried out the same effect twice, at {earlier} and at {now}"),
-            false => format!(
-                "{one} carried out an effect at {earlier}, and {other} repeated it at {now}"
-            ),
-        };
-        case.violate(Invariant::EffectsOnce, case.node, stamp, statement);
+        let (check, node) = (Invariant::EffectsOnce, case.node);
+        let statement = format!("{} repeated an effect", case.plan.node_name(node));
+        case.violate(Finding { check, stamp, node, earlier, statement });
     }
 
     pub fn heap_size(&self, later: Option<&Effects>) -> usize {

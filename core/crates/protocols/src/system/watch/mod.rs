@@ -2,23 +2,26 @@
 
 mod durability;
 mod effects;
+mod finding;
 mod ledger;
 mod processing;
 mod reads;
 mod series;
 mod traces;
 
+pub use finding::explain;
 pub use ledger::share;
 pub use series::{Count, Window};
 pub use traces::waterfalls;
 
 use super::View;
 use super::declare::{Config, Invariant};
-use super::message::{Record, Stamp};
+use super::message::Record;
 use super::node::{Node, Specialty};
 use super::plan::Plan;
 use super::report::Report;
 use crate::kit::*;
+use finding::Finding;
 
 #[derive(Clone, Default)]
 pub struct Watch {
@@ -37,15 +40,6 @@ pub struct Watch {
     stopped: Vec<NodeId>,
 }
 
-/// A violation, and the request that shows it.
-#[derive(Clone)]
-struct Finding {
-    check: Invariant,
-    node: NodeId,
-    stamp: Stamp,
-    statement: String,
-}
-
 /// What a check has at hand while it looks at one handler.
 struct Case<'a> {
     config: &'a Config,
@@ -62,20 +56,16 @@ impl Case<'_> {
         self.config.promises(check) && self.findings.iter().all(|it| it.check != check)
     }
 
-    fn violate(&mut self, check: Invariant, node: NodeId, stamp: Stamp, statement: String) {
-        if self.is_open(check) {
-            self.findings.push(Finding { check, node, stamp, statement });
+    fn violate(&mut self, finding: Finding) {
+        if self.is_open(finding.check) {
+            self.findings.push(finding);
         }
     }
 }
 
 impl Watch {
     fn violation(&self, finding: &Finding, plan: &Plan) -> Violation {
-        let statement = match self.traces.name(finding.stamp, plan) {
-            Some(name) => alloc::format!("{} (request {name}).", finding.statement),
-            None => alloc::format!("{}.", finding.statement),
-        };
-        finding.check.violated_at(finding.node, statement)
+        finding.violation(self.traces.name(finding.stamp, plan))
     }
 }
 

@@ -109,29 +109,20 @@ impl Processing {
 
     pub(super) fn report_loss(&mut self, case: &mut Case) {
         if let Some(it) = self.lost.take().and_then(|key| self.finding(key, case.plan)) {
-            case.violate(it.check, it.node, it.stamp, it.statement);
+            case.violate(it);
         }
     }
 
     fn finding(&self, key: Key, plan: &Plan) -> Option<Finding> {
         let (message, (queue, worker)) = (self.messages.get(key)?, parts(key));
         let loss = match message.loss? {
-            Loss::Restart => "lost it in a restart",
-            Loss::DeadLetter => "moved it to the dead-letter queue",
-            Loss::Deleted => "deleted it",
+            Loss::Restart => "was lost in a restart",
+            Loss::DeadLetter => "became a dead letter",
+            Loss::Deleted => "was deleted too early",
         };
-        let statement = format!(
-            "{} accepted a message at {} and {loss}, but {} never processed it",
-            plan.part_name(queue),
-            duration_text(key.0),
-            plan.part_name(worker)
-        );
-        Some(Finding {
-            check: Invariant::Processing,
-            node: plan.parts[queue].node(0),
-            stamp: message.stamp,
-            statement,
-        })
+        let statement = format!("A message for {} {loss}", plan.part_name(worker));
+        let (check, node) = (Invariant::Processing, plan.parts[queue].node(0));
+        Some(Finding { check, stamp: message.stamp, node, earlier: (node, key.0), statement })
     }
 
     fn acknowledged(&self) -> impl Iterator<Item = (Key, &Unprocessed)> {

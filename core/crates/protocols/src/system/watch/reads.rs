@@ -1,6 +1,6 @@
 //! Compares what users read with the writes that users had been told of before the read began.
 
-use super::Case;
+use super::{Case, Finding};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
@@ -70,19 +70,20 @@ impl Reads {
         let is_overdue = |it: &Saved| it.time_us + case.config.max_staleness_us < began_us;
         let first_missed = saved.partition_point(|it| it.highest <= stamp);
         let missed = || saved.iter_from(first_missed).take_while(|it| it.time_us < began_us);
-        let source_name = case.plan.node_name(source);
+        let finding = |check, write: &Saved, statement| Finding {
+            check,
+            stamp: read,
+            node: source,
+            earlier: (source, write.time_us),
+            statement,
+        };
 
         if case.is_open(Invariant::Staleness) && saved.get(0).is_some_and(is_overdue) {
             case.examined.note(Invariant::Staleness.index());
             if let Some(write) = missed().next().filter(|it| is_overdue(it)) {
-                let [saved, later, bound] =
-                    [write.time_us, began_us - write.time_us, case.config.max_staleness_us]
-                        .map(duration_text);
-                let statement = format!(
-                    "Key {key} was saved at {saved}, and {later} later a user read an older value \
-                     from {source_name}, although the bound is {bound}"
-                );
-                case.violate(Invariant::Staleness, source, read, statement);
+                let age = duration_text(began_us - write.time_us);
+                let statement = format!("A read of key {key} lacked a write from {age} ago");
+                case.violate(finding(Invariant::Staleness, write, statement));
             }
         }
         if case.is_open(Invariant::OwnWrites)
@@ -90,11 +91,8 @@ impl Reads {
         {
             case.examined.note(Invariant::OwnWrites.index());
             if let Some(write) = missed().find(|it| it.user == user && it.stamp > stamp) {
-                let [saved, began] = [write.time_us, began_us].map(duration_text);
-                let statement = format!(
-                    "A user saved key {key} at {saved}, and at {began} read an older value from {source_name}"
-                );
-                case.violate(Invariant::OwnWrites, source, read, statement);
+                let statement = format!("A user saved key {key}, and then read an older value");
+                case.violate(finding(Invariant::OwnWrites, write, statement));
             }
         }
         missed().next().map(|write| write.time_us)
