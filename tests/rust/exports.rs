@@ -111,7 +111,7 @@ fn is_statement(line: &str, names: &[String]) -> bool {
             && label.matches(';').count() == entities
     };
     if let Some(name) = line.strip_prefix("participant ") {
-        return is_name(name);
+        return is_name(name.split_once(" as ").map_or(name, |(id, _)| id));
     }
     let Some((head, label)) = line.split_once(": ") else { return false };
     let whom = head.strip_prefix("Note over ");
@@ -130,8 +130,12 @@ fn a_mermaid_diagram_is_one_and_is_bounded() {
         let diagram = mermaid(&run);
         let mut lines = diagram.lines();
         assert_eq!(lines.next(), Some("sequenceDiagram"));
+        let ids: Vec<String> = match run.declaration().runs_designs() {
+            true => (1..=run.names().len()).map(|number| format!("p{number}")).collect(),
+            false => run.names().to_vec(),
+        };
         for line in lines {
-            assert!(is_statement(line.trim_start(), run.names()), "{}: {line}", entry.name);
+            assert!(is_statement(line.trim_start(), &ids), "{}: {line}", entry.name);
         }
         assert!(diagram.lines().count() <= LINES_MAX + run.names().len() + 2);
         cut += u32::from(diagram.contains(": left out: "));

@@ -64,7 +64,7 @@ fn assert_alike(left: &StageView, right: &StageView, what: &str) {
 }
 
 /// At every tenth of the run, at its violations and at random instants.
-fn compare(name: &str, text: &str, seed: u64) {
+pub fn compare(name: &str, text: &str, seed: u64) {
     let (mut run, file) = written(text);
     let mut recorded = read(&file).unwrap_or_else(|wrong| panic!("{name}: {wrong:?}"));
     let end_us = recorded.end_us();

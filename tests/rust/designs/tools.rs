@@ -33,7 +33,7 @@ fn every_report_has_the_authors_names() {
     for report in [
         events.join("\n"),
         format!("{:#?}", (run.flags(), run.lines(), run.applied_actions(), run.without_effect())),
-        format!("{:#?}", (fields, run.warnings(), run.beats(), run.changes(super::SHOP))),
+        format!("{:#?}", (fields, run.warnings(), run.story(), run.changes(super::SHOP))),
         describe(&run).join("\n"),
         mermaid(&run),
         shiviz(&run),
@@ -47,22 +47,13 @@ fn every_report_has_the_authors_names() {
 
 #[test]
 fn a_recording_replays_names_figure_and_measurements() {
-    let (mut run, file) = crate::recorded::written(&shop_with(FAULTS));
+    let (run, file) = crate::recorded::written(&shop_with(FAULTS));
     assert_has_only_own_names(&file);
     let mut recorded = crate::recorded::read(&file).expect("it reads back");
     assert_eq!(recorded.names(), run.names());
-    for time_us in [4_000_000, 250_000, 2_000_000] {
-        run.seek(time_us);
-        recorded.seek(time_us);
-        assert_eq!(recorded.stage().groups, run.stage().groups, "at {time_us}");
-        assert_eq!(
-            recorded.diagram().map(|it| it.figure.clone()).unwrap_or_default(),
-            run.diagram().figure,
-            "at {time_us}"
-        );
-        assert_eq!(recorded.measurements(), Measurements::of(&run), "at {time_us}");
-    }
-    assert!(Measurements::of(&run).is_some());
+    recorded.seek(4_000_000);
+    assert_eq!(recorded.measurements(), Some(Measurements::of(&run).expect("it has load")));
+    crate::recorded::compare("a design", run.text(), 1);
 }
 
 #[test]

@@ -31,7 +31,9 @@ fn says(run: &Run, words: &str) -> bool {
 fn every_protocol_narrates_its_events_and_names_its_failures() {
     for protocol in PROTOCOLS {
         let name = protocol.declaration.name;
-        let run = Run::new(&format!("protocol {name}")).expect("a valid scenario");
+        let design = "part users users\npart app service\nrequest users read -> app";
+        let parts = if protocol.declaration.runs_designs() { design } else { "" };
+        let run = Run::new(&format!("protocol {name}\n{parts}")).expect("a valid scenario");
         let table = run.narration_table();
         assert_eq!(table.mistakes, [], "{name}");
         assert!(!table.entries.is_empty(), "{name} narrates nothing");
@@ -174,7 +176,7 @@ fn any_edited_run_is_narrated_the_same_however_it_is_played() {
         let original = runs.next().expect("a scenario");
         let end_us = original.end_us().unwrap_or(3_000_000).min(3_000_000);
         let text = set_seed(original.text(), original.scenario(), 4_242);
-        let text = format!("{text}\nat {}us crash n1\n", end_us / 2 + 1);
+        let text = format!("{text}\nat {}us crash {}\n", end_us / 2 + 1, original.names()[0]);
 
         let mut run = Run::new(&text).expect("a valid scenario");
         let mut earlier = Vec::new();
