@@ -126,6 +126,13 @@ pub struct Handler {
     pub stages: Vec<Stage>,
 }
 
+impl Handler {
+    /// The `on` line with these contents.
+    pub fn new(part: PartId, request_type: Option<TypeId>, stages: Vec<Stage>) -> Handler {
+        Handler { part, request_type, stages }
+    }
+}
+
 /// A `request` line: `request shoppers view 90% -> gateway -> app`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -138,4 +145,11 @@ pub struct Route {
     pub share_ppm: u64,
     /// The hops, of which there is at least one. All but the last are calls.
     pub path: Vec<Step>,
+}
+
+impl Route {
+    /// The `request` line with these contents.
+    pub fn new(users: PartId, request_type: TypeId, share_ppm: u64, path: Vec<Step>) -> Route {
+        Route { users, request_type, share_ppm, path }
+    }
 }

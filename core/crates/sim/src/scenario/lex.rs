@@ -131,6 +131,13 @@ pub(super) fn lex(number: u32, line: &str) -> Result<Lexed<'_>, Diagnostic> {
     Ok(lexed)
 }
 
+/// The bytes of each word, string and separator before a line's comment, for tools that edit a line
+/// in place. A line that cannot be split has none.
+pub fn token_ranges(line: &str) -> Vec<core::ops::Range<usize>> {
+    let tokens = lex(1, line).map(|lexed| lexed.tokens).unwrap_or_default();
+    tokens.iter().map(|token| token.start..token.end()).collect()
+}
+
 /// Whether a line can contain this as one word, without quotes.
 pub(super) fn is_word(text: &str) -> bool {
     let is_whole = |token: &Token| token.kind == TokenKind::Word && token.raw == text;

@@ -104,6 +104,8 @@ pub use edit::{
     comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
 };
 pub use lex::LINE_BYTES_MAX;
+#[doc(hidden)]
+pub use lex::token_ranges;
 pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 #[doc(hidden)]
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
