@@ -96,6 +96,7 @@
 extern crate alloc;
 
 pub mod catalogue;
+pub mod design_edit;
 pub mod explore;
 pub mod export;
 pub mod protocols;

@@ -4,6 +4,7 @@
 
 mod assets;
 mod cited;
+mod design;
 mod explore;
 mod load;
 #[cfg(feature = "nodes")]

@@ -1,0 +1,243 @@
+//! What the editor shows of a design, as plain data for the page.
+#![cfg_attr(not(feature = "serde"), allow(dead_code, reason = "the fields are only serialised"))]
+
+use super::draft::Draft;
+use super::goals::{check_of, is_expectation};
+use super::lines::Lines;
+use super::settings::value_of;
+use super::steps::{Join, flatten};
+use crate::design::{
+    Design, Duty, Metric, PartId, PartKind, Period, Setting, Step, Subject, Unit, Verb,
+};
+use crate::process::NodeId;
+use crate::run::Run;
+use crate::view::Status;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A design's parts, goals and data checks.
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Outline {
+    parts: Vec<PartEntry>,
+    /// The expectations other than data checks, each after its line's number.
+    goals: Vec<(usize, String)>,
+    /// Each data check, and whether the design promises it.
+    promises: Vec<(&'static str, bool)>,
+}
+
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+struct PartEntry {
+    name: String,
+    kind: &'static str,
+    /// The names of its nodes, or of those in a region.
+    nodes: Vec<String>,
+}
+
+/// All that can be edited about one part.
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct PartView {
+    settings: Vec<SettingView>,
+    /// The users' requests, with their shares in parts per million.
+    requests: Vec<(String, u64)>,
+    /// Its steps for each type of request.
+    handlers: Vec<(String, Vec<StepView>)>,
+    /// The parts that it calls, with the settings of those calls.
+    calls: Vec<(String, Vec<SettingView>)>,
+    /// The parts that it could be connected to.
+    connectable: Vec<String>,
+    /// The steps that could be added.
+    possible_steps: Vec<StepView>,
+}
+
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+struct SettingView {
+    word: &'static str,
+    about: &'static str,
+    unit: &'static str,
+    /// The values of a choice or a region, with their words. A number has none.
+    choices: Vec<(u64, String)>,
+    range: (f64, f64),
+    value: u64,
+    is_live: bool,
+}
+
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+struct StepView {
+    join: Join,
+    verb: &'static str,
+    target: Option<String>,
+    /// The target's kind.
+    kind: Option<&'static str>,
+    is_replica: bool,
+    has_replicas: bool,
+    request: Option<String>,
+    times: u32,
+    time_us: Option<u64>,
+}
+
+/// How a part is doing at the run's current instant.
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct PartState {
+    /// Its nodes that are down.
+    down: Vec<String>,
+    /// The measurements of the last second, for the part and then for its replicas.
+    readings: Vec<(String, Vec<Reading>)>,
+}
+
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+struct Reading {
+    word: &'static str,
+    unit: &'static str,
+    value: Option<u64>,
+}
+
+impl Outline {
+    /// The outline of a run's design, if it has one.
+    pub fn of(run: &Run) -> Option<Outline> {
+        let design = run.design()?;
+        let parts = design.parts.iter().enumerate().map(|(id, part)| PartEntry {
+            name: part.name.clone(),
+            kind: part.kind.word(),
+            nodes: nodes_of(&design, id).map(|(_, name)| name).collect(),
+        });
+        let lines = (1..).zip(Lines::new(run.text()).all);
+        let goals = lines.filter(|(_, line)| is_expectation(line) && check_of(line).is_none());
+        let checks = (0..).zip(run.declaration().checks);
+        Some(Outline {
+            parts: parts.collect(),
+            goals: goals.map(|(number, line)| (number, line.statement().into())).collect(),
+            promises: checks.map(|(id, it)| (it.plain, design.promises.contains(&id))).collect(),
+        })
+    }
+}
+
+impl PartView {
+    /// The view of the part with this name, if there is one.
+    pub fn of(design: Design, name: &str) -> Option<PartView> {
+        let draft = &Draft::new(design);
+        let (design, part) = (&draft.design, draft.part(name).ok()?);
+        let (kind, callees) = (draft.kind(part), draft.callees(part));
+        let settings = |to: Option<PartId>| {
+            let fits = |it: &&Setting| it.applies_to(kind) && it.is_of_calls() == to.is_some();
+            let view = |&it: &Setting| setting_view(draft, it, value_of(design, part, to, it));
+            Setting::ALL.iter().filter(fits).map(view).collect()
+        };
+        let handler = |request: usize| {
+            let steps = flatten(&draft.stages(part, request)).into_iter();
+            (design.types[request].clone(), steps.map(|it| step_view(design, it.0, it.1)).collect())
+        };
+        let routes = design.routes.iter().filter(|route| route.users == part);
+        let targets: Vec<_> = draft.parts().filter(|&to| draft.can_connect(part, to)).collect();
+        let pairs = draft.parts().flat_map(|to| Verb::ALL.iter().map(move |&verb| (verb, to)));
+        // A purge goes back to a CDN without making a cycle.
+        let steps = pairs
+            .filter(|(verb, to)| targets.contains(to) || *verb == Verb::Delete && *to != part)
+            .filter(|&(verb, to)| verb.applies_to(draft.kind(to)))
+            .map(|(verb, to)| Step::new(verb, Some(to)))
+            .chain([Step::new(Verb::Work, None)]);
+        let unconnected = targets.iter().filter(|to| !callees.contains(to));
+        Some(PartView {
+            settings: settings(None),
+            requests: routes
+                .map(|it| (design.types[it.request_type].clone(), it.share_ppm))
+                .collect(),
+            handlers: draft
+                .requests_at(part)
+                .into_iter()
+                .filter(|_| kind.runs_steps())
+                .map(handler)
+                .collect(),
+            calls: callees.iter().map(|&to| (draft.name(to).into(), settings(Some(to)))).collect(),
+            connectable: unconnected.map(|&to| draft.name(to).into()).collect(),
+            possible_steps: steps.map(|step| step_view(design, Join::Then, step)).collect(),
+        })
+    }
+}
+
+impl PartState {
+    /// The state of the part with this name, if there is one.
+    pub fn of(run: &Run, name: &str) -> Option<PartState> {
+        use Metric::*;
+        let design = run.design()?;
+        let part = design.part_named(name)?;
+        let readings = |subject| {
+            let shown = [Load, ErrorRate, P99, Utilisation, QueueLength, HitRatio, Lag, StaleReads];
+            let measured = shown.into_iter().filter(|&it| design.measures(subject, it));
+            let reading = |metric: Metric| Reading {
+                word: metric.word(),
+                unit: unit_word(metric.unit()),
+                value: run.measure_design(subject, metric, Period::Recent),
+            };
+            (design.subject_name(subject), measured.map(reading).collect())
+        };
+        let own = (design.parts[part].kind != PartKind::Region).then_some(Subject::Part(part));
+        let replicas =
+            design.parts[part].is_on(Setting::Replicas).then_some(Subject::Replicas(part));
+        let is_down = |id| run.world().kernel.node(id).effective_status() == Status::Down;
+        Some(PartState {
+            down: nodes_of(&design, part).filter(|it| is_down(it.0)).map(|it| it.1).collect(),
+            readings: own.into_iter().chain(replicas).map(readings).collect(),
+        })
+    }
+}
+
+/// The nodes that a fault of a part or region affects.
+fn nodes_of(design: &Design, part: PartId) -> impl Iterator<Item = (NodeId, String)> {
+    (0..)
+        .zip(design.instances())
+        .filter(move |(_, it)| {
+            it.part == part && it.duty != Duty::Controls || it.region == Some(part)
+        })
+        .map(|(id, it)| (NodeId(id), it.name))
+}
+
+fn unit_word(unit: Unit) -> &'static str {
+    match unit {
+        Unit::Rate => "rate",
+        Unit::Duration => "duration",
+        Unit::Share => "share",
+        Unit::Choice(_) => "choice",
+        Unit::Region => "region",
+        _ => "count",
+    }
+}
+
+fn setting_view(draft: &Draft, setting: Setting, value: u64) -> SettingView {
+    let regions = draft.parts().filter(|&it| draft.kind(it) == PartKind::Region);
+    let (least, most) = setting.range();
+    SettingView {
+        word: setting.word(),
+        about: setting.about(),
+        unit: unit_word(setting.unit()),
+        choices: match setting.unit() {
+            Unit::Choice(words) => (0..).zip(words.iter().map(|&word| word.into())).collect(),
+            Unit::Region => regions.map(|it| (it as u64 + 1, draft.name(it).into())).collect(),
+            _ => Vec::new(),
+        },
+        range: (least as f64, most as f64),
+        value,
+        is_live: setting.is_live(),
+    }
+}
+
+fn step_view(design: &Design, join: Join, step: Step) -> StepView {
+    let target = step.target.map(|it| &design.parts[it]);
+    StepView {
+        join,
+        verb: step.verb.word(),
+        target: target.map(|it| it.name.clone()),
+        kind: target.map(|it| it.kind.word()),
+        is_replica: step.is_replica,
+        has_replicas: target.is_some_and(|it| it.is_on(Setting::Replicas)),
+        request: step.request_type.map(|it| design.types[it].clone()),
+        times: step.times,
+        time_us: step.time_us,
+    }
+}

@@ -1,0 +1,51 @@
+//! What the design editor needs: views of a run's design, and edits of its scenario.
+
+use super::Engine;
+use crate::objects::object;
+use happens_before::design_edit::{IS_BUILT, Outline, PartState, PartView, apply};
+use serde::Serialize;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+
+/// The result, or `undefined` in an engine that runs no designs and so need not carry this code.
+fn if_built<T: Serialize>(result: impl FnOnce() -> T) -> JsValue {
+    if const { IS_BUILT && !cfg!(feature = "nodes") } {
+        object(&result())
+    } else {
+        JsValue::UNDEFINED
+    }
+}
+
+#[wasm_bindgen]
+impl Engine {
+    /// The design's parts, goals and data checks.
+    #[must_use]
+    pub fn design_outline(&self) -> JsValue {
+        if_built(|| Outline::of(&self.run))
+    }
+
+    /// One part, with its settings at the cursor or at the start.
+    #[must_use]
+    pub fn design_part(&self, name: &str, at_cursor: bool) -> JsValue {
+        if_built(|| {
+            let run = &self.run;
+            let design =
+                if at_cursor { (*run.design()?).clone() } else { run.scenario().design()? };
+            PartView::of(design, name)
+        })
+    }
+
+    /// How a part is doing at the cursor.
+    #[must_use]
+    pub fn design_part_state(&self, name: &str) -> JsValue {
+        if_built(|| PartState::of(&self.run, name))
+    }
+
+    /// The scenario after an edit, which is given as JSON, or the reason why it is refused.
+    #[must_use]
+    pub fn design_edited(&self, edit: &str) -> JsValue {
+        if_built(|| {
+            let edit = serde_json::from_str(edit).map_err(|error| error.to_string())?;
+            apply(&self.run.text_with_run_notes(), &edit)
+        })
+    }
+}
