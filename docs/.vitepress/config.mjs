@@ -45,6 +45,7 @@ const REFERENCE = [
   item("The JavaScript package", "/javascript"),
   item("Explanations", "/why"),
   item("Histories and logs", "/histories"),
+  item("The design editor", "/design-editor"),
   item("Bring your own node", "/own-node"),
   item("JavaScript nodes", "/own-node-javascript"),
   item("Testing real processes", "/maelstrom"),

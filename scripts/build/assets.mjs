@@ -88,6 +88,7 @@ export function writeProtocolList(engine) {
   const inputs = [
     compiled(engine),
     `${OUT}/catalogue.json`,
+    "web/player/design/new-design.hb",
     ...scripts,
     ...filesIn(PROTOCOLS, /\.md$/),
   ];

@@ -2,9 +2,14 @@
 // because it is often tuned for one failure or has a thousand nodes. So candidates are made from the
 // protocol's declaration and all its scenarios, and the first one that passes a trial run is taken.
 
+import { readFileSync } from "node:fs";
+
 /** @typedef {import("../../web/engine/interface.js").Declaration} Declaration */
 /** @typedef {import("../../web/engine/interface.js").EngineClass} EngineClass */
 /** @typedef {{ client: string, name: string, words: string[], repeats: boolean }} Request */
+
+/** A design has parts in place of nodes and clients, so it starts from the editor's own scenario. */
+const NEW_DESIGN = new URL("../../web/player/design/new-design.hb", import.meta.url);
 
 /** The most nodes that are comfortable to act on. */
 const MOST_NODES = 9;
@@ -131,6 +136,7 @@ export function passesTrial(Engine, text) {
 /** @param {EngineClass} Engine @param {Declaration} declaration
  * @param {string[]} scenarios The protocol's scenarios in the catalogue. */
 export function starter(Engine, declaration, scenarios) {
+  if (declaration.name === "system") return readFileSync(NEW_DESIGN, "utf8");
   const examples = scenarios.map(statements);
   const head = [`scenario "${declaration.title} playground"`, `protocol ${declaration.name}`];
   const textOf = (/** @type {string[]} */ lines) => [...head, ...lines, ""].join("\n");

@@ -43,7 +43,7 @@ test.each(PROTOCOLS)("$name starts with something happening", ({ starter: text }
   const requests = engine.measurements(false)?.requests ?? 0;
   const takesRequests = engine.declaration().operations.length > 0 || engine.measurements(false);
   expect(answered + messages + requests, text).toBeGreaterThan(1);
-  if (takesRequests) expect(text).toMatch(/^client c1/m);
+  if (takesRequests) expect(text).toMatch(/^(?:client c1|request )/m);
   engine.free();
 });
 

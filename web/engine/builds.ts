@@ -69,6 +69,9 @@ export function doWithoutSmallEngine(): void {
 /** Whether a scenario's nodes run the user's own program. */
 export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_engine";
 
+/** Whether a scenario describes the user's own system, made of parts. */
+export const isDesign = (text: string): boolean => /^\s*part\s/m.test(text);
+
 /** The figures of a test of the user's own nodes. Other runs have none. */
 export function summaryOf(engine: Engine): Summary | undefined {
   return nodesExports && engine instanceof nodesExports.Engine

@@ -2,6 +2,8 @@
 // plain objects that cross. Times are virtual µs. Hot data are typed arrays, made anew on each
 // call; `canvas.ts` and `timeline.ts` name their layouts.
 
+import type { Designing } from "./design.js";
+
 /** A run that can be watched: of a scenario, or from a recording. */
 export interface Watching {
   free(): void;
@@ -89,7 +91,7 @@ export interface Watching {
 }
 
 /** A run of a scenario, which can also be changed and explained. */
-export interface Engine extends Watching {
+export interface Engine extends Watching, Partial<Designing> {
   /** Plays towards an instant, through violations, for about so many ms of real time; false when
    * there is more to play. */
   advance_within(until: number, budgetMs: number): boolean;

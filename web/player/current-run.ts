@@ -30,6 +30,11 @@ export class CurrentRun {
     return this.#controller.scenario;
   }
 
+  /** Whether it is a design of the user's own system that can be edited. */
+  get isDesign(): boolean {
+    return this.view?.description.protocol.name === "system" && !this.session?.recorded;
+  }
+
   /** The instant shown, in virtual µs. */
   get time(): number {
     return this.#controller.time;

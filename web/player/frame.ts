@@ -36,6 +36,7 @@ export function frameTemplate(
     "frame",
     shell.phone && "phone",
     panel.isOpen && "panel-open",
+    panel.isShowing("design") && "designing",
     panel.guide?.foot && "led",
     preferences.showsLanes && "with-lanes",
   ];

@@ -1,7 +1,7 @@
 // Opens scenarios and files in a player, and remembers why there is no run when that fails.
 
 import * as texts from "#texts";
-import { runsProgram } from "../engine/builds.js";
+import { isDesign, runsProgram } from "../engine/builds.js";
 import { loadCatalogue } from "../engine/catalogue.js";
 import { Engine, Refused } from "../engine/engine.js";
 import type { CatalogueEntry, Diagnostic, Engine as Simulation } from "../engine/interface.js";
@@ -75,6 +75,7 @@ export class Opener {
     this.#deps.shell.emit("choose", { name });
     this.open(text, { playing: !runsProgram(text) });
     if (runsProgram(text)) this.#deps.panel.open("code");
+    else if (isDesign(text) && this.#deps.shell.hasRoomForPanel) this.#deps.panel.open("design");
   }
 
   async openFile(file: File, opening: Opening = { playing: true }): Promise<void> {

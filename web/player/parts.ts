@@ -12,6 +12,7 @@ import { Surroundings } from "../shared/surroundings.js";
 import { Fork } from "./compare/fork.js";
 import { Controller } from "./controller.js";
 import { CurrentRun } from "./current-run.js";
+import { DesignTab } from "./design/design-tab.js";
 import { ContextMenus } from "./dialogs/context-menus.js";
 import { Dialogs } from "./dialogs/dialogs.js";
 import type { BodyFactory, DialogKind } from "./dialogs/dialogs.js";
@@ -200,6 +201,7 @@ export function createParts(shell: Shell): Parts {
     contextMenus,
     actions,
     tools,
+    selection: () => design.editor?.selection,
   });
   const goals: Goals = new Goals({
     shell,
@@ -236,6 +238,16 @@ export function createParts(shell: Shell): Parts {
     fork,
     actions,
   });
+  const design: DesignTab = new DesignTab({
+    shell,
+    run,
+    toast,
+    panel,
+    menus,
+    opener,
+    edits,
+    script,
+  });
   const panes = new PanelContent({
     shell,
     run,
@@ -248,6 +260,7 @@ export function createParts(shell: Shell): Parts {
     actions,
     script,
     goals,
+    design,
   });
   const dialogBodies: Record<DialogKind, BodyFactory> = {
     ...editingDialogs({
@@ -292,6 +305,7 @@ export function createParts(shell: Shell): Parts {
     }),
   };
   const shortcut = (event: KeyboardEvent): boolean =>
+    design.editor?.selection.key(event) ||
     handleKey(
       { shell, run, drawings, preferences, dialogs, contextMenus, playback, edits, views, actions },
       event,
@@ -337,6 +351,7 @@ export function createParts(shell: Shell): Parts {
       stageTemplate(
         { shell, run, drawings, menus, playback, opener, views, actions },
         stageState({ shell, run, panel, preview, playback, opener, goals, pointer, tools }),
+        design.editor?.addRow(),
       ),
     comparison: () => fork.template(),
     panel: () => panes.template(),
@@ -377,6 +392,7 @@ export function createParts(shell: Shell): Parts {
       menus.rendered();
       dialogs.rendered();
       panes.rendered();
+      design.editor?.selection.mark();
       loop.rendered();
     },
   });

@@ -3,11 +3,12 @@
 // kept a run for the address, that run is shown in place of the original.
 
 import * as texts from "#texts";
-import { runsProgram } from "../engine/builds.js";
+import { isDesign, runsProgram } from "../engine/builds.js";
 import { HERO, loadCatalogue } from "../engine/catalogue.js";
 import { hasGoals, holdsRun } from "../engine/opening.js";
 import type { Opening } from "../engine/opening.js";
 import { unpackPlaces } from "../engine/places.js";
+import NEW_DESIGN from "../player/design/new-design.hb?raw";
 import type { Guide } from "../player/guide.js";
 import type { HappensBefore } from "../player/player.js";
 import * as siteTexts from "../texts/site.js";
@@ -17,7 +18,7 @@ import { Overview } from "./guides/overview.js";
 import { welcome } from "./guides/welcome.js";
 import { nearestName } from "./nearest.js";
 import { keptRecording } from "./recordings.js";
-import { decoded, OWN_NODE } from "./routes.js";
+import { decoded, OWN_NODE, OWN_SYSTEM } from "./routes.js";
 import type { PlayerRoute } from "./routes.js";
 import { titleOf } from "./scenario-text.js";
 import { failureTimeUs, SERVED, servedFile, STORE } from "./served-file.js";
@@ -108,12 +109,13 @@ async function resumed(visit: Visit, kept: Kept): Promise<Visit> {
 }
 
 /** A scenario from outside the catalogue has no summary, so its overview has little to show unless it
- * has goals. Goals and a program are the point of such a scenario, so they open the panel. */
+ * has goals. Goals, a program or a design are the point of a scenario, so they open the panel. */
 export function showSourceUnlessGoals(lab: HappensBefore): void {
-  const hasTasks = hasGoals(lab.scenario);
-  const hasProgram = runsProgram(lab.scenario);
-  lab.showTab(hasTasks ? "guide" : hasProgram ? "code" : "scenario");
-  if ((hasTasks || hasProgram) && lab.hasRoomForPanel) lab.togglePanel(true);
+  const { scenario } = lab;
+  const source = runsProgram(scenario) ? "code" : isDesign(scenario) ? "design" : "scenario";
+  const tab = hasGoals(scenario) ? "guide" : source;
+  lab.showTab(tab);
+  if (tab !== "scenario" && lab.hasRoomForPanel) lab.togglePanel(true);
 }
 
 function ownVisit(lab: HappensBefore, scenario: string | File, opening: Opening): Visit {
@@ -158,11 +160,12 @@ async function namedVisit(lab: HappensBefore, name: string): Promise<Visit> {
     };
     return { guide: new Overview(lab), scenario: FIRST_STARTER, opening: {}, arrived };
   }
+  if (name === OWN_SYSTEM) return ownVisit(lab, NEW_DESIGN, { playing: true });
   const catalogue = await loadCatalogue();
   const entry = catalogue.find((known) => known.name === name);
   if (entry) {
     const arrived = (): void => {
-      if (hasGoals(entry.text)) showSourceUnlessGoals(lab);
+      if (hasGoals(entry.text) || isDesign(entry.text)) showSourceUnlessGoals(lab);
     };
     return {
       guide: new Overview(lab, name),

@@ -13,6 +13,7 @@ export * from "./en/code.js";
 export * from "./en/commands.js";
 export * from "./en/common.js";
 export * from "./en/controls.js";
+export * from "./en/design.js";
 export * from "./en/dialogs.js";
 export * from "./en/dock.js";
 export * from "./en/editor.js";

@@ -7,6 +7,8 @@ export const siteDescription =
 export const siteNavigation = "Site";
 export const course = "Course";
 export const allScenarios = "All scenarios";
+export const designLink = "Design";
+export const designYourOwnSystem = "Design your own system";
 export const glossary = "Glossary";
 export const about = "About";
 export const source = "Source";
@@ -24,6 +26,8 @@ export const welcomeCourseHeading = "New to distributed systems?";
 export const welcomeCourseText =
   "The course starts with a single lost message and works up to consensus. Each lesson explains one idea and then lets you break it.";
 export const startTheCourse = "Start the course";
+export const welcomeDesignText =
+  "Connect services, caches and databases, send them traffic and break them";
 export const welcomeScenariosText = "Paxos, vector clocks, quorums, leases, gossip and more";
 export const welcomeGlossaryText = "The field's terms, each with scenarios that show it";
 export const theCourse = "The course";

@@ -55,6 +55,10 @@ export class Draft {
     return this.#text;
   }
 
+  get hasErrors(): boolean {
+    return this.#diagnostics.length > 0;
+  }
+
   /** Opens the editor with the cursor at the end of a line (from 0). An open editor keeps its
    * draft. */
   begin(text: string, line: number): void {

@@ -40,8 +40,11 @@ export function handleKey(
   actions: readonly KeyedAction[],
 ): boolean {
   const focus = deps.shell.root.activeElement;
-  if (event.altKey || isField(focus)) return false;
-  if (event.ctrlKey || event.metaKey) return withControl(deps, event);
+  if (event.altKey) return false;
+  // A field that takes no text has no undo of its own.
+  const takesText = isField(focus) && !focus?.matches('select, [type="range"], [type="checkbox"]');
+  if (event.ctrlKey || event.metaKey) return !takesText && withControl(deps, event);
+  if (isField(focus)) return false;
   if (focus instanceof SVGElement && onRing(deps, event)) return true;
   if (moveInTime(deps, event, isControl(focus))) return true;
   return deps.preferences.keysOn && letter(deps, event, actions);

@@ -12,6 +12,7 @@ import { aboutNode } from "../panels/fault-notes.js";
 import { messageName } from "../../shared/quantities.js";
 import type { Hit, LiveStage } from "../stage/live-stage.js";
 import type { CurrentRun } from "../current-run.js";
+import type { Selection } from "../design/selection.js";
 import type { ContextMenus } from "../dialogs/context-menus.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Shell } from "../shell.js";
@@ -29,6 +30,8 @@ export interface PointerDeps {
   readonly contextMenus: ContextMenus;
   readonly actions: Actions;
   readonly tools: Tools;
+  /** The design editor, if there is one, has the first say about a press. */
+  readonly selection: () => Selection | undefined;
 }
 
 /** A shorter drag of a node or a message counts as a press. */
@@ -134,11 +137,16 @@ export class Pointer {
     if (dragged && from.hit.kind === "node") tools.mover.end();
     this.cancel();
     if (!dragged) {
+      const at = { x: event.clientX, y: event.clientY };
+      if (this.#deps.selection()?.release(from.hit, at)) {
+        this.#openedByTouch = from.touch;
+        return;
+      }
       // A touch on the background may be the start of a scroll, so only a long press opens a menu
       // there.
       if (from.hit.kind === "panel" || (from.touch && from.hit.kind === "empty")) return;
       this.#openedByTouch = from.touch;
-      this.#press(from.hit, { x: event.clientX, y: event.clientY });
+      this.#press(from.hit, at);
     } else if (grabbed !== "") {
       this.#deps.actions.perform(grabbed);
     } else if (cut && cut.action !== "") {
@@ -157,6 +165,7 @@ export class Pointer {
       ring.classList.remove("moving-wall");
     }
     const { tools } = this.#deps;
+    this.#deps.selection()?.endDrag();
     tools.grabber.cancel();
     if (!tools.mover.byKeys) tools.mover.cancel();
     if (this.#cut) this.#deps.preview.hideLine();
@@ -219,6 +228,7 @@ export class Pointer {
     if (!from || !stage || from.id !== event.pointerId) return;
     const to = stage.toRing(event);
     const { hit } = from;
+    if (!from.touch) this.#deps.selection()?.drag(hit, from.ring, to);
     if (hit.kind === "panel" && !this.armed) return;
     if (hit.kind === "node" && (!stage.hasMovableNodes || (from.touch && hit.isBox))) return;
     if (hit.kind !== "node" && hit.kind !== "message") {

@@ -69,8 +69,13 @@ export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): unknown 
   if (next) return nextTemplate(next);
   if (invitation === undefined || panel.isOpen || !shell.lab) return nothing;
   return html`<button class="button invitation" @click=${() => panel.choose("guide")}>
-    ${invitation}
-  </button>`;
+      ${invitation}</button
+    >${shell.hasRoomForPanel ? alternativeTemplate(panel) : nothing}`;
+}
+
+function alternativeTemplate({ guide }: SidePanel): unknown {
+  const link = guide?.alternative;
+  return link ? html`<a class="button alternative" href=${link.href}>${link.title}</a>` : nothing;
 }
 
 /** The goal that the reader is working on. */
@@ -110,7 +115,7 @@ export function guidePeekTemplate(deps: GuidePaneDeps, goals: Goals): unknown {
       <span class="peek-summary">${goals.isComplete ? texts.allGoalsReached : guide?.summary}</span>
       <span class="peek-text">${label} ${icons.chevronUp}</span>
     </button>
-    ${next ? nextTemplate(next) : nothing}
+    ${next ? nextTemplate(next) : alternativeTemplate(panel)}
   </div>`;
   const tasks = goalsAtHand(panel, goals);
   if (tasks === undefined) return row;

@@ -7,6 +7,7 @@ import * as icons from "../../shared/icons.js";
 import { CodeTab } from "../code/code-tab.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
+import type { DesignTab } from "../design/design-tab.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Actions } from "../input/actions.js";
@@ -21,7 +22,7 @@ import { guidePaneTemplate, guidePeekTemplate, pinnedTaskTemplate } from "./guid
 import { peekTemplate } from "./peek.js";
 import { playheadLine } from "./script-lines.js";
 import type { ScriptPane } from "./script.js";
-import type { SidePanel, Tab } from "./side-panel.js";
+import type { SidePanel } from "./side-panel.js";
 import { panesTemplate, tabsTemplate } from "./tabs.js";
 import { Transcript } from "./transcript.js";
 
@@ -40,6 +41,7 @@ export interface PanelContentDeps {
   readonly actions: Actions;
   readonly script: ScriptPane;
   readonly goals: Goals;
+  readonly design: DesignTab;
 }
 
 export class PanelContent {
@@ -105,11 +107,11 @@ export class PanelContent {
     // An embedded player shows the scenario and the checks together, without tabs.
     if (!shell.lab) return html`${scenario}${goals.section()}${checks}`;
     const guide = guidePaneTemplate(panel, goals);
-    const isShown = (tab: Tab): boolean => panel.isOpen && panel.selectedTab === tab;
-    const code = this.#code.template(isShown("code"));
-    const settings = this.#settings.template(isShown("settings"));
+    const design = panel.isShowing("design") ? this.#deps.design.pane() : nothing;
+    const code = this.#code.template(panel.isShowing("code"));
+    const settings = this.#settings.template(panel.isShowing("settings"));
     return html`${shell.phone ? tabsTemplate(this.#deps) : nothing}
-    ${panesTemplate(panel, { guide, code, scenario, settings, checks })}
+    ${panesTemplate(panel, { guide, design, code, scenario, settings, checks })}
     ${pinnedTaskTemplate(this.#deps, goals)}`;
   }
 

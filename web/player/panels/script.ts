@@ -57,6 +57,11 @@ export class ScriptPane {
     this.#deps = deps;
   }
 
+  /** Whether the user has typed a scenario with errors, so that the run is of an older one. */
+  get hasErrors(): boolean {
+    return this.#draft?.hasErrors ?? false;
+  }
+
   /** Opens the editor with the cursor at the end of a line (0-based), or at the end. */
   open(line: number): void {
     const { session, view } = this.#deps.run;

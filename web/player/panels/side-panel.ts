@@ -6,7 +6,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Guide } from "../guide.js";
 import type { Shell } from "../shell.js";
 
-export const TABS = ["guide", "code", "scenario", "settings", "checks"] as const;
+export const TABS = ["guide", "design", "code", "scenario", "settings", "checks"] as const;
 export type Tab = (typeof TABS)[number];
 
 /** The storage key of the tab that the user has left open. */
@@ -88,9 +88,10 @@ export class SidePanel {
 
   /** The tabs that have something to show for this run. */
   get tabs(): readonly Tab[] {
-    const { view, session } = this.#deps.run;
+    const { view, session, isDesign } = this.#deps.run;
     const has: Partial<Record<Tab, boolean>> = {
       guide: this.#guide !== undefined || (view?.goals.length ?? 0) > 0,
+      design: isDesign,
       code: session?.runsProgram ?? false,
       // A phone has the settings in a sheet, which leaves some of the picture in view.
       settings: !this.#deps.shell.phone && !session?.recorded,
@@ -100,6 +101,10 @@ export class SidePanel {
 
   get selectedTab(): Tab {
     return this.tabs.includes(this.#chosen) ? this.#chosen : "scenario";
+  }
+
+  isShowing(tab: Tab): boolean {
+    return this.#isOpen && this.selectedTab === tab;
   }
 
   selectTab(tab: Tab): void {

@@ -20,6 +20,7 @@ export interface TabsDeps {
 export function tabLabel(panel: SidePanel, tab: Tab): string {
   const labels: Record<Tab, string> = {
     guide: panel.guide?.label ?? texts.goals,
+    design: texts.designTab,
     code: texts.codeTab,
     scenario: texts.scenarioTab,
     settings: texts.settings,

@@ -27,7 +27,7 @@ const ORDER = ["scenario", "protocol", ...GENERAL_SETTINGS, "set", "client"];
 function lineOf(setting: string): RegExp {
   const words = setting.replaceAll(" ", "[ \\t]+");
   return new RegExp(
-    `^([ \\t]*${words}[ \\t]+)(?![a-z]\\d+\\s*[-–—→])(\\S.*?)([ \\t]*(?:(?:#|//).*)?(?:\\r?\\n|$))`,
+    `^([ \\t]*${words}[ \\t]+)(?![^\\s\\d][^\\s#]*[ \\t]*(?:->|--|[–—→]))(\\S.*?)([ \\t]*(?:(?:#|//).*)?(?:\\r?\\n|$))`,
     "m",
   );
 }

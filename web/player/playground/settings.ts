@@ -39,6 +39,7 @@ export interface SettingsDeps {
 }
 
 const DEFAULT_LATENCY = "20ms..40ms";
+const DESIGN_LATENCY = "250us..750us";
 const LATENCY_LIMITS_US: Range = [0, 3_600_000_000];
 /** Replaying a larger cluster up to the current time could freeze the page, so it starts at 0. */
 const MOST_NODES_REPLAYED = 25;
@@ -170,7 +171,9 @@ export class Settings {
   }
 
   #general({ text, description }: View, { nodes }: Declaration): TemplateResult[] {
-    const latency = readSetting(text, "latency") ?? DEFAULT_LATENCY;
+    const { isDesign } = this.#deps.run;
+    const usualLatency = isDesign ? DESIGN_LATENCY : DEFAULT_LATENCY;
+    const latency = readSetting(text, "latency") ?? usualLatency;
     const distribution = /\s+(?:uniform|normal|heavy)$/.exec(latency)?.[0] ?? "";
     const loss = Number.parseFloat(readSetting(text, "loss") ?? "0");
     const anotherSeed = (): void => {
@@ -178,13 +181,16 @@ export class Settings {
       this.#report(texts.settingWrittenFromStart(`seed ${this.#deps.run.view?.description.seed}`));
     };
     return [
-      row(
-        "nodes",
-        texts.nodeCount,
-        stepper(texts.nodeCount, description.servers, nodes, (count) =>
-          this.#set("nodes", String(count), false, count > MOST_NODES_REPLAYED),
-        ),
-      ),
+      // A design's nodes follow from its parts.
+      isDesign
+        ? html`<p class="setting-about">${texts.partsAreInTheDesign}</p>`
+        : row(
+            "nodes",
+            texts.nodeCount,
+            stepper(texts.nodeCount, description.servers, nodes, (count) =>
+              this.#set("nodes", String(count), false, count > MOST_NODES_REPLAYED),
+            ),
+          ),
       row(
         "seed",
         texts.seedLabel,
@@ -204,7 +210,7 @@ export class Settings {
         texts.latency,
         durationFields(texts.latency, parseDurations(latency), LATENCY_LIMITS_US, true, (range) => {
           const value = formatDurations(range) + distribution;
-          this.#set("latency", value, value === DEFAULT_LATENCY);
+          this.#set("latency", value, value === usualLatency);
         }),
       ),
       row(

@@ -14,7 +14,8 @@ export interface StageDeps extends CaptionDeps {
   readonly opener: Opener;
 }
 
-export function stageTemplate(deps: StageDeps, state: StageState): TemplateResult {
+/** `tools` go below the picture. */
+export function stageTemplate(deps: StageDeps, state: StageState, tools: unknown): TemplateResult {
   const violated = deps.run.view?.violation !== undefined;
   const look = violated ? "stage violated" : "stage";
   return html`<section class=${look} aria-busy=${state.awaitsEngine} aria-label=${texts.stage}>
@@ -55,7 +56,7 @@ export function stageTemplate(deps: StageDeps, state: StageState): TemplateResul
           ></button>`,
       )}
     </div>
-    ${state.starts.length === 0 ? nothing : emptyTemplate(deps, state.starts)}
+    ${tools} ${state.starts.length === 0 ? nothing : emptyTemplate(deps, state.starts)}
   </section>`;
 }
 

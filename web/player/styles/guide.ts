@@ -165,6 +165,16 @@ export const guideStyles = css`
     margin-right: 12px;
     padding: 0 8px 0 12px;
   }
+  .peek-row .alternative.alternative {
+    flex: none;
+    width: 102px;
+    margin-right: 8px;
+    padding: 0 8px;
+    font-size: 12px;
+    line-height: 14px;
+    text-align: center;
+    white-space: normal;
+  }
   .peek-row .next .long {
     display: none;
   }

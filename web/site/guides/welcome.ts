@@ -18,6 +18,9 @@ export const welcome: Guide = {
   get invitation() {
     return texts.welcomeInvitation;
   },
+  get alternative() {
+    return { title: texts.designYourOwnSystem, href: "#design" };
+  },
   hasOwnNext: true,
   content: (goals) =>
     html`<h2 class="guide-title">${texts.welcomeHeading}</h2>
@@ -32,6 +35,10 @@ export const welcome: Guide = {
       </section>
       <section>
         <ul class="guide-links">
+          <li>
+            <a href="#design">${texts.designYourOwnSystem}</a>
+            <p>${texts.welcomeDesignText}</p>
+          </li>
           <li>
             <a href="#scenarios">${texts.allScenarios}</a>
             <p>${texts.welcomeScenariosText}</p>

@@ -6,6 +6,7 @@ export const scenarioLabel = "Scenario";
 export const editorNotFetched = "Could not load the editor. Check your connection and try again.";
 export const recordedScenario = "Recorded scenario";
 export const scenarioTitle = "Scenario";
+export const designTab = "Design";
 export const undo = "Undo";
 export const redo = "Redo";
 export const forkHelp = "Keep a copy of this run, to compare with your next changes";

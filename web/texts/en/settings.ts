@@ -26,6 +26,7 @@ export const timingHelp = "For example synchronous 50ms, partial 50ms gst 5s, or
 export const failureModel = "Failure model";
 export const failuresHelp = "With crash-stop, a crashed node stays down.";
 export const whenChangesApply = "When a change applies";
+export const partsAreInTheDesign = "The parts and their settings are in the Design tab.";
 export const forTheWholeRun = "For the whole run";
 export const fromNowOn = "From now on";
 export const onlyForTheWholeRun = "A change applies to the whole run.";

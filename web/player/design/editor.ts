@@ -1,0 +1,109 @@
+// The design editor, which loads on demand: the row that adds parts, the side panel's pane, and the
+// selection in the picture. The core draws the picture and makes every edit.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import { isDesign } from "../../engine/builds.js";
+import { loadCatalogue } from "../../engine/catalogue.js";
+import type { CatalogueEntry } from "../../engine/interface.js";
+import * as icons from "../../shared/icons.js";
+import { whenFetched } from "../lazy.js";
+import { DesignModel } from "./model.js";
+import type { DesignDeps } from "./model.js";
+import { overviewPane } from "./overview-pane.js";
+import { partFoot, partPane } from "./part-pane.js";
+import { Selection } from "./selection.js";
+import { designStyles } from "./styles.js";
+
+const KINDS = [
+  "users",
+  "balancer",
+  "service",
+  "cache",
+  "database",
+  "queue",
+  "worker",
+  "cdn",
+  "third-party",
+  "region",
+];
+
+export class DesignEditor {
+  readonly selection: Selection;
+  readonly #model: DesignModel;
+  #ready: readonly CatalogueEntry[] = [];
+
+  constructor(deps: DesignDeps) {
+    this.#model = new DesignModel(deps);
+    this.selection = new Selection(this.#model);
+    deps.shell.adoptStyle(designStyles);
+    whenFetched(deps.toast, loadCatalogue(), (entries) => {
+      this.#ready = entries.filter(({ text }) => isDesign(text));
+      deps.shell.requestUpdate();
+    });
+  }
+
+  addRow(): TemplateResult {
+    const model = this.#model;
+    const add = (kind: string): void => {
+      model.apply({ add: { kind, near: model.selected?.name } });
+      if (model.deps.shell.hasRoomForPanel) model.deps.panel.open("design");
+    };
+    return html`<div class="design-add" role="group" aria-label=${texts.addAPart}>
+      <span aria-hidden="true">${texts.addRow}</span>
+      ${KINDS.map((kind) => html`<button class="button" @click=${() => add(kind)}>${texts.partKind(kind)}</button>`)}
+    </div>`;
+  }
+
+  pane(): unknown {
+    const model = this.#model;
+    const { outline, selected } = model;
+    const { hasErrors } = model.deps.script;
+    if (outline === undefined) return nothing;
+    const body = html`<div class="design-body" tabindex="-1" ?inert=${hasErrors}>
+      ${selected ? partPane(model, selected) : overviewPane(model, outline, this.#ready)}
+    </div>`;
+    // Another part gets new controls, but a renamed one keeps them, and so keeps the focus.
+    return html`<div class="design">
+      ${this.#bar()}${hasErrors ? this.#errors() : nothing}
+      ${keyed(selected && outline.parts.indexOf(selected), body)}${selected ? partFoot(model, selected) : nothing}
+    </div>`;
+  }
+
+  #bar(): TemplateResult {
+    const model = this.#model;
+    const { run, edits } = model.deps;
+    return html`<div class="design-bar">
+      ${
+        model.selected
+          ? html`<button class="plain" @click=${() => model.select(undefined)}>
+              ${icons.left}${texts.wholeDesign}
+            </button>`
+          : html`<h2>${texts.wholeDesign}</h2>`
+      }
+      <button class="plain" aria-disabled=${!run.session?.canUndo} @click=${() => edits.undo()}>
+        ${texts.undo}
+      </button>
+      <button class="plain" aria-disabled=${!run.session?.canRedo} @click=${() => edits.redo()}>
+        ${texts.redo}
+      </button>
+    </div>`;
+  }
+
+  #errors(): TemplateResult {
+    const { shell, panel, script } = this.#model.deps;
+    const discard = (): void => {
+      script.drop();
+      shell.requestUpdate();
+    };
+    return html`<div class="design-errors" role="status">
+      <p>${texts.designHasErrors}</p>
+      <button class="button" @click=${() => panel.open("scenario")}>
+        ${texts.showDesignErrors}
+      </button>
+      <button class="button" @click=${discard}>${texts.discardDesignErrors}</button>
+    </div>`;
+  }
+}

@@ -1,0 +1,123 @@
+// The design pane while no part is selected: the parts, the goals, the promised data checks, and the
+// ready designs.
+
+import * as texts from "#texts";
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import type { Outline, PartEntry } from "../../engine/design.js";
+import type { CatalogueEntry, CheckView } from "../../engine/interface.js";
+import type { Entry } from "../dialogs/menus.js";
+import { STATUS_ICONS, statusOf, statusText } from "../panels/check-status.js";
+import { checkbox, removeButton, section } from "./fields.js";
+import type { DesignModel } from "./model.js";
+
+/** The goals that the menu offers. The scenario's text can have any other. */
+const USUAL_GOALS = [
+  ["p99", "<", ["50ms", "100ms", "300ms", "1s"]],
+  ["availability", ">=", ["95%", "99%", "99.9%", "99.99%"]],
+  ["stale-reads", "<=", ["0", "10", "100"]],
+  ["instances", "<=", ["5", "10", "20", "50"]],
+] as const;
+
+export function overviewPane(
+  model: DesignModel,
+  outline: Outline,
+  ready: readonly CatalogueEntry[],
+): TemplateResult {
+  const { opener, panel } = model.deps;
+  const designs = ready.map(
+    ({ name, title, about, text }) =>
+      html`<li>
+        <button @click=${() => opener.choose(text, name)}>
+          <strong>${title}</strong> <span>${about}</span>
+        </button>
+      </li>`,
+  );
+  // Opening another design would leave the lesson.
+  const offersOthers = designs.length > 0 && !panel.guide?.exercise;
+  return html`${section(
+    texts.designParts,
+    html`<p class="design-about">${texts.designPartsHelp}</p>
+      ${partButtons(model, outline.parts)}`,
+  )}
+  ${goalsTemplate(model, outline)} ${promisesTemplate(model, outline)}
+  ${
+    offersOthers
+      ? section(
+          texts.readyDesigns,
+          html`<ul class="protocol-list">
+            ${designs}
+          </ul>`,
+        )
+      : nothing
+  }`;
+}
+
+export function partButtons(model: DesignModel, parts: readonly PartEntry[]): TemplateResult {
+  const button = ({ name, kind }: PartEntry): TemplateResult =>
+    html`<li>
+      <button class="button" @click=${() => model.select(name)}>
+        ${name} ${name === kind ? nothing : html`<span class="dim">${texts.partKind(kind)}</span>`}
+      </button>
+    </li>`;
+  return html`<ul class="design-parts">
+    ${parts.map(button)}
+  </ul>`;
+}
+
+function verdict(check: CheckView | undefined): unknown {
+  if (check === undefined) return nothing;
+  return html`<span
+    class="verdict-icon"
+    role="img"
+    aria-label=${statusText(check)}
+    title=${check.detail || statusText(check)}
+    >${STATUS_ICONS[statusOf(check)]}</span
+  >`;
+}
+
+function goalsTemplate(model: DesignModel, { goals }: Outline): TemplateResult {
+  const checks = model.deps.run.view?.checks ?? [];
+  const rows = goals.map(([line, statement]) => {
+    const goal = statement.replace(/^expect\s+/, "");
+    return html`<div class="design-row">
+      <span class="mono">${goal}</span>${verdict(checks.find((check) => check.line === line))}
+      ${removeButton(goal, () => model.apply({ remove_goal: { line } }))}
+    </div>`;
+  });
+  const offers = (): Entry[] =>
+    USUAL_GOALS.map(([metric, comparison, limits]) => ({
+      label: texts.partMetric(metric),
+      note: "",
+      ghost: "",
+      run: () => undefined,
+      steps: limits
+        .map((limit) => `${metric} ${comparison} ${limit}`)
+        .map((property) => model.entry(property, { expect: { property } })),
+    }));
+  return section(
+    texts.goals,
+    rows.length === 0 ? html`<p class="design-about">${texts.noDesignGoals}</p>` : rows,
+    html`<button
+      class="plain"
+      aria-haspopup="menu"
+      @click=${model.menu(texts.addDesignGoal, offers)}
+    >
+      ${texts.addDesignGoal}
+    </button>`,
+  );
+}
+
+function promisesTemplate(model: DesignModel, { promises }: Outline): TemplateResult {
+  const checks = model.deps.run.view?.checks ?? [];
+  const rows = promises.map(
+    ([check, isPromised]) =>
+      html`<div class="design-row">
+        <label
+          >${checkbox(isPromised, (isOn) => model.apply({ promise: { check, is_promised: isOn } }))}${check}</label
+        >
+        ${isPromised ? verdict(checks.find(({ plain }) => plain === check)) : nothing}
+      </div>`,
+  );
+  return section(texts.promisedChecks, rows);
+}

@@ -1,0 +1,294 @@
+// The design editor's row of parts and its pane.
+
+import { css } from "lit";
+
+export const designStyles = css`
+  .design-add {
+    grid-area: 3 / 1;
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 6px 24px 10px;
+    overflow: auto hidden;
+    scrollbar-width: thin;
+    font-size: 13px;
+  }
+  .design-add > span {
+    margin-right: 4px;
+    color: var(--hb-ink-2);
+    font-weight: 640;
+  }
+  :is(.design-add, .design) .button {
+    gap: 6px;
+    height: 32px;
+    padding: 0 11px;
+  }
+  :host([data-talk]) .design-add,
+  .picture[inert] ~ .design-add {
+    display: none;
+  }
+
+  .design-wire {
+    fill: none;
+    stroke: var(--hb-ink);
+    stroke-width: 2px;
+    stroke-dasharray: 6 4;
+    pointer-events: none;
+  }
+
+  .design {
+    --target: 28px;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    font-size: 13px;
+  }
+  .design :is(h2, h3) {
+    font-size: 13px;
+    font-weight: 640;
+  }
+  .design-bar,
+  .design-foot {
+    display: flex;
+    flex: none;
+    align-items: center;
+  }
+  .design-bar {
+    gap: 16px;
+    height: 44px;
+    padding: 0 52px 0 20px;
+  }
+  .design-bar > :first-child {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    margin-right: auto;
+  }
+  .design-bar h2:first-child {
+    font-size: 15px;
+  }
+  .design-foot {
+    flex-wrap: wrap;
+    gap: 0 8px;
+    padding: 6px 20px;
+    border-top: 1px solid var(--hb-line);
+  }
+  .design-foot label {
+    margin-left: auto;
+  }
+  .design-body {
+    position: relative;
+    flex: 1 1 0;
+    overflow: hidden auto;
+    padding: 4px 20px 16px;
+    outline-offset: -2px;
+    scrollbar-width: thin;
+  }
+  .design [inert] {
+    opacity: 0.45;
+  }
+  .design-errors {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    margin: 0 20px 8px;
+    padding: 10px 12px;
+    border: 1px dashed var(--hb-ink);
+    border-radius: 8px;
+  }
+  .design-section {
+    margin-top: 8px;
+    padding-top: 6px;
+    border-top: 1px solid var(--hb-line);
+  }
+  .design-body > .design-section:first-child {
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  .design-row,
+  .design label {
+    display: flex;
+    align-items: center;
+    gap: 0 8px;
+    min-height: var(--target);
+  }
+  .design-row {
+    flex-wrap: wrap;
+  }
+  .design-row > :first-child,
+  .design-head .dim {
+    flex: 1 1 0;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .design-about {
+    margin-bottom: 6px;
+    color: var(--hb-ink-2);
+    font-size: 12px;
+    line-height: 16px;
+  }
+  .design summary {
+    color: var(--hb-ink-2);
+    line-height: var(--target);
+    cursor: pointer;
+  }
+  .design-head {
+    flex-wrap: nowrap;
+    gap: 6px;
+    margin-bottom: 8px;
+  }
+  .design-head .dim {
+    min-width: max-content;
+  }
+  .design-head .icon-button {
+    width: 32px;
+    height: 32px;
+  }
+
+  .design input {
+    margin: 0;
+    accent-color: var(--hb-ink);
+  }
+  .design [type="checkbox"] {
+    flex: none;
+    width: 18px;
+    height: 18px;
+    margin: 3px;
+  }
+  .design [type="range"] {
+    flex-basis: 100%;
+    height: calc(var(--target) - 4px);
+  }
+  .design :is(.design-name, [type="number"], select) {
+    height: calc(var(--target) - 2px);
+    padding: 0 4px;
+    border: 1px solid transparent;
+    border-radius: 5px;
+    background: var(--hb-bg);
+  }
+  .design :is(.design-name, [type="number"], select):is(:hover, :focus) {
+    border-color: var(--hb-edge);
+    background: var(--hb-stage);
+  }
+  .design :is(.design-name, select) {
+    field-sizing: content;
+  }
+  .design-name {
+    min-width: 44px;
+    max-width: 100%;
+    margin-left: -5px;
+    text-decoration: underline dotted var(--hb-edge);
+    text-underline-offset: 3px;
+  }
+  .design .design-head .design-name {
+    height: 32px;
+    margin-left: -5px;
+    font-size: 20px;
+    font-weight: 700;
+  }
+  .design-number {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    font-weight: 600;
+  }
+  .design-number input {
+    width: 9ch;
+    text-align: right;
+    appearance: textfield;
+  }
+  .design-number input::-webkit-inner-spin-button {
+    display: none;
+  }
+  .design-number input::placeholder {
+    color: var(--hb-ink-2);
+  }
+  .design .design-number input:invalid {
+    border: 2px dashed var(--hb-ink);
+  }
+  .design-number span:not(:empty) {
+    margin-right: 4px;
+  }
+  .design-number input:placeholder-shown:not(:focus) + span {
+    display: none;
+  }
+  .design-number .icon-button.tiny {
+    border-color: var(--hb-line);
+    background: var(--hb-stage);
+  }
+
+  .design-steps button {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    width: 100%;
+    min-height: calc(var(--target) - 4px);
+    padding-right: 5px;
+    border-radius: 5px;
+    color: var(--hb-ink-2);
+    text-align: left;
+  }
+  .design-steps button::before {
+    content: counter(list-item) / "";
+    min-width: 1ch;
+  }
+  .design-steps button:hover {
+    background: var(--hb-sunken);
+    color: var(--hb-ink);
+  }
+  .design-steps span {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
+  .design-parts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    padding-block: 4px;
+  }
+  .design-parts .dim {
+    font-weight: 400;
+  }
+
+  @media (pointer: coarse) {
+    .design {
+      --target: 44px;
+    }
+    :is(.design-add, .design) :is(.button, .plain, .icon-button.icon-button) {
+      min-width: 44px;
+      flex: none;
+      height: 44px;
+    }
+  }
+  /* The picture gets the room that prose would need. */
+  @container hb (min-width: 1100px) {
+    .frame.designing:not(.led) {
+      --hb-panel: 344px;
+    }
+  }
+  /* On a tablet the pane goes beside the picture, and on a phone below it, so that edits can be seen. */
+  @container hb (min-width: 700px) and (max-width: 1099px) {
+    .frame.designing {
+      --hb-panel: 344px;
+    }
+    .frame.designing > .panel {
+      width: var(--hb-panel);
+    }
+  }
+  @container hb (max-width: 699px) {
+    .design-add {
+      padding: 4px 16px;
+    }
+    .frame.designing > .panel.tabbed {
+      top: 40%;
+      border-top: 1px solid var(--hb-edge);
+    }
+    .frame.designing.led > .panel.tabbed {
+      top: 0;
+    }
+    .design-bar {
+      padding-right: 20px;
+    }
+  }
+`;

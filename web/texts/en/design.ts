@@ -1,0 +1,111 @@
+// The design editor.
+
+const KINDS: Readonly<Record<string, string>> = {
+  balancer: "Load balancer",
+  cdn: "CDN",
+};
+
+/** Settings whose word in the scenario makes a poor label. */
+const SETTINGS: Readonly<Record<string, string>> = {
+  rate: "Request rate",
+  users: "Number of users",
+  popularity: "Key popularity",
+  "read-back": "Read back after",
+  workers: "Workers each",
+  time: "Own work",
+  p99: "Own work, p99",
+  errors: "Error rate",
+  queue: "Queue limit",
+  order: "Queue order",
+  "start-up": "Start-up time",
+  "max-instances": "Autoscale up to",
+  ttl: "Time to live",
+  lag: "Replication lag",
+  idempotency: "Idempotency keys",
+  latency: "Latency to other regions",
+  deadline: "Pass the deadline on",
+  breaker: "Circuit breaker",
+  "combine-reads": "Combine equal reads",
+  policy: "Balancing policy",
+};
+
+const asLabel = (word: string) => word.charAt(0).toUpperCase() + word.slice(1).replaceAll("-", " ");
+
+export const partKind = (word: string) => KINDS[word] ?? asLabel(word);
+export const partSetting = (word: string) => SETTINGS[word] ?? asLabel(word);
+export const partMetric = (word: string) => (word === "p99" ? "Latency, p99" : asLabel(word));
+
+export const addRow = "Add";
+export const addAPart = "Add a part";
+export const wholeDesign = "Whole design";
+export const designParts = "Parts";
+export const designPartsHelp =
+  "Select a part here or in the picture to change or crash it. A part that you add is connected for you.";
+export const designHasErrors =
+  "The scenario's text has errors, so this is its last valid design. Fix them or discard that text to go on editing.";
+export const showDesignErrors = "Show the errors";
+export const discardDesignErrors = "Discard the text";
+
+export const partName = "Name";
+export const renameHelp = "Type to rename";
+export const crashPart = "Crash";
+export const restartPart = "Restart";
+export const otherPartFaults = "Other faults";
+export const slowPartDown = "Slow down for 5 s";
+export const cutPartOff = "Cut off from the network";
+export const healDesign = "Heal the network";
+export const crashInstance = (name: string) => `Crash ${name}`;
+export const restartInstance = (name: string) => `Restart ${name}`;
+export const removePart = "Remove";
+export const removeNamed = (name: string) => `Remove ${name}`;
+export const partSettings = "Settings of the part";
+export const morePartSettings = "More settings";
+export const changeFromNowOn = "Change settings from now on, not from the start";
+export const sliderOf = (label: string) => `${label}, slider`;
+export const lowerValue = (label: string) => `Decrease ${label}`;
+export const raiseValue = (label: string) => `Increase ${label}`;
+export const settingIsOff = "off";
+export const noRegion = "none";
+export const lastSecondOf = (subject: string) => `${subject} in the last second`;
+export const regionMembers = "Parts in this region";
+
+export const requestMix = "Mix of requests";
+export const addRequestType = "Add a request";
+export const requestTypeName = (name: string) => `Name of the request ${name}`;
+export const requestShare = (name: string) => `Share of ${name}`;
+
+export const onRequest = (name: string) => `On ${name}`;
+export const onlyOwnWork = "It does its own work and answers.";
+export const addStep = "Add a step";
+export const stepWork = (time: string) => (time === "" ? "do its own work" : `work for ${time}`);
+export const stepCall = (part: string) => `call ${part}`;
+export const stepLookIn = (part: string) => `look in ${part}`;
+export const stepRead = (part: string) => `read ${part}`;
+export const stepWrite = (part: string) => `write ${part}`;
+export const stepFill = (part: string) => `fill ${part}`;
+export const stepInvalidate = (part: string) => `invalidate ${part}`;
+export const stepPublish = (part: string) => `publish to ${part}`;
+export const copyOfDatabase = (part: string, isReplica: boolean) =>
+  `${part} ${isReplica ? "replica" : "primary"}`;
+export const stepAsRequest = (step: string, request: string) => `${step} as ${request}`;
+export const stepInParallel = (step: string) => `in parallel, ${step}`;
+export const stepOnMiss = (step: string) => `on a miss, ${step}`;
+export const stepOnFailure = (step: string) => `if that fails, ${step}`;
+export const moveStepUp = "Move up";
+export const moveStepDown = "Move down";
+export const runStepAfter = "Run after the previous step";
+export const runStepInParallel = "Run in parallel with the previous step";
+export const runStepAsFallback = "Run as a fallback for the previous step";
+export const readFromReplica = "Read from a replica";
+export const readFromPrimary = "Read from the primary";
+export const removeStep = "Remove the step";
+
+export const callsTo = (part: string) => `Calls to ${part}`;
+export const deliversTo = (part: string) => `Delivers to ${part}`;
+export const connectPartTo = "Connect to…";
+export const disconnectPart = "Disconnect";
+
+export const noDesignGoals = "A goal says how fast and how available the system must be.";
+export const addDesignGoal = "Add a goal";
+export const promisedChecks = "Promises about data";
+export const readyDesigns = "Start from a ready design";
