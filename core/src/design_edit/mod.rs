@@ -129,7 +129,9 @@ pub fn apply(text: &str, edit: &DesignEdit) -> Result<Edited, String> {
         let line = errors.first().map_or(1, |error| error.line);
         format!("Fix line {line} of the scenario first: {}", explained(&errors))
     })?;
-    let old = scenario.design().ok_or("Only a scenario of the protocol system has a design.")?;
+    let mut old =
+        scenario.design().ok_or("Only a scenario of the protocol system has a design.")?;
+    settings::forget_initial_instances(&mut old, &scenario);
     let (mut draft, mut lines) = (Draft::new(old.clone()), Lines::new(text));
     let mut summary = perform(edit, &mut draft, &mut lines)?;
     if draft.design != old {

@@ -12,10 +12,12 @@ use alloc::vec::Vec;
 
 impl Draft {
     pub fn remove(&mut self, part: PartId) -> Refusable<String> {
+        let intended: Vec<_> = self.dead_ends().collect();
         let mut next = Some(part);
         while let Some(unused) = next {
             self.take_out(unused);
-            next = self.unconnected().or_else(|| self.dead_end());
+            next =
+                self.unconnected().or_else(|| self.dead_ends().find(|it| !intended.contains(it)));
         }
         let name = self.name(part);
         if self.design.routes.is_empty() {
@@ -143,20 +145,16 @@ impl Draft {
 
     /// A part that no request reaches, or a queue without a worker.
     fn unconnected(&self) -> Option<PartId> {
-        let (reached, calls) = (self.design.reached(), self.design.calls());
-        self.parts().find(|&part| {
-            let is_reached = reached.iter().any(|it| it.0 == part);
-            match self.kind(part) {
-                Region => false,
-                Cache => !calls.iter().any(|call| call.to == part),
-                Queue => !is_reached || self.design.subscribers(part).is_empty(),
-                _ => !is_reached,
-            }
+        let calls = self.design.calls();
+        self.parts().find(|&part| match self.kind(part) {
+            Region => false,
+            Users | Queue => !calls.iter().any(|call| call.from == part),
+            _ => !calls.iter().any(|call| call.to == part),
         })
     }
 
-    /// A balancer or CDN with nothing behind it.
-    fn dead_end(&self) -> Option<PartId> {
-        self.parts().find(|&part| self.is_proxy(part) && self.callees(part).is_empty())
+    /// The balancers and CDNs with nothing behind them.
+    fn dead_ends(&self) -> impl Iterator<Item = PartId> {
+        self.parts().filter(|&part| self.is_proxy(part) && self.callees(part).is_empty())
     }
 }

@@ -3,6 +3,7 @@
 use super::draft::Draft;
 use super::{Refusable, unknown};
 use crate::design::{Design, PartId, PartKind, Setting, Settings, Unit, Verb};
+use crate::scenario::ast::{Kind, Scenario};
 use alloc::format;
 use alloc::string::String;
 
@@ -33,6 +34,20 @@ pub(super) fn assignment(
     let callee = to.map(|to| format!("->{}", design.parts[to].name)).unwrap_or_default();
     let value = design.setting_text(setting, value);
     format!("{}{callee} {} {value}", design.parts[part].name, setting.word())
+}
+
+/// Makes `instances_most` count only the changes during the run, so that a part loses nodes when its
+/// own number is lowered.
+pub(super) fn forget_initial_instances(design: &mut Design, scenario: &Scenario) {
+    design.parts.iter_mut().for_each(|part| part.instances_most = 0);
+    for (_, kind) in scenario.lines() {
+        if let Kind::At { action, .. } | Kind::When { then: action, .. } = kind
+            && let Some((name, Setting::Instances, count)) = action.design_setting()
+            && let Some(part) = design.parts.iter_mut().find(|part| part.name == name)
+        {
+            part.instances_most = part.instances_most.max(count.parse().unwrap_or(0));
+        }
+    }
 }
 
 impl Draft {

@@ -26,7 +26,7 @@ part queue queue
 part mailer worker
 
 request users view 90% -> gateway -> app
-request users edit -> gateway -> app
+request users edit 10% -> gateway -> app
 on app view: get cache, else get db replica, fill cache // cache-aside
 on app edit: put db, delete cache, publish queue
 on mailer queue: work
@@ -164,8 +164,6 @@ fn removing_a_part_that_was_just_added_restores_the_text() {
         .iter()
         .flat_map(|it| crate::design::PartKind::ALL.iter().map(move |kind| (it, kind)))
     {
-        // A rewritten request states its share.
-        let text = &text.replace("edit ->", "edit 10% ->");
         let added = apply(text, &add(kind.word())).unwrap();
         assert_eq!(text.contains('\r'), !added.text.replace("\r\n", "").contains('\n'));
         assert_eq!(&edited(&added.text, &[remove(&added.part.unwrap())]), text, "{kind:?}");
