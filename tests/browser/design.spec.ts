@@ -14,7 +14,7 @@ const adder = (page: Page, kind: string) => button(group(page, "Add a part"), ki
 const menuItem = (page: Page, name: string) => page.getByRole("menuitem", { name });
 const nameField = (page: Page) => pane(page).getByRole("textbox", { name: "Name", exact: true });
 const box = (page: Page, part: string) =>
-  page.locator(`.ring [data-key="part:${part}"]`).getByText(part).first();
+  page.locator(`.ring [data-part="${part}"]:not([data-instance])`).last();
 const hasLine = (page: Page, line: string) =>
   expect.poll(async () => (await scenario(page)).split("\n")).toContain(line);
 const skip = (page: Page, byUs: number) =>

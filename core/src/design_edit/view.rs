@@ -7,7 +7,7 @@ use super::lines::Lines;
 use super::settings::value_of;
 use super::steps::{Join, flatten};
 use crate::design::{
-    Design, Duty, Metric, PartId, PartKind, Period, Setting, Step, Subject, Unit, Verb,
+    DATA_CHECKS, Design, Duty, Metric, PartId, PartKind, Period, Setting, Step, Subject, Unit, Verb,
 };
 use crate::process::NodeId;
 use crate::run::Run;
@@ -109,11 +109,11 @@ impl Outline {
         });
         let lines = (1..).zip(Lines::new(run.text()).all);
         let goals = lines.filter(|(_, line)| is_expectation(line) && check_of(line).is_none());
-        let checks = (0..).zip(run.declaration().checks);
+        let checks = (0..).zip(DATA_CHECKS);
         Some(Outline {
             parts: parts.collect(),
             goals: goals.map(|(number, line)| (number, line.statement().into())).collect(),
-            promises: checks.map(|(id, it)| (it.plain, design.promises.contains(&id))).collect(),
+            promises: checks.map(|(id, it)| (it, design.promises.contains(&id))).collect(),
         })
     }
 }

@@ -14,7 +14,7 @@ export class Selection {
   readonly #model: DesignModel;
   /** The core redraws the picture's elements, so a style rule marks the selected one. */
   readonly #sheet = new CSSStyleSheet();
-  #rule = "";
+  #marked = "";
   /** Follows the pointer during a drag. */
   readonly #line = document.createElementNS(SVG, "path");
 
@@ -25,15 +25,20 @@ export class Selection {
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, this.#sheet];
   }
 
-  /** Outlines the selected part. */
+  /** Outlines the selected part, and scrolls to it if the picture is larger than its room. */
   mark(): void {
-    const name = this.#model.selected?.name;
-    const rule =
-      name === undefined
-        ? ""
-        : `.ring [data-part="${CSS.escape(name)}"] .hb-card { stroke-width: 3px }`;
-    if (rule !== this.#rule) this.#sheet.replaceSync(rule);
-    this.#rule = rule;
+    const { shell, panel } = this.#model.deps;
+    const card = `.ring [data-part="${CSS.escape(this.#model.selected?.name ?? "")}"] .hb-card`;
+    const marked = `${card} ${panel.isOpen}`;
+    if (marked === this.#marked) return;
+    this.#marked = marked;
+    this.#sheet.replaceSync(`${card} { stroke-width: 3px }`);
+    const reveal = (): void =>
+      shell.root
+        .querySelector(`.scrolls ${card}`)
+        ?.scrollIntoView({ block: "nearest", inline: "nearest" });
+    // The picture is laid out for its new room at the end of the next frame.
+    requestAnimationFrame(() => requestAnimationFrame(reveal));
   }
 
   /** Shows a drag that began on `hit`. The points are in the picture's coordinates. */

@@ -69,11 +69,12 @@ export const designStyles = css`
   }
   .design-foot {
     flex-wrap: wrap;
-    gap: 0 8px;
-    padding: 6px 20px;
+    gap: 0 6px;
+    padding: 6px 12px 6px 20px;
     border-top: 1px solid var(--hb-line);
   }
-  .design-foot label {
+  .design .design-foot label {
+    gap: 2px;
     margin-left: auto;
   }
   .design-body {
@@ -214,6 +215,7 @@ export const designStyles = css`
     display: none;
   }
   .design-number .icon-button.tiny {
+    font: 15px/1 var(--hb-font, system-ui, sans-serif);
     border-color: var(--hb-line);
     background: var(--hb-stage);
   }
@@ -281,8 +283,14 @@ export const designStyles = css`
       padding: 4px 16px;
     }
     .frame.designing > .panel.tabbed {
-      top: 40%;
+      top: 45svh;
       border-top: 1px solid var(--hb-edge);
+    }
+    .frame.designing > .stage {
+      height: calc(45svh - var(--hb-head));
+    }
+    .frame.designing :is(.design-add, .dock) {
+      display: none;
     }
     .frame.designing.led > .panel.tabbed {
       top: 0;

@@ -69,11 +69,11 @@ export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): unknown 
   if (next) return nextTemplate(next);
   if (invitation === undefined || panel.isOpen || !shell.lab) return nothing;
   return html`<button class="button invitation" @click=${() => panel.choose("guide")}>
-      ${invitation}</button
-    >${shell.hasRoomForPanel ? alternativeTemplate(panel) : nothing}`;
+    ${invitation}
+  </button>`;
 }
 
-function alternativeTemplate({ guide }: SidePanel): unknown {
+export function alternativeTemplate({ guide }: SidePanel): unknown {
   const link = guide?.alternative;
   return link ? html`<a class="button alternative" href=${link.href}>${link.title}</a>` : nothing;
 }

@@ -168,8 +168,12 @@ export const guideStyles = css`
   .peek-row .alternative.alternative {
     flex: none;
     width: 102px;
-    margin-right: 8px;
+    height: 44px;
     padding: 0 8px;
+    border-width: 1px 0 0 1px;
+    border-color: var(--hb-line);
+    border-radius: 0;
+    outline-offset: -2px;
     font-size: 12px;
     line-height: 14px;
     text-align: center;

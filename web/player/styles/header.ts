@@ -146,7 +146,7 @@ export const headerStyles = css`
     place-items: center;
     width: 18px;
   }
-  .head .share {
+  .head .button {
     height: 34px;
     padding: 0 12px;
   }
