@@ -62,7 +62,7 @@ test("from the first screen, ten clicks build a cached service and crash its cac
 
   // All 540 reads per second now reach the replica.
   await skip(page, 3_000_000);
-  await expect(page.locator(".caption")).toContainText("cache");
+  await expect(page.locator(".caption")).toContainText("cache is down");
   await box(page, "db").click();
   const load = group(page, "db replica in the last second").getByRole("definition").first();
   await expect(load).toHaveText(/^(?:4[5-9]|5\d|6[0-3])\d\/s$/);
@@ -110,6 +110,9 @@ test("a drag connects two parts, and the pane changes steps and calls", async ({
   await button(group(page, "On read"), "Add a step").click();
   await menuItem(page, "publish to jobs").click();
   await hasLine(page, "on app read: get db, publish jobs");
+  await page.locator('[data-call="users->app"] .hb-call').click({ force: true });
+  await expect(group(page, "Calls to app")).toBeFocused();
+  await box(page, "app").click();
   await group(page, "Calls to db").getByRole("checkbox", { name: "Circuit breaker" }).check();
   await hasLine(page, "set app->db breaker on");
 });

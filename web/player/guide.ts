@@ -61,7 +61,7 @@ export interface Guide {
   readonly opensPanel?: boolean;
   /** The label of a button beside the caption that leads to it while the panel is closed. */
   readonly invitation?: string;
-  /** Something else to do, which the header offers, or else the line that stands in for the panel. */
+  /** Something else to do, which is offered beside the invitation. */
   readonly alternative?: Link;
   readonly next: Link | undefined;
   /** The content links to what is next, so the pane needs no button for it. */

@@ -4,7 +4,7 @@ use super::draft::Draft;
 use super::goals::check_in;
 use super::lines::{Line, Lines, is_arrow, words_of};
 use super::{Refusable, explained, parsed};
-use crate::design::{Design, Metric, Setting};
+use crate::design::{Design, Metric, Setting, Verb};
 use crate::scenario::token_ranges;
 use alloc::collections::BTreeMap;
 use alloc::format;
@@ -44,6 +44,8 @@ fn is_name_place(words: &[&str], place: usize) -> bool {
                 || Metric::named(words[place]).is_none() && check_in(&words[place..]).is_none()
         }
         ["expect" | "always" | "never" | "goal", ..] => is_subject && before.ends_with(&["and"]),
+        ["part" | "request" | "on"] => true,
+        ["request" | "on", _, _, .., last] => Verb::ALL.iter().any(|verb| verb.word() == *last),
         ["at", _, action @ ..] => is_target(action, next),
         ["when", ..] => {
             before.splitn(2, |&it| it == ":").nth(1).is_some_and(|it| is_target(it, next))

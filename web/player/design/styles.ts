@@ -8,7 +8,8 @@ export const designStyles = css`
     display: flex;
     align-items: center;
     gap: 6px;
-    padding: 6px 24px 10px;
+    flex-wrap: wrap;
+    padding: 6px 20px 10px;
     overflow: auto hidden;
     scrollbar-width: thin;
     font-size: 13px;
@@ -28,6 +29,9 @@ export const designStyles = css`
     display: none;
   }
 
+  .stage:has(> .design-add) .help-line.notice {
+    grid-area: 2 / 1 / 3 / 2;
+  }
   .design-wire {
     fill: none;
     stroke: var(--hb-ink);
@@ -280,6 +284,7 @@ export const designStyles = css`
   }
   @container hb (max-width: 699px) {
     .design-add {
+      flex-wrap: nowrap;
       padding: 4px 16px;
     }
     .frame.designing > .panel.tabbed {

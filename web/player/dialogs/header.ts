@@ -11,7 +11,6 @@ import type { CurrentRun } from "../current-run.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
 import type { Opener } from "../opener.js";
-import { alternativeTemplate } from "../panels/guide-pane.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import { tabsTemplate, verdictButton } from "../panels/tabs.js";
 import type { Shell } from "../shell.js";
@@ -64,7 +63,7 @@ function toolsTemplate(deps: HeaderDeps): TemplateResult {
             ${links.map(({ title, href }) => html`<a href=${href}>${title}</a>`)}
           </nav>`
     }
-    ${deps.shell.hasRoomForPanel ? alternativeTemplate(deps.panel) : nothing} ${tabsTemplate(deps)}
+    ${tabsTemplate(deps)}
     <button
       class="button share"
       aria-label=${texts.shareThisRun}

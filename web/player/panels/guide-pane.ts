@@ -66,14 +66,15 @@ export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): unknown 
   const hasGoals = count > 0 && !goals.isComplete;
   const invitation = panel.guide?.invitation ?? (hasGoals ? texts.showTheGoals(count) : undefined);
   const next = isGuideShown ? undefined : offerOf(deps, goals);
-  if (next) return nextTemplate(next);
+  const alternative = shell.hasRoomForPanel && !panel.isOpen ? alternativeTemplate(panel) : nothing;
+  if (next) return html`${alternative}${nextTemplate(next)}`;
   if (invitation === undefined || panel.isOpen || !shell.lab) return nothing;
-  return html`<button class="button invitation" @click=${() => panel.choose("guide")}>
-    ${invitation}
-  </button>`;
+  return html`${alternative}<button class="button invitation" @click=${() => panel.choose("guide")}>
+      ${invitation}
+    </button>`;
 }
 
-export function alternativeTemplate({ guide }: SidePanel): unknown {
+function alternativeTemplate({ guide }: SidePanel): unknown {
   const link = guide?.alternative;
   return link ? html`<a class="button alternative" href=${link.href}>${link.title}</a>` : nothing;
 }

@@ -193,6 +193,12 @@ export const guideStyles = css`
       display: inline;
     }
   }
+  /* Two offers leave the caption less room. */
+  @container hb (max-width: 1239px) {
+    .caption-box:has(.alternative) .caption {
+      font-size: 18px;
+    }
+  }
   /* The peek leads to the guide. */
   @container hb (max-width: 1099px) {
     .caption-tools .invitation {

@@ -219,6 +219,9 @@ fn buttons_follow_a_part() {
     let renamed = edited(&text, &[rename("cache", "redis")]);
     assert!(renamed.ends_with("\"A larger cache\" set redis size 5000; at 1s crash redis\n"));
     assert!(!edited(&text, &[remove("cache")]).contains("button"));
+    let text = format!("{SHOP}# button: \"Write through\" on app edit: put db, put cache\n");
+    let renamed = edited(&text, &[rename("cache", "redis"), rename("app", "web")]);
+    assert!(renamed.ends_with(" on web edit: put db, put redis\n"));
 }
 
 #[test]
@@ -286,6 +289,23 @@ fn goals_and_promises_are_expect_lines() {
     let text = edited(NEW, &[goal("p99 < 1s"), promise(true), goal("p99 < 50ms")]);
     assert_eq!(text, format!("{NEW}expect p99 < 50ms\nexpect users read their own writes\n"));
     assert_eq!(edited(&text, &[promise(false), RemoveGoal { line: 6 }]), NEW);
+}
+
+#[test]
+#[cfg(any(feature = "catalogue", not(feature = "select")))]
+fn every_ready_design_takes_any_part_and_any_new_name() {
+    let texts = crate::catalogue::CATALOGUE.iter().map(|entry| entry.text);
+    let designs: Vec<_> = texts.filter(|text| text.contains("\nprotocol system")).collect();
+    assert!(!designs.is_empty());
+    for text in designs {
+        let kinds = crate::design::PartKind::ALL.iter();
+        edited(text, &kinds.map(|kind| add(kind.word())).collect::<Vec<_>>());
+        let design = |text: &str| super::parsed(text).unwrap().design().unwrap();
+        for part in design(text).parts {
+            let back = edited(text, &[rename(&part.name, "other"), rename("other", &part.name)]);
+            assert_eq!((design(&back), back.lines().count()), (design(text), text.lines().count()));
+        }
+    }
 }
 
 #[test]
