@@ -12,7 +12,7 @@
 //! | Simulator | [`process`], [`host`], [`declare`], [`scenario`], [`world`], [`faults`], [`check`], [`measure`] | Network, disks and clocks, driven by a seed, and checks during a run | `happens-before-sim` |
 //! | Pictures | [`picture`] | SVG of one instant, and space-time diagrams | `happens-before-render` |
 //! | Protocols | [`kit`], [`protocols`] | Raft, Paxos, Dynamo and others, each with bugs to switch on, and the kit to write more | `happens-before-protocols` |
-//! | Runs | [`run`], [`catalogue`], [`explore`], [`export`], [`recorded`] | A scenario becomes a run that can be stepped, rewound, judged, searched and exported | this one |
+//! | Runs | [`run`], [`catalogue`], [`explore`], [`answers`], [`export`], [`recorded`] | A scenario becomes a run that can be stepped, rewound, judged, searched and exported | this one |
 //!
 //! This crate re-exports the others, so most programs need only this one.
 //!
@@ -95,6 +95,7 @@
 #![forbid(unsafe_code)]
 extern crate alloc;
 
+pub mod answers;
 pub mod catalogue;
 pub mod design_edit;
 pub mod explore;

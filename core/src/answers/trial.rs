@@ -1,0 +1,229 @@
+//! Plays one run of an inquiry in slices, and observes what the questions need to know about it.
+
+use super::SECOND_US;
+use super::measurements::{Measured, measure_all, name_of};
+use super::report::{Cell, Conclusion};
+use super::verdicts::{self, GoalVerdict};
+use crate::design::{Metric, Period, Subject};
+use crate::diagram::duration_text;
+use crate::run::{PLAY_US, Run, Stop};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// How much virtual time is played between two looks at the budget.
+const STRIDE_US: u64 = 10_000;
+
+/// A run to play.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Job {
+    /// A few words that tell it from the inquiry's other runs, such as `crash cache`.
+    pub name: String,
+    /// Its scenario.
+    pub scenario: String,
+    /// From when it is worth watching, in µs.
+    pub watch_from_us: u64,
+    pub(super) interval_us: u64,
+    pub(super) focus: Focus,
+}
+
+/// The period that is examined besides the whole run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) enum Focus {
+    /// The worst interval from this time on.
+    WorstFrom(u64),
+    Between(u64, u64),
+}
+
+impl Job {
+    pub(super) fn new(name: &str, scenario: &dyn ToString, focus: Focus) -> Job {
+        let (name, scenario) = (name.into(), scenario.to_string());
+        Job { name, scenario, watch_from_us: 0, interval_us: SECOND_US, focus }
+    }
+}
+
+/// How the whole system did in one interval.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) struct Interval {
+    pub requests: u64,
+    pub errors: u64,
+    pub throughput: u64,
+    pub mean_latency_us: u64,
+    pub waiting: u64,
+}
+
+/// The diagnosis and the measurements of one period.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) struct Examined {
+    pub sentence: String,
+    pub evidence: String,
+    pub subject: Option<String>,
+    pub is_trouble: bool,
+    pub measurements: Vec<Measured>,
+}
+
+impl Examined {
+    fn of(run: &Run, period: Period) -> Examined {
+        let diagnosis = run.diagnose_design(period).unwrap_or_default();
+        let subject = diagnosis.subject.filter(|it| *it != Subject::Whole);
+        Examined {
+            subject: run.design().zip(subject).map(|(design, it)| name_of(&design, it)),
+            sentence: diagnosis.sentence,
+            evidence: diagnosis.evidence,
+            is_trouble: diagnosis.is_trouble,
+            measurements: measure_all(run, period),
+        }
+    }
+
+    /// A measurement of the whole system.
+    pub fn get(&self, metric: Metric) -> Option<u64> {
+        self.measurements.first()?.get(metric)
+    }
+
+    pub fn cell(&self, metric: Metric) -> Cell {
+        self.measurements.first().map_or("".into(), |whole| whole.cell(metric))
+    }
+}
+
+/// The result of a [`Trial`], for [`Inquiry::record`](super::Inquiry::record).
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Observation {
+    pub(super) is_stopped: bool,
+    /// Why it did not reach its end, worded to follow "the run".
+    pub(super) cut_short: Option<String>,
+    pub(super) goals: Vec<GoalVerdict>,
+    pub(super) intervals: Vec<Interval>,
+    pub(super) whole: Examined,
+    pub(super) focus_us: (u64, u64),
+    pub(super) focus: Examined,
+}
+
+impl Observation {
+    pub(super) fn conclusion(&self) -> Conclusion {
+        let cut_short = self.cut_short.as_ref().map(|_| Conclusion::Unknown);
+        self.goals
+            .iter()
+            .map(|it| it.status.conclusion())
+            .chain(cut_short)
+            .max()
+            .unwrap_or_default()
+    }
+
+    /// The focus if something is wrong there, and otherwise the whole run.
+    pub(super) fn telling(&self) -> &Examined {
+        if self.focus.is_trouble { &self.focus } else { &self.whole }
+    }
+}
+
+/// A job that is being played.
+pub struct Trial {
+    job: Job,
+    /// A valid design can give a scenario that is not, for example one that is too long.
+    run: Result<Run, String>,
+    is_over: bool,
+}
+
+impl Trial {
+    /// Starts a job.
+    pub fn new(job: Job) -> Trial {
+        let mut run = Run::new(&job.scenario)
+            .map_err(|errors| errors.into_iter().next().map(|it| it.message).unwrap_or_default());
+        run.iter_mut().for_each(Run::keep_no_checkpoints);
+        Trial { job, is_over: run.is_err(), run }
+    }
+
+    /// Plays about this many steps, and returns whether the run is over.
+    pub fn play(&mut self, steps: u64) -> bool {
+        let Ok(run) = &mut self.run else { return true };
+        let (end_us, steps_max) = (end_of(run), run.steps().saturating_add(steps));
+        while !self.is_over && run.steps() <= steps_max {
+            match run.advance((run.time_us() + STRIDE_US).min(end_us)) {
+                Stop::Budget => self.is_over = true,
+                Stop::Reached | Stop::Ended if run.time_us() >= end_us => {
+                    run.finish();
+                    self.is_over = true;
+                }
+                _ => {}
+            }
+        }
+        self.is_over
+    }
+
+    /// The share of the run that has been played, from 0 to 1.
+    pub fn share_played(&self) -> f64 {
+        self.run.as_ref().map_or(1.0, |run| run.time_us() as f64 / end_of(run).max(1) as f64)
+    }
+
+    /// Plays the rest, and returns the result.
+    pub fn finish(mut self) -> Observation {
+        self.play(u64::MAX);
+        self.observe()
+    }
+
+    /// The result so far.
+    pub fn observe(&self) -> Observation {
+        let run = match &self.run {
+            Ok(run) => run,
+            Err(why) => {
+                let cut_short = Some(format!("could not start: {}", why.trim_end_matches('.')));
+                return Observation { cut_short, ..Observation::default() };
+            }
+        };
+        let (now_us, interval_us) = (run.time_us(), self.job.interval_us);
+        let now = duration_text(now_us);
+        let cut_short = if self.is_over {
+            run.limit_before(end_of(run)).map(|limit| format!("reached {limit} at {now}"))
+        } else {
+            Some(format!("was stopped at {now}"))
+        };
+        let bounds = |index: u64| (index * interval_us, (index + 1) * interval_us);
+        let intervals: Vec<Interval> =
+            (0..now_us / interval_us).map(|index| interval(run, bounds(index))).collect();
+        let focus_us = match self.job.focus {
+            Focus::Between(from_us, to_us) => (from_us.min(now_us), to_us.min(now_us)),
+            Focus::WorstFrom(from_us) => {
+                let candidates = (0..).zip(&intervals).skip(from_us.div_ceil(interval_us) as usize);
+                worst(&candidates.collect::<Vec<_>>()).map_or((0, now_us), bounds)
+            }
+        };
+        Observation {
+            is_stopped: !self.is_over,
+            goals: verdicts::of(run, cut_short.is_none()),
+            cut_short,
+            intervals,
+            whole: Examined::of(run, Period::Run),
+            focus_us,
+            focus: Examined::of(run, Period::Between(focus_us.0, focus_us.1)),
+        }
+    }
+}
+
+fn end_of(run: &Run) -> u64 {
+    run.end_us().unwrap_or(PLAY_US)
+}
+
+fn interval(run: &Run, (from_us, to_us): (u64, u64)) -> Interval {
+    let period = Period::Between(from_us, to_us);
+    let read = |metric| run.measure_design(Subject::Whole, metric, period).unwrap_or(0);
+    Interval {
+        requests: read(Metric::Requests),
+        errors: read(Metric::Errors),
+        throughput: read(Metric::Throughput),
+        mean_latency_us: read(Metric::MeanLatency),
+        waiting: read(Metric::QueueLength),
+    }
+}
+
+/// The interval with the most errors, or else the longest queues, or else the highest latency. Of
+/// those with nearly the most errors it is the first, which is the closest to their cause.
+fn worst(intervals: &[(u64, &Interval)]) -> Option<u64> {
+    let (index, worst) =
+        intervals.iter().max_by_key(|(_, it)| (it.errors, it.waiting, it.mean_latency_us))?;
+    let first = intervals.iter().find(|(_, it)| it.errors * 4 > worst.errors * 3);
+    Some(first.map_or(*index, |(index, _)| *index))
+}
