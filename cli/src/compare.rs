@@ -1,12 +1,14 @@
 //! `compare FILE`: one text under several protocols, side by side. What is counted, and how a
 //! text is switched, is decided in the library.
 
+use crate::design::{self, Options};
 use crate::input;
 use crate::output::{counted, out};
 use crate::partition;
 use crate::play::{self, print_json};
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
+use happens_before::answers::Source;
 use happens_before::explore::{Column, side_by_side};
 use happens_before::protocols::{Registered, find};
 use happens_before::run::{Counts, Run};
@@ -27,6 +29,9 @@ const SEEDS_MAX: u64 = 100_000;
 pub struct Arguments {
     /// A scenario file, or - for standard input.
     file: PathBuf,
+    /// If that is a design: the design to compare it with, as in `design compare`.
+    #[arg(conflicts_with_all = ["protocols", "seeds"])]
+    other: Option<PathBuf>,
     /// Comma-separated protocols to compare [default: raft,multipaxos,primary-backup]
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     protocols: Vec<String>,
@@ -48,10 +53,21 @@ struct Summary {
 
 /// Plays the text under each protocol; fails if one of the runs violates a check.
 pub fn run(arguments: &Arguments) -> Status {
+    if let Some(other) = &arguments.other {
+        return design::compare(&arguments.file, other, &Options::with_json(arguments.json));
+    }
     let text = match input::read_playable(&arguments.file) {
         Ok(text) => text,
         Err(status) => return status,
     };
+    if Source::new(&text).is_ok() {
+        eprintln!(
+            "error: a design cannot run under another protocol. To compare it with another design: \
+             happens-before compare {} OTHER.hb",
+            arguments.file.display()
+        );
+        return Status::Unreadable;
+    }
     let Some(protocols) = protocols(&arguments.protocols) else { return Status::Unreadable };
     if arguments.seeds.is_some_and(|seeds| seeds.to - seeds.from > SEEDS_MAX) {
         eprintln!("error: compare plays at most {SEEDS_MAX} seeds; use `sweep` for more");

@@ -5,6 +5,7 @@ mod catalogue;
 mod causal;
 mod check;
 mod compare;
+mod design;
 mod digest;
 mod embed;
 mod exhaust;
@@ -72,8 +73,12 @@ enum Command {
     /// Model-check a scenario within bounds. With --seeds, search for a failing seed instead, and
     /// shrink its run to a small scenario.
     Explore(explore::Arguments),
-    /// Play one scenario with several protocols, and compare their costs side by side.
+    /// Play one scenario with several protocols, and compare their costs side by side. Given two
+    /// designs, compare those.
     Compare(compare::Arguments),
+    /// Ask about your own system: its bottleneck, its single points of failure and its capacity.
+    #[command(subcommand)]
+    Design(design::Command),
     /// Test a protocol in every timing and failure model, and report which guarantees hold.
     Models(models::Arguments),
     /// List the built-in scenarios, each with its name and its path in the repository.
@@ -111,6 +116,7 @@ fn main() -> ExitCode {
             Command::Sweep(arguments) => sweep::run(&arguments),
             Command::Explore(arguments) => explore::run(&arguments),
             Command::Compare(arguments) => compare::run(&arguments),
+            Command::Design(command) => design::run(&command),
             Command::Models(arguments) => models::run(&arguments),
             Command::Catalogue(arguments) => catalogue::run(&arguments),
             Command::Check(arguments) => check::run(&arguments),

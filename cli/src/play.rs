@@ -49,6 +49,9 @@ pub struct Report {
     pub unspoken: Vec<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub measurements: Option<Measurements>,
+    /// For a design: its bottleneck or the cause of its failures. Only `run` fills it in.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub why: Option<String>,
 }
 
 /// Plays a run to its end and gathers what there is to say.
@@ -73,6 +76,7 @@ pub fn finish(run: &mut Run) -> Report {
         switched_off: run.switched_off(),
         goals: run.goals(),
         measurements: Measurements::of(run),
+        why: None,
         verdicts,
     }
 }

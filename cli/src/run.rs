@@ -7,6 +7,7 @@ use crate::output::{out, out_line, plain, warn_ignored};
 use crate::play::{self, Report};
 use crate::status::Status;
 use crate::story::{Happening, Moment, story};
+use happens_before::design::Period;
 use happens_before::recorded::record;
 use happens_before::run::{EVENTS_MAX, Run, Verdict, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
@@ -65,6 +66,8 @@ pub fn run(arguments: &Arguments) -> Status {
     }
     if arguments.json || arguments.stamps.is_none() {
         report.story = story(&run);
+        report.why =
+            run.diagnose_design(Period::Run).map(|it| format!("{} {}", it.sentence, it.evidence));
     }
     if let Some(path) = &arguments.trace
         && let Err(error) = save_trace(&mut run, path)
@@ -144,6 +147,9 @@ fn tell(report: &Report) -> String {
     out += &format!("{:>9}  {end}, {} events\n\n", seconds(report.ended_us), report.events);
     if let Some(measurements) = &report.measurements {
         out += &format!("{}\n\n", measurements.summary());
+    }
+    if let Some(why) = &report.why {
+        out += &format!("{}\n\n", why.trim_end());
     }
     let (checks, lines): (Vec<_>, Vec<_>) =
         report.verdicts.iter().partition(|it| !it.formal.is_empty());

@@ -44,6 +44,7 @@ const REFERENCE = [
   item("Embedding", "/embedding"),
   item("The JavaScript package", "/javascript"),
   item("Explanations", "/why"),
+  item("Answers about a design", "/design-answers"),
   item("Histories and logs", "/histories"),
   item("The design editor", "/design-editor"),
   item("Bring your own node", "/own-node"),

@@ -1,0 +1,86 @@
+//! Plays an inquiry's runs on several threads, shows progress, and stops early on Ctrl-C.
+
+use crate::output::counted;
+use happens_before::answers::{Inquiry, Job, RunId, Trial};
+use happens_before_test::parallel::on_threads;
+use signal_hook::consts::{SIGINT, SIGTERM};
+use signal_hook::flag;
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// How many steps a thread plays before it checks whether its run is still wanted.
+const SLICE_STEPS: u64 = 10_000;
+/// The command has no clock, so progress is shown after this many slices at the earliest.
+const QUIET_SLICES: u64 = 30;
+const PERCENT_STEP: u32 = 5;
+
+struct Work<'a> {
+    inquiry: &'a mut Inquiry,
+    /// The runs in progress, and the share of each that has been played.
+    playing: BTreeMap<RunId, f64>,
+    quiet_slices: u64,
+    next_percent: u32,
+}
+
+impl Work<'_> {
+    fn take(&mut self) -> Option<(RunId, Job)> {
+        let run = self.inquiry.wanted().into_iter().find(|run| !self.playing.contains_key(run))?;
+        self.playing.insert(run, 0.0);
+        Some((run, self.inquiry.job(run)?))
+    }
+
+    /// Notes a run's progress, and returns whether it is still wanted.
+    fn advance(&mut self, run: RunId, share: f64) -> bool {
+        self.playing.insert(run, share);
+        self.quiet_slices += 1;
+        let (wanted, (done, all)) = (self.inquiry.wanted(), self.inquiry.progress());
+        let begun = wanted.first().and_then(|run| self.playing.get(run)).unwrap_or(&0.0);
+        let percent = (100.0 * (done as f64 + begun) / all as f64) as u32;
+        if self.quiet_slices >= QUIET_SLICES && percent >= self.next_percent {
+            let hint =
+                if self.next_percent == 0 { "; Ctrl-C stops and prints what is known" } else { "" };
+            // It does not matter if no one reads this.
+            let _ = writeln!(
+                std::io::stderr(),
+                "{percent}%, {done} of {}{hint}",
+                counted(all as u64, "run")
+            );
+            (self.quiet_slices, self.next_percent) = (0, percent + PERCENT_STEP);
+        }
+        wanted.contains(&run)
+    }
+}
+
+/// Returns a function that tells whether the user has asked to stop.
+pub fn watch_for_stop() -> impl Fn() -> bool + Sync {
+    let is_stopped = Arc::new(AtomicBool::new(false));
+    for signal in [SIGINT, SIGTERM] {
+        // If this fails, the signal ends the process as usual.
+        let _ = flag::register(signal, Arc::clone(&is_stopped));
+    }
+    move || is_stopped.load(Ordering::Relaxed)
+}
+
+/// Plays until the inquiry is over or the user stops it.
+pub fn play(inquiry: &mut Inquiry, threads: usize) {
+    let is_stopped = watch_for_stop();
+    let work =
+        Mutex::new(Work { inquiry, playing: BTreeMap::new(), quiet_slices: 0, next_percent: 0 });
+    let work = || work.lock().unwrap_or_else(PoisonError::into_inner);
+    on_threads(threads, || {
+        while !is_stopped() {
+            let Some((run, job)) = work().take() else { return };
+            let mut trial = Trial::new(job);
+            while !trial.play(SLICE_STEPS)
+                && !is_stopped()
+                && work().advance(run, trial.share_played())
+            {}
+            let observation = trial.observe();
+            let mut work = work();
+            work.inquiry.record(run, observation);
+            work.playing.remove(&run);
+        }
+    });
+}

@@ -1,0 +1,209 @@
+//! `design QUESTION FILE`: answers about a user's own system. The library computes and words them.
+
+mod driver;
+mod measure;
+mod text;
+mod trace;
+
+use crate::file::{is_same, is_standard, warn_if_standard};
+use crate::output::out;
+use crate::play::print_json;
+use crate::render::time_of;
+use crate::status::Status;
+use crate::{explore, input};
+use happens_before::answers::{Conclusion, Inquiry, Report, Source};
+use happens_before::measure::SAMPLE_US;
+use happens_before::scenario::Span;
+use std::io;
+use std::path::{Path, PathBuf};
+
+const FAULT_MAX_US: u64 = 600_000_000;
+
+/// The questions.
+#[derive(clap::Subcommand)]
+pub enum Command {
+    /// Name the bottleneck or the cause of failures, with the verdicts and the measurements.
+    Why {
+        /// A design's scenario file, or - for standard input.
+        file: PathBuf,
+        /// Explain the time from here on, instead of the worst second.
+        #[arg(long, value_name = "TIME", value_parser = sample_time)]
+        from: Option<u64>,
+        /// Explain the time up to here, instead of the worst second.
+        #[arg(long, value_name = "TIME", value_parser = sample_time)]
+        to: Option<u64>,
+        /// Print the result as JSON.
+        #[arg(long)]
+        json: bool,
+    },
+    /// Crash, slow down and cut off each part in turn, and list the single points of failure.
+    Failures {
+        /// A design's scenario file, or - for standard input.
+        file: PathBuf,
+        /// How long each fault lasts [default: long enough for the design's failovers and timeouts]
+        #[arg(long = "for", value_name = "TIME", value_parser = fault_length)]
+        length: Option<u64>,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Find the highest load at which the goals hold, and the part that limits it.
+    Capacity {
+        /// A design's scenario file, or - for standard input.
+        file: PathBuf,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Play two designs under the same load and faults.
+    Compare {
+        /// The design whose load and faults are used.
+        file: PathBuf,
+        /// The other design.
+        other: PathBuf,
+        #[command(flatten)]
+        options: Options,
+    },
+    /// Print the measurements of the whole system, each part and each call as CSV.
+    Measure(measure::Arguments),
+    /// Print the trace of one request.
+    Trace(trace::Arguments),
+}
+
+/// The options of the questions that take several runs.
+#[derive(clap::Args, Default)]
+pub struct Options {
+    /// Write each row's run into this folder as a scenario.
+    #[arg(long, value_name = "FOLDER")]
+    scenarios: Option<PathBuf>,
+    /// The number of threads [default: all cores]
+    #[arg(long, value_name = "N")]
+    threads: Option<usize>,
+    /// Print the result as JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+impl Options {
+    /// The defaults, with the result as JSON or as text.
+    pub fn with_json(json: bool) -> Options {
+        Options { json, ..Options::default() }
+    }
+}
+
+fn sample_time(word: &str) -> Result<u64, String> {
+    let time_us = Some(time_of(word)?).filter(|us| us.is_multiple_of(SAMPLE_US));
+    time_us.ok_or_else(|| {
+        format!("expected a multiple of {}, the time between samples", Span(SAMPLE_US))
+    })
+}
+
+fn fault_length(word: &str) -> Result<u64, String> {
+    let length_us = Some(time_of(word)?).filter(|us| (1_000_000..=FAULT_MAX_US).contains(us));
+    length_us.ok_or_else(|| format!("expected a time from 1s to {}", Span(FAULT_MAX_US)))
+}
+
+/// Answers a question.
+pub fn run(command: &Command) -> Status {
+    let result = match command {
+        Command::Why { file, from, to, json } => why(file, *from, *to, *json),
+        Command::Failures { file, length, options } => {
+            read(file).map(|source| answer(Inquiry::failures(&source, *length), options, &[file]))
+        }
+        Command::Capacity { file, options } => {
+            read(file).map(|source| answer(Inquiry::capacity(&source), options, &[file]))
+        }
+        Command::Compare { file, other, options } => Ok(compare(file, other, options)),
+        Command::Measure(arguments) => measure::run(arguments),
+        Command::Trace(arguments) => trace::run(arguments),
+    };
+    result.unwrap_or_else(|status| status)
+}
+
+fn why(file: &Path, from: Option<u64>, to: Option<u64>, json: bool) -> Result<Status, Status> {
+    let source = read(file)?;
+    let end_us = source.end_us();
+    let period_us = from.or(to).map(|_| (from.unwrap_or(0), to.unwrap_or(end_us)));
+    if period_us.is_some_and(|(from_us, to_us)| from_us >= to_us || to_us > end_us) {
+        eprintln!(
+            "error: --from must be before --to, and both within the run, which ends at {}",
+            Span(end_us)
+        );
+        return Err(Status::Unreadable);
+    }
+    Ok(answer(Inquiry::why(&source, period_us), &Options::with_json(json), &[file]))
+}
+
+/// Compares two designs under the load and faults of the first.
+pub fn compare(file: &Path, other: &Path, options: &Options) -> Status {
+    if is_standard(file) && is_standard(other) {
+        eprintln!("error: only one of the two designs can come from standard input");
+        return Status::Unreadable;
+    }
+    let (Ok(first), Ok(second)) = (read(file), read(other)) else { return Status::Unreadable };
+    let names = [file, other].map(|path| match path.file_name() {
+        _ if is_standard(path) => "standard input".into(),
+        Some(name) if file.file_name() != other.file_name() => name.to_string_lossy(),
+        _ => path.to_string_lossy(),
+    });
+    answer(Inquiry::compare([&first, &second], [&names[0], &names[1]]), options, &[file, other])
+}
+
+fn read(file: &Path) -> Result<Source, Status> {
+    let text = input::read_scenario(file).ok_or(Status::Unreadable)?;
+    Source::new(&text).map_err(|errors| {
+        input::complain(&errors, &text, &file.display().to_string());
+        Status::Unreadable
+    })
+}
+
+fn answer(mut inquiry: Inquiry, options: &Options, inputs: &[&Path]) -> Status {
+    let cannot_write = |folder: &Path, error: io::Error| {
+        eprintln!("error: cannot write to {}: {error}", folder.display());
+        Status::Unreadable
+    };
+    if let Some(folder) = &options.scenarios {
+        warn_if_standard("--scenarios", folder);
+        if let Err(error) = std::fs::create_dir_all(folder) {
+            return cannot_write(folder, error);
+        }
+    }
+    driver::play(&mut inquiry, explore::threads(options.threads));
+    let report = inquiry.report();
+    let mut status = match report.status {
+        Conclusion::Holds => Status::Holds,
+        Conclusion::Violated => Status::Violated,
+        _ => Status::Unknown,
+    };
+    if let Some(folder) = &options.scenarios
+        && let Err(error) = write_scenarios(&inquiry, &report, folder, inputs)
+    {
+        status = cannot_write(folder, error);
+    }
+    if options.json {
+        return print_json(&report).max(status);
+    }
+    out!("{}", text::report(&report));
+    status
+}
+
+/// Writes a file such as `4-crash-cache.hb` for each row that has a run.
+fn write_scenarios(
+    inquiry: &Inquiry,
+    report: &Report,
+    folder: &Path,
+    inputs: &[&Path],
+) -> io::Result<()> {
+    for run in report.tables.iter().flat_map(|table| &table.rows).filter_map(|row| row.run) {
+        let Some(job) = inquiry.job(run) else { continue };
+        let name = job.name.trim_end_matches(".hb").replace(|it: char| !it.is_alphanumeric(), "-");
+        let number = format!("{run}-");
+        let path = folder.join(format!("{number}{}.hb", name.trim_start_matches(&number)));
+        if inputs.iter().any(|input| is_same(input, &path)) {
+            return Err(io::Error::other(format!(
+                "{} is an input of this command",
+                path.display()
+            )));
+        }
+        std::fs::write(path, job.scenario)?;
+    }
+    Ok(())
+}
