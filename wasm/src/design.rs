@@ -6,13 +6,12 @@ use happens_before::design_edit::{IS_BUILT, Outline, PartState, PartView, apply}
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
+/// Whether this engine runs designs.
+pub const HAS_DESIGNS: bool = IS_BUILT && !cfg!(feature = "nodes");
+
 /// The result, or `undefined` in an engine that runs no designs and so need not carry this code.
-fn if_built<T: Serialize>(result: impl FnOnce() -> T) -> JsValue {
-    if const { IS_BUILT && !cfg!(feature = "nodes") } {
-        object(&result())
-    } else {
-        JsValue::UNDEFINED
-    }
+pub fn if_built<T: Serialize>(result: impl FnOnce() -> T) -> JsValue {
+    if HAS_DESIGNS { object(&result()) } else { JsValue::UNDEFINED }
 }
 
 #[wasm_bindgen]

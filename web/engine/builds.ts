@@ -3,6 +3,7 @@
 
 import list from "../generated/builds.json";
 import * as firstExports from "../generated/happens_before.js";
+import type { InquiryClass, TrialClass } from "./answers.js";
 import type { Engine, EngineClass, ExplorerClass, RecordingClass, Summary } from "./interface.js";
 
 export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
@@ -11,6 +12,8 @@ export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
 export interface Build {
   readonly Engine: EngineClass;
   readonly Explorer: ExplorerClass;
+  readonly Inquiry: InquiryClass;
+  readonly Trial: TrialClass;
   readonly Recording: RecordingClass;
   default(options: { module_or_path: WebAssembly.Module }): Promise<unknown>;
   initSync(options: { module: BufferSource }): unknown;

@@ -15,6 +15,7 @@ export * from "./en/common.js";
 export * from "./en/controls.js";
 export * from "./en/design.js";
 export * from "./en/dialogs.js";
+export * from "./en/design-answers.js";
 export * from "./en/dock.js";
 export * from "./en/editor.js";
 export * from "./en/engine.js";

@@ -15,6 +15,7 @@ import { figureChoice } from "../stage/figures.js";
 import { otherView } from "../views.js";
 import type { Entry } from "./menus.js";
 import { checkClientHistory, checkHistoryFile } from "../history-check.js";
+import { answerCommands } from "../answers/open.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
 import type { ActionBar } from "../input/action-bar.js";
@@ -97,6 +98,7 @@ export function paletteEntries(deps: CommandDeps): Entry[] {
     ...(deps.run.session?.recorded
       ? []
       : [own(texts.findABreakingSeed, "", () => deps.dialogs.open("explore"))]),
+    ...answerCommands(deps.run, deps.dialogs).map(([label, ask]) => own(label, "", ask)),
     own(texts.clientsCommand, "K", () => deps.dialogs.open("clients")),
     own(texts.messagesInFlight, "M", () => deps.dialogs.open("messages")),
     ...(deps.run.session?.recorded

@@ -31,6 +31,7 @@ const titles = () => ({
   messages: texts.messagesInFlight,
   chaos: texts.chaosTitle,
   explore: texts.findABreakingSeed,
+  inquiry: texts.answersTitle,
   "self-test": texts.selfTest,
   differs: texts.runDiffersFromLink,
 });
@@ -70,6 +71,7 @@ const NOT_FOR_RECORDINGS: readonly DialogKind[] = [
   "partition",
   "chaos",
   "explore",
+  "inquiry",
   "share",
   "self-test",
   "protocols",

@@ -3,6 +3,7 @@
 import { whenBuilt } from "../../engine/when-built.js";
 import type { BodyFactory } from "./dialogs.js";
 import { PartitionForm } from "./partition-form.js";
+import type { Answers } from "../answers/answers.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Actions } from "../input/actions.js";
@@ -29,10 +30,18 @@ export interface EditingDeps {
   readonly pointer: Pointer;
 }
 
-type Kind = "partition" | "settings" | "explore" | "clients" | "chaos" | "new" | "protocols";
+type Kind =
+  "partition" | "settings" | "explore" | "clients" | "chaos" | "new" | "protocols" | "inquiry";
 
 export function editingDialogs(deps: EditingDeps): Record<Kind, BodyFactory> {
+  let answers: Answers | undefined;
   return {
+    inquiry: async (question) => {
+      deps.run.clock?.settle();
+      const loaded = await import("../answers/answers.js");
+      answers ??= new loaded.Answers(deps);
+      return answers.about(question);
+    },
     partition: () => new PartitionForm(deps),
     settings: async (subject) =>
       new (await import("../playground/settings.js")).Settings(deps, subject),

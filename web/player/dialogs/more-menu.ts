@@ -4,6 +4,7 @@ import * as texts from "#texts";
 import { html } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../shared/icons.js";
+import { answerCommands } from "../answers/open.js";
 import type { Fork } from "../compare/fork.js";
 import type { CurrentRun } from "../current-run.js";
 import { checkHistoryFile } from "../history-check.js";
@@ -94,6 +95,7 @@ function entries(deps: MoreDeps): Entry[] {
   const isEditable = run.view !== undefined && !run.session?.recorded;
   const requests = requestsLabel(run);
   const other = otherView(deps.views);
+  const answers = answerCommands(run, dialogs).map(([label, ask]) => entry(label, ask));
   const figures = figureChoice(deps);
   const lanes = preferences.showsLanes ? texts.hideFullTimeline : texts.showFullTimeline;
   const site = section(
@@ -129,7 +131,9 @@ function entries(deps: MoreDeps): Entry[] {
       lab && entry(texts.themeMenu, () => preferences.cycleTheme()),
     ]),
     ...section(texts.toolsHeading, [
+      ...answers,
       isEditable &&
+        answers.length === 0 &&
         !run.session?.runsProgram &&
         entry(texts.sameFaultsOtherProtocol, () => dialogs.open("protocols")),
       isEditable && command(deps.fork.other ? texts.closeTheFork : texts.fork, "D", "!fork"),

@@ -7,7 +7,7 @@ import { guarded, loadEngine } from "../../engine/engine.js";
 import { answer } from "./explore-job.js";
 import type { Answer, Request } from "./explore-job.js";
 import type { Beginning } from "./explore-worker.js";
-import { begun, firstWorker } from "../../engine/worker-client.js";
+import { startWorkers } from "../../engine/workers.js";
 import type { WorkerClient } from "../../engine/worker-client.js";
 
 /** Answers one request at a time. */
@@ -45,14 +45,7 @@ export async function startWorkerPool(text: string): Promise<Searcher[]> {
   try {
     const beginning: Beginning = { build: buildFor(text), module: await loadEngine(text), text };
     const { default: url } = await import("./explore-worker.ts?worker&url");
-    const [first, start] = await firstWorker<Beginning | Request, Answer>(url, beginning);
-    const more = Math.max(1, (navigator.hardwareConcurrency || 2) - 1) - 1;
-    const others = await Promise.allSettled(
-      Array.from({ length: more }, () => begun<Beginning | Request, Answer>(start, beginning)),
-    );
-    // If some workers fail to start, the search uses the others.
-    const there = others.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []));
-    return [first, ...there].map(searcherOf);
+    return (await startWorkers<Beginning | Request, Answer>(url, beginning)).map(searcherOf);
   } catch (error: unknown) {
     // One run of a program cannot be divided into slices, and may take very long.
     if (runsProgram(text)) throw new Error(texts.searchNeedsWorkers, { cause: error });

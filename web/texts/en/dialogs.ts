@@ -40,3 +40,8 @@ export const partitionCounts = (one: number, all: number, other: number) =>
 export const drawTheLineInstead = "Draw a line instead";
 export const dialogNotFetched = "Could not load this feature. Check your connection and try again.";
 export const traces = "Traces";
+export const answersTitle = "Answers about this design";
+export const findTheBottleneck = "Find the bottleneck";
+export const findTheCapacity = "Find the capacity";
+export const compareWithAnotherDesign = "Compare with another design";
+export const findAFailure = "Find a failure";

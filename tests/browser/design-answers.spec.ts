@@ -1,0 +1,97 @@
+// The answers about a design: workers compute them, they can be stopped, and each row opens its run.
+import { AxeBuilder } from "@axe-core/playwright";
+import { expect, test, type Page } from "@playwright/test";
+import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+
+/** Two workers that take 40 ms for a request serve 50 a second. */
+const DESIGN = `protocol system
+part shoppers users
+part app service
+request shoppers view 100% -> app
+latency 0ms
+set shoppers rate 20
+set shoppers arrivals even
+set app workers 2
+set app time 40ms
+set app distribution constant
+end 5s
+expect p99 < 60ms
+`;
+
+const player = (page: Page) => page.locator("happens-before");
+const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
+const dialog = (page: Page) => page.getByRole("dialog", { name: "Answers about this design" });
+const headline = (page: Page) => dialog(page).getByRole("status");
+const press = (page: Page, name: string) =>
+  dialog(page).getByRole("button", { name, exact: true }).click();
+
+async function ask(page: Page, design: string, question: string) {
+  await openPage(page);
+  await player(page).evaluate((element: Player & { pause(): void }, text) => {
+    element.scenario = text;
+    element.pause();
+  }, design);
+  await expect(page.locator('[data-key="part:shoppers"]')).toBeAttached();
+  await chooseFromMore(page, question);
+}
+
+test("a fault opens its run, and the answer leads back to the design", async ({ page }) => {
+  const worker = page.waitForEvent("worker", (it) => it.url().includes("trial-worker"));
+  await ask(page, DESIGN, "Find a failure");
+  await worker;
+  await expect(headline(page)).toHaveText("app is a single point of failure.");
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  await press(page, "crash app");
+  await expect.poll(() => scenario(page)).toContain("at 4s crash app");
+  await chooseFromMore(page, "Find a failure");
+  await expect(dialog(page)).toContainText("You are watching the run “crash app”.");
+  await press(page, "Back to that scenario");
+  await expect.poll(() => scenario(page)).toBe(DESIGN);
+});
+
+test("a phone without workers finds the capacity and shows the measurements", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await page.addInitScript(() => Reflect.deleteProperty(window, "Worker"));
+  await ask(page, DESIGN, "Find the capacity");
+  await expect(headline(page)).toContainText("up to 50 requests a second, and app is the limit");
+  await press(page, "Why?");
+  await expect(dialog(page).getByRole("row", { name: /^shoppers->app/ })).toContainText("20/s");
+  expect(await dialog(page).evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});
+
+test("stopped work is marked as partial, and its workers end", async ({ page }) => {
+  const long = DESIGN.replace("rate 20", "rate 5000").replace("40ms", "0ms").replace("5s", "3000s");
+  await ask(page, long, "Find the bottleneck");
+  await expect(dialog(page).getByRole("progressbar")).not.toHaveAttribute("value", "0");
+  await press(page, "Stop");
+  await expect(dialog(page)).toContainText("This answer is partial");
+  await expect(dialog(page).getByRole("row", { name: /^p99 < 60ms/ })).toContainText("unknown");
+  await expect.poll(() => page.workers().length).toBe(0);
+  await press(page, "Continue");
+  await expect.poll(() => page.workers().length).toBe(1);
+  await page.keyboard.press("Escape");
+  await expect.poll(() => page.workers().length).toBe(0);
+});
+
+test("a design is compared with a pinned, a pasted and a ready one", async ({ page }) => {
+  await ask(page, DESIGN, "Compare with another design");
+  await press(page, "Pin this version");
+  await ask(page, DESIGN.replace("40ms", "70ms"), "Compare with another design");
+  await press(page, "Run both");
+  await expect(headline(page)).toContainText(
+    "1 of 2 in this design, and 2 of 2 in the pinned version",
+  );
+
+  const choice = dialog(page).getByRole("combobox");
+  await choice.selectOption("Paste a scenario");
+  await dialog(page).getByRole("textbox").fill(DESIGN.replace("-> app", "-> ap"));
+  await press(page, "Run both");
+  await expect(dialog(page).getByRole("alert")).toContainText("Line 4");
+  await dialog(page).getByRole("textbox").fill(DESIGN);
+  await press(page, "Run both");
+  await expect(headline(page)).toContainText("2 of 2 in the pasted design");
+
+  await choice.selectOption({ index: 2 });
+  await press(page, "Run both");
+  await expect(headline(page)).toContainText(await choice.locator("option").nth(2).innerText());
+});

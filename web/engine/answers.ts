@@ -1,0 +1,42 @@
+// The engine's interface for answers about a design. `wasm/src/answers.rs` documents the methods.
+
+export type Question = "why" | "failures" | "capacity" | "compare";
+
+export interface ReportRow {
+  readonly cells: readonly { readonly text: string; readonly violated: boolean }[];
+  readonly run: number | undefined;
+}
+
+export interface ReportTable {
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly ReportRow[];
+}
+
+export interface Report {
+  readonly partial: boolean;
+  readonly headline: string;
+  readonly details: readonly string[];
+  readonly tables: readonly ReportTable[];
+  readonly notes: readonly string[];
+}
+
+export type RunScenario = readonly [name: string, scenario: string, watchFromUs: number];
+
+export interface Inquiry {
+  wanted(): number[];
+  job(run: number): string;
+  scenario(run: number): RunScenario;
+  record(run: number, observation: string): void;
+  progress(): [done: number, all: number];
+  report(): Report;
+}
+
+export interface Trial {
+  play(steps: number): number | undefined;
+  observe(): string;
+  free(): void;
+}
+
+export type InquiryClass = new (question: Question, designs: string[], names: string[]) => Inquiry;
+export type TrialClass = new (job: string) => Trial;

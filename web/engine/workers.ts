@@ -1,0 +1,18 @@
+// Starts as many workers of one script as the machine has room for.
+
+import { begun, firstWorker } from "./worker-client.js";
+import type { WorkerClient } from "./worker-client.js";
+
+/** Starts a worker for each core but one, up to `most`. It fails only if none starts. */
+export async function startWorkers<Request, Answer>(
+  url: string,
+  beginning: Request,
+  most = Infinity,
+): Promise<WorkerClient<Request, Answer>[]> {
+  const [first, start] = await firstWorker<Request, Answer>(url, beginning);
+  const count = Math.max(1, Math.min(most, (navigator.hardwareConcurrency || 2) - 1));
+  const others = await Promise.allSettled(
+    Array.from({ length: count - 1 }, () => begun<Request, Answer>(start, beginning)),
+  );
+  return [first, ...others.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []))];
+}

@@ -1,0 +1,21 @@
+// The ways into the answers about a design. Everything else in this folder loads on demand.
+
+import * as texts from "#texts";
+import type { Question } from "../../engine/answers.js";
+import type { CurrentRun } from "../current-run.js";
+import type { Dialogs } from "../dialogs/dialogs.js";
+
+export function openAnswers(dialogs: Dialogs, question: Question = "failures"): void {
+  dialogs.open("inquiry", question);
+}
+
+/** The questions as commands for a menu. There are none unless the run is of a design. */
+export function answerCommands(run: CurrentRun, dialogs: Dialogs): [string, () => void][] {
+  if (run.view?.description.protocol.name !== "system" || run.session?.recorded) return [];
+  return [
+    [texts.findTheBottleneck, () => openAnswers(dialogs, "why")],
+    [texts.findAFailure, () => openAnswers(dialogs, "failures")],
+    [texts.findTheCapacity, () => openAnswers(dialogs, "capacity")],
+    [texts.compareWithAnotherDesign, () => openAnswers(dialogs, "compare")],
+  ];
+}

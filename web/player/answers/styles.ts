@@ -1,0 +1,109 @@
+// The dialog of answers about a design. It grows while they come in, so it hangs from the top.
+
+import { css } from "lit";
+
+export const answerStyles = css`
+  dialog.inquiry {
+    width: min(1056px, calc(100vw - 24px));
+    max-width: none;
+    margin-top: 24px;
+  }
+  dialog.inquiry .dialog-body {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  dialog.inquiry p {
+    overflow-wrap: anywhere;
+  }
+  dialog.inquiry .applies {
+    grid-template-columns: repeat(4, auto);
+    max-width: 520px;
+  }
+  .answer-details,
+  .answer-notes {
+    display: grid;
+    gap: 4px;
+  }
+  .answer-notes {
+    color: var(--hb-ink-2);
+    font-size: 13px;
+  }
+  .answer-progress,
+  .other-design,
+  .opened-run {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: end;
+    gap: 10px;
+  }
+  .answer-progress label,
+  .other-design label,
+  .opened-run p {
+    display: grid;
+    flex: 1 1 200px;
+    gap: 4px;
+    min-width: 0;
+  }
+  .answer-progress progress {
+    width: 100%;
+    accent-color: var(--hb-ink);
+  }
+  .opened-run {
+    align-items: center;
+    padding: 10px 12px;
+    border-radius: 8px;
+    background: var(--hb-sunken);
+  }
+  .pasted-design {
+    padding: 8px 10px;
+    border: 1px solid var(--hb-edge);
+    border-radius: 8px;
+    background: var(--hb-stage);
+    font-size: 13px;
+    resize: vertical;
+  }
+  .answer-table {
+    margin-top: -10px;
+    overflow-x: auto;
+  }
+  .answer-table table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: 13px;
+    line-height: 18px;
+  }
+  .answer-table :is(th, td) {
+    padding: 4px 14px 4px 0;
+    border-bottom: 1px solid var(--hb-line);
+    font-weight: 400;
+    text-align: left;
+  }
+  .answer-table thead th {
+    color: var(--hb-ink-3);
+  }
+  .answer-table th:first-child {
+    position: sticky;
+    left: 0;
+    min-width: 130px;
+    background: var(--hb-bg);
+  }
+  .answer-table tbody th {
+    font-weight: 560;
+  }
+  .answer-table td:not(.wraps) {
+    white-space: nowrap;
+  }
+  .answer-table .wraps {
+    min-width: 190px;
+  }
+  .answer-table .link {
+    min-height: 24px;
+    text-align: left;
+    outline-offset: -2px;
+  }
+  @media (pointer: coarse) {
+    .answer-table .link,
+    dialog.inquiry .applies button {
+      min-height: 44px;
+    }
+  }
+`;

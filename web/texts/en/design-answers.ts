@@ -1,0 +1,42 @@
+// The texts of the dialog of answers about a design. The answers themselves come from the core.
+
+import { counted } from "./counts.js";
+
+export const answerQuestions = "Questions";
+export const capacityQuestion = "Capacity";
+export const compareQuestion = "Compare";
+export const whyAnswerHelp =
+  "Plays the scenario to its end, and names the bottleneck or the cause of its failures.";
+export const failuresAnswerHelp =
+  "Crashes, slows down and cuts off each part in turn, and then repairs it. Choose a fault to watch its run.";
+export const capacityAnswerHelp =
+  "Searches for the highest steady load at which the goals hold. Choose a load to watch its run.";
+export const compareAnswerHelp = "Plays another design under this one's load and faults.";
+export const answerProgress = (done: number, all: number) =>
+  `Working: ${done} of ${counted(all, "run", "runs")} played.`;
+export const answerIsPartial = (done: number, all: number) =>
+  `This answer is partial: it was stopped after ${done} of ${counted(all, "run", "runs")}.`;
+export const continueAnswer = "Continue";
+export const answerBrokeOff = (reason: string) => `The work could not go on: ${reason}`;
+export const openThisRun = "Open this run";
+export const openedRun = (name: string) => `Opened the run “${name}”.`;
+export const watchingOpenedRun = (name: string) =>
+  `You are watching the run “${name}”. These answers are about the scenario that it was made from.`;
+export const backToYourScenario = "Back to that scenario";
+export const askAboutThisRun = "Ask about this run";
+export const otherDesign = "Other design";
+export const pinnedVersionChoice = "The pinned version";
+export const pastedDesignChoice = "Paste a scenario";
+export const readyDesignChoices = "Ready designs";
+export const thisDesignName = "this design";
+export const pinnedVersionName = "the pinned version";
+export const pastedDesignName = "the pasted design";
+export const readyDesignName = (title: string) => `“${title}”`;
+export const pastedDesignLabel = "Scenario to compare with";
+export const runBothDesigns = "Run both";
+export const pinThisVersion = "Pin this version";
+export const nothingIsPinned =
+  "Nothing is pinned yet. Pin this version, change the design, and come back to see the difference.";
+export const thisVersionIsPinned =
+  "This version is pinned. Change the design, and come back to see the difference.";
+export const anotherVersionIsPinned = "An earlier version is pinned. Pinning this one replaces it.";
