@@ -45,6 +45,7 @@ pub const ALL: &[Workload] = &[
     ("seek", runs::seek),
     ("million-events", runs::million_events),
     ("requests", requests::requests),
+    ("design", requests::design),
     ("nodes", growth::nodes),
     ("fifo", growth::fifo),
     ("length", growth::length),

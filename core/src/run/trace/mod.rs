@@ -9,7 +9,7 @@ mod landmarks;
 mod window;
 
 use super::EVENTS_MAX;
-use crate::world::jobs::Pictures;
+use crate::world::jobs::{Configuration, Pictures};
 use crate::world::{EventId, Limit, TraceEvent, World};
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -201,7 +201,7 @@ impl Trace {
     /// Begins a segment after the last step of this world, which is at the head.
     pub fn begin_segment(&mut self, world: &World, captioned: &[EventId]) {
         let (time_us, was_long) = (world.kernel.now_us, self.is_long());
-        let is_long = world.members.meter().is_some() && self.len as usize >= self.opening_events();
+        let is_long = is_under_load(world) && self.len as usize >= self.opening_events();
         let limit = if is_long { self.limit_reached(time_us) } else { None };
         let is_windowed = is_long && (was_long || limit.is_none());
         if is_windowed {
@@ -244,4 +244,11 @@ impl Trace {
         let limit = || self.last_segment().limit.unwrap_or(Limit::Events(EVENTS_MAX as u64));
         (events >= self.full_at).then(limit)
     }
+}
+
+/// Whether a run has measurements, or clients that send at a `rate`.
+fn is_under_load(world: &World) -> bool {
+    let members = &world.members;
+    let mut parameters = members.declaration().parameters.iter().zip(members.parameters(None));
+    members.meter().is_some() || parameters.any(|(it, (value, _))| it.name == "rate" && *value > 0)
 }
