@@ -43,7 +43,7 @@ fn with_trace(scenario: &str, until_us: u64) -> Done {
     done(run.world())
 }
 
-fn measure(workload: &str, setting: &str, how: &How, play: &dyn Fn() -> Done) -> Vec<Line> {
+fn measure(workload: &'static str, setting: &str, how: &How, play: &dyn Fn() -> Done) -> Vec<Line> {
     let (unit, counts, rounds) = ("requests/s", "requests", how.size(1, 5));
     let contest = Contest { workload, setting, unit, counts, rounds };
     let mut lines = contest.hold(&[(US, &|| rate(play))]);
@@ -53,7 +53,7 @@ fn measure(workload: &str, setting: &str, how: &How, play: &dyn Fn() -> Done) ->
 }
 
 /// A million requests without the trace, and so many virtual seconds with it.
-fn both(workload: &str, scenario: &str, seconds: u64, how: &How) -> Vec<Line> {
+fn both(workload: &'static str, scenario: &str, seconds: u64, how: &How) -> Vec<Line> {
     let dropped = || without_trace(scenario, how.size(2_000, 1_000_000));
     let kept = || with_trace(scenario, how.size(2, seconds) * 1_000_000);
     let mut lines = measure(workload, "trace dropped", how, &dropped);

@@ -2,6 +2,7 @@
 
 mod calls;
 mod data;
+mod failover;
 mod parts;
 mod values;
 
@@ -43,6 +44,7 @@ fn the_language_knows_the_data_checks_in_their_order() {
 
 #[test]
 #[ignore = "long"]
-fn random_designs_expose_every_bug() {
-    random_runs_find("system", Rule::TABLE, 0..20_000);
+fn random_designs_expose_the_bugs_outside_failover() {
+    let bugs = [Rule::SyncFirst, Rule::KeepUntilProcessed, Rule::StableKey].map(|it| *it.row());
+    random_runs_find("system", &bugs, 0..2_000);
 }
