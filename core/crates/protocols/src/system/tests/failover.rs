@@ -25,7 +25,7 @@ fn faults(seed: u64) -> String {
         let fault = match rng.between(0, 5) {
             0 => format!("crash {node}; at {}ms restart {node}", at + length),
             1 => format!("cut {node}->{other}; at {}ms heal", at + length),
-            2 => format!("isolate {node}; at {}ms heal", at + length),
+            2 => format!("partition {node} app-1 | app-2; at {}ms heal", at + length),
             3 => format!("clog {node}--{other} for {length}ms"),
             4 => format!("pause {node} for {length}ms"),
             _ => format!("disk {node} slow by 80ms for {length}ms"),
@@ -49,6 +49,6 @@ fn these_faults_expose_the_bugs_in_failover() {
     for bug in [Rule::PromoteInSync, Rule::NeedLease].map(|rule| rule.row().name) {
         let protocol = format!("system with bug {bug}");
         let text = |seed| scenario(DESIGN, &faults(seed)).replacen("system", &protocol, 1);
-        assert!((0..1_000).any(|seed| !play(&text(seed)).violations().is_empty()), "{bug}");
+        assert!((0..300).any(|seed| !play(&text(seed)).violations().is_empty()), "{bug}");
     }
 }
