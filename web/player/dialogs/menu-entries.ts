@@ -54,6 +54,8 @@ export function explainingEntries(deps: EntryDeps, node: string): Entry[] {
   if (deps.run.session?.recorded) return [];
   const last = deps.run.session?.read((engine) => engine.last_step(node));
   const why = question(texts.whyLastStep, () => deps.dialogs.open("event", `${last}`));
+  // A design's requests are not client operations, which is what the other question is about.
+  if (deps.run.isDesign) return last === undefined ? [] : [why];
   const whyNot = question(texts.whyNotWaitedFor, () => deps.dialogs.open("why-not"));
   return last === undefined ? [whyNot] : [why, whyNot];
 }

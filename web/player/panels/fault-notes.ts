@@ -14,7 +14,9 @@ export interface FaultNote {
 /** What the fault models and whether the protocol tolerates it; empty if it is not a fault. */
 export function aboutFault(run: CurrentRun, { models, beyond }: FaultNote): string {
   if (models === "") return "";
-  // Only a test can tell what the user's own program tolerates.
+  // Only a test can tell what the user's own program or design tolerates.
+  const isDesign = run.view?.description.protocol.name === "system";
+  if (isDesign && beyond === "") return models;
   if (run.view?.description.protocol.name === "maelstrom") return models;
   const verdict = beyond === "" ? texts.tolerates(protocolOf(run)) : warning(run, beyond);
   return `${models} ${verdict}`;

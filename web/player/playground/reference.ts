@@ -41,13 +41,14 @@ export class Reference {
   constructor(deps: ReferenceDeps, subject: string) {
     this.#deps = deps;
     const declaration = deps.run.session?.read((engine) => engine.declaration());
-    this.#help = subject === "library" ? texts.libraryHelp : texts.referenceHelp;
+    const help = deps.run.isDesign ? texts.designReferenceHelp : texts.referenceHelp;
+    this.#help = subject === "library" ? texts.libraryHelp : help;
     const library = [texts.referenceLibrary, LANGUAGE.library] as const;
     this.#sections =
       subject === "library"
         ? [library]
         : [
-            ...(declaration?.name === "system" ? DESIGN_SECTIONS : []),
+            ...(deps.run.isDesign ? DESIGN_SECTIONS : []),
             [texts.referenceStatements, LANGUAGE.statements],
             [texts.referenceActions, LANGUAGE.actions],
             [texts.referenceSelectors, LANGUAGE.selectors],

@@ -2,6 +2,8 @@
 
 export const referenceHelp =
   "A scenario has one statement on each line, in any order, and # begins a comment. Servers are called n1, n2 and so on, and clients c1, c2 and so on.";
+export const designReferenceHelp =
+  "A scenario has one statement on each line, in any order, and # begins a comment. Where an example has a node such as n1, write the name of a part, a region or an instance.";
 export const searchReference = "Search the reference";
 export const referenceExamples = "Search: partition, clock, expect…";
 export const nothingInReference = "Nothing in the reference matches your search.";
