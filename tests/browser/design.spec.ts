@@ -17,15 +17,15 @@ const box = (page: Page, part: string) =>
   page.locator(`.ring [data-part="${part}"]:not([data-instance])`).last();
 const hasLine = (page: Page, line: string) =>
   expect.poll(async () => (await scenario(page)).split("\n")).toContain(line);
-const skip = (page: Page, byUs: number) =>
-  player(page).evaluate((element: Player, by) => {
+const pauseAt = (page: Page, timeUs: number) =>
+  player(page).evaluate((element: Player, to) => {
     element.pause();
-    element.time += by;
-  }, byUs);
+    element.time = to;
+  }, timeUs);
 
 async function newDesign(page: Page, ...kinds: string[]) {
   await openPage(page, "./#design");
-  await skip(page, 2_000_000);
+  await pauseAt(page, 2_000_000);
   for (const kind of kinds) await adder(page, kind).click();
 }
 
@@ -51,9 +51,12 @@ test("from the first screen, ten clicks build a cached service and crash its cac
     adder(page, "Database"),
     button(page, "Increase Replicas"),
     box(page, "cache"),
-    button(pane(page), "Crash"),
   ];
   for (const target of clicks) await target.click();
+  // The traffic has been flowing all along. The last click comes at a fixed instant, to fix the run.
+  await expect(button(page, "Pause")).toBeVisible();
+  await pauseAt(page, 2_000_000);
+  await button(pane(page), "Crash").click();
   await hasLine(page, "request users read 90% -> gateway -> app");
   await hasLine(page, "on app read: get cache, else get db replica, fill cache");
   await hasLine(page, "on app write: put db, delete cache");
@@ -61,7 +64,7 @@ test("from the first screen, ten clicks build a cached service and crash its cac
   await expect(button(pane(page), "Restart")).toBeVisible();
 
   // All 540 reads per second now reach the replica.
-  await skip(page, 3_000_000);
+  await pauseAt(page, 5_000_000);
   await expect(page.locator(".caption")).toContainText("cache is down");
   await box(page, "db").click();
   const load = group(page, "db replica in the last second").getByRole("definition").first();
@@ -133,6 +136,8 @@ test("users get another mix, a spike, goals and promises", async ({ page }) => {
   await hasLine(page, "expect p99 < 300ms");
   await page.getByRole("checkbox", { name: "Users read their own writes" }).check();
   await hasLine(page, "expect users read their own writes");
+  await button(page, "Find a failure").click();
+  await expect(page.getByRole("dialog")).toContainText("p99 < 300ms");
 });
 
 test("each edit is one step of undo, and a refused edit is none", async ({ page }) => {
@@ -208,7 +213,7 @@ test("a lesson's challenge is solved in the editor", async ({ page }) => {
   await openPage(page, "./#course/slow-reads");
   await adder(page, "Cache").click();
   await expect(nameField(page)).toHaveValue("cache");
-  await skip(page, 3_000_000);
+  await pauseAt(page, 3_000_000);
   await expect(page.locator(".panel")).toContainText("The cache holds all ten keys.", {
     useInnerText: true,
   });

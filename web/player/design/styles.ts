@@ -257,6 +257,15 @@ export const designStyles = css`
     font-weight: 400;
   }
 
+  /* Beside a lesson's outline, the row still fits on one line. */
+  @container stage (min-width: 700px) and (max-width: 859px) {
+    .design-add {
+      gap: 4px;
+    }
+    .design-add .button {
+      padding: 0 6px;
+    }
+  }
   @media (pointer: coarse) {
     .design {
       --target: 44px;
@@ -265,6 +274,12 @@ export const designStyles = css`
       min-width: 44px;
       flex: none;
       height: 44px;
+    }
+  }
+  /* A design's header has more controls for the toast to keep clear of. */
+  @container hb (min-width: 960px) {
+    :host([lab]:not([data-talk])) .head:has(.find-failure) ~ .toast {
+      max-width: max(220px, 100% - 212px - 650px);
     }
   }
   /* The picture gets the room that prose would need. */

@@ -7,6 +7,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../shared/icons.js";
 import { titleIn } from "../../shared/scenario-title.js";
+import { openAnswers } from "../answers/open.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
@@ -54,7 +55,9 @@ export function headerTemplate(deps: HeaderDeps, more: TemplateResult): Template
 }
 
 function toolsTemplate(deps: HeaderDeps): TemplateResult {
-  const links = deps.shell.element.siteLinks.slice(0, LINKS);
+  const { isDesign } = deps.run;
+  // A design's tab and button take the room of the links, which the menu has too.
+  const links = isDesign ? [] : deps.shell.element.siteLinks.slice(0, LINKS);
   const recorded = deps.run.session?.recorded ?? false;
   return html`${
       links.length === 0
@@ -64,6 +67,7 @@ function toolsTemplate(deps: HeaderDeps): TemplateResult {
           </nav>`
     }
     ${tabsTemplate(deps)}
+    ${isDesign ? html`<button class="button find-failure" @click=${() => openAnswers(deps.dialogs)}>${texts.findAFailure}</button>` : nothing}
     <button
       class="button share"
       aria-label=${texts.shareThisRun}

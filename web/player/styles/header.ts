@@ -156,9 +156,10 @@ export const headerStyles = css`
       display: none;
     }
   }
-  /* The menu has the links too. */
+  /* The menu has these too. */
   @container hb (max-width: 959px) {
-    .head-links {
+    .head-links,
+    .head .find-failure {
       display: none;
     }
     .title {
