@@ -23,13 +23,14 @@ interface Row {
   readonly meaning: string;
 }
 
-const DESIGN_SECTIONS = [
-  [texts.referenceDesignLines, LANGUAGE.design.lines],
-  [texts.referenceSteps, LANGUAGE.design.steps],
-  [texts.referencePartSettings, LANGUAGE.design.partSettings],
-  [texts.referenceCallSettings, LANGUAGE.design.callSettings],
-  [texts.referenceMetrics, LANGUAGE.design.metrics],
-] as const;
+const designSections = () =>
+  [
+    [texts.referenceDesignLines, LANGUAGE.design.lines],
+    [texts.referenceSteps, LANGUAGE.design.steps],
+    [texts.referencePartSettings, LANGUAGE.design.partSettings],
+    [texts.referenceCallSettings, LANGUAGE.design.callSettings],
+    [texts.referenceMetrics, LANGUAGE.design.metrics],
+  ] as const;
 
 export class Reference {
   readonly #deps: ReferenceDeps;
@@ -48,7 +49,7 @@ export class Reference {
       subject === "library"
         ? [library]
         : [
-            ...(deps.run.isDesign ? DESIGN_SECTIONS : []),
+            ...(deps.run.isDesign ? designSections() : []),
             [texts.referenceStatements, LANGUAGE.statements],
             [texts.referenceActions, LANGUAGE.actions],
             [texts.referenceSelectors, LANGUAGE.selectors],
