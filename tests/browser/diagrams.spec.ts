@@ -51,10 +51,12 @@ function drawingsOf(name: string, text: string, rooms: readonly Size[]): Drawing
   for (const timeUs of new Set(spoken.map(({ time }) => time))) {
     engine.seek(timeUs);
     for (const room of rooms) {
-      const { picture, scrolls } = fitPicture(engine, room, NEAR);
+      const { picture, scrolls, isWide } = fitPicture(engine, room, NEAR);
       const place = `${name} at ${timeUs} µs, ${room.width} × ${room.height}`;
       const isLogs = picture.diagram === undefined;
-      const overflows = scrolls && hasFigure(picture);
+      // On a phone, a design's plots are below the fold.
+      const mayScroll = isServiceMap(picture) && !isWide;
+      const overflows = scrolls && hasFigure(picture) && !mayScroll;
       for (const part of ["ring", "rack"] as const) {
         const groups = picture.groups.filter(({ drawing }) => drawing === part);
         // Only text is measured, and paths are most of the markup.

@@ -6,7 +6,7 @@ use crate::kit::{NodeId, String};
 use crate::system::message::Outcome;
 use crate::system::survey::{LinkFault, Outage, PERCENT, Survey, Tier, percent};
 use alloc::format;
-use happens_before_sim::design::{Metric, PartId, PartKind, Period, Setting};
+use happens_before_sim::design::{Duty, Metric, PartId, PartKind, Period, Setting};
 use happens_before_sim::diagram::MapCard;
 use happens_before_sim::measure::SAMPLE_US;
 use happens_before_sim::world::Impairment;
@@ -17,7 +17,12 @@ pub fn card(survey: &Survey, tier: Tier, regions: &[PartId]) -> MapCard {
     let mut card = MapCard::default();
     card.part = survey.plan.part_name(part).into();
     card.title = survey.name(tier);
-    card.kind = if tier.is_replica { replication(survey, tier) } else { kind.noun().into() };
+    let duty = |node: &NodeId| survey.plan.instances[node.index()].duty;
+    card.kind = match nodes.iter().all(|it| matches!(duty(it), Duty::Stores { copy: 1.., .. })) {
+        _ if tier.is_replica => replication(survey, tier),
+        true => "was a replica".into(),
+        false => kind.noun().into(),
+    };
     card.fault = fault(survey, survey.outage(&in_use), &in_use);
     card.instances =
         nodes.iter().enumerate().map(|(index, it)| (it.0, index < in_use.len())).collect();

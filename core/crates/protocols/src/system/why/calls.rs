@@ -130,6 +130,12 @@ fn starved(survey: &Survey, tier: Tier, link: &LinkPlan) -> Finding {
     let onward = core::iter::successors(Some(link), |it| slowest_link(survey, survey.callee(it)));
     let last = onward.take(PARTS_MAX).last().unwrap_or(link);
     let (name, slow) = (survey.name(tier), survey.name(survey.callee(last)));
+    let [here, there] =
+        [Tier::of(last.from), survey.callee(last)].map(|it| survey.region_of(&survey.nodes(it)));
+    let slow = match here.zip(there).filter(|(here, there)| here != there) {
+        Some((_, region)) => format!("{slow} in the region {}", survey.plan.part_name(region)),
+        None => slow,
+    };
     let time = survey.duration(last, Metric::MeanLatency);
     let time = time.map_or("have no answer yet".into(), |it| format!("take {it} on average"));
     let waiting = thousands(survey.get(tier, Metric::QueueLength));

@@ -3,7 +3,7 @@
 use super::{Finding, load, time_text};
 use crate::common::pictures::text::thousands;
 use crate::common::traffic::picture::rounded;
-use crate::kit::{NodeId, String, secs};
+use crate::kit::{NodeId, String, Vec, secs};
 use crate::system::plan::LinkPlan;
 use crate::system::survey::{LinkFault, Outage, PERCENT, Survey, Tier, percent};
 use alloc::format;
@@ -35,8 +35,7 @@ fn on_nodes(survey: &Survey, tier: Tier, nodes: &[NodeId], name: &str) -> Option
         }
     }
     let Some(outage) = outage else {
-        let part =
-            survey.plan.parts[tier.part].nodes.clone().map(NodeId).collect::<alloc::vec::Vec<_>>();
+        let part = survey.plan.parts[tier.part].nodes.clone().map(NodeId).collect::<Vec<_>>();
         let whole = survey
             .is_cut_off(&part)
             .then(|| cut_off(Tier::of(tier.part), survey.plan.part_name(tier.part)));
@@ -92,11 +91,27 @@ pub fn is_total(survey: &Survey, link: &LinkPlan) -> bool {
         || survey.fault_between(Tier::of(link.from), callee) == Some(LinkFault::Cut)
 }
 
+/// Whether some of a link's attempts may have gone to a primary that has been replaced since.
+fn has_failed_over(survey: &Survey, link: &LinkPlan) -> bool {
+    let timeout_us = survey.design.call_setting(link.from, link.to, Setting::Timeout);
+    let was_primary = |node: &NodeId| {
+        survey.readings.is_primary_at(*node, survey.from_us.saturating_sub(timeout_us))
+    };
+    survey.has_replicas(link.to) && survey.nodes(Tier::replicas(link.to)).iter().any(was_primary)
+}
+
 /// A fault that affects a link's attempts, and what it does to them.
 pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
     let (callee, from) = (survey.callee(link), survey.plan.part_name(link.from));
     let failures = survey.get(link, Metric::ErrorRate);
     let Some(mut found) = between(survey, Tier::of(link.from), callee, link.into()) else {
+        if failures > 0 && has_failed_over(survey, link) {
+            let cause = format!("{} has just failed over", survey.plan.part_name(link.to));
+            let evidence = format!("Of those calls, {} fail.", percent(failures));
+            return Some(
+                Finding::new(callee, cause, evidence).so(format!("some calls from {from} fail")),
+            );
+        }
         let is_synchronous = survey.setting(link.to, Setting::Replication) > 0 && failures > 0;
         let part = is_synchronous.then_some(link.to)?;
         let writes = on_replication(survey, part)
@@ -131,9 +146,8 @@ pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
 pub fn aftermath(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
     let timeout_us = survey.design.call_setting(link.from, link.to, Setting::Timeout);
     let since_us = survey.from_us.saturating_sub(timeout_us.max(secs(1)));
-    let ends = survey.faults.iter().rev().map(|it| it.since_us).take_while(|&it| it > since_us);
-    // A failover ends a fault's effect, but not the fault.
-    ends.chain([survey.from_us + 1, since_us + 1]).find_map(|end_us| {
+    let mut ends = survey.faults.iter().rev().map(|it| it.since_us).take_while(|&it| it > since_us);
+    ends.find_map(|end_us| {
         let before = Survey::new(survey.view, (survey.from_us, survey.to_us), end_us - 1);
         let onward = survey.links_from(link.to).iter().filter(|it| on_link(survey, it).is_none());
         let found = [link].into_iter().chain(onward).find_map(|it| on_link(&before, it))?;

@@ -216,6 +216,9 @@ pub fn overload(survey: &Survey, tier: Tier) -> Option<Finding> {
             "A retry storm keeps {name} overloaded{}",
             past_trigger(survey, tier).unwrap_or_default()
         ),
+        None if capacity(survey, tier).is_some_and(|it| 10 * offered < 9 * it) => {
+            format!("{name} is still working off its queue")
+        }
         None => format!("{name} is overloaded"),
     };
     Some(Finding::new(tier, cause, evidence))

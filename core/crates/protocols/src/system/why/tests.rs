@@ -1,6 +1,6 @@
 //! Each kind of cause, found in a real run.
 
-use happens_before::design::{Diagnosis, Period};
+use happens_before::design::{Diagnosis, Metric, Period, Subject};
 use happens_before::run::Run;
 use std::format;
 use std::string::String;
@@ -202,6 +202,37 @@ fn stale_reads_name_their_source() {
     );
     let cache = "part cache cache; on app view: get cache, else get db, fill cache";
     blames(&[DB, MIXED, cache], "cache", "cache holds outdated values, so users read stale data.");
+}
+
+#[test]
+fn late_timeouts_are_blamed_on_the_fault_that_has_just_ended() {
+    let (light, failover) = ("set web rate 10", "set db replicas 1; set db failover on");
+    let blip = "at 2s crash db; at 2900ms restart db";
+    blames(
+        &[DB, READS, light, blip],
+        "db",
+        "db was down a moment ago, so calls from app still fail.",
+    );
+    blames(
+        &[DB, READS, light, failover, "at 1800ms crash db-primary"],
+        "db",
+        "db has just failed over, so some calls from app fail.",
+    );
+}
+
+#[test]
+fn random_designs_have_a_diagnosis_for_every_second() {
+    for seed in crate::test_seeds::test_seeds(12) {
+        std::println!("seed {seed}");
+        let mut run =
+            Run::new(&happens_before::explore::random_text_of("system", seed, &[])).unwrap();
+        run.seek(run.end_us().unwrap());
+        for period in (0..run.time_us() / S).map(|it| Period::Between(it * S, it * S + S)) {
+            let found = run.diagnose_design(period).unwrap();
+            let failures = run.measure_design(Subject::Whole, Metric::ErrorRate, period);
+            assert!(found.is_trouble || failures < Some(100_000), "{found:?}\n{}", run.text());
+        }
+    }
 }
 
 const EVENTFUL: &str =

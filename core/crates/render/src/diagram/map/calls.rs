@@ -163,7 +163,7 @@ pub fn labels(call: &MapCall) -> [[String; 2]; 3] {
         _ => [noun, ""].map(|noun| [format!("{} {noun}", count(rate)).trim_end(), "/s"].concat()),
     };
     let flowing = if call.trouble.fill == Fill::Plain { call.rate } else { 0 };
-    let trouble = [call.trouble.text.clone(), String::new()];
+    let trouble = [call.trouble.text.clone(), call.trouble.text.clone()];
     [trouble, rate(call.retry_rate, "retries"), rate(flowing, &call.noun)]
 }
 
@@ -178,24 +178,32 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
         let style = Style::SMALL_BOLD.coloured(colour);
         let labelled = bands.iter().zip(&texts).filter(|(_, texts)| !texts[kind][0].is_empty());
         for (band, texts) in labelled.take(LABELLED_MAX) {
-            let forms = texts[kind].iter().filter(|it| !it.is_empty());
-            let forms = forms.map(|text| (text, style.width(text) + 2.0));
-            let beside = forms
-                .clone()
-                .flat_map(|(text, width)| band.places(width, side).map(move |it| (text, it)));
-            let is_clear = |area| {
-                is_crowded || !bands.iter().any(|it| it.crosses(grown(area, it.half_width() * 0.7)))
+            let is_clear = |area: &Area| {
+                is_crowded
+                    || !bands.iter().any(|it| it.crosses(grown(*area, it.half_width() * 0.7)))
             };
-            let mut clear = beside.filter(|it| ink.is_free(it.1) && is_clear(it.1));
-            // Failing that, it covers its band. An urgent label may also move out past the cards.
-            let shifts = [0.0, 16.0, -16.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0];
-            let shifts = shifts.into_iter().take(if kind < 2 { shifts.len() } else { 1 });
-            let mut over = shifts.flat_map(|shift| {
-                let at = moved(band.middle(), on_axis(band.axis, 0.0, side), shift);
-                forms.clone().map(move |(text, width)| (text, around(at, width, LABEL_HEIGHT)))
-            });
-            let found = clear.next().or_else(|| over.find(|it| ink.is_free(it.1)));
-            drop(clear);
+            let beside = |text: &str| {
+                band.places(style.width(text) + 2.0, side)
+                    .find(|it| ink.is_free(*it) && is_clear(it))
+            };
+            let over = |text: &str, shifts: &[f64]| {
+                let centres = shifts
+                    .iter()
+                    .map(|it| moved(band.middle(), on_axis(band.axis, 0.0, side), *it));
+                centres
+                    .map(|at| around(at, style.width(text) + 2.0, LABEL_HEIGHT))
+                    .find(|it| ink.is_free(*it))
+            };
+            // A rate gives up its noun before it covers a line. An urgent label keeps its words,
+            // and may move out past the cards.
+            let ([full, brief], is_urgent) = (&texts[kind], kind < 2);
+            let (near, far): (&[f64], &[f64]) = match is_urgent {
+                true => (&[20.0, 0.0, -16.0], &[0.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0]),
+                false => (&[], &[0.0]),
+            };
+            let found = beside(full).or_else(|| over(full, near)).map(|area| (full, area));
+            let found =
+                found.or_else(|| Some((brief, beside(brief).or_else(|| over(brief, far))?)));
             if let Some((text, area)) = found {
                 ink.taken.push(area);
                 rect(ink, "hb-plate", area, 4.0);

@@ -29,6 +29,8 @@ pub enum Detail {
     Full,
     /// Only its most urgent line.
     Brief,
+    /// Only its name, which is tinted while requests wait.
+    Name,
 }
 
 fn counted_title(card: &MapCard, count: usize) -> String {
@@ -48,7 +50,7 @@ fn grid(card: &MapCard, width: f64) -> (f64, usize) {
 
 fn text_height(card: &MapCard, detail: Detail) -> f64 {
     let bars = f64::from(card.busy_percent.is_some());
-    TITLE + bars * BAR + LINE * if detail == Detail::Full { 2.0 + bars } else { 1.0 }
+    TITLE + bars * BAR + LINE * [2.0 + bars, 1.0, 0.0][detail as usize]
 }
 
 fn title_margins(card: &MapCard) -> f64 {
@@ -58,7 +60,7 @@ fn title_margins(card: &MapCard) -> f64 {
 pub fn size(map: &ServiceMap, card: &MapCard, detail: Detail) -> Extent {
     let count = card.instances.len();
     let widths = [
-        if detail == Detail::Full && card.busy_percent.is_some() { 134.0 } else { 110.0 },
+        [if card.busy_percent.is_some() { 134.0 } else { 110.0 }, 104.0, 60.0][detail as usize],
         Style::TITLE.width(&counted_title(card, count)) + title_margins(card),
         card.region.map_or(0.0, |region| Style::BOLD.width(&map.regions[region].0)),
         16.0 * count.isqrt() as f64,
@@ -114,7 +116,8 @@ pub fn draw(ink: &mut Ink, view: &StageView, card: &MapCard, detail: Detail, siz
         ink.pen.raw("</g>");
     }
     let write = |ink: &mut Ink, style: Style, text: &str, top: f64, room: f64| {
-        let is_backlog = text == card.backlog;
+        let is_backlog =
+            !card.backlog.is_empty() && (text == card.backlog || detail == Detail::Name);
         let text = abridged(style, text, room);
         if (is_hatched || is_backlog) && !text.is_empty() {
             let plate = [PADDING - 3.0, top, PADDING + style.width(&text) + 2.0, top + LINE];
@@ -131,6 +134,7 @@ pub fn draw(ink: &mut Ink, view: &StageView, card: &MapCard, detail: Detail, siz
         (Detail::Full, None) => &[&[fault, kind], &[backlog, reading]],
         (Detail::Brief, Some(_)) => &[&[fault, backlog, kind]],
         (Detail::Brief, None) => &[&[fault, backlog, reading, kind]],
+        (Detail::Name, _) => &[],
     };
     for (index, choices) in lines.iter().enumerate() {
         let bar = f64::from(index > 0 && card.busy_percent.is_some()) * BAR;
@@ -139,7 +143,8 @@ pub fn draw(ink: &mut Ink, view: &StageView, card: &MapCard, detail: Detail, siz
         }
     }
     if let Some(percent) = card.busy_percent.filter(|_| stopped < in_use) {
-        let bar = |width: f64| shifted([0.0, 0.0, width, 7.0], (PADDING, TITLE + LINE + 2.0));
+        let top = TITLE + f64::from(!lines.is_empty()) * LINE + 2.0;
+        let bar = |width: f64| shifted([0.0, 0.0, width, 7.0], (PADDING, top));
         rect(ink, "hb-empty", bar(room), 3.5);
         rect(ink, "hb-ff hb-e1", bar(room * f64::from(percent.min(100)) / 100.0), 3.5);
     }

@@ -101,7 +101,13 @@ impl MapScene<'_> {
         }
         for (card, area) in self.cards() {
             let (key, size, part) = (card_key(card), extent(area), ("part", &*card.part));
+            let tooltip = |ink: &mut Ink| {
+                if self.plan.detail != cards::Detail::Full {
+                    ink.pen.raw("<title>").text(&card_words(card)).raw("</title>");
+                }
+            };
             groups.push(self.group(key.clone(), (area[0], area[1]), &[part], &|ink| {
+                tooltip(ink);
                 cards::draw(ink, self.view, card, self.plan.detail, size);
                 glow(ink, &key, [0.0, 0.0, size[0], size[1]]);
             }));
@@ -112,7 +118,9 @@ impl MapScene<'_> {
                 let data = &[part, ("instance", &node.name)][..2 - usize::from(is_whole)];
                 let group = self.group(key.clone(), (0.0, 0.0), data, &|ink| {
                     rect(ink, "hb-clear", own, 0.0);
-                    if !is_whole {
+                    if is_whole {
+                        tooltip(ink);
+                    } else {
                         cards::draw_node(ink, card, index, node, own);
                     }
                     if node.name != card.part {

@@ -32,6 +32,8 @@ use plan::Plan;
 const WIDE_MIN: f64 = 600.0;
 /// A wide room that is lower than this has no plots.
 const PLOTTED_HEIGHT_MIN: f64 = 400.0;
+/// In a narrow room the map has this height before the plots get any, so they may need scrolling.
+const NARROW_MAP_HEIGHT: f64 = 560.0;
 const GAP: f64 = 12.0;
 
 /// A service map at one instant, with everything placed.
@@ -70,30 +72,35 @@ impl<'a> MapScene<'a> {
         let is_landscape = is_wide || room.width > 1.25 * room.height;
         let has_plots = !is_landscape || is_wide && room.height >= PLOTTED_HEIGHT_MIN;
         let plots = if has_plots { diagram.panels.len() } else { 0 };
-        let plot_height = libm::round(room.height / 4.0).clamp(108.0, 150.0);
-        // On a phone the map has the whole room, and the plots follow it.
-        let reserved = f64::from(is_wide && plots > 0) * plot_height;
-        let margin = if is_wide { 20.0 } else { 8.0 };
-        let inner = [room.width - 2.0 * margin, room.height - reserved - 2.0 * GAP];
-        let plan = Plan::new(map, inner, is_landscape);
-        let bands = calls::bands(map, &plan);
+        let plot_height =
+            if is_wide { libm::round(room.height / 4.0).clamp(108.0, 150.0) } else { 120.0 };
+        let (columns, margin) = if is_wide { (plots.max(1), 20.0) } else { (1, 8.0) };
+        let plots_height = plots.div_ceil(columns) as f64 * plot_height;
+        let least = if is_wide { 0.0 } else { room.height.min(NARROW_MAP_HEIGHT) };
+        let inner =
+            [room.width - 2.0 * margin, (room.height - plots_height).max(least) - 2.0 * GAP];
+        let mut plan = Plan::new(map, inner, is_landscape);
+        let mut bands = calls::bands(map, &plan);
 
-        let mut origin = (margin, GAP);
+        // Below a long map, nobody would find the plots.
+        let are_plots_first = is_wide && plan.size[1] > 1.5 * room.height;
+        let mut origin = (margin, GAP + f64::from(are_plots_first) * plots_height);
         let is_free = |area: Area| {
             !plan.cards.iter().chain(plan.regions.iter().flatten()).any(|it| meet(it, &area))
                 && !bands.iter().any(|band| band.crosses(area))
         };
-        let note = map.violation.as_ref().map(|note| {
-            PlacedNote::within(note, inner, &is_free).unwrap_or_else(|| {
-                let mut above = PlacedNote::new(note, inner[0]);
-                let height = above.area[3] + GAP;
-                (origin.1, above.area) = (origin.1 + height, shifted(above.area, (0.0, -height)));
-                above
-            })
-        });
+        let mut note =
+            map.violation.as_ref().and_then(|it| PlacedNote::within(it, inner, &is_free));
+        if let (Some(violation), None) = (&map.violation, &note) {
+            let above = note.insert(PlacedNote::new(violation, inner[0]));
+            let height = above.area[3] + GAP;
+            (origin.1, above.area) = (origin.1 + height, shifted(above.area, (0.0, -height)));
+            plan = Plan::new(map, [inner[0], (inner[1] - height).max(1.0)], is_landscape);
+            bands = calls::bands(map, &plan);
+        }
 
-        let (top, columns) =
-            (origin.1 + plan.size[1] + GAP, if is_wide { plots.max(1) } else { 1 });
+        let bottom = origin.1 + plan.size[1] + GAP;
+        let top = if are_plots_first { 0.0 } else { bottom };
         let pitch = (inner[0] + 2.0 * GAP) / columns as f64;
         let plot = |index: usize| {
             let (column, row) = ((index % columns) as f64, (index / columns) as f64);
@@ -102,7 +109,7 @@ impl<'a> MapScene<'a> {
         };
         let size = Size {
             width: libm::round(plan.size[0] + 2.0 * margin),
-            height: libm::round(top + plots.div_ceil(columns) as f64 * plot_height),
+            height: libm::round(bottom.max(top + plots_height)),
         };
         let plots = (0..plots).map(plot).collect();
         Some(MapScene { view, diagram, size, origin, plan, bands, note, plots })

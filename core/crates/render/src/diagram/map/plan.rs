@@ -14,9 +14,12 @@ use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::ServiceMap;
 
 /// The least gap between two layers, and the most, for each direction of flow.
-const GAPS: [(f64, f64); 2] = [(22.0, 150.0), (30.0, 70.0)];
+const GAPS: [(f64, f64); 2] = [(22.0, 150.0), (30.0, 60.0)];
 /// The most that the ends of two calls are apart on one side of a card.
 const PORT_PITCH: f64 = 24.0;
+
+/// A map with more cards than this shows only their names and bars, unless it has room for all.
+const WORDY_CARDS_MAX: usize = 30;
 
 /// Where everything is.
 pub struct Plan {
@@ -44,13 +47,14 @@ impl Plan {
             (plan.size[0] <= limit[0] && plan.size[1] <= limit[1]).then_some(plan)
         };
         let (tall, any) = ([room[0], f64::INFINITY], f64::INFINITY);
-        let level =
-            || attempt(0, Detail::Full, any, room).or_else(|| attempt(0, Detail::Brief, any, tall));
-        let upright = |share| attempt(1, Detail::Brief, share, tall);
-        (is_landscape.then(level).flatten())
+        let least = if map.cards.len() > WORDY_CARDS_MAX { Detail::Name } else { Detail::Brief };
+        let level = |detail, limit| is_landscape.then(|| attempt(0, detail, any, limit)).flatten();
+        let upright = |share| attempt(1, least, share, tall);
+        level(Detail::Full, room)
+            .or_else(|| level(least, [room[0], 1.7 * room[1]]))
             .or_else(|| attempt(1, Detail::Full, 1.0, room))
-            .or_else(|| [1.0, 0.75, 0.5].into_iter().find_map(upright))
-            .or_else(|| attempt(1, Detail::Brief, 0.75, [any; 2]))
+            .or_else(|| [1.0, 0.8, 0.65, 0.5].into_iter().find_map(upright))
+            .or_else(|| attempt(1, least, 0.5, [any; 2]))
             .expect("every plan fits an infinite room")
     }
 

@@ -16,7 +16,9 @@ pub const REGION_HEADING: f64 = 28.0;
 /// Between a primary and its replicas, for the arrow.
 const REPLICA_GAP: f64 = 22.0;
 const WAYPOINT_GAP: f64 = 7.0;
-const ROUNDS: usize = 16;
+const ROUNDS: usize = 20;
+/// The last rounds only straighten calls that neither fork nor join.
+const STRAIGHTENING_ROUNDS: usize = 2;
 
 /// Positions across the flow, from 0 to `breadth`.
 pub struct Spread {
@@ -86,6 +88,7 @@ pub fn spread(
                     REPLICA_GAP.max(CARD_GAP * airiness)
                 }
                 _ if a.min(b) >= breadths.len() => WAYPOINT_GAP * airiness - 4.0,
+                _ if a.max(b) >= breadths.len() => (WAYPOINT_GAP + 2.0) * airiness,
                 _ => CARD_GAP * airiness,
             };
             after[a].push((b, half(a) + gap + half(b)));
@@ -111,15 +114,19 @@ pub fn spread(
     };
     let mut at: Vec<f64> = (0..count).map(|it| (lowest[it] + highest[it]) / 2.0).collect();
     for round in 0..ROUNDS {
+        let before = at.clone();
         for &slot in rows.iter().flatten() {
             let Slot::Vertex(it) = slot else { continue };
-            let vertex = &graph.vertices[it];
-            let neighbours = match &vertex.neighbours {
-                // The last rounds straighten the chains.
-                [one, _] if round + 2 >= ROUNDS && one.len() == 1 => Some(at[one[0]]),
-                both => mean(both.iter().flatten().map(|&other| at[other])),
-            };
-            at[it] = neighbours.unwrap_or(at[vertex.anchor]);
+            let both = &graph.vertices[it].neighbours;
+            if round + STRAIGHTENING_ROUNDS < ROUNDS {
+                // Replicas that nobody calls stay near their primary, which is the vertex before.
+                let pull = mean(both.iter().flatten().map(|&other| before[other]));
+                at[it] = (before[it] + 3.0 * pull.unwrap_or(before[it.saturating_sub(1)])) / 4.0;
+            } else if let [caller] = both[0][..]
+                && graph.vertices[caller].neighbours[1].len() == 1
+            {
+                at[it] = at[caller];
+            }
         }
         let wanted = borders(&at);
         at[vertices..].copy_from_slice(wanted.as_flattened());
