@@ -4,7 +4,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import type { Beats } from "../../web/engine/interface.js";
 import { NEAR } from "../../web/player/stage/distance.js";
-import { fitPicture, hasFigure, type Size } from "../../web/player/stage/fit.js";
+import { fitPicture, hasFigure, isServiceMap, type Size } from "../../web/player/stage/fit.js";
 import { sample } from "../sample.js";
 import { chooseFromMore, openPage, PHONE, showTab, type Player } from "./player.js";
 
@@ -86,7 +86,7 @@ async function inspect(player: Player, drawings: Drawing[]) {
     const seen: { text: string; left: number; right: number; top: number; bottom: number }[] = [];
     for (const element of svg.querySelectorAll("text")) {
       const text = element.textContent;
-      if (text.trim() === "") continue;
+      if (text.trim() === "" || getComputedStyle(element).display === "none") continue;
       const size = Number.parseFloat(getComputedStyle(element).fontSize);
       const { left, right, y, height: line } = element.getBoundingClientRect();
       // The letters are lower than their line.

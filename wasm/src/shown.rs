@@ -4,6 +4,7 @@ use crate::objects::object;
 use happens_before::declare::Declaration;
 use happens_before::diagram::{Diagram, ServiceMap};
 use happens_before::draw::StableHasher;
+use happens_before::measure::SAMPLE_US;
 use happens_before::picture::{Group, Picture, Places, Shape, Size, Stage, StageLayout};
 use happens_before::view::StageView;
 use js_sys::Float64Array;
@@ -90,6 +91,13 @@ impl Instant {
         })
     }
 
+    /// Whether both show the same service map, which changes only with samples and faults.
+    fn has_map_of(&self, other: &Instant) -> bool {
+        self.diagram.as_ref().is_some_and(|diagram| !diagram.map.is_empty())
+            && self.view.time_us / SAMPLE_US == other.view.time_us / SAMPLE_US
+            && (&self.diagram, &self.view.nodes) == (&other.diagram, &other.view.nodes)
+    }
+
     /// The legend's markup and size.
     pub fn legend(&self) -> JsValue {
         let (svg, size) = self.stage(Room::Usual(Shape::Phone)).legend();
@@ -131,6 +139,9 @@ impl Shown {
 
     /// The groups that differ from what the page has.
     pub fn changes(&mut self, instant: Instant) -> JsValue {
+        if self.last.as_ref().is_some_and(|(last, _)| instant.has_map_of(last)) {
+            return object(&Vec::<Group>::new());
+        }
         let stage = instant.stage(self.room);
         let mut groups = match &self.last {
             Some((last, layout)) => stage.changes_since(&last.view, last.diagram.as_ref(), layout),

@@ -37,7 +37,10 @@ pub fn diagram(view: &View) -> Diagram {
     }
     map.violation = view.violations().first().map(|violation| {
         let check = DECLARATION.checks[usize::from(violation.check)].plain;
-        Note::new("", format!("{check}: violated"), &violation.statement).wrong_if(true)
+        let names: Vec<_> = survey.plan.instances.iter().map(|it| it.name.clone()).collect();
+        let cause = super::watch::explain(violation, &names).map(|it| it.sentence);
+        let text = format!("{} {}", violation.statement, cause.unwrap_or_default());
+        Note::new("", format!("{check}: violated"), text.trim_end()).wrong_if(true)
     });
     map.is_violation_traced =
         map.violation.as_ref().is_some_and(|it| it.text.contains("(request "));

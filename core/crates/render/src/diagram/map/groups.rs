@@ -15,6 +15,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{MapCall, MapCard};
+use happens_before_sim::measure::SAMPLE_US;
 
 /// No more than this many calls are read out.
 const SPOKEN_CALLS_MAX: usize = 40;
@@ -144,8 +145,9 @@ impl MapScene<'_> {
             self.note.iter().for_each(|note| note.draw(ink, map.is_violation_traced))
         };
         groups.push(self.group("notes".into(), origin, &[], &note));
+        let sample_us = self.view.time_us / SAMPLE_US * SAMPLE_US;
         for (index, (panel, area)) in self.diagram.panels.iter().zip(&self.plots).enumerate() {
-            let mut ink = crate::diagram::draw_panel(self.diagram, panel, *area, self.view.time_us);
+            let mut ink = crate::diagram::draw_panel(self.diagram, panel, *area, sample_us);
             let (name, label) = (format!("{index}"), speech::panel(panel, true));
             groups.push(Group::of("ring", "panel:", &name, &mut ink.pen, label));
         }
