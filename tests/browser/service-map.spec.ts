@@ -86,6 +86,7 @@ test("a fenced block shows the author's names, still and live", async ({ page })
   const [, source = ""] = /<img[^>]* src="(data:[^"]*)"/.exec(block) ?? [];
   const still = await (await fetch(source)).text();
   await openHost(page, block);
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   for (const name of NAMES) {
     expect(still).toContain(`>${name}</text>`);
     await expect(tagOf(page).locator("svg text").getByText(name, { exact: true })).toBeVisible();

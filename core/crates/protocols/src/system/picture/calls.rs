@@ -87,6 +87,8 @@ fn trouble(survey: &Survey, link: &LinkPlan) -> Option<Chip> {
     let outcome = survey.main_failure(link).filter(|_| failures >= FAILURES_MIN)?;
     let share = failures * survey.ended_with(link, outcome) / survey.get(link, Metric::Errors);
     let (share, verb) = match outcome {
+        // A failure is labelled where it begins and where users see it, but not on the way.
+        Outcome::CallFailed if survey.kind(link.from) != PartKind::Users => return None,
         Outcome::BulkheadFull | Outcome::BreakerOpen => return Some(chip(outcome.word())),
         Outcome::Timeout if 10 * share >= 9 * failures => (share, "time out"),
         it if (it.is_refusal() || it == Outcome::Down) && 10 * share >= 9 * failures => {

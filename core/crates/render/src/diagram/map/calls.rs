@@ -198,7 +198,7 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
             // and may move out past the cards.
             let ([full, brief], is_urgent) = (&texts[kind], kind < 2);
             let (near, far): (&[f64], &[f64]) = match is_urgent {
-                true => (&[20.0, 0.0, -16.0], &[0.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0]),
+                true => (&[28.0, 20.0, 0.0, -16.0], &[0.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0]),
                 false => (&[], &[0.0]),
             };
             let found = beside(full).or_else(|| over(full, near)).map(|area| (full, area));

@@ -33,7 +33,7 @@ const WIDE_MIN: f64 = 600.0;
 /// A wide room that is lower than this has no plots.
 const PLOTTED_HEIGHT_MIN: f64 = 400.0;
 /// In a narrow room the map has this height before the plots get any, so they may need scrolling.
-const NARROW_MAP_HEIGHT: f64 = 560.0;
+const NARROW_MAP_HEIGHT: f64 = 512.0;
 const GAP: f64 = 12.0;
 
 /// A service map at one instant, with everything placed.
@@ -73,7 +73,7 @@ impl<'a> MapScene<'a> {
         let has_plots = !is_landscape || is_wide && room.height >= PLOTTED_HEIGHT_MIN;
         let plots = if has_plots { diagram.panels.len() } else { 0 };
         let plot_height =
-            if is_wide { libm::round(room.height / 4.0).clamp(108.0, 150.0) } else { 120.0 };
+            if is_wide { libm::round(room.height / 4.0).clamp(108.0, 150.0) } else { 96.0 };
         let (columns, margin) = if is_wide { (plots.max(1), 20.0) } else { (1, 8.0) };
         let plots_height = plots.div_ceil(columns) as f64 * plot_height;
         let least = if is_wide { 0.0 } else { room.height.min(NARROW_MAP_HEIGHT) };

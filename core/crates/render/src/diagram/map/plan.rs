@@ -156,7 +156,7 @@ fn bands(
         match edges.get(layer).copied().unwrap_or(0) {
             _ if layer == 0 || layer == graph.count => (borders, 0.0),
             0 | 1 => (least + borders, 1.0),
-            _ if axis == 0 && detail == Detail::Full => (3.0 * least + borders, 2.5),
+            _ if axis == 0 && detail == Detail::Full => (3.0 * least + borders, 4.0),
             count => ((least + 4.0 * count as f64).min([2.0 * least, most][axis]) + borders, 2.5),
         }
     };
