@@ -16,6 +16,8 @@ const MOST_NODES = 9;
 /** A client's period and the length of the trial, in typical message latencies. */
 const PERIOD_LATENCIES = 10;
 const TRIAL_LATENCIES = 200;
+/** A design's network is so fast that such a trial would end before the first measurement. */
+const DESIGN_TRIAL_US = 1_000_000;
 /** However slow the network is, the first request should not keep the user waiting. */
 const LONGEST_PERIOD_MS = 750;
 
@@ -122,11 +124,13 @@ export function passesTrial(Engine, text) {
     throw error;
   }
   const lastLineUs = Math.max(0, ...engine.lines().flatMap(({ at }) => at ?? []));
-  engine.seek(lastLineUs + TRIAL_LATENCIES * engine.describe().median_flight);
+  const { protocol, median_flight: flightUs } = engine.describe();
+  const trialUs = protocol.name === "system" ? DESIGN_TRIAL_US : TRIAL_LATENCIES * flightUs;
+  engine.seek(lastLineUs + trialUs);
   const { answered, given_up: givenUp, messages } = engine.counts();
   // A client that generates load performs no operations, so only the measurements show its replies.
   const hasReplies = answered > 0 || (engine.measurements(false)?.last.goodput ?? 0) > 0;
-  const isServed = /^client /m.test(text) ? hasReplies && givenUp === 0 : messages > 0;
+  const isServed = /^(?:client|request) /m.test(text) ? hasReplies && givenUp === 0 : messages > 0;
   const isSkipped = engine.lines().some(({ state }) => state === "skipped");
   const isViolated = engine.violation() !== undefined;
   engine.free();
