@@ -43,10 +43,10 @@ end 14s
 
 # button: "Fail over only within the region" set mysql replica-region east
 
-at 1s say "The app and the MySQL primary are both on the East Coast." "Each request makes three queries in a row. A replica on the West Coast follows asynchronously." # run: this db910e7cec
+at 1s say "The app and the MySQL primary are both on the East Coast." "Each request makes three queries in a row. A replica on the West Coast follows asynchronously." # point: east # run: this db910e7cec
 at 4s say "Maintenance on the network cuts the east off." "The primary has acknowledged writes that have not reached the west yet." # run: this db910bf375
-at 6s say "The network is back, but the primary is now in the west." "It lacks the east's last writes, and now accepts new ones. Neither copy has all the data." # run: this db910db910
-at 11s say "Every query crosses the country, and the app cannot keep up." "At GitHub, a partition of 43 seconds led to more than 24 hours of degraded service." # run: this db910db910
+at 6s say "The network is back, but the primary is now in the west." "It lacks the east's last writes, and now accepts new ones. Neither copy has all the data." # point: west # run: this db910db910
+at 11s say "Every query crosses the country, and the app cannot keep up." "At GitHub, a partition of 43 seconds led to more than 24 hours of degraded service." # point: app # run: this db910db910
 
 expect p99 < 200ms from 1s to 4s
 expect availability >= 99% from 1s to 4s

@@ -31,8 +31,8 @@ end 16s
 # button: "Lose a queue without a disk" set jobs durable off; at 7s crash jobs; at 7500ms restart jobs
 # button: "Add an encoder" set encoder instances 3
 
-at 1s say "The API answers as soon as the job is in the queue." "Encoding takes 200 ms, but no uploader waits for it." # run: this 2ee3288062
-at 5s say "One encoder has crashed, and the other cannot keep up." "Jobs pile up in the queue. Those that encoder-1 never acknowledged are delivered again after 2 s." # run: this 2ee32bc65f
+at 1s say "The API answers as soon as the job is in the queue." "Encoding takes 200 ms, but no uploader waits for it." # point: jobs # run: this 2ee3288062
+at 5s say "One encoder has crashed, and the other cannot keep up." "Jobs pile up in the queue. Those that encoder-1 never acknowledged are delivered again after 2 s." # point: encoder # run: this 2ee32bc65f
 at 14s say "With both encoders running, the backlog has gone." "The crash delayed some jobs, but none was lost and no upload failed." # run: this 2ee322ee32
 
 expect p99 < 100ms

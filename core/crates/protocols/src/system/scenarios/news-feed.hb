@@ -38,9 +38,9 @@ end 12s
 # button: "Add a fan-out worker" set fan-out instances 2
 # button: "Crash the fan-out" crash fan-out
 
-at 1s say "A worker copies each post into ten followers' timelines." "This is fan-out on write: a post costs ten writes, so that reading a feed takes only one query." # run: this 066821b403
-at 5500ms say "A burst of posts arrives faster than the worker can copy them." "Authors get their answers at once, but readers see timelines that lack the waiting posts." # run: this 066824ce1b
-at 10500ms say "The worker has caught up." "No reader missed a post that was more than 3 s old, which is what this design promises." # run: this 0668206682
+at 1s say "A worker copies each post into ten followers' timelines." "This is fan-out on write: a post costs ten writes, so that reading a feed takes only one query." # point: fan-out # run: this 066821b403
+at 5500ms say "A burst of posts arrives faster than the worker can copy them." "Authors get their answers at once, but readers see timelines that lack the waiting posts." # point: posts # run: this 066824ce1b
+at 11500ms say "The worker has caught up." "No reader missed a post that was more than 3 s old, which is what this design promises." # run: this 0668206682
 
 expect p99 < 150ms
 expect availability >= 99.9%

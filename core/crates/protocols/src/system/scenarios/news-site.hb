@@ -37,8 +37,8 @@ end 12s
 # button: "Never serve expired pages" set edge stale-if-error off
 # button: "Purge after each edit" on origin edit: put articles, delete edge
 
-at 3s say "The CDN answers most reads itself." "Each edge keeps a page for 2 s. The origin alone could serve only about half of these readers." # run: this ed9f44de57
-at 6500ms say "The origin is down, but readers still get their pages." "When a fetch fails, the edge serves its expired copy. Only the editors see errors." # run: this ed9f44e6a7
+at 3s say "The CDN answers most reads itself." "Each edge keeps a page for 2 s. The origin alone could serve only about half of these readers." # point: edge # run: this ed9f44de57
+at 6500ms say "The origin is down, but readers still get their pages." "When a fetch fails, the edge serves its expired copy. Only the editors see errors." # point: origin # run: this ed9f44e6a7
 at 10s say "The origin is back, and the edges fetch new copies." "The site stayed up for readers because it allows a page to be a few seconds old." # run: this ed9f4ed9f4
 
 expect readers p99 < 300ms

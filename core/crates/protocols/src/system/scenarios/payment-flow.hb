@@ -33,9 +33,9 @@ end 12s
 # button: "Drop the idempotency keys" set payments idempotency off
 # button: "Do not retry" set checkout->payments attempts 1
 
-at 1s say "Checkout charges the card, and then records the order." "Each successful call to the payment provider is an effect that cannot be taken back." # run: this 4646b8b318
-at 5s say "One reply in five is lost, so checkout retries." "After a timeout, it cannot tell whether the card was charged." # run: this 4646b982fc
-at 10s say "No buyer was charged twice." "Every attempt carried the same idempotency key, so the provider recognised the retries." # run: this 4646b4646b
+at 1s say "Checkout charges the card, and then records the order." "Each successful call to the payment provider is an effect that cannot be taken back." # point: payments # run: this 4646b8b318
+at 5s say "One reply in five is lost, so checkout retries." "After a timeout, it cannot tell whether the card was charged." # point: checkout->payments # run: this 4646b982fc
+at 10s say "No buyer was charged twice." "Every attempt carried the same idempotency key, so the provider recognised the retries." # point: payments # run: this 4646b4646b
 
 expect p99 < 1500ms
 expect availability >= 99%

@@ -40,9 +40,9 @@ end 12s
 # button: "Replicate asynchronously" set db replication async; set db lag 300ms
 # button: "Bring the east back" restart east
 
-at 1s say "The east serves all requests, and the west stands by." "Each write waits for the replica in the west, which adds a round trip of 80 ms." # run: this 1b3680bf34
-at 5s say "The whole east region loses power." "Requests time out until the router gives up on the app and the monitor promotes the replica." # run: this 1b3681b368
-at 9s say "The west has taken over, with every acknowledged write." "That is what the slower writes have paid for. The customers' retries bridged the gap." # run: this 1b3681b368
+at 1s say "The east serves all requests, and the west stands by." "Each write waits for the replica in the west, which adds a round trip of 80 ms." # point: replicas:db # run: this 1b3680bf34
+at 5s say "The whole east region loses power." "Requests time out until the router gives up on the app and the monitor promotes the replica." # point: east # run: this 1b3681b368
+at 9s say "The west has taken over, with every acknowledged write." "That is what the slower writes have paid for. The customers' retries bridged the gap." # point: west # run: this 1b3681b368
 
 expect p50 < 150ms
 expect availability >= 99%

@@ -12,6 +12,7 @@ protocol system
 # Rates, sizes and times are made up. Four parallel reads stand for a query to every shard,
 # and a restart for the replacement of a cache node by an empty spare.
 # Consul, and all requests but the clients' boots, are left out.
+# Slack made the query read only the missing data. Here that is one read in place of four.
 
 part clients users
 part webapp service
@@ -48,9 +49,9 @@ end 20s
 # button: "Throttle the boots" at 12s set webapp rate-limit 20; at 15s set webapp rate-limit 50; at 17s set webapp rate-limit off
 # button: "Fix the scatter query" on webapp boot: get memcached, else get vitess, fill memcached
 
-at 7s say "At the daily peak, the cache answers nearly every boot." "That hides an expensive query: after a miss, the app has to read from all over the database." # run: this 3530d8ec13
-at 9500ms say "An upgrade replaces cache nodes with empty ones." "Each miss becomes four queries, which is more than the database can serve." # run: this 3530d3530d
-at 15s say "Every node is up, but the outage goes on." "The queries time out, so nothing refills the cache, and the next boots miss as well." # run: this 3530d3530d
+at 7s say "At the daily peak, the cache answers nearly every boot." "That hides an expensive query: after a miss, the app has to read from all over the database." # point: memcached # run: this 3530d8ec13
+at 9500ms say "An upgrade replaces cache nodes with empty ones." "Each miss becomes four queries, which is more than the database can serve." # point: memcached # run: this 3530d3530d
+at 15s say "Every node is up, but the outage goes on." "The queries time out, so nothing refills the cache, and the next boots miss as well." # point: vitess # run: this 3530d3530d
 
 expect p99 < 300ms from 7s to 9s
 expect availability >= 99% from 7s to 9s

@@ -30,8 +30,8 @@ end 10s
 # button: "Crash an app server" crash app-1
 # button: "Crash the database" crash db
 
-at 1s say "The gateway spreads the requests over two app servers." "Each request has a real key, which the app reads from the database or writes to it." # run: this ffefdffefd
-at 4s say "The database is the busiest part." "Its four workers take 20 ms for each query, so it can serve at most 200 queries a second." # run: this ffefdffefd
+at 1s say "The gateway spreads the requests over two app servers." "Each request has a real key, which the app reads from the database or writes to it." # point: app # run: this ffefdffefd
+at 4s say "The database is the busiest part." "Its four workers take 20 ms for each query, so it can serve at most 200 queries a second." # point: db # run: this ffefdffefd
 at 7s say "Every request succeeds, and visitors read what they wrote." "Change the design, raise the load or crash a part, and see whether that stays true." # run: this ffefdffefd
 
 expect p99 < 300ms

@@ -32,8 +32,8 @@ end 16s
 # button: "Do not shed load" set shop shed-after off
 # button: "Scale out in advance" set shop instances 6
 
-at 1s say "Two instances are enough before the sale." "Together they can serve about 100 requests a second." # run: this 12ee0e2125
-at 5500ms say "The sale has begun, and new instances take 3 s to start." "Until then the shop refuses requests that have waited for 200 ms, so that the others stay fast." # run: this 12ee012ee0
+at 1s say "Two instances are enough before the sale." "Together they can serve about 100 requests a second." # point: shop # run: this 12ee0e2125
+at 5500ms say "The sale has begun, and new instances take 3 s to start." "Until then the shop refuses requests that have waited for 200 ms, so that the others stay fast." # point: shop # run: this 12ee012ee0
 at 13s say "The autoscaler has caught up, and every request succeeds." "Only instances that were already running could have saved the first seconds of the sale." # run: this 12ee012ee0
 
 expect p99 < 400ms

@@ -39,9 +39,9 @@ end 14s
 # button: "Use idempotency keys" set cards idempotency on
 # button: "Take billing offline" at 6s kill billing; at 9s restart billing
 
-at 1s say "When a balance runs low, billing recharges it." "It charges the customer's card first, and then writes the new balance to Redis." # run: this 33e33de511
-at 4s say "After a restart, Redis is read-only." "The charges still succeed, but billing cannot record them." # run: this 33e330e5f8
-at 7s say "Billing charges the same cards again and again." "Every request to the API succeeds, so its latency and availability show nothing wrong." # run: this 33e330e5f8
+at 1s say "When a balance runs low, billing recharges it." "It charges the customer's card first, and then writes the new balance to Redis." # point: billing # run: this 33e33de511
+at 4s say "After a restart, Redis is read-only." "The charges still succeed, but billing cannot record them." # point: redis # run: this 33e330e5f8
+at 7s say "Billing charges the same cards again and again." "Every request to the API succeeds, so its latency and availability show nothing wrong." # point: cards # run: this 33e330e5f8
 at 11s say "Redis accepts writes again, and the repeated charges stop." "At Twilio, the incident affected 1.4% of all customers." # run: this 33e3333e33
 
 expect p99 < 100ms

@@ -32,8 +32,8 @@ end 14s
 # button: "Combine reads from the start" remove at 9s set; set api->posts combine-reads on
 
 at 1s say "Four shards share the load evenly." "Each can serve 80 queries a second, and gets about 40." # run: this 22bcc89023
-at 7s say "One post now gets half of all requests, and overloads its shard." "The other shards have little to do. They cannot help, because a key lives on only one shard." # run: this 22bcc926cd
-at 12s say "The API now combines equal reads, and the shard has recovered." "While one query for the post is under way, other readers wait for its result." # run: this 22bcc22bcc
+at 7s say "One post now gets half of all requests, and overloads its shard." "The other shards have little to do. They cannot help, because a key lives on only one shard." # point: posts # run: this 22bcc926cd
+at 12s say "The API now combines equal reads, and the shard has recovered." "While one query for the post is under way, other readers wait for its result." # point: api->posts # run: this 22bcc22bcc
 
 expect p99 < 200ms from 1s to 4s
 expect availability >= 99.9% from 1s to 4s
