@@ -102,7 +102,8 @@ pub fn seek(run: &mut Run, time_us: Option<u64>, name: impl Display) -> Status {
     Status::Unknown
 }
 
-fn status(run: &Run, verdicts: &[Verdict]) -> Status {
+/// What these verdicts on a finished run amount to.
+pub fn status(run: &Run, verdicts: &[Verdict]) -> Status {
     if verdicts.iter().any(|verdict| verdict.fails) {
         Status::Violated
     } else if limit(run).is_some() || verdicts.iter().any(|v| v.outcome == Outcome::Unknown) {

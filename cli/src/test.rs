@@ -196,7 +196,12 @@ fn test(found: &Found, skips_programs: bool) -> Result {
     }
     match Run::new(&text) {
         Ok(mut run) => {
-            let report = play::finish(&mut run);
+            let mut report = play::finish(&mut run);
+            if run.is_challenge() {
+                // Its expectations are judged with its solutions.
+                report.verdicts.retain(|verdict| verdict.line == 0);
+                report.status = play::status(&run, &report.verdicts);
+            }
             result.problems = problems(&report, scenario, &text);
             let at = placer(scenario, &text);
             let unsolved = solutions::problems(&text, &run);

@@ -101,7 +101,7 @@ test("the reader's scenarios have none of their tasks' notes", () => {
     steps.map((it) => it.text),
   );
   const note =
-    /^# (?:hint|solution|also|wrong|was|requires|forbids|allows|at most|explanation)\b.*/gm;
+    /^# (?:hint|solution|also|wrong|was|challenge|requires|forbids|allows|at most|explanation)\b.*/gm;
   expect(texts.join("\n").match(note)).toBeNull();
 });
 

@@ -22,6 +22,8 @@ function exists(control: Control | undefined, run: Run): boolean {
       return bugs.some(({ name }) => name === control.name);
     case "setting":
       return [...GENERAL_SETTINGS, "chaos"].includes(control.name);
+    case "part":
+      return run.design_outline?.()?.parts.some(({ name }) => name === control.name) ?? false;
     case "menu":
       return nodes.includes(control.node);
     case "tell": {
@@ -34,6 +36,7 @@ function exists(control: Control | undefined, run: Run): boolean {
     case "at":
       return control.timeUs <= (run.end() ?? Infinity);
     case "tab":
+      if (control.tab === "design") return run.design_outline?.() !== undefined;
       return control.tab !== "code" || codeOf(run.text()) !== "";
     case "partition":
     case "compare":
@@ -56,6 +59,7 @@ function missing(text: string, hints: readonly string[]): string[] {
 test("a link to something that the scenario lacks is found", () => {
   const good = ["set heartbeat", "setting loss", "menu n3", "tell transfer", "at 1s", "compare"];
   const bad = ["set r", "bug none", "setting heat", "menu n4", "tell leave", "request c1", "at 2s"];
+  bad.push("part db", "tab design");
   const hints = [...good, ...bad, "tab code"].map((target) => `Use [this](${target}) or a[0](b).`);
   expect(missing("protocol raft\nnodes 3\nend 1s\n", hints)).toEqual([...bad, "tab code"]);
 });

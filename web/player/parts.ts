@@ -214,6 +214,7 @@ export function createParts(shell: Shell): Parts {
     playback,
     edits,
     actions,
+    showPart: (name) => design.editor?.selection.show(name),
   });
   const bar = new ActionBar({
     shell,

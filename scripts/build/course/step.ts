@@ -20,7 +20,7 @@ import type { Block, Section, Source } from "./source.js";
 
 const INCLUDE = /^\s*<!--\s*@include:\s*(.*?)\s*-->\s*$/;
 const CHALLENGE_HINTS = 2;
-const CONTROLS = "set, bug, setting, menu, tell, partition, request, at, tab or compare";
+const CONTROLS = "set, bug, setting, part, menu, tell, partition, request, at, tab or compare";
 
 export interface StepContext {
   readonly source: Source;

@@ -57,7 +57,7 @@ export class Selection {
    * should open its menu instead, as it does for a single instance. */
   release(hit: Hit, at: Point): boolean {
     const model = this.#model;
-    if (hit.kind === "link") return this.#show(hit.a, hit.b);
+    if (hit.kind === "link") return this.show(hit.a, hit.b);
     if (hit.kind !== "node") {
       const deselects = hit.kind === "empty" && model.selected !== undefined;
       if (deselects) model.select(undefined);
@@ -65,7 +65,7 @@ export class Selection {
     }
     const under = model.deps.shell.root.elementFromPoint(at.x, at.y);
     const to = under?.closest<SVGElement>("[data-part]")?.dataset["part"] ?? hit.name;
-    if (!this.#show(hit.name)) return false;
+    if (!this.show(hit.name)) return false;
     if (to !== hit.name) model.apply({ connect: { from: hit.name, to } });
     return true;
   }
@@ -81,7 +81,7 @@ export class Selection {
     if (key !== "Enter" || !(focus instanceof SVGElement)) return false;
     const box =
       focus.closest<SVGElement>("[data-part]") ?? focus.querySelector<SVGElement>("[data-part]");
-    return this.#show(box?.dataset["part"] ?? "");
+    return this.show(box?.dataset["part"] ?? "");
   }
 
   #isPart(name: string): boolean {
@@ -94,7 +94,7 @@ export class Selection {
   }
 
   /** Opens a part's pane, at its calls to another if one is given. */
-  #show(name: string, callee?: string): boolean {
+  show(name: string, callee?: string): boolean {
     const model = this.#model;
     if (!this.#isPart(name)) return false;
     model.select(name);

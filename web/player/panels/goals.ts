@@ -4,14 +4,21 @@
 import * as texts from "#texts";
 import { nothing } from "lit";
 import { Refused } from "../../engine/engine.js";
-import type { Engine } from "../../engine/interface.js";
+import type { Assessment, Engine } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
 import type { Exercise, GoalTemplates, TaskState } from "../guide.js";
 import { withEnd } from "../input/run-end.js";
 import { whenFetched } from "../lazy.js";
 import { ownExercise } from "./own-exercise.js";
 import type { TaskList, TaskListDeps } from "./task-list.js";
-import { exerciseSource, givenSolutionIn, tasksIn, WATCH, withSolution } from "./tasks.js";
+import {
+  exerciseSource,
+  givenSolutionIn,
+  isChallenge,
+  tasksIn,
+  WATCH,
+  withSolution,
+} from "./tasks.js";
 import type { Task } from "./tasks.js";
 
 export class Goals implements GoalTemplates {
@@ -27,6 +34,8 @@ export class Goals implements GoalTemplates {
   #original = "";
   #own: { readonly text: string; readonly exercise: Exercise } | undefined;
   #compared: { readonly text: string; readonly isEdited: boolean } | undefined;
+  #judged:
+    { readonly key: string; readonly assessed: readonly Assessment[] | undefined } | undefined;
   /** The scenarios for which the engine has been asked whether a later end would help. */
   readonly #extended = new Set<string>();
 
@@ -158,9 +167,10 @@ export class Goals implements GoalTemplates {
     const given = this.#deps.panel.guide?.exercise;
     const goals = given?.tasks.map(({ goal }) => goal) ?? view.goals.map(({ text }) => text);
     const isAnyReached = view.goals.some(({ reached }) => reached !== undefined);
-    const source = isAnyReached ? this.#source : "";
+    const hasChallenge = this.exercise?.tasks.some(isChallenge) ?? false;
+    const source = isAnyReached || hasChallenge ? this.#source : "";
     const ruled = this.#deps.run.session?.recorded ? [] : tasksIn(source).map(({ goal }) => goal);
-    const assessed = ruled.length > 0 ? this.#ask((engine) => engine.assess(source)) : [];
+    const assessed = ruled.length > 0 ? this.#assessments(view, source, hasChallenge) : [];
     return goals.map((goal) => {
       // A recording, and a goal that the reader has written, have no rules.
       const verdict = ruled.includes(goal) ? assessed?.find((it) => it.goal === goal) : undefined;
@@ -172,6 +182,19 @@ export class Goals implements GoalTemplates {
         (this.#taskOf(goal)?.explanation ?? "");
       return { goal, reached, objection: verdict?.objection ?? "", explanation };
     });
+  }
+
+  /** Judging a challenge takes several runs, so that is not repeated for every frame. */
+  #assessments(
+    view: View,
+    source: string,
+    hasChallenge: boolean,
+  ): readonly Assessment[] | undefined {
+    const assess = () => this.#ask((engine) => engine.assess(source));
+    if (!hasChallenge) return assess();
+    const key = JSON.stringify([source, view.text, view.ended, view.goals]);
+    if (this.#judged?.key !== key) this.#judged = { key, assessed: assess() };
+    return this.#judged.assessed;
   }
 
   /** Undefined for a recording, and if the engine cannot read the scenario to compare with. */

@@ -19,6 +19,8 @@ export interface ControlDeps {
   readonly menus: Menus;
   readonly contextMenus: ContextMenus;
   readonly actions: Actions;
+  /** Selects a part in the design editor, if the design still has it. */
+  readonly showPart: (name: string) => void;
 }
 
 /** What a link leaves open, such as the node or the time of a change, is taken from the solution. */
@@ -26,7 +28,7 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
   const { shell, run, panel, dialogs, contextMenus, actions } = deps;
   const lines = solutionLines(solution);
   const timed = lines.flatMap((line) => /^at \S+ (.*)/.exec(line)?.[1] ?? []);
-  if (control.kind !== "tab") panel.uncoverPicture();
+  if (control.kind !== "tab" && control.kind !== "part") panel.uncoverPicture();
   switch (control.kind) {
     case "set": {
       const isLive = timed.some((it) => it.startsWith("set ") && it.includes(` ${control.name} `));
@@ -36,6 +38,9 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
       return actions.perform(`!settings bug ${control.name}`);
     case "setting":
       return actions.perform(control.name === "chaos" ? "!chaos" : `!settings ${control.name}`);
+    case "part":
+      panel.open("design");
+      return deps.showPart(control.name);
     case "menu":
       return contextMenus.openNode(control.node);
     case "tell":

@@ -2,12 +2,12 @@
 // player. The format is in docs/lessons.md.
 
 export type Control =
-  | { readonly kind: "set" | "bug" | "setting"; readonly name: string }
+  | { readonly kind: "set" | "bug" | "setting" | "part"; readonly name: string }
   | { readonly kind: "menu"; readonly node: string }
   | { readonly kind: "tell"; readonly node: string | undefined; readonly command: string }
   | { readonly kind: "request"; readonly client: string }
   | { readonly kind: "at"; readonly timeUs: number }
-  | { readonly kind: "tab"; readonly tab: "code" | "scenario" | "checks" }
+  | { readonly kind: "tab"; readonly tab: "code" | "design" | "scenario" | "checks" }
   | { readonly kind: "partition" | "compare" };
 
 /** Plain words, or a link whose `target` should name a control. */
@@ -41,10 +41,14 @@ export function controlOf(target: string): Control | undefined {
   if (kind === "tell" && rest.length <= 1)
     return { kind, node: rest[0] && name, command: rest[0] ?? name };
   if (rest.length > 0) return undefined;
-  if (kind === "set" || kind === "bug" || kind === "setting") return { kind, name };
+  if (kind === "set" || kind === "bug" || kind === "setting" || kind === "part")
+    return { kind, name };
   if (kind === "menu") return { kind, node: name };
   if (kind === "request") return { kind, client: name };
-  if (kind === "tab" && (name === "code" || name === "scenario" || name === "checks"))
+  if (
+    kind === "tab" &&
+    (name === "code" || name === "design" || name === "scenario" || name === "checks")
+  )
     return { kind, tab: name };
   const timeUs = kind === "at" ? timeOf(name) : undefined;
   return timeUs === undefined ? undefined : { kind: "at", timeUs };

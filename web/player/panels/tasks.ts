@@ -35,8 +35,8 @@ export const WATCH = "watch";
 
 const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"(.*)$/;
 const NOTE =
-  /(?:#|\/\/)\s*(hint|start|solution|also|wrong|was|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
-const RULE = /^(?:requires|forbids|allows|at most |explanation if )/;
+  /(?:#|\/\/)\s*(hint|start|solution|also|wrong|was|challenge|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
+const RULE = /^(?:challenge|requires|forbids|allows|at most |explanation if )/;
 const COMMENT_OR_BLANK = /^\s*(?:#|\/\/|$)/;
 
 /** Each goal with the notes under it. */
@@ -73,6 +73,11 @@ export function tasksIn(source: string): Task[] {
       was: all("was"),
     };
   });
+}
+
+/** Whether a task is a design challenge, which the engine judges by playing it with several seeds. */
+export function isChallenge({ rules }: Task): boolean {
+  return rules.some((rule) => rule.startsWith("challenge:"));
 }
 
 /** What the engine judges a run by: the scenario, with each task's rules and explanations under its

@@ -30,6 +30,15 @@ pub struct Change {
 }
 
 impl Change {
+    /// The end of a sentence that begins with "This task".
+    pub(super) fn refusal(&self) -> String {
+        match (&*self.before, &*self.after) {
+            ("", after) => format!("does not allow “{after}”"),
+            (before, "") => format!("does not allow removing “{before}”"),
+            (before, after) => format!("does not allow changing “{before}” to “{after}”"),
+        }
+    }
+
     fn from_start(before: impl ToString, after: impl ToString, words: String) -> Change {
         Change {
             before: before.to_string(),

@@ -1,6 +1,7 @@
 //! Judges a run as the answer to a task: a goal counts only if it was reached in a way that the
 //! comments under it permit. `docs/lessons.md` describes the comments.
 
+mod challenge;
 mod changes;
 mod notes;
 mod pattern;
@@ -15,6 +16,7 @@ use crate::scenario::{Diagnostic, Draft, Span};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use challenge::Challenge;
 use notes::{Task, tasks_in};
 
 /// [`Run::end_needed`] plays on for the original's length, but for at least this long.
@@ -33,6 +35,17 @@ pub struct Assessment {
     pub objection: String,
     /// What this answer shows. It is empty unless the task is done and has an explanation.
     pub explanation: String,
+}
+
+impl Assessment {
+    fn open(task: &Task, objection: String) -> Assessment {
+        Assessment {
+            goal: task.goal.text.clone(),
+            reached: None,
+            objection,
+            explanation: String::new(),
+        }
+    }
 }
 
 impl Run {
@@ -68,12 +81,13 @@ impl Run {
     fn assess_against(&self, original: &Scenario) -> Vec<Assessment> {
         let (changes, goals) = (changes::between(original, self), self.goals());
         let assess = |task: &Task| {
-            let mut assessment = Assessment {
-                goal: task.goal.text.clone(),
-                reached: None,
-                objection: String::new(),
-                explanation: String::new(),
-            };
+            if let Some((_, challenge)) = &task.challenge {
+                return match challenge {
+                    Ok(challenge) => self.assess_challenge(task, *challenge, original, &changes),
+                    Err(why) => Assessment::open(task, format!("This task has a mistake: {why}.")),
+                };
+            }
+            let mut assessment = Assessment::open(task, String::new());
             let reached = goals.iter().filter(|goal| goal.text == task.goal.text);
             for (line, time_us) in reached.filter_map(|goal| Some((goal.line, goal.reached?))) {
                 let kind = &self.scenario.statements[line as usize - 1].kind;
@@ -94,6 +108,38 @@ impl Run {
             assessment
         };
         tasks_in(original).iter().map(assess).collect()
+    }
+
+    /// A change to what is given is refused at once. The rest is judged when the run has ended.
+    fn assess_challenge(
+        &self,
+        task: &Task,
+        challenge: Challenge,
+        original: &Scenario,
+        changes: &[Change],
+    ) -> Assessment {
+        let all: Vec<&Change> = changes.iter().collect();
+        let objection =
+            challenge::objection(original, self, changes).unwrap_or_else(|| task.objection(&all));
+        if !objection.is_empty() || Some(self.time_us()) < self.end_us() {
+            return Assessment::open(task, objection);
+        }
+        let open = Assessment::open(task, String::new());
+        match challenge.shortfall(task.goal, original, self) {
+            // The reader has not answered yet.
+            Some(_) if changes.is_empty() => open,
+            Some(objection) => Assessment { objection, ..open },
+            None => Assessment {
+                reached: self.end_us(),
+                explanation: task.explanation(&all).into(),
+                ..open
+            },
+        }
+    }
+
+    /// Whether a goal has the rule `# challenge:`. The expectations are then for the reader to meet.
+    pub fn is_challenge(&self) -> bool {
+        tasks_in(&self.scenario).iter().any(|task| task.challenge.is_some())
     }
 
     /// Why a design's goal does not count, if the answer has changed what it is judged by.
@@ -134,11 +180,15 @@ impl Run {
         Ok(reached.filter(|&time_us| time_us > end_us).min())
     }
 
-    /// The patterns in the rules of this scenario's goals that no change can match, as (line, why).
+    /// The mistakes in the rules of this scenario's goals, such as a pattern that no change can
+    /// match, as (line, why).
     pub fn task_mistakes(&self) -> Vec<(u32, String)> {
-        let patterns = tasks_in(&self.scenario).into_iter().flat_map(|task| task.patterns);
+        let tasks = tasks_in(&self.scenario);
+        let challenges = tasks.iter().filter_map(|task| task.challenge.clone());
+        let challenges = challenges.filter_map(|(line, it)| Some((line, it.err()?)));
+        let patterns = tasks.iter().flat_map(|task| task.patterns.clone());
         let mistake =
             |(line, it): (u32, pattern::Pattern)| Some((line, it.mistake(self.declaration())?));
-        patterns.filter_map(mistake).collect()
+        patterns.filter_map(mistake).chain(challenges).collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The comments under a `goal` line that say how it may be reached and what that shows.
 
 use super::Change;
+use super::challenge::Challenge;
 use super::pattern::Pattern;
 use crate::scenario::ast::{Goal, Kind, Scenario};
 use alloc::format;
@@ -19,6 +20,8 @@ pub(super) struct Task<'a> {
     /// Each with the changes that it is for. The general one has none.
     explanations: Vec<(Vec<Pattern<'a>>, &'a str)>,
     is_watched: bool,
+    /// The line of a `# challenge:` rule, and the rule or its mistake.
+    pub challenge: Option<(u32, Result<Challenge, String>)>,
     /// Every pattern with its line.
     pub patterns: Vec<(u32, Pattern<'a>)>,
 }
@@ -37,7 +40,7 @@ pub(super) fn tasks_in(scenario: &Scenario) -> Vec<Task<'_>> {
         }
         let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
         if let (Some(task), Some((keyword, text)), true) = (tasks.last_mut(), note, is_under_goal) {
-            task.read(line, keyword.trim(), text.trim(), scenario.is_design());
+            task.read(line, keyword.trim(), text.trim(), scenario);
         }
     }
     tasks
@@ -53,13 +56,14 @@ impl<'a> Task<'a> {
             limits: Vec::new(),
             explanations: Vec::new(),
             is_watched: false,
+            challenge: None,
             patterns: Vec::new(),
         }
     }
 
-    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str, is_design: bool) {
+    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str, scenario: &Scenario) {
         let mut list = |text: &'a str| {
-            let list = Pattern::list(text, is_design);
+            let list = Pattern::list(text, scenario.is_design());
             self.patterns.extend(list.iter().map(|pattern| (line, pattern.clone())));
             list
         };
@@ -71,6 +75,10 @@ impl<'a> Task<'a> {
                 keyword.strip_prefix("at most ").and_then(|it| it.parse().ok()) =>
             {
                 self.limits.push((most, list(text)));
+            }
+            // In other scenarios, this stays an ordinary comment.
+            "challenge" if scenario.is_design() => {
+                self.challenge = Some((line, Challenge::read(text, scenario)))
             }
             "explanation" => self.explanations.push((Vec::new(), text)),
             "solution" => self.is_watched = text == "watch",
@@ -96,14 +104,12 @@ impl<'a> Task<'a> {
             }
         });
         let refuses = changes.iter().find(|change| !self.permits(change)).map(|change| {
-            match (&*change.before, &*change.after) {
-                _ if self.is_watched && self.allows.is_none() => {
-                    "is to watch the scenario as it was given".into()
-                }
-                (_, _) if change.words.starts_with("end") => "must be done in time".into(),
-                ("", after) => format!("does not allow “{after}”"),
-                (before, "") => format!("does not allow removing “{before}”"),
-                (before, after) => format!("does not allow changing “{before}” to “{after}”"),
+            if self.is_watched && self.allows.is_none() {
+                "is to watch the scenario as it was given".into()
+            } else if change.words.starts_with("end") {
+                "must be done in time".into()
+            } else {
+                change.refusal()
             }
         });
         let refuses = refuses.or_else(|| {

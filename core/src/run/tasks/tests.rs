@@ -8,7 +8,7 @@ const ELECTION: &str = "protocol raft\nloss 1%\nend 2s\nat 10ms timeout n1\nat 1
                         goal \"Replace n1\" after 2 leader\n";
 
 /// Plays the original with these edits, which are written as in a solution.
-fn answer(original: &str, edits: &str) -> Run {
+pub(super) fn answer(original: &str, edits: &str) -> Run {
     let mut draft = Draft::new(original);
     for edit in edits.split("; ").filter(|edit| !edit.is_empty()) {
         match edit.strip_prefix("remove ") {

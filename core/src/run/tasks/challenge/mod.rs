@@ -1,0 +1,111 @@
+//! Judges the answer to a design challenge. The reader chooses the architecture, whereas the load,
+//! the faults, the machines, the work and the expectations are given.
+
+#[cfg(test)]
+mod tests;
+mod work;
+
+use super::Change;
+use crate::design::{Design, PartKind, Setting};
+use crate::run::{Run, Verdict, VerdictStatus};
+use crate::scenario::Draft;
+use crate::scenario::ast::{Goal, Kind, Scenario};
+use alloc::format;
+use alloc::string::{String, ToString};
+
+/// The page plays all seeds at once, when the reader's run ends.
+const SEEDS_MAX: u64 = 10;
+
+/// The rule `# challenge: 3 seeds`.
+#[derive(Clone, Copy)]
+pub(super) struct Challenge {
+    seeds: u64,
+}
+
+impl Challenge {
+    /// Reads the text after the colon, or says what is wrong with it.
+    pub fn read(text: &str, scenario: &Scenario) -> Result<Challenge, String> {
+        if scenario.end_us().is_none() {
+            return Err("a challenge needs an `end` line".into());
+        }
+        let count = text.trim_end_matches('s').strip_suffix("seed");
+        match count.and_then(|count| count.trim().parse().ok()) {
+            Some(seeds @ 1..=SEEDS_MAX) => Ok(Challenge { seeds }),
+            _ => Err(format!("give 1 to {SEEDS_MAX} seeds, as in `# challenge: 3 seeds`")),
+        }
+    }
+
+    /// Plays the answer with each seed, and reports the first expectation that it does not meet.
+    /// The expectations are the original's, whatever the answer has done with its own.
+    pub fn shortfall(self, goal: &Goal, original: &Scenario, answer: &Run) -> Option<String> {
+        let mut draft = Draft::new(&answer.scenario().to_string());
+        for keyword in ["expect", "always", "never", "goal"] {
+            draft.remove(keyword);
+        }
+        for (_, kind) in original.lines() {
+            match kind {
+                Kind::Expect(_) | Kind::Always(_) | Kind::Never(_) => {}
+                Kind::Goal(other) if other == goal => {}
+                _ => continue,
+            }
+            draft.put(original.spell(kind));
+        }
+        (0..self.seeds).map(|index| original.seed().wrapping_add(index)).find_map(|seed| {
+            draft.put(format!("seed {seed}"));
+            let why = match Run::among(&draft.to_string(), answer.known) {
+                Ok(run) => first_unmet(run)?,
+                Err(_) => return Some("The goals name a part or a call that is gone.".into()),
+            };
+            Some(format!("With seed {seed}, {why}."))
+        })
+    }
+}
+
+fn first_unmet(mut run: Run) -> Option<String> {
+    run.keep_no_checkpoints();
+    let verdicts = run.finish();
+    // A check that had nothing to judge does not hold.
+    let is_unmet = |it: &&Verdict| it.fails || it.line > 0 && it.status() != VerdictStatus::Holds;
+    if let Some(Verdict { plain, detail, .. }) = verdicts.iter().find(is_unmet) {
+        return Some(format!("“{}” is {detail}", plain.trim_start_matches("expect ")));
+    }
+    run.goals().iter().any(|it| it.reached.is_none()).then(|| "the goal is not reached".into())
+}
+
+/// What the answer has changed although it is given, if anything.
+pub(super) fn objection(original: &Scenario, answer: &Run, changes: &[Change]) -> Option<String> {
+    let old = original.design()?;
+    let why = match changes.iter().find(|change| !is_design_decision(change, &old)) {
+        Some(change) => change.refusal(),
+        None => work::left_out(&old, &answer.scenario().design()?)?,
+    };
+    Some(format!("This task {why}."))
+}
+
+fn is_design_decision(change: &Change, original: &Design) -> bool {
+    let line = if change.after.is_empty() { &change.before } else { &change.after };
+    let mut words = line.split(' ');
+    match (words.next(), words.next(), words.next().and_then(Setting::named)) {
+        // The reader may want to watch the seed with which the design fails.
+        (Some("part" | "request" | "on" | "seed"), ..) => true,
+        (Some("set"), Some(target), Some(setting)) => {
+            is_free(setting, original.part_named(target).map(|part| original.parts[part].kind))
+        }
+        _ => false,
+    }
+}
+
+/// Whether the reader may choose a setting. A new part and a call have no `kind`.
+fn is_free(setting: Setting, kind: Option<PartKind>) -> bool {
+    use Setting::*;
+    match setting {
+        _ if kind == Some(PartKind::ThirdParty) => setting == Idempotency,
+        Instances | Shards | Replicas | MaxInstances | TargetUtilisation | ScaleInAfter => true,
+        QueueLimit | Connections | Order | ShedAfter | RateLimit | Burst => true,
+        Eviction | Ttl | Leases | StaleWhileRevalidate | StaleIfError => true,
+        Replication | Failover | FailoverAfter | Durable | RedeliverAfter | MaxDeliveries => true,
+        // A request would succeed without the call's work.
+        Required => false,
+        _ => setting.is_of_calls(),
+    }
+}
