@@ -18,6 +18,7 @@ const item = (text, link) => ({ text, link });
 
 const GUIDES = [
   item("Watch and break it", "/understand"),
+  item("Design your own system", "/own-system"),
   item("Put a run into your docs", "/write"),
   item("Test your own system", "/build"),
   item("Write a protocol", "/tutorial"),
