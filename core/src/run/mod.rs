@@ -97,6 +97,7 @@ mod explain_event;
 mod feasible;
 mod former_names;
 mod highlights;
+mod idle_settings;
 mod inspect;
 mod judge;
 mod line_effects;

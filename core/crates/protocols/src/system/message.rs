@@ -1,5 +1,6 @@
 //! What the parts send to each other, and what they store.
 
+use super::plan::Effects;
 use crate::kit::*;
 use happens_before_sim::design::Verb;
 
@@ -85,9 +86,9 @@ pub struct Request {
     pub key: u32,
     pub request_type: u16,
     pub verb: Verb,
-    /// The position of its next effect among all that the user's request calls for. With the stamp,
-    /// it makes the idempotency key.
-    pub effect: u32,
+    /// The effects that the user's request calls for before this call. With the stamp, they make the
+    /// idempotency key.
+    pub effects: Effects,
     /// The database that it last wrote to.
     pub wrote_to: Option<u16>,
     /// It is `u64::MAX` if there is none.

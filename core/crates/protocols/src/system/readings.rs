@@ -38,7 +38,14 @@ impl<'a> Readings<'a> {
 
     pub fn measure(&self, subject: Subject, metric: Metric, period: Period) -> Option<u64> {
         let window = self.window(period).filter(|_| self.plan.design.measures(subject, metric))?;
-        self.watch.ledger.measure(subject, metric, &window, self.plan)
+        let now_us = self.view.now_us();
+        let counts_open = period != Period::Recent && window.end_us == now_us;
+        let open = counts_open.then(|| self.watch.traces.open()).into_iter().flatten();
+        let own = open.filter(|(users, _)| {
+            [Subject::Whole, Subject::Part(self.plan.part_of(*users).id)].contains(&subject)
+        });
+        let ages_us = own.map(|(_, began_us)| now_us.saturating_sub(began_us));
+        self.watch.ledger.measure(subject, metric, &window, ages_us, self.plan)
     }
 
     /// How many of a subject's requests or attempts ended like this.

@@ -41,7 +41,28 @@ impl Design {
             stages.insert(0, Stage::of(Step::new(Verb::Work, None)));
         }
         stages.extend(self.next_hop(part, request_type).map(Stage::of));
+        self.read_puts_as_fills(&mut stages);
         stages
+    }
+
+    /// In `get cache, else get db, put cache`, the `put` can only mean to store what was read.
+    fn read_puts_as_fills(&self, stages: &mut [Stage]) {
+        let is_cache =
+            |step: &Step| step.target.is_some_and(|it| self.parts[it].kind == PartKind::Cache);
+        let writes = |it: &Step| matches!(it.verb, Verb::Put | Verb::Publish) && !is_cache(it);
+        if stages.iter().flat_map(Stage::steps).any(writes) {
+            return;
+        }
+        let mut asked = Vec::new();
+        for stage in stages {
+            for step in stage.alternatives.iter_mut().flatten() {
+                if step.verb == Verb::Put && asked.contains(&step.target) {
+                    step.verb = Verb::Fill;
+                }
+            }
+            let with_fallback = stage.alternatives.iter().rev().skip(1).flatten();
+            asked.extend(with_fallback.filter(|it| it.verb == Verb::Get).map(|it| it.target));
+        }
     }
 
     /// The workers that have an `on` line for a queue. Each gets every message.

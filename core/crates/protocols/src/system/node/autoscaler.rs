@@ -70,13 +70,12 @@ impl Autoscaler {
         self.wanted = self.wanted.max(self.serving);
         let percents = core::mem::take(&mut self.percents);
         let ready = percents.len() as u16;
-        let Some(percent) = percents.values().sum::<u64>().checked_div(ready.into()) else {
-            return;
-        };
+        let percent = percents.values().sum::<u64>().checked_div(ready.into());
         // Silent instances keep their places, so others are added to make up for them.
         let silent = self.serving.saturating_sub(ready);
         let target = io.get(Setting::TargetUtilisation) / 10_000;
-        let needed = recommend(self.wanted - silent, ready, percent, target) + silent;
+        let needed = silent
+            + percent.map_or(1, |it| recommend(self.wanted - silent, ready, it, target).max(1));
         let needed = io.part.in_use(needed.min(io.get(Setting::MaxInstances) as u16));
         self.stabiliser.record(needed, io.now_us);
         if needed > self.wanted {

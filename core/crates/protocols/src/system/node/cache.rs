@@ -33,7 +33,7 @@ impl CacheShard {
         }
         self.leases.remove(&key);
         if verb == Verb::Put {
-            let store = wrote_to.unwrap_or(io.part.id as u16);
+            let store = wrote_to.unwrap_or(io.part.backing as u16);
             self.insert(key, Values::One(Value { key, stamp, store, source: io.cx.id() }), io);
         } else {
             self.entries.remove(&key);

@@ -165,7 +165,8 @@ impl Job {
     fn start(&mut self, action: &Action, waiter: Waiter, caller: &mut Caller, io: &mut Io) {
         let (Some(link), step) = (action.link, action.step) else {
             if let time_us @ 1.. = self.work_us(action, io) {
-                let drawn_us = io.part.tuning.draw_us(time_us, io.cx);
+                let own_us = io.plan.design.parts[io.part.id].settings.get(Setting::Time);
+                let drawn_us = io.part.tuning.draw_us(time_us, own_us, io.cx);
                 io.report(Report::Works(drawn_us));
                 io.after(drawn_us, Alarm::Worked(waiter.job));
                 self.open += 1;
@@ -184,7 +185,10 @@ impl Job {
                 key: own.key + offset,
                 request_type: step.request_type.map_or(own.request_type, |it| it as u16),
                 verb: step.verb,
-                effect: own.effect + action.effects_before + offset * action.effects_each,
+                effects: own
+                    .effects
+                    .plus(action.effects_before, 1)
+                    .plus(action.effects_each, offset),
                 allows_replica: step.is_replica,
                 is_retry: false,
                 ..own
@@ -204,7 +208,8 @@ impl Job {
         }
     }
 
-    /// Stores what was read after each miss. A job that never asked a cache stores all it has read.
+    /// Stores what was read after each miss. A job that never asked a cache stores all it has read,
+    /// or what it has written.
     fn fill(&mut self, cache: &PartPlan, io: &mut Io) {
         if !self.has_asked_cache {
             let key = self.ticket.request.key;
@@ -219,6 +224,14 @@ impl Job {
         for miss in self.misses.extract_if(.., |miss| miss.cache == cache.id) {
             let later = self.values.all()[miss.values_before..].iter().copied();
             let values = later.filter(|it| !miss.is_one_of_many || it.key == miss.key).collect();
+            let Request { key, stamp, wrote_to, .. } = self.ticket.request;
+            let written = wrote_to.filter(|_| key == miss.key).map(|store| Value {
+                key,
+                stamp,
+                store,
+                source: io.cx.id(),
+            });
+            let values = written.map_or(values, Values::One);
             let fill = Message::Fill { key: miss.key, values, lease: miss.lease };
             io.send(cache.node(cache.shard_of(miss.key)), fill);
         }

@@ -1,5 +1,5 @@
 //! A message queue with at-least-once delivery. Each worker part has its own copy of every message,
-//! and each of its instances gets as many at once as it has workers.
+//! and each of its instances gets as many at once as it has workers, or more if they do not block.
 
 use super::io::{Alarm, Io};
 use crate::common::parts::paged_map::PagedMap;
@@ -178,10 +178,12 @@ impl Subscription {
 
     fn deliver_next(&mut self, io: &mut Io) -> Option<()> {
         let (number, worker) = (self.oldest_ready()?, &io.plan.parts[self.worker]);
+        let may_queue = !worker.tuning.is_on(Setting::Blocking);
+        let prefetch = worker.work.workers + if may_queue { worker.work.queue } else { 0 };
         let in_use = worker.in_use(self.scaled);
         self.turn = (1..=in_use).map(|step| (self.turn + step) % in_use).find(|&index| {
             let consumer = self.consumers[usize::from(index)];
-            !consumer.is_silent && consumer.unanswered < worker.work.workers
+            !consumer.is_silent && consumer.unanswered < prefetch
         })?;
         let to = worker.node(self.turn);
         self.due.remove(&number);
@@ -192,7 +194,7 @@ impl Subscription {
         let request = Request {
             request_type: action.step.request_type? as u16,
             verb: Verb::Call,
-            effect: published.effect + action.effects_before,
+            effects: published.effects.plus(action.effects_before, 1),
             deadline_us: u64::MAX,
             is_retry: deliveries > 1,
             ..published

@@ -28,7 +28,8 @@ impl ThirdParty {
     }
 
     pub(super) fn serve(&mut self, ticket: &Ticket, io: &mut Io) {
-        let Request { stamp, effect, .. } = ticket.request;
+        let Request { stamp, effects, .. } = ticket.request;
+        let effect = effects.next_at(io.part.id, io.plan);
         let is_stable = io.config.rules.is_on(Rule::StableKey);
         let key = (stamp.0, if is_stable { effect } else { ticket.attempt.1 as u32 });
         if !io.is_on(Setting::Idempotency) {

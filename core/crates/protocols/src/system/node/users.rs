@@ -6,6 +6,7 @@ use crate::common::traffic::alarms::AlarmId;
 use crate::common::traffic::load::Keys;
 use crate::kit::*;
 use crate::system::message::{Reply, Request, Stamp};
+use crate::system::plan::Effects;
 use crate::system::report::{Report, Ticket};
 use alloc::collections::VecDeque;
 use happens_before_sim::design::{Route, Setting, Verb};
@@ -158,7 +159,7 @@ impl Users {
             key,
             request_type: route.request_type as u16,
             verb: Verb::Call,
-            effect: 0,
+            effects: Effects::NONE,
             wrote_to: None,
             deadline_us: u64::MAX,
             allows_replica: false,

@@ -1,8 +1,10 @@
 //! A design, prepared for running: each part's nodes, settings, links and programs.
 
+mod effects;
 mod program;
 mod tuning;
 
+pub use effects::Effects;
 pub use program::{Action, Program};
 pub use tuning::Tuning;
 
@@ -11,7 +13,9 @@ use crate::common::traffic::pool::Work;
 use crate::kit::{NodeId, Rc, Vec};
 use alloc::collections::{BTreeMap, BTreeSet};
 use core::ops::Range;
-use happens_before_sim::design::{Design, Duty, Instance, PartId, PartKind, Setting, Stage, Step};
+use happens_before_sim::design::{
+    Design, Duty, Instance, PartId, PartKind, Setting, Stage, Step, Verb,
+};
 
 #[derive(Default)]
 pub struct Plan {
@@ -25,6 +29,10 @@ pub struct Plan {
 pub struct PartPlan {
     pub id: PartId,
     pub kind: PartKind,
+    /// The first of the stores or third parties that stand in for each other, and for this one.
+    pub group: PartId,
+    /// The part whose data it holds: for a cache, the database that its misses go to, if only one.
+    pub backing: PartId,
     pub tuning: Tuning,
     pub work: Work,
     /// Its nodes, without the controller.
@@ -50,8 +58,12 @@ impl Plan {
         let part = |id| PartPlan::new(design, id, &instances, &links);
         let parts = (0..design.parts.len()).map(part).collect();
         let mut plan = Plan { design: design.clone(), instances, parts, links };
-        for route in &design.routes {
-            plan.compile(route.users, route.request_type);
+        // The first pass finds the groups, by which the second numbers the effects.
+        for _ in 0..2 {
+            plan.parts.iter_mut().for_each(|part| part.programs.clear());
+            for route in &design.routes {
+                plan.compile(route.users, route.request_type);
+            }
         }
         plan
     }
@@ -91,6 +103,8 @@ impl PartPlan {
         PartPlan {
             id,
             kind: part.kind,
+            group: id,
+            backing: backing(design, id).unwrap_or(id),
             work: tuning.work(part.kind),
             tuning,
             nodes: first..end,
@@ -126,6 +140,18 @@ impl PartPlan {
             _ => (self.tuning.get(Setting::Instances) as u16).max(scaled).min(all),
         }
     }
+}
+
+fn backing(design: &Design, cache: PartId) -> Option<PartId> {
+    let reads = |stage: &Stage, kind| -> Vec<PartId> {
+        let targets = stage.steps().filter(|it| it.verb == Verb::Get).filter_map(|it| it.target);
+        targets.filter(|&it| design.parts[it].kind == kind).collect()
+    };
+    let stages = design.handlers.iter().flat_map(|handler| &handler.stages);
+    let own = stages
+        .filter(|it| it.alternatives.len() > 1 && reads(it, PartKind::Cache).contains(&cache));
+    let mut databases = own.flat_map(|stage| reads(stage, PartKind::Database));
+    databases.next().filter(|&first| databases.all(|it| it == first))
 }
 
 /// Whether a step reads from replicas that really exist.

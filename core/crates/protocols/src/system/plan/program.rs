@@ -1,8 +1,8 @@
 //! A part's steps for one type of request, and what they write and cause further down.
 
-use super::{Plan, reads_replica};
+use super::{Effects, Plan, reads_replica};
 use crate::kit::Vec;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use happens_before_sim::design::{PartId, PartKind, Stage, Step, TypeId, Verb};
 
 /// A step with its link and the positions of its effects.
@@ -12,17 +12,17 @@ pub struct Action {
     /// An index into the plan's links. `work` has none.
     pub link: Option<usize>,
     /// How many effects the program calls for before this step.
-    pub effects_before: u32,
+    pub effects_before: Effects,
     /// How many each of its calls calls for.
-    pub effects_each: u32,
+    pub effects_each: Effects,
 }
 
 impl Action {
     pub const OWN_WORK: Action = Action {
         step: Step::new(Verb::Work, None),
         link: None,
-        effects_before: 0,
-        effects_each: 0,
+        effects_before: Effects::NONE,
+        effects_each: Effects::NONE,
     };
 }
 
@@ -43,13 +43,15 @@ pub struct Footprint {
     pub is_read: bool,
     /// The stores that it is meant to write to, each with the number of keys from its own on.
     pub writes: BTreeMap<PartId, u32>,
-    effects: u32,
+    effects: Effects,
+    third_parties: BTreeSet<PartId>,
 }
 
 impl Footprint {
     fn include(&mut self, other: &Footprint, more_keys: u32) {
         self.is_write |= other.is_write;
         self.is_read |= other.is_read;
+        self.third_parties.extend(&other.third_parties);
         for (&store, keys) in &other.writes {
             let known = self.writes.entry(store).or_default();
             *known = (keys + more_keys).max(*known);
@@ -66,14 +68,17 @@ impl Plan {
         let mut program = Program::default();
         for stage in self.stages(part, request_type) {
             let effects_before = program.footprint.effects;
-            let (mut alternatives, mut is_for_writing) = (Vec::new(), None);
+            let (mut alternatives, mut first) = (Vec::new(), None);
             for steps in &stage.alternatives {
                 // A fallback stands in for what failed, so their effects have the same positions.
                 let mut own = Footprint { effects: effects_before, ..Footprint::default() };
                 let action = |step| self.compile_step(part, request_type, step, &mut own);
                 alternatives.push(steps.iter().map(action).collect());
+                let first: &Footprint = first.get_or_insert_with(|| own.clone());
+                self.group(first.third_parties.iter(), own.third_parties.iter());
+                self.group(first.writes.keys(), own.writes.keys());
                 // In `get cache, else put db`, success does not mean that anything was written.
-                if !*is_for_writing.get_or_insert(!own.writes.is_empty()) {
+                if first.writes.is_empty() {
                     own.writes.clear();
                 }
                 program.footprint.include(&own, 0);
@@ -84,6 +89,19 @@ impl Plan {
         let footprint = program.footprint.clone();
         self.parts[part].programs.insert(request_type as u16, program);
         footprint
+    }
+
+    /// If a fallback uses one part in place of another, they belong to one group.
+    fn group<'a, I: Iterator<Item = &'a PartId>>(&mut self, first: I, fallback: I) {
+        let [first, fallback] = [first, fallback].map(BTreeSet::from_iter);
+        let differing: Vec<_> =
+            first.symmetric_difference(&fallback).map(|it| self.parts[**it].group).collect();
+        if let [one, other] = differing[..]
+            && first.len() == fallback.len()
+        {
+            let later = self.parts.iter_mut().filter(|part| part.group == one.max(other));
+            later.for_each(|part| part.group = one.min(other));
+        }
     }
 
     fn stages(&self, part: PartId, request_type: TypeId) -> Vec<Stage> {
@@ -110,19 +128,21 @@ impl Plan {
         let Some(target) = step.target else { return Action { step: *step, ..Action::OWN_WORK } };
         let mut each = Footprint::default();
         match step.verb {
-            Verb::Call if self.parts[target].kind == PartKind::ThirdParty => each.effects = 1,
+            Verb::Call if self.parts[target].kind == PartKind::ThirdParty => {
+                (each.effects, each.is_write) = (Effects::one_at(target, self), true);
+                each.third_parties.insert(target);
+            }
             Verb::Call | Verb::Publish => {
                 each = self.compile(target, step.request_type.unwrap_or(request_type));
             }
-            Verb::Put => _ = each.writes.insert(target, 1),
+            Verb::Put => each.writes.extend([(target, 1), (self.parts[target].backing, 1)]),
             Verb::Get => each.is_read = true,
             _ => {}
         }
-        each.is_write |=
-            each.effects > 0 || matches!(step.verb, Verb::Put | Verb::Delete | Verb::Publish);
+        each.is_write |= matches!(step.verb, Verb::Put | Verb::Delete | Verb::Publish);
         let effects_before = sum.effects;
         sum.include(&each, step.times - 1);
-        sum.effects = sum.effects.saturating_add(each.effects.saturating_mul(step.times));
+        sum.effects = sum.effects.plus(each.effects, step.times);
         let link = self.link(part, target, reads_replica(&self.design, step));
         Action { step: *step, link, effects_before, effects_each: each.effects }
     }

@@ -50,17 +50,22 @@ impl Tuning {
         spread.filter(|_| !self.is_on(Setting::P99))
     }
 
-    /// Draws the time of some work. A step with its own time keeps the part's distribution.
-    pub fn draw_us<P: Process>(&self, time_us: u64, cx: &mut Context<P>) -> u64 {
+    /// Draws the time of some work. If a line sets the part's time to `own_us`, a step with another
+    /// time has its p99 in proportion.
+    pub fn draw_us<P: Process>(
+        &self,
+        time_us: u64,
+        own_us: Option<u64>,
+        cx: &mut Context<P>,
+    ) -> u64 {
         if let Some(spread) = self.spread() {
             return spread.draw(time_us, cx);
         }
         let p99_us = match self.get(Setting::P99) {
             0 => 5 * time_us,
-            own_us => own_us
-                .saturating_mul(time_us)
-                .checked_div(self.get(Setting::Time))
-                .unwrap_or(own_us),
+            set_us => {
+                set_us.saturating_mul(time_us).checked_div(own_us.unwrap_or(0)).unwrap_or(set_us)
+            }
         };
         log_normal(time_us, p99_us, cx)
     }

@@ -169,3 +169,71 @@ fn a_backlog_is_neither_processed_nor_lost() {
     let verdict = verdict_on("At-least-once processing", &text);
     assert!(verdict.starts_with("unknown") && verdict.contains("yet to process"), "{verdict}");
 }
+
+fn cached(lines: &str) {
+    passes(&format!("{STORE}; part cache cache; set users read-back 100ms; end 2s"), lines);
+}
+
+#[test]
+fn a_put_after_a_miss_is_a_fill_and_a_fill_after_a_write_stores_it() {
+    cached(
+        "on app view: get cache, else get db, put cache; on app edit: put db
+        expect violated users read their own writes",
+    );
+    cached("on app view: get cache, else get db, fill cache; on app edit: put db, fill cache
+        set users popularity uniform; expect users read their own writes; expect cache hit-ratio > 30%");
+}
+
+#[test]
+fn a_write_to_a_cache_must_also_show_in_the_database_behind_it() {
+    cached(
+        "on app view: get cache, else get db; on app edit: put cache; set cache ttl 10ms
+        expect violated users read their own writes",
+    );
+}
+
+#[test]
+fn of_two_stores_that_stand_in_for_each_other_the_newer_value_counts() {
+    let base = format!("{STORE}; part spare database; on app edit: put db, else put spare; end 2s");
+    passes(&base, "on app view: get db and get spare; expect stale-reads = 0");
+    passes(&base, "on app view: get db, else get spare; at 1s kill db; expect stale-reads > 0");
+}
+
+#[test]
+fn a_fallback_matches_effects_by_their_third_party() {
+    let base = format!("{APP}; part bank third-party; part mail third-party; end 1s");
+    passes(
+        &base,
+        "on app view: call mail and call bank, else call bank; set mail errors 100%
+        expect violated effects happen at most once",
+    );
+    passes(
+        &base,
+        "on app view: call bank, else call mail and call bank; set app->bank timeout 50ms
+        set bank idempotency on; expect effects happen at most once",
+    );
+}
+
+#[test]
+fn a_long_visibility_timeout_hides_neither_a_dead_worker_nor_a_loss() {
+    let base =
+        JOBS.replace("redeliver-after 1s", "redeliver-after 30s") + "; at 900ms crash mailer";
+    let verdict = verdict_on(
+        "At-least-once processing",
+        &scenario(&base, "expect every message is processed"),
+    );
+    assert!(verdict.starts_with("unknown"), "{verdict}");
+    passes(
+        &base,
+        "set jobs durable off; at 3s crash jobs; expect violated every message is processed",
+    );
+}
+
+#[test]
+fn a_dead_replica_has_lag_long_before_it_is_given_up() {
+    passes(
+        STORE,
+        "on app edit: put db; set db replicas 1; set db failover on; set db failover-after 60s
+        at 1s crash db-replica; end 3s; expect db lag > 1500ms",
+    );
+}

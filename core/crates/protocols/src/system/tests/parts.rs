@@ -107,3 +107,50 @@ fn the_largest_design_runs() {
     }
     passes(&lines, "end 1s; expect instances = 594; expect availability = 100%");
 }
+
+#[test]
+fn requests_that_hang_until_the_end_count_as_failed() {
+    passes(
+        APP,
+        "set users timeout 30s; at 1s crash app; end 8s; expect availability < 25%
+        expect p99 > 6s; expect availability = 100% from 0s to 1s",
+    );
+}
+
+#[test]
+fn a_p99_applies_to_a_steps_own_time() {
+    passes(
+        APP,
+        "on app view: work 100ms; set app p99 300ms; end 9s; expect p99 > 250ms; expect p99 < 360ms",
+    );
+}
+
+#[test]
+fn an_autoscaler_makes_up_for_its_only_instance() {
+    passes(
+        APP,
+        "set app max-instances 3; set app start-up 1s; set users health-check 200ms
+        at 1s crash app-1; end 8s; expect availability = 100% from 7s to 8s",
+    );
+}
+
+#[test]
+fn a_worker_that_does_not_block_takes_more_messages() {
+    passes(
+        "part users users; part jobs queue; part mailer worker; part smtp third-party",
+        "request users order -> jobs; on mailer jobs: work 1ms, call smtp; set mailer workers 1
+        set mailer blocking off; end 2s; expect mailer throughput > 80",
+    );
+}
+
+#[test]
+fn a_setting_that_needs_another_gets_a_warning() {
+    let warnings = |lines: &str| play(&scenario(APP, lines)).warnings();
+    let idle = "end 10ms; set app burst 5; set users->app backoff 1s";
+    let expected = [
+        (6, "burst does nothing without a rate-limit".into()),
+        (7, "backoff does nothing without further attempts".into()),
+    ];
+    assert_eq!(warnings(idle), expected);
+    assert_eq!(warnings(&format!("{idle}; at 5ms set app rate-limit 9; set users attempts 2")), []);
+}

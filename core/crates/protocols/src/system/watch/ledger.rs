@@ -26,6 +26,9 @@ pub struct Ledger {
     pub nodes: Vec<(Occupancy, Level)>,
 }
 
+/// An open request hangs if it is older than this, and twice as old as any that has ended.
+const HANGING_US: u64 = secs(2);
+
 const WHOLE: usize = 0;
 
 fn of_part(part: PartId, is_replica: bool) -> usize {
@@ -162,15 +165,27 @@ impl Ledger {
         self.occupy(node, idle, plan, now_us);
     }
 
+    /// `ages_us` belong to the subject's open requests, the oldest first. Those that hang count as
+    /// timeouts, or else a long timeout would hide an outage at the end of a run.
     pub fn measure(
         &self,
         subject: Subject,
         metric: Metric,
         window: &Window,
+        ages_us: impl Iterator<Item = u64>,
         plan: &Plan,
     ) -> Option<u64> {
         let account = self.account(subject, plan)?;
-        let totals = account.series.totals(window);
+        let mut tally = Tally { totals: account.series.totals(window), ..Tally::default() };
+        let longest_us = tally.totals.extremes_us.map_or(0, |(_, longest_us)| longest_us);
+        let hanging = ages_us.take_while(|age_us| *age_us > HANGING_US.max(2 * longest_us));
+        hanging.for_each(|age_us| tally.end(Outcome::Timeout, age_us));
+        let latencies_us = || {
+            let mut all = account.series.latencies_us(window);
+            all.merge(&tally.latencies_us.pack());
+            all
+        };
+        let totals = tally.totals;
         let count = |count| totals.count(count);
         let length_us = window.length_us();
         let per_time = |sum: u64| (sum + length_us / 2).checked_div(length_us);
@@ -178,13 +193,7 @@ impl Ledger {
             || share(count(Count::Successes), count(Count::Successes) + count(Count::Errors));
         let percentile = |percent| {
             let (shortest_us, longest_us) = totals.extremes_us?;
-            Some(
-                account
-                    .series
-                    .latencies_us(window)
-                    .percentile(percent)?
-                    .clamp(shortest_us, longest_us),
-            )
+            Some(latencies_us().percentile(percent)?.clamp(shortest_us, longest_us))
         };
         match metric {
             Metric::Requests => Some(count(Count::Requests)),
@@ -198,7 +207,7 @@ impl Ledger {
                 Some(totals.ended_with(Outcome::Timeout) + totals.ended_with(Outcome::Expired))
             }
             Metric::Retries => Some(count(Count::Retries)),
-            Metric::MeanLatency => account.series.latencies_us(window).mean(),
+            Metric::MeanLatency => latencies_us().mean(),
             Metric::P50 => percentile(50),
             Metric::P95 => percentile(95),
             Metric::P99 => percentile(99),

@@ -21,14 +21,16 @@ use super::node::{Node, Specialty};
 use super::plan::Plan;
 use super::report::Report;
 use crate::kit::*;
+use alloc::collections::BTreeMap;
 use finding::Finding;
+use happens_before_sim::design::PartId;
 
 #[derive(Clone, Default)]
 pub struct Watch {
     pub(super) ledger: ledger::Ledger,
     /// When each node began to act as a primary, and in which epoch.
     pub(super) primaries: Chunked<(u64, NodeId, u32)>,
-    traces: traces::Traces,
+    pub(super) traces: traces::Traces,
     reads: reads::Reads,
     durability: durability::Durability,
     effects: effects::Effects,
@@ -38,6 +40,7 @@ pub struct Watch {
     findings: Vec<Finding>,
     /// The nodes that have gone down since the last handler.
     stopped: Vec<NodeId>,
+    queues: BTreeMap<NodeId, PartId>,
 }
 
 /// What a check has at hand while it looks at one handler.
@@ -80,6 +83,7 @@ impl Checker<Node> for Watch {
         }
         if let Some(Specialty::Queue(broker)) = process.server().map(|it| &it.specialty) {
             let queue = process.config.plan.part_of(node).id;
+            self.queues.insert(node, queue);
             self.processing.recover(queue, |number, worker| broker.holds(number, worker));
         }
     }
@@ -133,6 +137,9 @@ impl Checker<Node> for Watch {
         self.stopped.push(node);
         if records.is_empty() {
             self.durability.note_empty_disk(node);
+            if let Some(&queue) = self.queues.get(&node) {
+                self.processing.recover(queue, |_, _| false);
+            }
         }
     }
 
@@ -163,9 +170,11 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
         }
         Some(Invariant::Staleness) => examined("read of an older write", "reads of older writes"),
         Some(Invariant::EffectsOnce) => examined("effect", "effects"),
-        Some(Invariant::Processing) => {
-            watch.processing.judgement(examined("processed message", "processed messages"), view)
-        }
+        Some(Invariant::Processing) => watch.processing.judgement(
+            examined("processed message", "processed messages"),
+            watch.examined.count(check),
+            view,
+        ),
     }
 }
 

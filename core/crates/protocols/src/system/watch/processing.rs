@@ -12,6 +12,9 @@ use crate::system::report::Report;
 use alloc::format;
 use happens_before_sim::design::{PartId, PartKind, Setting, Verb};
 
+/// A message that has waited longer than this is overdue, however long its visibility timeout is.
+const GRACE_MAX_US: u64 = 5_000_000;
+
 /// Why a queue no longer has a message.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Loss {
@@ -97,7 +100,7 @@ impl Processing {
         }
     }
 
-    /// A queue has started, and `holds` says whether it has a message for a worker.
+    /// A queue has started or lost everything, and `holds` says whether it has a message for a worker.
     pub fn recover(&mut self, queue: PartId, holds: impl Fn(u64, PartId) -> bool) {
         let own: Vec<Key> =
             self.messages.iter().map(|it| it.0).filter(|it| parts(*it).0 == queue).collect();
@@ -116,7 +119,7 @@ impl Processing {
     fn finding(&self, key: Key, plan: &Plan) -> Option<Finding> {
         let (message, (queue, worker)) = (self.messages.get(key)?, parts(key));
         let loss = match message.loss? {
-            Loss::Restart => "was lost in a restart",
+            Loss::Restart => "was lost with its queue",
             Loss::DeadLetter => "became a dead letter",
             Loss::Deleted => "was deleted too early",
         };
@@ -148,13 +151,21 @@ impl Processing {
         self.finding(key, plan)
     }
 
-    /// Under constant load, some messages are always on their way. One is overdue once it has had
-    /// time for two deliveries.
-    pub fn judgement(&self, examined: Judgement, view: &View) -> Judgement {
+    /// Under constant load, some messages are always on their way. They are left out only while they
+    /// are few and recent, and their queue and a worker are running.
+    pub fn judgement(&self, examined: Judgement, processed: u64, view: &View) -> Judgement {
         let (plan, mut recent) = (&view.config().plan, 0);
         for (key, _) in self.acknowledged() {
             let (queue, worker) = parts(key);
-            if key.0 + 2 * plan.parts[queue].tuning.get(Setting::RedeliverAfter) < view.now_us() {
+            let grace_us =
+                (2 * plan.parts[queue].tuning.get(Setting::RedeliverAfter)).min(GRACE_MAX_US);
+            let runs =
+                |part: PartId| plan.parts[part].nodes.clone().any(|it| view.is_running(NodeId(it)));
+            if key.0 + grace_us < view.now_us()
+                || recent >= processed
+                || !runs(queue)
+                || !runs(worker)
+            {
                 let (worker, time) = (plan.part_name(worker), duration_text(key.0));
                 return Judgement::TooEarly(format!(
                     "{worker} has yet to process a message that was published at {time}"

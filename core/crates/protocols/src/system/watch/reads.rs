@@ -5,6 +5,7 @@ use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
 use crate::system::message::{Request, Stamp, Value};
+use crate::system::plan::Plan;
 use alloc::format;
 
 /// A write whose user has been told that it succeeded.
@@ -29,6 +30,16 @@ fn own_key((users, user): (NodeId, u32), store: u16, key: u32) -> Key {
     (u64::from(users.0) << 48 | u64::from(user) << 16 | u64::from(store), key)
 }
 
+/// Whether the same answer has a newer value of the key from a store that stands in for this one.
+fn is_superseded(value: &Value, all: &[Value], plan: &Plan) -> bool {
+    let group = |it: &Value| plan.parts[usize::from(it.store)].group;
+    let is_newer =
+        |it: &Value| it.key == value.key && it.store != value.store && it.stamp > value.stamp;
+    all.len() > 1
+        && plan.parts.iter().any(|part| part.group == group(value) && part.group != part.id)
+        && all.iter().any(|it| is_newer(it) && group(it) == group(value))
+}
+
 impl Reads {
     /// Judges a successful request's values and notes its writes. Returns the stalest value, if any
     /// is stale.
@@ -40,7 +51,9 @@ impl Reads {
         case: &mut Case,
     ) -> Option<Value> {
         let (user, stamp) = ((case.node, user), request.stamp);
-        let stale = values.iter().filter_map(|it| Some((self.judge(stamp, user, it, case)?, *it)));
+        let plan = case.plan;
+        let shown = values.iter().filter(|it| !is_superseded(it, values, plan));
+        let stale = shown.filter_map(|it| Some((self.judge(stamp, user, it, case)?, *it)));
         let stalest = stale.min_by_key(|(since_us, _)| *since_us).map(|(_, value)| value);
 
         let program = &case.plan.part_of(case.node).programs[&request.request_type];

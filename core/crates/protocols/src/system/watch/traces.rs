@@ -151,6 +151,12 @@ impl Traces {
         }
     }
 
+    /// The users and the start of each request that has not ended, the oldest first.
+    pub fn open(&self) -> impl Iterator<Item = (NodeId, u64)> {
+        let open = self.kept.iter().filter(|(_, (trace, _))| trace.end.is_none());
+        open.map(|(stamp, (trace, _))| (trace.users, stamp.began_us()))
+    }
+
     pub fn mark_stale(&mut self, stamp: Stamp, value: Value) {
         if let Some(trace) = self.trace(stamp) {
             trace.stale = Some(value);

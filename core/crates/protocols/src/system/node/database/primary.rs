@@ -1,6 +1,6 @@
 //! A primary's side of replication: it logs writes, ships them, and decides when to acknowledge.
 
-use super::{Data, position_of};
+use super::{Data, position_of, tick_us};
 use crate::kit::*;
 use crate::system::declare::Rule;
 use crate::system::message::{
@@ -151,10 +151,12 @@ impl Primary {
             }
             if io.now_us - follower.heard_us >= io.get(Setting::FailoverAfter) {
                 heartbeat.silent |= follower.bit;
-                // A replica that gets nothing cannot report its own lag.
-                if let Some(oldest) = self.log.get(follower.stored.unwrap_or(0) as usize) {
-                    io.report(Report::Lag(io.now_us - oldest.written_us));
-                }
+            }
+            // A replica that gets nothing cannot report its own lag.
+            if io.now_us - follower.heard_us > 2 * tick_us(io)
+                && let Some(oldest) = self.log.get(follower.stored.unwrap_or(0) as usize)
+            {
+                io.report(Report::Lag(io.now_us - oldest.written_us));
             }
         }
         heartbeat

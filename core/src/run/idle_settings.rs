@@ -1,0 +1,72 @@
+//! Warns about a design's `set` lines that do nothing without another setting.
+
+use super::Run;
+use crate::design::{Design, PartId, Setting};
+use crate::scenario::ast::Kind;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+impl Run {
+    pub(super) fn idle_settings(&self) -> Vec<(u32, String)> {
+        let Some(design) = self.design() else { return Vec::new() };
+        let changed = self.scenario.lines().filter_map(|(_, kind)| match kind {
+            Kind::At { action, .. } | Kind::When { then: action, .. } => {
+                Some(action.design_setting()?.1)
+            }
+            _ => None,
+        });
+        let changed: Vec<Setting> = changed.collect();
+        let warning = |(line, kind): (u32, &Kind)| {
+            let (target, word) = kind.design_line()?.0.strip_prefix("set ")?.split_once(' ')?;
+            let (caller, callee) = target.split_once("->").unwrap_or((target, ""));
+            let ends = (design.part_named(caller)?, design.part_named(callee));
+            let (other, needed) = unmet(&design, ends, Setting::named(word)?)?;
+            // An action may switch the other setting on.
+            (!changed.contains(&other))
+                .then(|| (line, format!("{word} does nothing without {needed}")))
+        };
+        self.scenario.lines().filter_map(warning).collect()
+    }
+}
+
+/// The setting that keeps this one from having an effect, and what it would take.
+fn unmet(
+    design: &Design,
+    (id, callee): (PartId, Option<PartId>),
+    setting: Setting,
+) -> Option<(Setting, &'static str)> {
+    use Setting::*;
+    let part = &design.parts[id];
+    let highest = |setting| match callee {
+        Some(callee) => design.call_setting(id, callee, setting),
+        None => {
+            let calls = design.call_settings.iter().filter(|((from, _), _)| *from == id);
+            calls.filter_map(|(_, it)| it.get(setting)).fold(part.get(setting), u64::max)
+        }
+    };
+    let is_on = |setting| highest(setting) > 0;
+    let has_reads =
+        || design.routes.iter().any(|it| it.users == id && !design.is_write(id, it.request_type));
+    Some(match setting {
+        _ if !is_on(setting) => return None,
+        Rate | Ramp if is_on(Load) => (Load, "“load open”"),
+        ThinkTime if !is_on(Load) => (Load, "“load closed”"),
+        ReadBack if !has_reads() => (ReadBack, "a type of request that only reads"),
+        Failover | Replication | Lag | ReplicaRegion if !is_on(Replicas) => (Replicas, "replicas"),
+        FailoverAfter if !is_on(Failover) => (Failover, "“failover on”"),
+        Burst if !is_on(RateLimit) => (RateLimit, "a rate-limit"),
+        P99 if highest(P99) <= highest(Time) => (Time, "a time below it"),
+        P99 if !is_on(Time) && !part.kind.runs_steps() => (Time, "a time"),
+        MaxInstances if highest(MaxInstances) <= highest(Instances) => {
+            (Instances, "fewer instances to start with")
+        }
+        StartUp | TargetUtilisation | ScaleInAfter if !is_on(MaxInstances) => {
+            (MaxInstances, "max-instances")
+        }
+        Backoff | BackoffCap | Jitter if highest(Attempts) < 2 => (Attempts, "further attempts"),
+        BreakerWait if !is_on(Breaker) => (Breaker, "“breaker on”"),
+        UnhealthyAfter if !is_on(HealthCheck) => (HealthCheck, "a health-check"),
+        _ => return None,
+    })
+}
