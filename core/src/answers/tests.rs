@@ -152,7 +152,7 @@ fn a_check_that_is_not_judged_is_not_said_to_hold() {
 #[test]
 fn wrong_data_is_reported_but_does_not_pass_for_a_limit_of_load() {
     let more = "on app view: get db replica\nset db replicas 1\nset shoppers read-back 10ms\n\
-                set gateway rate-limit 60\nexpect users read their own writes";
+                set gateway rate-limit 60\nexpect stale-reads = 0\nexpect users read their own writes";
     let (report, found) = capacity(SHOP, more);
     assert_says(&report, "“Users read their own writes” is violated at 20 requests a second");
     assert_eq!(
@@ -203,8 +203,15 @@ fn a_retry_storm_outlasts_its_cause() {
 #[test]
 fn a_design_without_traffic_gets_no_clean_bill_of_health() {
     let (report, _) = failures(SERVICE, "set shoppers rate 0");
-    assert_ne!(report.status, Conclusion::Holds);
+    assert_eq!(report.status, Conclusion::Unknown);
     assert_says(&report, "send no requests");
+}
+
+#[test]
+fn requests_that_hang_past_the_end_do_not_pass_for_successes() {
+    let (report, _) = failures(SERVICE, "set shoppers rate 1\nset shoppers timeout 600s");
+    assert_eq!(report.status, Conclusion::Unknown);
+    assert_says(&report, "Single points of failure are not judged");
 }
 
 #[test]

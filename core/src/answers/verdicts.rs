@@ -1,8 +1,10 @@
 //! The verdicts on a run's goals, in a form that can be sent from a worker.
 
-use super::report::{Cell, Conclusion};
+use super::report::{Cell, Conclusion, value_text};
+use crate::design::Metric;
 use crate::diagram::duration_text;
 use crate::run::{Run, Verdict, VerdictStatus};
+use crate::scenario::{Expectation, Kind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -51,6 +53,7 @@ impl Status {
 pub(super) struct GoalVerdict {
     /// The line without its `expect`, or the name of a data check.
     pub goal: String,
+    /// A limit on stale reads counts as one.
     pub is_data_check: bool,
     pub status: Status,
     pub detail: String,
@@ -73,13 +76,32 @@ pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
         let mut violations = run.violations().iter();
         let violation =
             violations.find(|it| checks[usize::from(it.check)].formal == verdict.formal);
+        let statement = run.scenario().statements.get((verdict.line as usize).wrapping_sub(1));
+        let (property, is_final) = match statement.map(|it| &it.kind) {
+            // The check's own verdict says that it is violated as expected.
+            Some(Kind::Expect(Expectation::Violated(..))) if status == Status::Holds => {
+                return None;
+            }
+            Some(Kind::Expect(Expectation::Finally(property))) => (Some(property), is_complete),
+            Some(Kind::Always(property) | Kind::Never(property)) => (Some(property), false),
+            _ => (None, false),
+        };
+        let threshold = property.and_then(|it| run.design()?.threshold(it));
+        let value = threshold.filter(|_| is_final).and_then(|it| {
+            Some(value_text(it.metric, run.measure_design(it.subject, it.metric, it.period)?))
+        });
+        let has_no_value = is_final && threshold.is_some() && value.is_none();
         Some(GoalVerdict {
             goal: name_of(&verdict.plain).into(),
-            is_data_check,
-            status,
-            detail: violation.map_or(verdict.reason().into(), |it| {
-                format!("{} {}", it.statement, run.explain(it).sentence)
-            }),
+            is_data_check: is_data_check
+                || threshold.is_some_and(|it| it.metric == Metric::StaleReads),
+            status: if has_no_value { Status::Unknown } else { status },
+            detail: match (violation, value) {
+                (Some(it), _) => format!("{} {}", it.statement, run.explain(it).sentence),
+                (_, Some(value)) => format!("The value is {value}."),
+                _ if has_no_value => "There was nothing to measure.".into(),
+                _ => verdict.reason().into(),
+            },
         })
     };
     let challenges = run.goals().into_iter().map(|goal| GoalVerdict {

@@ -53,7 +53,7 @@ function tableTemplate({ title, columns, rows }: ReportTable, openRun: OpenRun):
           ${repeat(
             rows,
             (row, index) => row.run ?? index,
-            (row) => rowTemplate(row, openRun),
+            (row) => rowTemplate(row, columns, openRun),
           )}
         </tbody>
       </table>
@@ -62,6 +62,7 @@ function tableTemplate({ title, columns, rows }: ReportTable, openRun: OpenRun):
 
 function rowTemplate(
   { cells: [name, ...cells], run }: ReportRow,
+  columns: readonly string[],
   openRun: OpenRun,
 ): TemplateResult {
   const heading =
@@ -72,9 +73,11 @@ function rowTemplate(
         </button>`;
   return html`<tr>
     <th scope="row">${heading}</th>
-    ${cells.map(({ text, violated }) => {
+    ${cells.map(({ text, violated }, index) => {
       const classes = { "violated-word": violated, wraps: text.length > SHORT_CELL_CHARS };
-      return html`<td class=${classMap(classes)}>${text}</td>`;
+      return html`<td class=${classMap(classes)} data-column=${columns[index + 1] ?? ""}>
+        ${text}
+      </td>`;
     })}
   </tr>`;
 }

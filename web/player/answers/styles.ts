@@ -83,7 +83,7 @@ export const answerStyles = css`
   .answer-table th:first-child {
     position: sticky;
     left: 0;
-    min-width: 130px;
+    white-space: nowrap;
     background: var(--hb-bg);
   }
   .answer-table tbody th {
@@ -99,6 +99,33 @@ export const answerStyles = css`
     min-height: 24px;
     text-align: left;
     outline-offset: -2px;
+  }
+  /* A phone has no room for columns, so each value follows its column's name. */
+  @media (max-width: 699px) {
+    .answer-table thead,
+    .answer-table td:empty {
+      display: none;
+    }
+    .answer-table tr {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 14px;
+      padding: 6px 0;
+      border-bottom: 1px solid var(--hb-line);
+    }
+    .answer-table tbody tr > :is(th, td):nth-child(n) {
+      padding: 0;
+      border: 0;
+      white-space: normal;
+      overflow-wrap: anywhere;
+    }
+    .answer-table tbody th {
+      flex-basis: 100%;
+    }
+    .answer-table td::before {
+      content: attr(data-column) ": ";
+      color: var(--hb-ink-3);
+    }
   }
   @media (pointer: coarse) {
     .answer-table .link,

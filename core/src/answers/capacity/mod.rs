@@ -8,7 +8,7 @@ mod search;
 use super::goals::{self, Goal, Varied};
 use super::report::{Conclusion, Found, Report, Table, list, listing, quoted};
 use super::source::{Source, load_setting, request_rate};
-use super::trial::{Focus, Job, Observation};
+use super::trial::{Examined, Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
 use super::{Question, Results, RunId, SECOND_US};
 use crate::design::{Metric, Part, PartKind, Setting};
@@ -23,6 +23,8 @@ use search::Search;
 const MEASURED_US: (u64, u64) = (10 * SECOND_US, 60 * SECOND_US);
 /// A light load runs for longer, until it has about this many requests.
 const REQUESTS_MIN: u64 = 500;
+/// If the system keeps up, its busiest part is called the limit only from this utilisation on.
+const BUSY_PPM: u64 = 500_000;
 
 pub(super) struct Capacity {
     steady: Draft,
@@ -188,7 +190,10 @@ fn limiting_part(seen: &Observation, goals: &[Goal]) -> Option<String> {
     let is_violated =
         |goal: &&Goal| violated(seen, false).any(|it| it.goal == verdicts::name_of(&goal.line));
     let named = goals.iter().filter(is_violated).find_map(Goal::limited_part);
-    named.map(String::from).or_else(|| seen.telling().subject.clone())
+    let Examined { subject, is_trouble, measurements, .. } = seen.telling();
+    let diagnosed = measurements.iter().find(|it| Some(&it.subject) == subject.as_ref());
+    let is_busy = diagnosed.is_some_and(|it| it.get(Metric::Utilisation) >= Some(BUSY_PPM));
+    named.map(String::from).or_else(|| subject.clone().filter(|_| *is_trouble || is_busy))
 }
 
 impl Question for Capacity {
@@ -250,7 +255,7 @@ impl Question for Capacity {
         }
 
         let mut table =
-            Table::new("Loads tried", &["Load", "throughput", "availability", "p99", "Goals"]);
+            Table::new("Loads tried", &["Load", "Throughput", "Availability", "p99", "Goals"]);
         for level in levels {
             let seen = &results[&level];
             let [throughput, availability, p99] =

@@ -88,7 +88,8 @@ impl Effect {
             availability: seen.focus.get(Metric::Availability),
             is_single_point_of_failure: fault.is_single
                 && fault.kind != Kind::Slow
-                && keeps_failing,
+                && keeps_failing
+                && !schedule.is_too_short,
             recovery,
             lasting_symptom,
             outlasts_its_cause: match recovery {

@@ -92,6 +92,8 @@ pub struct Schedule {
     /// How long requests that began during a fault can still fail after it.
     pub grace_us: u64,
     pub end_us: u64,
+    /// Whether a fault ends before the design's failovers and timeouts have shown their effect.
+    pub is_too_short: bool,
 }
 
 impl Schedule {
@@ -123,6 +125,7 @@ impl Schedule {
             from_us,
             to_us,
             grace_us,
+            is_too_short: to_us - from_us < enough_us || timeout_us.max(detection_us) > WAIT_MAX_US,
             end_us: to_us + grace_us + 10 * interval_us,
         }
     }

@@ -68,6 +68,11 @@ impl Failures {
             [] if status == Conclusion::Violated => {
                 "The design violates its goals even without a fault.".into()
             }
+            [] if self.schedule.is_too_short => {
+                "Single points of failure are not judged, because the faults end before the \
+                 design's timeouts and failovers do."
+                    .into()
+            }
             [] if judged < self.faults.len() => format!(
                 "Only {judged} of {} faults have been judged, and they show no single point of failure.",
                 self.faults.len()
@@ -129,14 +134,16 @@ impl Question for Failures {
                 Conclusion::Violated
             }
             Conclusion::Unknown => Conclusion::Unknown,
-            _ if it.recovery == Recovery::Unknown => Conclusion::Unknown,
+            _ if it.recovery == Recovery::Unknown || self.schedule.is_too_short => {
+                Conclusion::Unknown
+            }
             _ => Conclusion::Holds,
         };
         report.status = effects.iter().map(conclusion).fold(baseline.conclusion(), Ord::max);
         report.headline = self.headline(&points, &effects, baseline.conclusion());
         report.details = details(baseline, &effects, !points.is_empty());
 
-        let columns = ["Fault", "availability", "p99", "Back to normal", "Goals"];
+        let columns = ["Fault", "Availability", "p99", "Back to normal", "Goals"];
         let mut table = Table::new("Faults, with the most serious first", &columns);
         table.add(cells(NO_FAULT, baseline, String::new()), Some(BASELINE));
         for it in &effects {
