@@ -5,7 +5,7 @@ mod common;
 use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
 use serde_json::{Value, json};
 
-/// Two workers that take 40 ms for a request serve 50 a second.
+/// Two workers that take 40 ms for a request serve 50 a second, and 47 with 5% to spare.
 const DESIGN: &str = "protocol system
 part shoppers users
 part app service
@@ -43,7 +43,7 @@ fn capacity_is_the_same_on_any_number_of_threads_and_with_any_line_ending() {
     let one = call(&["design", "capacity", "-", "--threads", "1"], DESIGN);
     assert_eq!(one.code, HOLDS);
     assert!(
-        one.out.starts_with("The goals hold up to 50 requests a second, and app"),
+        one.out.starts_with("The goals hold up to 47 requests a second, and app"),
         "{}",
         one.out
     );

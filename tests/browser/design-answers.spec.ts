@@ -3,7 +3,7 @@ import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 
-/** Two workers that take 40 ms for a request serve 50 a second. */
+/** Two workers that take 40 ms for a request serve 50 a second, and 47 with 5% to spare. */
 const DESIGN = `protocol system
 part shoppers users
 part app service
@@ -53,7 +53,7 @@ test("a phone without workers finds the capacity and shows the measurements", as
   await page.setViewportSize(PHONE);
   await page.addInitScript(() => Reflect.deleteProperty(window, "Worker"));
   await ask(page, DESIGN, "Find the capacity");
-  await expect(headline(page)).toContainText("up to 50 requests a second, and app is the limit");
+  await expect(headline(page)).toContainText("up to 47 requests a second, and app is the limit");
   await press(page, "Why?");
   await expect(dialog(page).getByRole("row", { name: /^shoppers->app/ })).toContainText("20/s");
   expect(await dialog(page).evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);

@@ -3,7 +3,7 @@
 
 use super::report::listing;
 use super::source::{Line, Role, Source};
-use crate::design::{Metric, PartKind, Period, Subject, Threshold};
+use crate::design::{Metric, PartKind, Period, Setting, Subject, Threshold};
 use crate::scenario::{Expectation, Kind, Property, check_index, check_words};
 use alloc::format;
 use alloc::string::String;
@@ -80,7 +80,46 @@ pub(super) fn choose(sources: &[&Source], varied: Varied, notes: &mut Vec<String
     let why = if goals.is_empty() { "These default goals are used" } else { why };
     notes.extend(listing(why, &defaults));
     goals.extend(defaults.into_iter().map(|line| Goal { line, measured: None }));
+    if varied == Varied::Load {
+        let headroom = headroom(sources[0], &goals);
+        notes.extend((!headroom.is_empty()).then(|| {
+            "A saturated part's queue grows without end, so by default a part's utilisation must \
+             stay below 95%. Your own goal for its utilisation replaces that."
+                .into()
+        }));
+        goals.extend(headroom);
+    }
     goals
+}
+
+/// Goals that keep parts from saturation, which a queue would hide for the length of a run. Closed
+/// load slows down by itself, except behind a queue.
+fn headroom(source: &Source, goals: &[Goal]) -> Vec<Goal> {
+    let is_open = source.parts(PartKind::Users).any(|users| !users.is_on(Setting::Load));
+    let mut subjects = Vec::new();
+    for (id, part) in source.design.parts.iter().enumerate() {
+        let can_saturate = match part.kind {
+            PartKind::Users | PartKind::Region => false,
+            PartKind::Worker => true,
+            PartKind::Service => is_open,
+            _ => {
+                is_open
+                    && (part.is_on(Setting::Time) || part.settings.get(Setting::Workers).is_some())
+            }
+        };
+        subjects.extend(can_saturate.then_some(Subject::Part(id)));
+        subjects.extend(
+            (can_saturate && part.is_on(Setting::Replicas)).then_some(Subject::Replicas(id)),
+        );
+    }
+    let limits = subjects.into_iter().map(|subject| {
+        let name = source.design.subject_name(subject);
+        Goal {
+            line: format!("expect {name} utilisation < 95%"),
+            measured: Some((Metric::Utilisation, name)),
+        }
+    });
+    limits.filter(|limit| goals.iter().all(|goal| goal.measured != limit.measured)).collect()
 }
 
 fn requirement(line: &Line, source: &Source, varied: Varied, has_timeline: bool) -> Option<Goal> {
@@ -140,9 +179,6 @@ fn defaults(sources: &[&Source], goals: &[Goal], varied: Varied) -> Vec<String> 
         let free = parts(PartKind::Queue)
             .filter(|queue| !covers(&queue.name, &[Lag, QueueLength, MaxQueueLength]));
         defaults.extend(free.map(|queue| format!("expect {} lag < 1s", queue.name)));
-        // A generous goal for lag holds throughout a short run, even while the backlog grows.
-        let free = parts(PartKind::Worker).filter(|it| !covers(&it.name, &[Utilisation]));
-        defaults.extend(free.map(|worker| format!("expect {} utilisation < 95%", worker.name)));
     }
     if goals.is_empty() {
         let needed = DEFAULT_CHECKS.iter().filter(|(kind, _)| parts(*kind).next().is_some());

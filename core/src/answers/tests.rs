@@ -70,8 +70,10 @@ fn assert_says(report: &Report, words: &str) {
 #[test]
 fn capacity_is_workers_over_service_time_from_below_and_from_above() {
     for (rate, status) in [(20, Conclusion::Holds), (170, Conclusion::Violated)] {
-        let (report, _) =
-            capacity(SERVICE, &format!("set shoppers rate {rate}\nexpect p99 < 60ms"));
+        let (report, _) = capacity(
+            SERVICE,
+            &format!("set shoppers rate {rate}\nexpect p99 < 60ms\nexpect app utilisation <= 100%"),
+        );
         assert_eq!(
             report.headline,
             "The goals hold up to 50 requests a second, and app is the limit."
@@ -126,6 +128,20 @@ fn goals_that_hold_at_the_largest_load_name_no_limit() {
 }
 
 #[test]
+fn an_overload_that_a_queue_hides_does_not_count_as_capacity() {
+    let (report, _) = capacity(SERVICE, "");
+    assert_says(&report, "up to 47 requests a second, and app is the limit");
+}
+
+#[test]
+fn a_slow_part_takes_ten_times_as_long() {
+    let (report, _) = failures(SERVICE, "set app workers 100");
+    let row = report.tables[0].rows.iter().find(|row| row.cells[0].text == "slow down app");
+    let p99_ms = row.and_then(|row| row.cells[2].text.strip_suffix(" ms")?.parse::<f64>().ok());
+    assert!(p99_ms.is_some_and(|ms| (392.0..=408.0).contains(&ms)), "{row:?}");
+}
+
+#[test]
 fn a_growing_backlog_does_not_count_as_capacity() {
     let mail = "part mail queue\npart mailer worker\non app view: publish mail\non mailer mail: work\n\
                 set mailer workers 3\nset mailer time 100ms\nset mailer distribution constant";
@@ -137,7 +153,8 @@ fn a_growing_backlog_does_not_count_as_capacity() {
 
 #[test]
 fn quick_refusals_do_not_count_as_capacity() {
-    let (report, found) = capacity(SERVICE, "set app queue 1\nexpect p99 < 1s");
+    let (report, found) =
+        capacity(SERVICE, "set app queue 1\nexpect app utilisation <= 100%\nexpect p99 < 1s");
     assert_eq!(found.capacity.map(|it| it.rate), Some(50));
     assert_says(&report, "“expect availability >= 99%”");
 }

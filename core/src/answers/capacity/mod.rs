@@ -75,7 +75,7 @@ impl Capacity {
         let [measured, warm_up] = [measured_us, warm_up_us].map(duration_text);
         let method = format!(
             "Each load is measured for at least {measured} after a warm-up of {warm_up}, with seed \
-             {}. A queue can hide a slight overload for that long.",
+             {}.",
             source.seed
         );
         notes.insert(0, method);
@@ -166,7 +166,11 @@ impl Capacity {
             details.extend(seen.cut_short.iter().map(|why| format!("At {load}, the run {why}.")));
             if !violated.is_empty() {
                 details.push(format!("At {load}, the design violates {}.", quoted(&violated)));
-                details.push(format!("{} {}", seen.telling().sentence, seen.telling().evidence));
+                let Examined { sentence, evidence, subject, .. } = seen.telling();
+                let limit = limiting_part(seen, &self.goals);
+                if limit.is_none() || limit == *subject {
+                    details.push(format!("{sentence} {evidence}"));
+                }
             }
         }
         details
@@ -189,8 +193,10 @@ fn passes(seen: &Observation) -> bool {
 fn limiting_part(seen: &Observation, goals: &[Goal]) -> Option<String> {
     let is_violated =
         |goal: &&Goal| violated(seen, false).any(|it| it.goal == verdicts::name_of(&goal.line));
-    let named = goals.iter().filter(is_violated).find_map(Goal::limited_part);
+    let named = goals.iter().filter(is_violated).filter_map(Goal::limited_part);
     let Examined { subject, is_trouble, measurements, .. } = seen.telling();
+    // Callers that wait for a saturated part are saturated too.
+    let named = named.max_by_key(|part| Some(*part) == subject.as_deref());
     let diagnosed = measurements.iter().find(|it| Some(&it.subject) == subject.as_ref());
     let is_busy = diagnosed.is_some_and(|it| it.get(Metric::Utilisation) >= Some(BUSY_PPM));
     named.map(String::from).or_else(|| subject.clone().filter(|_| *is_trouble || is_busy))

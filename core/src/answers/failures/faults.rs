@@ -2,14 +2,16 @@
 
 use crate::answers::SECOND_US;
 use crate::answers::source::{Source, load_setting, request_rate};
-use crate::design::{Design, Duty, Instance, PartKind, Setting};
+use crate::design::{Design, Duty, Instance, PartId, PartKind, Setting, Stage};
 use crate::scenario::Span;
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-/// How much longer a slow node takes for each event.
-pub const SLOW_BY_US: u64 = 5_000;
+/// How many times as long a slow part takes for its work.
+pub const SLOW_FACTOR: u64 = 10;
+/// The least that a slow node stalls for each event.
+pub const STALL_MIN_US: u64 = 5_000;
 /// How many intervals at the end of a fault show whether the design has got around it.
 pub const SETTLED_INTERVALS: u64 = 2;
 /// An interval is a second, or as long as it takes for this many requests.
@@ -24,7 +26,17 @@ pub enum Kind {
     Isolate,
 }
 
+/// How a target is slowed down.
+#[derive(Clone)]
+enum Slowness {
+    /// These settings, which have these values, are multiplied.
+    Work(Vec<(Setting, u64)>),
+    /// Where no setting gives the target's time, its nodes stall this many µs for each event.
+    Stall(u64),
+}
+
 pub struct Fault {
+    slowness: Slowness,
     pub kind: Kind,
     /// The name of a part, an instance or a region.
     pub target: String,
@@ -45,10 +57,20 @@ impl Fault {
             Kind::Crash => {
                 vec![format!("at {from} crash {target}"), format!("at {to} restart {target}")]
             }
-            Kind::Slow => {
-                let (by, length) = (Span(SLOW_BY_US), Span(to.0 - from.0));
-                vec![format!("at {from} slow {target} by {by} for {length}")]
-            }
+            Kind::Slow => match &self.slowness {
+                Slowness::Work(times) => {
+                    let set = |at: &Span, factor: u64, &(setting, us): &(Setting, u64)| {
+                        let time = Span((factor * us).min(setting.range().1));
+                        format!("at {at} set {target} {} {time}", setting.word())
+                    };
+                    let slow = times.iter().map(|it| set(&from, SLOW_FACTOR, it));
+                    slow.chain(times.iter().rev().map(|it| set(&to, 1, it))).collect()
+                }
+                Slowness::Stall(us) => {
+                    let (by, length) = (Span(*us), Span(to.0 - from.0));
+                    vec![format!("at {from} slow {target} by {by} for {length}")]
+                }
+            },
             Kind::Isolate => vec![format!("at {from} isolate {target}"), format!("at {to} heal")],
         }
     }
@@ -67,21 +89,34 @@ pub fn all(design: &Design) -> Vec<Fault> {
             continue;
         }
         let is_single = nodes.len() == 1 || part.kind == PartKind::Region;
+        let times_us = nodes.iter().map(|node| design.parts[node.part].get(Setting::Time));
+        let stall = Slowness::Stall(times_us.fold(STALL_MIN_US, u64::max).min(SECOND_US));
         for node in nodes.iter().filter(|_| !is_single) {
             if matches!(node.duty, Duty::Serves(0) | Duty::Stores { shard: 0, copy: 0 | 1 }) {
-                targets.push((&node.name, true));
+                targets.push((&node.name, true, stall.clone()));
             }
         }
-        targets.push((&part.name, is_single));
+        targets.push((&part.name, is_single, slow_work(design, id).unwrap_or(stall)));
     }
-    let faults = |(target, is_single): (&String, bool)| {
+    let faults = |(target, is_single, slowness): (&String, bool, Slowness)| {
         [Kind::Crash, Kind::Slow, Kind::Isolate].map(|kind| Fault {
             kind,
             target: target.clone(),
+            slowness: slowness.clone(),
             is_single,
         })
     };
     targets.into_iter().flat_map(faults).collect()
+}
+
+/// Slows a part down by its settings, if they give the time of all its work.
+fn slow_work(design: &Design, id: PartId) -> Option<Slowness> {
+    let part = &design.parts[id];
+    let stages = design.handlers.iter().filter(|it| it.part == id).flat_map(|it| &it.stages);
+    let has_own_times = stages.flat_map(Stage::steps).any(|step| step.time_us.is_some());
+    let times = [Setting::P99, Setting::Time].into_iter().filter(|it| part.is_on(*it));
+    (part.kind != PartKind::Region && part.is_on(Setting::Time) && !has_own_times)
+        .then(|| Slowness::Work(times.map(|it| (it, part.get(it))).collect()))
 }
 
 /// The times of every run, which are all multiples of the interval.

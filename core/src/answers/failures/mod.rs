@@ -17,7 +17,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
-use faults::{Fault, SLOW_BY_US, Schedule};
+use faults::{Fault, SLOW_FACTOR, STALL_MIN_US, Schedule};
 
 /// The run without a fault. Each fault's run follows in order.
 const BASELINE: RunId = 0;
@@ -47,12 +47,13 @@ impl Failures {
         steady.remove("end");
         let schedule = Schedule::new(source, warm_up_us, fault_us);
         let [from, to, warm_up, end, slow] =
-            [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us, SLOW_BY_US]
+            [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us, STALL_MIN_US]
                 .map(duration_text);
         let method = format!(
             "Each fault lasts from {from} to {to}, and the table's availability and p99 cover that \
-             time. Goals are judged from {warm_up} to {end}, with seed {}. A slow node takes \
-             {slow} longer for each event.",
+             time. Goals are judged from {warm_up} to {end}, with seed {}. A slow part takes \
+             {SLOW_FACTOR} times its usual time. A slow instance or region, or a part without such \
+             a time, stalls for at least {slow} on each message and timer.",
             source.seed
         );
         notes.insert(0, method);
@@ -83,7 +84,7 @@ impl Failures {
 
     fn recovery_text(&self, effect: &Effect) -> String {
         match effect.recovery {
-            Recovery::Unaffected => "not affected".into(),
+            Recovery::Unaffected => "little or no effect".into(),
             Recovery::DuringTheFault => "before the repair".into(),
             Recovery::AfterTheRepair(us) => format!("{} after the repair", duration_text(us)),
             Recovery::NotByTheEnd => {
