@@ -2,7 +2,7 @@
 # position: 5520
 # summary: Retries hide a payment provider's lost replies, and idempotency keys keep them from charging twice.
 # keywords: system design, payment, checkout, retry, idempotency key, double charge, third party, exactly once
-# digest: d60191d0b4dbc655 (world 3, system 1)
+# digest: 15645bd92d5206ef (world 3, system 1)
 
 scenario "A payment flow with retries"
 protocol system

@@ -2,7 +2,7 @@
 # position: 5620
 # summary: Billing charges a card, fails to record the payment, and charges the card again.
 # keywords: outage, postmortem, incident, Twilio, Redis, billing, double charge, retry, idempotency key, side effect
-# digest: fe0625e531fe3d9d (world 3, system 1)
+# digest: 318f8fe023149c40 (world 3, system 1)
 
 scenario "Twilio, July 2013"
 protocol system
