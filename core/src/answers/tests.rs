@@ -227,7 +227,8 @@ fn a_design_without_traffic_gets_no_clean_bill_of_health() {
 #[test]
 fn requests_that_hang_past_the_end_do_not_pass_for_successes() {
     let (report, _) = failures(SERVICE, "set shoppers rate 1\nset shoppers timeout 600s");
-    assert_eq!(report.status, Conclusion::Unknown);
+    assert_eq!(report.status, Conclusion::Violated);
+    assert_says(&report, "2 of the 3 faults tried violate a goal");
     assert_says(&report, "Single points of failure are not judged");
 }
 
