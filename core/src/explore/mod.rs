@@ -57,6 +57,7 @@ pub use survey::{
     system_text,
 };
 pub use sweep::{
-    CrossChecks, Report, STEPS_MAX, ignored_expectations, judge_expectations, judge_run,
+    CrossChecks, Report, STEPS_MAX, ignored_expectations, judge_among, judge_expectations,
+    judge_run,
 };
 pub use tally::{Count, Counter, HEADINGS, Tally};

@@ -8,7 +8,7 @@ use super::reference_checker::ReferenceChecker;
 use super::tally::{Counter, Tally};
 use crate::check::{Judgement, Verdict, Violation};
 use crate::declare::CheckKind;
-use crate::protocols::{DECLARATIONS, Registered, find, profile};
+use crate::protocols::{PROTOCOLS, Registered, profile};
 use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
 use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
 use crate::scenario::{Diagnostic, parse};
@@ -87,7 +87,7 @@ impl Report {
 /// # Errors
 /// The scenario is invalid.
 pub fn judge_run(text: &str, cross_checks: CrossChecks) -> Result<Report, Vec<Diagnostic>> {
-    judge(text, cross_checks, false)
+    judge_among(text, cross_checks, false, PROTOCOLS)
 }
 
 /// Like [`judge_run`], but the scenario's `expect` lines must be met too. A violation that the
@@ -99,12 +99,24 @@ pub fn judge_expectations(
     text: &str,
     cross_checks: CrossChecks,
 ) -> Result<Report, Vec<Diagnostic>> {
-    judge(text, cross_checks, true)
+    judge_among(text, cross_checks, true, PROTOCOLS)
 }
 
-fn judge(text: &str, cross_checks: CrossChecks, expects: bool) -> Result<Report, Vec<Diagnostic>> {
-    let scenario = parse(text, DECLARATIONS)?;
-    let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
+/// [`judge_expectations`] if `expects` is true, or else [`judge_run`], for a scenario that names one
+/// of these protocols.
+///
+/// # Errors
+/// The scenario is invalid.
+pub fn judge_among(
+    text: &str,
+    cross_checks: CrossChecks,
+    expects: bool,
+    protocols: &[Registered],
+) -> Result<Report, Vec<Diagnostic>> {
+    let declarations: Vec<_> = protocols.iter().map(|protocol| protocol.declaration).collect();
+    let scenario = parse(text, &declarations)?;
+    let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
+    let Some(protocol) = protocols.iter().find(named) else { return Err(Vec::new()) };
     let play = |cross_checks| play(&scenario, protocol, cross_checks, expects);
     let mut report = play(cross_checks);
     if cross_checks.twice {

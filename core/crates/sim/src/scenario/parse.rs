@@ -226,6 +226,7 @@ pub(super) fn kind(cursor: &mut Cursor) -> ParseResult<Kind> {
         "timing" => model::timing(cursor).map(Kind::Timing),
         "failures" => model::failures(cursor).map(Kind::Failures),
         "set" => set(cursor),
+        "module" => super::module::read(cursor),
         "client" => client(cursor),
         "log" => log(cursor),
         "at" => {

@@ -147,6 +147,7 @@ impl Display for Kind {
             Kind::Set { .. } if let Some((head, rest)) = self.design_line() => {
                 write!(f, "{head} {rest}")
             }
+            Kind::Set { .. } if let Some(module) = self.module() => write!(f, "{module}"),
             Kind::Set { name, value } => write!(f, "set {name} {value}"),
             Kind::Client { name, at, every_us, operations } => {
                 write!(f, "client {name}")?;

@@ -111,9 +111,12 @@ pub(super) fn validate(declaration: &Declaration, number: u32, line: &Line) -> O
     let kind = &line.statement.kind;
     let (message, hint) = match kind {
         _ if !declaration.has_guests() => {
-            kind.code()?;
-            let message = format!("{} does not run a program.", declaration.title);
-            (message, "Lines that begin with | need “protocol maelstrom”.")
+            let hint = match (kind.code(), kind.module()) {
+                (None, None) => return None,
+                (Some(_), _) => "Lines that begin with | need “protocol maelstrom”.",
+                (None, Some(_)) => "A module needs “protocol maelstrom”.",
+            };
+            (format!("{} does not run a program.", declaration.title), hint)
         }
         Kind::At { action: Action::Adversary(_), .. }
         | Kind::When { then: Action::Adversary(_), .. } => (

@@ -101,6 +101,7 @@ pub(super) fn scenario(
         }),
     };
     validate_questions(lines, errors);
+    errors.extend(super::module::validate(lines));
     for (number, line) in numbered() {
         errors.extend(declaration.and_then(|it| super::program::validate(it, number, line)));
         for (location, mention) in &line.mentions {
@@ -159,6 +160,7 @@ pub(super) fn unique_setting(kind: &Kind) -> Option<String> {
                 (keyword, what) => format!("up the {keyword} “{what}”"),
             })
         }
+        Kind::Set { .. } if kind.module().is_some() => Some("the module".to_string()),
         Kind::Set { name, .. } if kind.code().is_none() => Some(name.clone()),
         Kind::Client { name, .. } => Some(format!("up {name}")),
         Kind::Log { node, .. } => Some(format!("the log of {node}")),
