@@ -274,6 +274,8 @@ pub struct Config {
     pub max_writes_per_key: u64,
     pub targets: Targets,
     pub backend: Backend,
+    /// Gets the whole logs of a module in a [`Live`](crate::Live) test.
+    pub log_keeper: Option<Rc<RefCell<Transcript>>>,
     /// The names on the wire, by node ID.
     pub names: Vec<String>,
     /// The scenario's line for each line of the program.
@@ -311,6 +313,7 @@ impl Config {
                 max_latency_us: value("max-latency"),
             },
             backend: Backend::Missing("the scenario has no program"),
+            log_keeper: None,
             names: Vec::new(),
             program_lines: Vec::new(),
             style: Style::Plain,
@@ -323,6 +326,10 @@ impl Config {
 
     pub fn is_real(&self) -> bool {
         matches!(self.backend, Backend::Processes(_))
+    }
+
+    pub fn is_javascript(&self) -> bool {
+        !self.is_real() && !self.program_lines.is_empty()
     }
 
     pub fn is_client(&self, id: NodeId) -> bool {

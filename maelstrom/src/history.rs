@@ -13,8 +13,8 @@ use std::cell::RefCell;
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// The steps that the checker may take in a simulated run, where it must not block a page for long.
-const STEPS_SIMULATED: u64 = 5_000_000;
+/// The steps that the checker may take in a run of JavaScript, where it must not block a page for long.
+const STEPS_IN_PAGE: u64 = 5_000_000;
 
 /// A line of the history: the start or the end of an operation.
 #[derive(Clone)]
@@ -85,7 +85,7 @@ thread_local! {
 }
 
 /// The checker's report, or the reason why it cannot read the history.
-pub fn judge(history: &History, config: &Config, is_simulated: bool) -> Checked {
+pub fn judge(history: &History, config: &Config, may_be_in_page: bool) -> Checked {
     let model = match config.workload {
         // The checker recognises these two by their operations.
         Workload::Echo | Workload::Kafka => None,
@@ -100,8 +100,8 @@ pub fn judge(history: &History, config: &Config, is_simulated: bool) -> Checked 
         config.consistency.parse().ok().filter(|_| config.workload.has_transactions());
     let mut options =
         Options { format: Some(Format::Json), model, consistency, ..Options::default() };
-    if is_simulated {
-        options.steps = options.steps.min(STEPS_SIMULATED);
+    if may_be_in_page {
+        options.steps = options.steps.min(STEPS_IN_PAGE);
     }
     let text = json(history);
     let key = hash(&(&text, config.workload.word(), config.consistency, options.steps));

@@ -249,7 +249,7 @@ impl Invariants {
 
     /// A violation's index is 1 more than the event at which the blamed operation ended.
     fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Violation> {
-        let report = match history::judge(&self.history, config, !config.is_real()) {
+        let report = match history::judge(&self.history, config, config.is_javascript()) {
             Ok(report) => self.report.insert(report).clone(),
             Err(why) => {
                 let why = format!("the history cannot be checked: {}", short(&why, 300));

@@ -3,8 +3,8 @@
 //!
 //! A node is a program that reads and prints one JSON message per line. It can run in two ways:
 //!
-//! - In a [`Sandbox`], in virtual time. The program is part of the scenario, and the run is
-//!   deterministic. Call [`set_sandbox`], then `Run::among(text, PROTOCOLS)`.
+//! - In a [`Sandbox`], in virtual time. The scenario contains or names the program, and the run is
+//!   deterministic. Call [`set_sandbox`] or [`share_sandbox`], then `Run::among(text, PROTOCOLS)`.
 //! - As a real process, by the wall clock. A driver steps a [`Live`] test and tells it what the
 //!   processes print.
 //!
@@ -17,6 +17,7 @@ mod declare;
 mod errors;
 mod generator;
 mod history;
+mod host;
 mod judge;
 mod lag;
 mod live;
@@ -31,6 +32,7 @@ mod request;
 mod results;
 mod service;
 mod sets;
+mod shrink;
 mod summary;
 mod tape;
 mod targets;
@@ -41,13 +43,15 @@ pub use challenges::{CHALLENGES, Challenge};
 pub use declare::{DECLARATION, Targets, Topology, Workload};
 pub use errors::OperationError;
 pub use history::Operation;
+pub use host::{ProgramKind, set_sandbox, share_sandbox};
 pub use judge::Blame;
 pub use live::{Command, Live, Traffic};
 pub use nemesis::Nemesis;
 pub use options::{Distribution, Options};
 pub use sets::SetResults;
+pub use shrink::Shrinker;
 pub use summary::{Counts, Quantiles, Summary};
-pub use tape::{Sandbox, interruptible, set_sandbox};
+pub use tape::{Sandbox, interruptible};
 
 use happens_before::declare::Declaration;
 use happens_before::protocols::{self, Registered};

@@ -3,6 +3,9 @@
 //!
 //! What the processes print is kept in a transcript, so that the run can be played again. The
 //! transcript of a very large test covers only its beginning.
+//!
+//! If the scenario names a module, the nodes run in its sandbox. The driver then only advances the
+//! time, as fast as it can, and takes the logs.
 
 use crate::lag::Lag;
 use crate::message::{Mistake, Output};
@@ -11,8 +14,8 @@ use crate::tape::Input;
 use crate::{DECLARATION, PROTOCOLS, judge_of};
 use happens_before::check::Checker;
 use happens_before::process::NodeId;
-use happens_before::run::{Run, world_among};
-use happens_before::scenario::Diagnostic;
+use happens_before::run::{self, Run, world_among};
+use happens_before::scenario::{Diagnostic, parse};
 use happens_before::view::Status;
 use happens_before::world::jobs::{Checkpoints, Guests};
 use happens_before::world::{Loss, Processes, TraceEvent, TraceEventKind, World};
@@ -75,12 +78,18 @@ pub struct Transcript {
     /// When each node's present process started.
     started_us: BTreeMap<NodeId, u64>,
     commands: Vec<Command>,
+    /// What modules have logged, until the driver takes it.
+    logs: Vec<(u16, Rc<str>)>,
     is_replay: bool,
     /// When the driver was late.
     pub(crate) lag: Lag,
 }
 
 impl Transcript {
+    pub(crate) fn keep_log(&mut self, node: NodeId, lines: &Rc<str>) {
+        self.logs.extend((!self.is_replay).then(|| (node.0, lines.clone())));
+    }
+
     pub(crate) fn tell(&mut self, node: NodeId, started_us: u64, input: &Input) {
         match input {
             _ if self.is_replay => {}
@@ -130,6 +139,7 @@ fn with_transcript<T>(transcript: &Rc<RefCell<Transcript>>, body: impl FnOnce() 
 /// or `slow` faults, because they cannot be applied to a real process.
 pub struct Live {
     text: String,
+    is_simulated: bool,
     world: World,
     transcript: Rc<RefCell<Transcript>>,
     /// Everything up to this time has happened.
@@ -154,6 +164,7 @@ impl Live {
         let world = with_transcript(&transcript, || world_among(text, PROTOCOLS))?;
         let mut live = Live {
             text: text.to_string(),
+            is_simulated: parse(text, &[&DECLARATION])?.module().is_some(),
             world,
             transcript,
             now_us: 0,
@@ -206,8 +217,13 @@ impl Live {
 
     /// The limit that the test has reached, in words. It must then stop, to keep its memory bounded.
     pub fn limit_reached(&self) -> Option<String> {
-        if self.world.kernel.events >= EVENTS_MAX {
-            return Some(format!("{} million events", EVENTS_MAX / 1_000_000));
+        if let Some(limit) = self.world.limit().filter(|_| self.is_simulated) {
+            return Some(limit.to_string().replacen("the limit of ", "", 1));
+        }
+        // A module's test must fit into a `Run`, which replays it.
+        let events_max = if self.is_simulated { run::EVENTS_MAX as u32 } else { EVENTS_MAX };
+        if self.world.kernel.events >= events_max {
+            return Some(format!("{} million events", events_max / 1_000_000));
         }
         let words = || format!("{} MB of replies to clients", REPLY_BYTES_MAX / 1_000_000);
         (self.reply_bytes >= REPLY_BYTES_MAX).then(words)
@@ -241,13 +257,24 @@ impl Live {
         std::mem::take(&mut self.commands)
     }
 
+    /// Takes what the nodes' modules have logged since the last call: the node, and its lines.
+    pub fn logs(&mut self) -> Vec<(u16, Rc<str>)> {
+        std::mem::take(&mut self.transcript.borrow_mut().logs)
+    }
+
+    /// Lets only the next thing happen. False if nothing is due by this time.
+    pub fn step(&mut self, until_us: u64) -> bool {
+        let Some(next_us) = self.next_time().filter(|us| *us <= until_us) else { return false };
+        self.now_us = self.now_us.max(next_us);
+        self.world.step();
+        self.collect();
+        true
+    }
+
     /// Lets everything happen that is due by this time.
     pub fn advance(&mut self, now_us: u64) {
         self.now_us = self.now_us.max(now_us);
-        while self.world.next_time().is_some_and(|next_us| next_us <= self.now_us) {
-            self.world.step();
-            self.collect();
-        }
+        while self.step(self.now_us) {}
     }
 
     /// A process has printed a line on standard output.

@@ -180,6 +180,9 @@ impl Node {
             None if self.log.iter().any(|line| line.contains(&reply)) => {
                 format!("{reply} is in its log, but messages belong on standard output")
             }
+            None if setup == Setup::Init && !self.config.is_javascript() => {
+                "read standard input, print the reply as one line, and flush it".to_string()
+            }
             None if setup == Setup::Init => {
                 "call node.main(), or read standard input and reply yourself".to_string()
             }
@@ -269,6 +272,9 @@ impl Node {
                 self.news.work_done += work_done;
                 self.news.bytes += step.output.bytes() as u64;
                 self.wake_at(step.output.next_timer_us, cx);
+                if let (Some(keeper), Some(log)) = (&self.config.log_keeper, &step.output.log) {
+                    keeper.borrow_mut().keep_log(cx.id(), log);
+                }
                 self.act(&step.output, cx);
             }
             Backend::Processes(transcript) => {

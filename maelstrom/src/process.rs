@@ -4,12 +4,12 @@ use crate::advice::Style;
 use crate::client::Client;
 use crate::declare::{Backend, Config, DECLARATION, usual_timeout_us};
 use crate::generator::FIRST_REQUEST_US;
+use crate::host::{self, ProgramKind};
 use crate::judge::Invariants;
 use crate::message::{Message, short};
 use crate::node::Node;
 use crate::request::{Ending, Request};
 use crate::service::Service;
-use crate::tape::Tape;
 use crate::{live, picture};
 use happens_before::check::{Judgement, Violation};
 use happens_before::declare::Declaration;
@@ -190,21 +190,25 @@ impl Protocol for Maelstrom {
         let (lines, code): (Vec<u32>, Vec<&str>) = scenario.program().unzip();
         config.program_lines = lines;
         config.style = Style::of(&code);
-        if let Some(transcript) = live::transcript() {
-            config
-                .names
-                .iter_mut()
-                .zip(&transcript.borrow().names)
-                .for_each(|(a, b)| a.clone_from(b));
+        let transcript = live::transcript();
+        if let Some(transcript) = &transcript {
+            let own_names = &transcript.borrow().names;
+            config.names.iter_mut().zip(own_names).for_each(|(a, b)| a.clone_from(b));
+        }
+        let mut in_sandbox = |kind| match host::tape(kind, code.join("\n"), scenario.seed()) {
+            Ok(tape) => {
+                kernel.digest(&tape.version());
+                Backend::Sandbox(tape)
+            }
+            Err(why) => Backend::Missing(why),
+        };
+        if scenario.module().is_some() {
+            config.backend = in_sandbox(ProgramKind::Module);
+            config.log_keeper = transcript;
+        } else if let Some(transcript) = transcript {
             config.backend = Backend::Processes(transcript);
         } else if !code.is_empty() {
-            config.backend = match Tape::of(code.join("\n"), scenario.seed()) {
-                Some(tape) => {
-                    kernel.digest(&tape.version());
-                    Backend::Sandbox(tape)
-                }
-                None => Backend::Missing("there is no JavaScript engine to run the program"),
-            };
+            config.backend = in_sandbox(ProgramKind::JavaScript);
         }
         config.latency_us = scenario.latency().low.midpoint(scenario.latency().high);
         if config.timeout_us == 0 {

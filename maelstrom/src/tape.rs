@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde_json::json;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
 /// A tape that has grown to this size forgets the outputs that no world needs.
 const TAPE_BYTES_MAX: usize = 256_000_000;
@@ -36,16 +36,7 @@ pub trait Sandbox {
     }
 }
 
-#[derive(Default)]
-struct Registry {
-    sandbox: Option<Rc<dyn Sandbox>>,
-    tapes: Vec<Weak<Tape>>,
-    /// The latest tape outlives its worlds, because an edit or a shrinking step builds the next.
-    latest: Option<Rc<Tape>>,
-}
-
 thread_local! {
-    static REGISTRY: RefCell<Registry> = RefCell::default();
     static SLICE: Cell<Slice> = const { Cell::new(Slice::Unlimited) };
 }
 
@@ -76,11 +67,6 @@ fn may_work() -> bool {
         SLICE.set(Slice::Interrupted);
     }
     SLICE.get() != Slice::Interrupted
-}
-
-/// Makes this thread's later runs execute their programs in this sandbox.
-pub fn set_sandbox(sandbox: Rc<dyn Sandbox>) {
-    REGISTRY.set(Registry { sandbox: Some(sandbox), ..Registry::default() });
 }
 
 /// What a program is told.
@@ -135,24 +121,13 @@ pub struct Tape {
 }
 
 impl Tape {
-    /// The tape that all worlds with this program and seed share. None without a sandbox.
-    pub fn of(source: String, seed: u64) -> Option<Rc<Tape>> {
-        REGISTRY.with_borrow_mut(|registry| {
-            let sandbox = registry.sandbox.clone()?;
-            registry.tapes.retain(|tape| tape.strong_count() > 0);
-            let mut known = registry.tapes.iter().filter_map(Weak::upgrade);
-            let tape =
-                known.find(|it| it.seed == seed && it.source == source).unwrap_or_else(|| {
-                    let sandbox = sandbox.another().unwrap_or(sandbox);
-                    let (steps, bytes, last_id, instances) = Default::default();
-                    let tape =
-                        Rc::new(Tape { sandbox, source, seed, steps, bytes, last_id, instances });
-                    registry.tapes.push(Rc::downgrade(&tape));
-                    tape
-                });
-            registry.latest = Some(tape.clone());
-            Some(tape)
-        })
+    pub fn new(sandbox: Rc<dyn Sandbox>, source: String, seed: u64) -> Tape {
+        let (steps, bytes, last_id, instances) = Default::default();
+        Tape { sandbox, source, seed, steps, bytes, last_id, instances }
+    }
+
+    pub fn is_of(&self, source: &str, seed: u64) -> bool {
+        self.seed == seed && self.source == source
     }
 
     pub fn version(&self) -> String {
