@@ -160,6 +160,15 @@ test("each edit is one step of undo, and a refused edit is none", async ({ page 
   await expect(button(pane(page), "cache")).toBeVisible();
 });
 
+test("a reload right after an edit keeps the edit", async ({ page }) => {
+  await newDesign(page, "Cache");
+  await expect(page).toHaveURL(/#1=/);
+  // The page reloads itself, so that no timer can fire between the click and the reload.
+  await page.evaluate(() => window.addEventListener("click", () => window.location.reload()));
+  await Promise.all([page.waitForEvent("load"), adder(page, "Database").click()]);
+  await expect(button(pane(page), "db Database")).toBeVisible();
+});
+
 test("the editor follows the text, and waits while that has errors", async ({ page }) => {
   await newDesign(page);
   await box(page, "app").click();

@@ -25,6 +25,8 @@ export interface Kept {
 
 /** The interval between saves. Browsers allow only a few changes to the history per second. */
 const EVERY_MS = 500;
+/** Edits are saved at once, up to this many in a period. A held key can make more than that. */
+const BURST = { edits: 20, periodMs: 10_000 };
 /** A longer scenario is rejected, as it is in a share link. */
 const LONGEST_TEXT = 400_000;
 
@@ -61,12 +63,16 @@ export class BrowserHistory {
   /** The recording that is open, and its key once it has been stored. */
   #recording: { readonly file: File; address: string | undefined } | undefined;
   #timer: number | undefined;
+  /** What the player showed at its last update. */
+  #seen: Pick<HappensBefore, "session" | "scenario"> | undefined;
+  /** When each of the last period's edits was saved. */
+  #editTimesMs: number[] = [];
 
   constructor(player: HappensBefore) {
     this.#player = player;
     this.#address = new EditedAddress(player);
     // Saving on unload would be too late, because browsers ignore changes to the history by then.
-    player.addEventListener("update", () => this.#saveSoon());
+    player.addEventListener("update", () => this.#follow());
   }
 
   /** Saves at once. Call this before another entry becomes the current one. */
@@ -119,6 +125,24 @@ export class BrowserHistory {
     if (this.#recording?.file !== file) return;
     this.#recording = { file, address };
     this.#saveSoon();
+  }
+
+  /** The instant can wait, but a reload or Back must not lose an edit. */
+  #follow(): void {
+    const { session, scenario } = this.#player;
+    const seen = this.#seen;
+    this.#seen = { session, scenario };
+    const isEdit = seen !== undefined && seen.session === session && seen.scenario !== scenario;
+    if (isEdit && this.#admitEdit()) this.save();
+    else this.#saveSoon();
+  }
+
+  #admitEdit(): boolean {
+    const nowMs = performance.now();
+    this.#editTimesMs = this.#editTimesMs.filter((timeMs) => nowMs - timeMs < BURST.periodMs);
+    if (this.#editTimesMs.length >= BURST.edits) return false;
+    this.#editTimesMs.push(nowMs);
+    return true;
   }
 
   #saveSoon(): void {
