@@ -20,7 +20,11 @@ export function addresses(manifest = readFileSync(MANIFEST, "utf8")) {
 /** The addresses as constants for Vite; `web/shared/addresses.ts` reads them. */
 export function addressConstants() {
   const { repository, site } = addresses();
-  return { REPOSITORY_URL: JSON.stringify(repository), SITE_URL: JSON.stringify(site) };
+  // The dev server defines plain names only on its own pages, and the widget runs on others too.
+  return {
+    "import.meta.env.REPOSITORY_URL": JSON.stringify(repository),
+    "import.meta.env.SITE_URL": JSON.stringify(site),
+  };
 }
 
 /** Without a final slash. @param {string} address */

@@ -20,7 +20,9 @@ export async function compileModule(
     return WebAssembly.compile(isGzipped ? await gunzip(local) : local);
   }
   try {
-    const response = await fetch(url, { credentials: "same-origin" });
+    // The dev server gives only a path, which another site's page would look for on its own server.
+    const address = import.meta.env.DEV ? new URL(url, import.meta.url) : url;
+    const response = await fetch(address, { credentials: "same-origin" });
     if (!response.ok) throw new NotFetched(texts.engineNotFetched(response.status));
     // A broken download is reported below.
     if (received) countBytes(response.clone(), received).catch(() => undefined);

@@ -1,13 +1,12 @@
 // Where links lead. The build puts in the addresses from Cargo.toml; they are empty in a plain clone.
 
-declare const REPOSITORY_URL: string;
-declare const SITE_URL: string;
+const SITE_URL: string = import.meta.env["SITE_URL"];
 
 /** Where `npm start` and `happens-before open` serve the playground. */
 const LOCAL_PLAYGROUND = "http://localhost:5173/";
 
 /** The repository's address, or an empty string. */
-export const REPOSITORY: string = REPOSITORY_URL;
+export const REPOSITORY: string = import.meta.env["REPOSITORY_URL"];
 
 /** A file of the site that this script belongs to. */
 export function siteFile(name: string): string {
