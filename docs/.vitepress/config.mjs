@@ -8,6 +8,7 @@ import { withHappensBefore } from "../../package/dist/vitepress.js";
 import { CHAPTER_LINKS, COURSE_SIDEBARS } from "./course.mjs";
 import { links } from "./links.mjs";
 import { programs } from "./programs.mjs";
+import { writeRedirects } from "./redirects.mjs";
 import { BASE, relative } from "./relative.mjs";
 
 /** The page's own. */
@@ -41,21 +42,28 @@ const REFERENCE = [
   item("Upgrading", "/upgrading"),
   item("The command", "/command"),
   item("The scenario language", "/scenario"),
+  item("Captions and buttons", "/captions"),
   item("Protocols", "/protocols/"),
   item("Embedding", "/embedding"),
+  item("Pictures and exports", "/exports"),
   item("The JavaScript package", "/javascript"),
   item("Explanations", "/why"),
-  item("Answers about a design", "/design-answers"),
-  item("Histories and logs", "/histories"),
+  item("Systems under load", "/load"),
+  item("The design language", "/design-language"),
   item("The design editor", "/design-editor"),
+  item("Answers about a design", "/design-answers"),
+  item("Checking histories", "/histories"),
+  item("Logs with vector clocks", "/logs"),
   item("Bring your own node", "/own-node"),
   item("JavaScript nodes", "/own-node-javascript"),
   item("Testing real processes", "/maelstrom"),
   item("Recordings", "/trace"),
-  item("Searching and comparing", "/exploring"),
+  item("Searching and shrinking", "/exploring"),
+  item("Comparing protocols", "/comparing"),
   item("Verdicts", "/verdicts"),
   item("Limits", "/limits"),
   item("What is tested", "/testing"),
+  item("Making a release", "/releasing"),
 ];
 
 const site = defineConfig({
@@ -88,7 +96,7 @@ const site = defineConfig({
       {
         text: "Guides",
         items: GUIDES,
-        activeMatch: "^/(understand|write|build|tutorial|diagrams|narration|lessons|teaching)",
+        activeMatch: `^(${GUIDES.map(({ link }) => link).join("|")})`,
       },
       { text: "Course", items: CHAPTER_LINKS, activeMatch: "^/course/" },
       item("Language", "/scenario"),
@@ -116,6 +124,7 @@ const site = defineConfig({
   },
   buildEnd({ outDir }) {
     copyFileSync(ICON, join(outDir, "icon.svg"));
+    writeRedirects(outDir);
     relative(outDir);
   },
 });

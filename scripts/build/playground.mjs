@@ -10,6 +10,7 @@ import { starter } from "./starters.mjs";
 
 const PROTOCOLS = join(ROOT, "core/crates/protocols/src");
 const LANGUAGE = "docs/scenario.md";
+const DESIGNS = "docs/design-language.md";
 const LIBRARY = "docs/own-node-javascript.md";
 
 /** @param {string} file */
@@ -78,10 +79,11 @@ function rowsOf(body) {
 
 /** The manual's tables of the scenario language, which are generated from the parser. */
 export function languageReference() {
-  const manual = read(join(ROOT, LANGUAGE));
+  const designs = read(join(ROOT, DESIGNS));
+  const manual = read(join(ROOT, LANGUAGE)) + designs;
   const table = (/** @type {string} */ name) => {
     const body = new RegExp(`<!-- table: ${name} -->\\n([^]*?)\\n<!-- end -->`).exec(manual)?.[1];
-    if (body === undefined) throw new Error(`${LANGUAGE} has no table "${name}".`);
+    if (body === undefined) throw new Error(`${LANGUAGE} and ${DESIGNS} have no table "${name}".`);
     return rowsOf(body);
   };
   return {
@@ -91,7 +93,7 @@ export function languageReference() {
     events: table("events"),
     properties: table("properties"),
     design: {
-      lines: rowsOf(/^## Designs\n[^|]*(\|.*(?:\n\|.*)+)/m.exec(manual)?.[1] ?? ""),
+      lines: rowsOf(/^\| Line \|.*(?:\n\|.*)+/m.exec(designs)?.[0] ?? ""),
       steps: table("steps"),
       partSettings: table("part-settings"),
       callSettings: table("call-settings"),

@@ -1,4 +1,4 @@
-//! The tables of the scenario language: of its document `docs/scenario.md`, and of the terminal.
+//! The tables of the scenario language: for its pages in `docs/`, and for the terminal.
 
 use super::table::{code, plain, table};
 use happens_before::declare::{EventKind, WORLD_EVENTS};
@@ -130,10 +130,14 @@ mod tests {
 
     #[test]
     fn the_document_has_the_tables_of_the_parser() {
-        let document = include_str!("../../../docs/scenario.md");
+        let document = concat!(
+            include_str!("../../../docs/scenario.md"),
+            include_str!("../../../docs/captions.md"),
+            include_str!("../../../docs/design-language.md"),
+        );
         let fresh = replaced(document, named).expect("marks that fit");
-        let command = "cargo run -p happens-before-cli -- reference --update docs/scenario.md";
-        assert!(fresh == document, "the tables of docs/scenario.md are old: {command}");
+        let command = "cargo run -p happens-before-cli -- reference --update docs/PAGE.md";
+        assert!(fresh == document, "one of these three pages has old tables: {command}");
         for (name, _) in TABLES.iter().chain(&super::super::design::TABLES) {
             assert!(document.contains(&format!("<!-- table: {name} -->")), "{name}");
         }

@@ -214,11 +214,14 @@ fn oversized_scenarios_are_rejected() {
     assert!(read(&format!("protocol raft\n{}", "x-".repeat(100_000))).is_err());
 }
 
-/// The example lines in `docs/scenario.md` parse, and its example error is printed as shown. The
-/// tests in `reference` cover its tables, and `happens-before test` runs its whole scenarios.
+/// The example lines in the language's manual parse, and its example error is printed as shown.
+/// The tests in `reference` cover its tables, and `happens-before test` runs its whole scenarios.
 #[test]
 fn the_examples_in_the_docs_are_correct() {
-    let reference = include_str!("../../../../../docs/scenario.md");
+    let reference = concat!(
+        include_str!("../../../../../docs/scenario.md"),
+        include_str!("../../../../../docs/captions.md"),
+    );
     let blocks: Vec<&str> = reference.split("\n```lines\n").skip(1).collect();
     assert!(!blocks.is_empty());
     for line in blocks.iter().flat_map(|block| block.lines().take_while(|line| *line != "```")) {
