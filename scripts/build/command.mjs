@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ROOT, run, runAsync, runStages } from "../lib/stages.mjs";
 import { TOOLCHAIN } from "../lib/setup.mjs";
+import { QUICKJS } from "./steps.mjs";
 import { TARGET_DIR } from "./wasm-build.mjs";
 
 const NAME = process.platform === "win32" ? "happens-before.exe" : "happens-before";
@@ -13,7 +14,8 @@ const FOLDER = join(ROOT, "bin", `${process.platform}-${process.arch}`);
 /** Where the built command is. */
 export const COMMAND = join(FOLDER, NAME);
 
-/** @param {"quick" | "release"} profile
+/** Needs the stages `QUICKJS`.
+ * @param {"quick" | "release"} profile
  * @param {string} [target] Another target for the same platform, such as a static one. */
 export async function buildCommand(profile, target) {
   if (target) run("rustup", ["target", "add", target]);
@@ -25,5 +27,5 @@ export async function buildCommand(profile, target) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const build = () => buildCommand("release", process.argv[2]);
-  await runStages([TOOLCHAIN, { name: "command", run: build }]);
+  await runStages([TOOLCHAIN, ...QUICKJS, { name: "command", run: build }]);
 }

@@ -1,18 +1,21 @@
 // Writes web/generated/quickjs.wasm: the QuickJS of the package `quickjs-wasi`, with counters for
 // work, stack and memory. QuickJS's own limits are not enough: its built-in functions never look at
-// the interrupt hook, and its errors for stack and memory can be caught.
+// the interrupt hook, and its errors for stack and memory can be caught. The command embeds a copy
+// from sandbox/quickjs/.
 //
 // Binaryen prints the module with one instruction on each line. The counters are added to that text,
 // and Binaryen parses and validates the result. Each counter is an exported global that counts
 // down. When one goes below zero the module traps, and the host reads them to learn which it was.
 import { createHash } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
 import { fresh, stamp } from "../lib/stamp.mjs";
 
 const SOURCE = "node_modules/quickjs-wasi/quickjs.wasm";
 const MODULE = "web/generated/quickjs.wasm";
 const FOLDER = "web/generated/quickjs";
 const VERSION = `${FOLDER}/version.json`;
+const CRATE_FOLDER = "sandbox/quickjs";
 const COUNTERS = ["work_left", "stack_left", "pages_left"];
 /** What a call takes on the host's stack besides its parameters and locals, in words. */
 const FRAME_WORDS = 12;
@@ -91,4 +94,10 @@ if (!fresh(FOLDER, mark, [MODULE, VERSION])) {
   writeFileSync(MODULE, bytes);
   writeFileSync(VERSION, JSON.stringify(`quickjs-wasi-${version}-${hash}`));
   writeFileSync(`${FOLDER}/.stamp`, mark);
+}
+
+// Cargo goes by modification times, so a file that is up to date must not be written again.
+for (const source of [MODULE, VERSION, "node_modules/quickjs-wasi/LICENSE"]) {
+  const [copy, bytes] = [join(CRATE_FOLDER, basename(source)), readFileSync(source)];
+  if (!existsSync(copy) || !bytes.equals(readFileSync(copy))) writeFileSync(copy, bytes);
 }

@@ -33,6 +33,9 @@ export async function buildFirstScreen(protocols) {
 
 export const buildSandbox = () => runAsync(process.execPath, ["scripts/build/quickjs.mjs"]);
 
+/** What cargo needs first, or the command has no JavaScript engine. @type {Stage[]} */
+export const QUICKJS = [PACKAGES, { name: "QuickJS", run: buildSandbox }];
+
 /** Builds what the first screen does not need.
  * @param {(module: import("./wasm-build.mjs").Module) => Promise<void>} [finish] A last step for each module. */
 export async function buildRest(finish = async () => {}) {

@@ -1,7 +1,7 @@
 // The parts of the tests, with their checks. docs/testing.md describes them.
 import { existsSync } from "node:fs";
 import { buildCommand, COMMAND } from "../build/command.mjs";
-import { GENERATE, LIBRARY, SITE, SIZE } from "../build/steps.mjs";
+import { GENERATE, LIBRARY, QUICKJS, SITE, SIZE } from "../build/steps.mjs";
 import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
 import { Failure, run, runNode } from "../lib/stages.mjs";
@@ -18,7 +18,7 @@ const cargo = (name, words, env) => ({ name, run: () => run("cargo", words.split
 const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) });
 
 /** What the formatter looks at; `npm run format` formats it. */
-const SOURCES = ["bin", "web", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
+const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
 const TSC = "node_modules/typescript/bin/tsc";
 const DENY = "-- --deny warnings";
 
@@ -81,7 +81,7 @@ export const SHORT_PARTS = [
   {
     // Commands that name no package use the workspace's default members, so they share one build.
     name: "rust",
-    needs: [TOOLCHAIN],
+    needs: [TOOLCHAIN, ...QUICKJS],
     runsBeside: true,
     checks: [
       {
@@ -141,7 +141,7 @@ export const SHORT_PARTS = [
 export const LONG_PARTS = [
   {
     name: "long-rust",
-    needs: [TOOLCHAIN],
+    needs: [TOOLCHAIN, ...QUICKJS],
     waits: true,
     checks: [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
@@ -157,7 +157,7 @@ export const LONG_PARTS = [
   },
   {
     name: "sweeps",
-    needs: [TOOLCHAIN, BUILT_COMMAND],
+    needs: [TOOLCHAIN, ...QUICKJS, BUILT_COMMAND],
     checks: [
       {
         name: "sweep of every protocol",

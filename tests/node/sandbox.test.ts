@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import library from "../../web/engine/sandbox/guest/node.cjs?raw";
+import library from "../../sandbox/src/javascript/guest/node.cjs?raw";
 import { loadSandbox } from "../../web/engine/sandbox/index.js";
 import { TestNode } from "./sandbox-node.js";
 

@@ -1,11 +1,11 @@
 // QuickJS is started and the shim is evaluated only once. Every node begins as a copy of that state.
 
-import builtins from "./guest/builtins.cjs?raw";
-import loader from "./guest/loader.cjs?raw";
-import library from "./guest/node.cjs?raw";
-import shim from "./guest/shim.cjs?raw";
-import timers from "./guest/timers.cjs?raw";
-import values from "./guest/values.cjs?raw";
+import builtins from "../../../sandbox/src/javascript/guest/builtins.cjs?raw";
+import loader from "../../../sandbox/src/javascript/guest/loader.cjs?raw";
+import library from "../../../sandbox/src/javascript/guest/node.cjs?raw";
+import shim from "../../../sandbox/src/javascript/guest/shim.cjs?raw";
+import timers from "../../../sandbox/src/javascript/guest/timers.cjs?raw";
+import values from "../../../sandbox/src/javascript/guest/values.cjs?raw";
 import { LIMITS } from "./limits.js";
 import { asFunction } from "./program.js";
 import { QuickJs, type Value } from "./quickjs.js";
