@@ -22,7 +22,7 @@ const { protocols, hasNodes, out } = commandLine(USAGE, () => {
     allowPositionals: true,
   });
   if (positionals.length === 0) throw new Failure("Name at least one protocol.");
-  const builtIn = positionals.filter((name) => name !== "maelstrom");
+  const builtIn = positionals.filter((name) => !["maelstrom", "raft-lab"].includes(name));
   // npm runs scripts in the root of the repository, and says where it was called.
   const folder = values.out
     ? resolve(process.env["INIT_CWD"] ?? "", values.out)

@@ -24,6 +24,7 @@ function referencePage(href) {
 function leads(code, before) {
   const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1];
   if (protocol === "maelstrom") return `href="${BASE}own-node.html"`;
+  if (protocol === "raft-lab") return `href="${BASE}raft-lab.html"`;
   if (protocol) return `href="${BASE}protocols/${protocol}.html"`;
   // Names of one word are other things as well.
   const named = code.includes("-") || /scenarios? $/i.test(before);

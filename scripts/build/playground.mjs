@@ -41,7 +41,7 @@ function summaries() {
 export function protocolList(Engine, declarations, catalogue) {
   const summaryOf = summaries();
   // The user's own nodes have a starter for each workload, and cannot be compared with a protocol.
-  const builtIn = declarations.filter(({ name }) => name !== "maelstrom");
+  const builtIn = declarations.filter(({ name }) => !["maelstrom", "raft-lab"].includes(name));
   return builtIn.map((declaration) => {
     const { name, title, operations, checks } = declaration;
     const summary = summaryOf.get(title);

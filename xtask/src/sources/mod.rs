@@ -67,8 +67,8 @@ pub fn write(declarations: &Path, folder: &Path) -> Result<(), String> {
     let json = fs::read(declarations).map_err(|error| failed(declarations, error))?;
     let all: Vec<Declaration> = serde_json::from_slice(&json).map_err(|error| error.to_string())?;
     fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
-    // The handlers of `maelstrom` are the user's own program.
-    for declaration in all.iter().filter(|it| it.name != "maelstrom") {
+    // The handlers of these two are the user's own program.
+    for declaration in all.iter().filter(|it| !matches!(&*it.name, "maelstrom" | "raft-lab")) {
         let source = of_protocol(&root, declaration)?;
         let json = serde_json::to_string(&source).map_err(|error| error.to_string())?;
         let file = folder.join(format!("{}.json", declaration.name));
