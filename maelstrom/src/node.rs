@@ -9,7 +9,7 @@ use crate::process::{Cx, Maelstrom, Timer};
 use crate::tape::{Input, Step};
 use happens_before::process::{NodeId, WriteId};
 use happens_before::scenario::Span;
-use happens_before::world::Activity;
+use happens_before::world::{Activity, Kernel};
 use serde_json::{Map, Value, json};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -95,7 +95,7 @@ impl Node {
         // This gives the program's timer the first slot, where `Live` expects it.
         cx.set_timer(Timer::Program, u64::MAX);
         cx.cancel_timer(Timer::Program);
-        node.boot = Some(Input::Boot { seed: cx.random(0, u64::MAX - 1), disk });
+        node.boot = Some(Input::Boot { seed: cx.random(0, u64::MAX - 1), disk, crashes: 0 });
         if matches!(config.backend, Backend::Sandbox(_)) {
             // Building a world cannot be interrupted, so the program starts in a step of its own.
             node.wake_at(Some(cx.now_us()), cx);
@@ -111,6 +111,14 @@ impl Node {
         self.tell(boot, cx);
         self.set_up(Setup::Init, cx);
         true
+    }
+
+    /// Lets a program that is about to start tell a crash from a kill.
+    pub fn count_crashes(&mut self, id: NodeId, kernel: &Kernel) {
+        if let Some(Input::Boot { crashes, .. }) = &mut self.boot {
+            // A disk begins a new session at each boot, and also at each crash or wipe.
+            *crashes = kernel.node(id).disk.session - kernel.node(id).incarnation;
+        }
     }
 
     pub fn is_starting(&self) -> bool {

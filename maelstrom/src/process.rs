@@ -238,6 +238,7 @@ impl Protocol for Maelstrom {
             Member::Node(node) if !node.is_starting() => {
                 generator.note_ready(id, &node.config, kernel);
             }
+            Member::Node(node) => node.count_crashes(id, kernel),
             Member::Client(client) => client.consult(id, generator, kernel),
             _ => {}
         }

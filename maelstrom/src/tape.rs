@@ -75,6 +75,8 @@ pub enum Input {
     Boot {
         seed: u64,
         disk: Vec<Rc<str>>,
+        /// Rises with each crash of the machine, but not when only the process is killed.
+        crashes: u32,
     },
     /// A line of standard input: its start up to the body, and the body.
     Line(String, Rc<str>),
@@ -214,11 +216,12 @@ impl Tape {
 
     fn json(&self, (input, monotonic_us, wall_us): &Timed) -> String {
         let (name, value) = match input {
-            Input::Boot { seed, disk } => {
+            Input::Boot { seed, disk, crashes } => {
                 let disk: Vec<&str> = disk.iter().map(|record| &**record).collect();
+                let (source, seed) = (&self.source, format!("{seed:016x}"));
                 (
                     "boot",
-                    json!({ "source": self.source, "seed": format!("{seed:016x}"), "disk": disk }),
+                    json!({ "source": source, "seed": seed, "disk": disk, "crashes": crashes }),
                 )
             }
             Input::Line(start, body) => ("line", Input::line(start, body).into()),

@@ -1,0 +1,216 @@
+//! A file system on the simulator's disk.
+//!
+//! The changes of each step become one record of a journal, whether or not the program syncs them,
+//! so they all survive a kill. The simulator soon syncs every record by itself. The journal
+//! therefore also notes the program's own syncs, and recovery from a crash goes back to those.
+
+mod contents;
+mod delta;
+mod image;
+#[cfg(test)]
+mod tests;
+
+pub use image::{Inode, Loss, Place, ROOT};
+
+use super::abi::{Failure, Outcome, errno};
+use super::limits::{DISK_BYTES, DISK_CHANGES_PER_STEP, FILES, MIB};
+use contents::Contents;
+use image::{Change, Image};
+use std::collections::BTreeMap;
+
+/// Copying within the host is much cheaper than interpreting.
+const COPIED_BYTES_PER_FUEL: usize = 4;
+
+struct OpenFile {
+    /// Its changes are those that the journal lacks.
+    contents: Contents,
+    descriptors: usize,
+}
+
+#[derive(Default)]
+pub struct Disk {
+    /// The result of the whole journal, including `changes`.
+    image: Image,
+    open: BTreeMap<Inode, OpenFile>,
+    /// The next record.
+    changes: Vec<Change>,
+    /// Goes before the first change, so that a program without files never uses the disk.
+    boot: Option<Change>,
+    records_written: u64,
+    records_synced: u64,
+    /// The size of all files that have a name or are open.
+    used_bytes: usize,
+    fuel: usize,
+}
+
+impl Disk {
+    /// The disk of a machine that has crashed this often, and what it has lost since the last
+    /// record. None if the records are not a journal.
+    pub fn recover(records: &[String], crashes: u32) -> Option<(Disk, Vec<Loss>)> {
+        let mut image = Image::default();
+        // Programs take `/tmp` for granted.
+        image.apply(&Change::Create { place: (ROOT, "tmp".to_string()), is_folder: true })?;
+        image.apply(&Change::Sync { inode: ROOT })?;
+        for record in records {
+            let changes: Vec<Change> = serde_json::from_str(record).ok()?;
+            changes.iter().try_for_each(|change| image.apply(change))?;
+        }
+        let losses = image.boot(crashes);
+        let (used_bytes, boot) = (image.used_bytes(), Some(Change::Boot { crashes }));
+        Some((Disk { image, used_bytes, boot, ..Disk::default() }, losses))
+    }
+
+    pub fn image(&self) -> &Image {
+        &self.image
+    }
+
+    pub fn create(&mut self, place: Place, is_folder: bool) -> Outcome<Inode> {
+        if self.image.count() >= FILES {
+            return Err(full(&format!("{FILES} files and folders")));
+        }
+        self.journal(Change::Create { place, is_folder });
+        self.check_changes().map(|()| self.image.newest())
+    }
+
+    /// Moves a file or a folder to a vacant place.
+    pub fn rename(&mut self, inode: Inode, place: Place) -> Outcome {
+        self.journal(Change::Move { inode, place: Some(place) });
+        self.check_changes()
+    }
+
+    /// Removes a file or an empty folder, and returns its place. An open file stays usable.
+    pub fn remove(&mut self, inode: Inode, expects_folder: bool) -> Outcome<Place> {
+        if self.image.is_folder(inode) != expects_folder {
+            return Err(if expects_folder { errno::NOTDIR } else { errno::ISDIR });
+        }
+        if self.image.children(inode, 0).next().is_some() {
+            return Err(errno::NOTEMPTY);
+        }
+        let place = self.image.place(inode).ok_or(errno::INVAL)?.clone();
+        if !self.open.contains_key(&inode) {
+            self.used_bytes -= self.image.bytes(inode).len();
+        }
+        self.journal(Change::Move { inode, place: None });
+        self.check_changes().map(|()| place)
+    }
+
+    pub fn open(&mut self, inode: Inode) {
+        let file = self.open.entry(inode).or_insert_with(|| {
+            let bytes = self.image.bytes(inode).to_vec();
+            self.fuel += bytes.len() / COPIED_BYTES_PER_FUEL;
+            OpenFile { contents: Contents::new(bytes), descriptors: 0 }
+        });
+        file.descriptors += 1;
+    }
+
+    pub fn close(&mut self, inode: Inode) -> Outcome {
+        let file = self.open.get_mut(&inode).ok_or(errno::BADF)?;
+        file.descriptors -= 1;
+        if file.descriptors == 0 {
+            if !self.image.exists(inode) {
+                self.used_bytes -= file.contents.bytes().len();
+            }
+            self.flush(inode);
+            self.open.remove(&inode);
+        }
+        self.check_changes()
+    }
+
+    /// A file's bytes from this position on.
+    pub fn read(&self, inode: Inode, position: u64) -> &[u8] {
+        let file = self.open.get(&inode);
+        let bytes = file.map_or_else(|| self.image.bytes(inode), |file| file.contents.bytes());
+        &bytes[position.min(bytes.len() as u64) as usize..]
+    }
+
+    pub fn size(&self, inode: Inode) -> u64 {
+        self.read(inode, 0).len() as u64
+    }
+
+    pub fn write(&mut self, inode: Inode, position: u64, bytes: &[u8]) -> Outcome {
+        if !bytes.is_empty() {
+            self.resize(inode, self.size(inode).max(position.saturating_add(bytes.len() as u64)))?;
+            let file = self.open.get_mut(&inode).ok_or(errno::BADF)?;
+            file.contents.overwrite(position as usize, bytes);
+        }
+        Ok(())
+    }
+
+    pub fn resize(&mut self, inode: Inode, size: u64) -> Outcome {
+        let contents = &mut self.open.get_mut(&inode).ok_or(errno::BADF)?.contents;
+        let others = self.used_bytes - contents.bytes().len();
+        if size > DISK_BYTES.saturating_sub(others) as u64 {
+            return Err(full(&format!("{} MiB", DISK_BYTES / MIB)));
+        }
+        let size = size as usize;
+        self.fuel += size.saturating_sub(contents.bytes().len()) / COPIED_BYTES_PER_FUEL;
+        self.used_bytes = others + size;
+        contents.resize(size);
+        Ok(())
+    }
+
+    /// Once [`is_synced`](Disk::is_synced), this file's contents and all names survive a crash.
+    pub fn sync(&mut self, inode: Inode) {
+        self.flush(inode);
+        self.journal(Change::Sync { inode });
+    }
+
+    pub fn note_synced(&mut self, records: u64) {
+        self.records_synced = records;
+    }
+
+    pub fn is_synced(&self) -> bool {
+        self.changes.is_empty() && self.records_synced >= self.records_written
+    }
+
+    /// Ends a step, and returns its record if it has changed anything.
+    pub fn take_record(&mut self) -> Option<String> {
+        for inode in self.open.keys().copied().collect::<Vec<_>>() {
+            self.flush(inode);
+        }
+        let changes = Some(std::mem::take(&mut self.changes)).filter(|it| !it.is_empty())?;
+        self.records_written += 1;
+        Some(serde_json::to_string(&changes).expect("changes are plain data"))
+    }
+
+    /// What the disk's work has cost since the last call.
+    pub fn take_fuel(&mut self) -> u64 {
+        std::mem::take(&mut self.fuel) as u64
+    }
+
+    /// Journals what has been written to an open file.
+    fn flush(&mut self, inode: Inode) {
+        let Some(OpenFile { contents, .. }) = self.open.get_mut(&inode) else { return };
+        let Some(range) = contents.take_changed().filter(|_| self.image.exists(inode)) else {
+            return;
+        };
+        let (size, at) = (contents.bytes().len(), range.start);
+        let base = self.image.likely_base(inode, range.len());
+        self.fuel += range.len();
+        let pieces = delta::encode(self.image.bytes(base), at, &contents.bytes()[range]);
+        self.journal(Change::Write { inode, size, at, base, pieces });
+    }
+
+    fn journal(&mut self, change: Change) {
+        self.image.apply(&change).expect("the change fits the image");
+        self.changes.extend(self.boot.take());
+        self.changes.push(change);
+    }
+
+    fn check_changes(&self) -> Outcome {
+        if self.changes.len() <= DISK_CHANGES_PER_STEP {
+            return Ok(());
+        }
+        Err(Failure::Stop(format!(
+            "The program changed its files more than {DISK_CHANGES_PER_STEP} times in one step. \
+             Look for an endless loop."
+        )))
+    }
+}
+
+fn full(amount: &str) -> Failure {
+    Failure::Stop(format!(
+        "The node's disk is full: it holds at most {amount}. Remove or truncate the files that \
+         the program no longer needs."
+    ))
+}

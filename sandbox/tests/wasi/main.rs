@@ -1,0 +1,8 @@
+//! Tests of WASI nodes with the programs in `tests/programs`.
+
+mod loading;
+#[path = "../../../tests/programs/mod.rs"]
+mod programs;
+mod runs;
+mod steps;
+mod support;
