@@ -1,5 +1,5 @@
 //! What Maelstrom's tests of guest nodes need from the world: direct links, exponential latencies,
-//! turns for clients and a recovery phase.
+//! turns for clients, injected faults and a recovery phase.
 
 use super::{Kernel, LineClass, LinkSettings, Links, Pending, World};
 use crate::draw::Purpose;
@@ -15,6 +15,8 @@ use alloc::vec::Vec;
 pub(super) const RECOVERY: u16 = u16::MAX;
 /// A client's turn is queued in the same way.
 pub(super) const TURN: u16 = u16::MAX - 1;
+/// So is an injected action.
+pub(super) const INJECTION: u16 = u16::MAX - 2;
 
 /// The settings of a link that takes no time and never fails at random.
 pub(super) const DIRECT: LinkSettings = LinkSettings {
@@ -51,6 +53,13 @@ impl Kernel {
         self.schedule(time_us, Pending::Tick { workload: TURN });
     }
 
+    /// Schedules an action for this instant, after the present handler's messages have left. A test
+    /// can thus aim a fault at what a program has just done.
+    pub fn inject(&mut self, action: Action) {
+        self.injected.push(action);
+        self.schedule(self.now_us, Pending::Tick { workload: INJECTION });
+    }
+
     /// The counted work that guest programs have really done. It tells a caller when to take a
     /// break, and is not part of the run: replaying a tape adds nothing to it.
     pub fn guest_work(&self) -> u64 {
@@ -78,6 +87,14 @@ impl World {
         let client = *Rng::new(kernel.seed, Purpose::Workload, kernel.now_us).pick(&clients);
         let local_us = kernel.node(client).clock.local_us(kernel.now_us);
         kernel.set_timer(client, 0, local_us);
+    }
+
+    #[cold]
+    pub(super) fn execute_injected(&mut self) {
+        if let Some(action) = super::take_first(&mut self.kernel.injected) {
+            // It has no line that could be reported as having no effect.
+            let _ = self.execute(&action, LineClass::At, u32::MAX);
+        }
     }
 
     #[cold]

@@ -76,6 +76,8 @@ pub struct Kernel {
     /// The first limit that the run has reached.
     pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
+    /// The actions that [`inject`](Kernel::inject) has scheduled.
+    pub(super) injected: Vec<crate::scenario::ast::Action>,
     pub(super) fault_log: Vec<Rc<super::FaultState>>,
     /// One step may have many faults, so they are logged together at its end.
     pub(super) has_unlogged_faults: bool,
@@ -126,6 +128,7 @@ impl Kernel {
             found: Vec::new(),
             limit: None,
             guest_work: 0,
+            injected: Vec::new(),
             fault_log: Vec::new(),
             has_unlogged_faults: true,
             expiries: 0,

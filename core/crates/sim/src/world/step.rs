@@ -80,6 +80,7 @@ impl World {
             Pending::Sync { node, .. } => self.end_sync(NodeId(node)),
             Pending::Tick { workload: guests::RECOVERY } => self.recover(),
             Pending::Tick { workload: guests::TURN } => self.give_turn(),
+            Pending::Tick { workload: guests::INJECTION } => self.execute_injected(),
             Pending::Tick { workload } => self.tick(workload),
             Pending::Wake { node, .. } => self.wake(NodeId(node)),
             Pending::Resume { node, .. } => self.resume(NodeId(node)),
