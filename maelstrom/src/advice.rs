@@ -168,7 +168,7 @@ pub fn for_result(
         _ if uses("lww-kv") => {
             "lww-kv can return stale values and lose writes. Use lin-kv for values that change."
         }
-        _ if config.nodes > 1 && !clues.has_server_messages => NO_MESSAGES,
+        _ if config.nodes > 1 && !clues.has_server_messages && !config.is_lab => NO_MESSAGES,
         _ => return None,
     };
     Some(advice.to_string())

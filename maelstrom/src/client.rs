@@ -1,4 +1,4 @@
-//! A client of the workload. It talks to one node and has one request open at a time.
+//! A client of the workload. It has one request open at a time, and outside the lab it talks to one node.
 
 use crate::declare::{Backend, Config, Workload};
 use crate::errors::OperationError;
@@ -27,11 +27,21 @@ pub struct Entry {
     /// Jepsen's process: a client gets a new one after an operation with an unknown outcome.
     pub process: u64,
     pub request: Rc<Request>,
+    /// The node that it was sent to.
+    pub node: NodeId,
     /// None at the start.
     pub ending: Option<Ending>,
     /// Why it did not succeed.
     pub error: Option<Rc<OperationError>>,
     pub is_final: bool,
+}
+
+/// A request for which the lab chooses the node and the timeout.
+#[derive(Clone)]
+pub struct Call {
+    pub request: Request,
+    pub node: NodeId,
+    pub timeout_us: u64,
 }
 
 /// What a client needs from the generator.
@@ -73,6 +83,8 @@ pub struct Client {
     /// The request that it wants to start, until the world has entered it in the history.
     pub wanted: Option<Rc<Request>>,
     is_own_request: bool,
+    /// The node and the timeout of that request, if it is a [`Call`].
+    route: Option<(NodeId, u64)>,
     /// What its last handler added to the history.
     pub entries: Vec<Entry>,
     /// The node that sent a malformed reply to its last handler, and what it did.
@@ -95,6 +107,7 @@ impl Client {
             wrong_reply_id: None,
             wanted: None,
             is_own_request: false,
+            route: None,
             entries: Vec::new(),
             complaint: None,
         };
@@ -108,6 +121,15 @@ impl Client {
 
     pub fn is_done(&self) -> bool {
         self.phase == Phase::Done && self.open.is_none()
+    }
+
+    pub fn is_free(&self) -> bool {
+        self.open.is_none()
+    }
+
+    pub fn call(&mut self, call: Call) {
+        self.route = Some((call.node, call.timeout_us));
+        self.want(call.request);
     }
 
     pub fn on_request(&mut self, id: RequestId, request: &Rc<Request>, cx: &mut Cx) {
@@ -239,7 +261,7 @@ impl Client {
             self.phase = Phase::Done;
             return;
         }
-        if now_us < self.config.final_us() {
+        if now_us < self.config.final_us() || self.config.is_lab {
             self.need = Some(Need::Task);
             return;
         }
@@ -257,10 +279,12 @@ impl Client {
         let process = *self.process.get_or_insert(fresh);
         let body = request.body(config.workload, id.number);
         let message = Message { src: cx.id(), kind: Kind::Request, body, route: Route::default() };
-        cx.send(config.node_of(cx.id()), message, WriteId::NONE);
-        cx.set_timer(Timer::Timeout, config.timeout_us);
+        let usual = (config.node_of(cx.id()), config.timeout_us);
+        let (node, timeout_us) = self.route.take().unwrap_or(usual);
+        cx.send(node, message, WriteId::NONE);
+        cx.set_timer(Timer::Timeout, timeout_us);
         let is_final = self.phase == Phase::Final;
-        let entry = Entry { process, request, ending: None, error: None, is_final };
+        let entry = Entry { process, request, node, ending: None, error: None, is_final };
         self.wrong_reply_id = None;
         self.entries.push(entry.clone());
         self.open = Some((id, entry));

@@ -125,7 +125,7 @@ const CONSISTENCY: &[&str] = &[
 
 const SECOND: u64 = 1_000_000;
 
-const fn count(
+pub const fn count(
     name: &'static str,
     usual: u64,
     range: (u64, u64),
@@ -134,7 +134,7 @@ const fn count(
     parameter(name, Unit::Count, (usual, usual), range, about)
 }
 
-const fn time(name: &'static str, usual_us: u64, about: &'static str) -> Parameter {
+pub const fn time(name: &'static str, usual_us: u64, about: &'static str) -> Parameter {
     parameter(name, Unit::Duration, (usual_us, usual_us), (0, 3_600 * SECOND), about)
 }
 
@@ -257,6 +257,7 @@ pub enum Backend {
 pub struct Config {
     pub workload: Workload,
     pub nodes: u16,
+    pub services: u16,
     pub clients: u16,
     /// The number of requests in each `rate_period_us`.
     pub rate: u64,
@@ -281,6 +282,10 @@ pub struct Config {
     /// The scenario's line for each line of the program.
     pub program_lines: Vec<u32>,
     pub style: Style,
+    /// Whether the protocol is `raft-lab`.
+    pub is_lab: bool,
+    /// In the lab, whether the data must survive a leader's crash.
+    pub needs_replication: bool,
 }
 
 impl Config {
@@ -293,6 +298,7 @@ impl Config {
         Config {
             workload: Workload::ALL[value("workload") as usize],
             nodes: setup.servers,
+            services: setup.services,
             clients: setup.clients,
             rate: value("rate"),
             rate_period_us: value("rate-period"),
@@ -317,11 +323,13 @@ impl Config {
             names: Vec::new(),
             program_lines: Vec::new(),
             style: Style::Plain,
+            is_lab: false,
+            needs_replication: true,
         }
     }
 
     pub fn first_client(&self) -> NodeId {
-        NodeId(self.nodes + DECLARATION.services())
+        NodeId(self.nodes + self.services)
     }
 
     pub fn is_real(&self) -> bool {

@@ -27,7 +27,7 @@ const LOG_LINES: usize = 3;
 
 #[derive(Clone, Default)]
 pub struct Invariants {
-    config: Option<Rc<Config>>,
+    pub config: Option<Rc<Config>>,
     pub history: History,
     summary: Summary,
     /// When each client's latest operation started.
@@ -208,7 +208,7 @@ impl Invariants {
         Violation { index, ..Violation::at_node(check::BEHAVIOUR, node, statement) }
     }
 
-    fn finish(&mut self, config: &Config, found: &mut Vec<Violation>) {
+    pub fn finish(&mut self, config: &Config, found: &mut Vec<Violation>) {
         self.is_finished = true;
         if self.history.is_empty() {
             let why = "the clients made no requests";
@@ -248,7 +248,7 @@ impl Invariants {
     }
 
     /// A violation's index is 1 more than the event at which the blamed operation ended.
-    fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Violation> {
+    pub fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Violation> {
         let report = match history::judge(&self.history, config, config.is_javascript()) {
             Ok(report) => self.report.insert(report).clone(),
             Err(why) => {
@@ -265,7 +265,7 @@ impl Invariants {
                 if let Some(advice) = advice::for_result(line, &self.history, &self.clues, config) {
                     statement += &format!(" {advice}");
                 }
-                let nodes = line.iter().flat_map(|it| [it.client, config.node_of(it.client)]);
+                let nodes = line.iter().flat_map(|it| [it.client, it.entry.node]);
                 Err(Violation {
                     nodes: nodes.collect(),
                     index: line.map_or(0, |line| u64::from(line.event) + 1),

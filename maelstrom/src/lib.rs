@@ -19,6 +19,7 @@ mod generator;
 mod history;
 mod host;
 mod judge;
+pub mod lab;
 mod lag;
 mod live;
 mod loops;
@@ -60,12 +61,14 @@ use happens_before::world::{Processes, World};
 use happens_before_histories::Report;
 use process::Maelstrom;
 
-/// The protocol, for `Run::among`.
-pub static PROTOCOLS: &[Registered] = &[Registered::of::<Maelstrom>()];
+/// The protocols `maelstrom` and [`raft-lab`](lab), for `Run::among`.
+pub static PROTOCOLS: &[Registered] =
+    &[Registered::of::<Maelstrom>(), Registered::of::<lab::RaftLab>()];
 
-/// The declarations of the built-in protocols, followed by this one's.
+/// The declarations of the built-in protocols, followed by those of [`PROTOCOLS`].
 pub static DECLARATIONS: &[&Declaration] = &{
-    let mut all = [&DECLARATION; protocols::DECLARATIONS.len() + 1];
+    let mut all = [&DECLARATION; protocols::DECLARATIONS.len() + 2];
+    all[all.len() - 1] = &lab::DECLARATION;
     all.split_at_mut(protocols::DECLARATIONS.len()).0.copy_from_slice(protocols::DECLARATIONS);
     all
 };
@@ -74,7 +77,12 @@ pub static DECLARATIONS: &[&Declaration] = &{
 pub const README: &str = include_str!("../README.md");
 
 fn judge_of(world: &World) -> Option<&judge::Invariants> {
-    Some(world.members.as_any().downcast_ref::<Processes<Maelstrom>>()?.checker())
+    let of_lab = || Some(&lab::processes(world)?.checker().base);
+    processes(world).map(Processes::checker).or_else(of_lab)
+}
+
+fn processes(world: &World) -> Option<&Processes<Maelstrom>> {
+    world.members.as_any().downcast_ref()
 }
 
 /// A test's figures so far. None for a world of another protocol.

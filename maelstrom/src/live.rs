@@ -9,16 +9,15 @@
 
 use crate::lag::Lag;
 use crate::message::{Mistake, Output};
-use crate::process::{Maelstrom, Member};
+use crate::process::Member;
 use crate::tape::Input;
-use crate::{DECLARATION, PROTOCOLS, judge_of};
-use happens_before::check::Checker;
+use crate::{DECLARATIONS, PROTOCOLS, judge_of, lab, processes};
 use happens_before::process::NodeId;
 use happens_before::run::{self, Run, world_among};
 use happens_before::scenario::{Diagnostic, parse};
 use happens_before::view::Status;
-use happens_before::world::jobs::{Checkpoints, Guests};
-use happens_before::world::{Loss, Processes, TraceEvent, TraceEventKind, World};
+use happens_before::world::jobs::{Checks, Guests};
+use happens_before::world::{Loss, TraceEvent, TraceEventKind, World};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -164,7 +163,7 @@ impl Live {
         let world = with_transcript(&transcript, || world_among(text, PROTOCOLS))?;
         let mut live = Live {
             text: text.to_string(),
-            is_simulated: parse(text, &[&DECLARATION])?.module().is_some(),
+            is_simulated: parse(text, DECLARATIONS)?.module().is_some(),
             world,
             transcript,
             now_us: 0,
@@ -202,14 +201,14 @@ impl Live {
     /// Whether a check, by its place in the declaration, is part of this test. A target that is not
     /// set is not.
     pub fn applies(&self, check: u8) -> bool {
-        judge_of(&self.world).is_some_and(|judge| judge.applies(check))
+        self.world.members.applies(check)
     }
 
     /// The setup message that a node has not answered yet: `init` or `topology`. It is up to the
     /// driver how long to wait for the answer.
     pub fn awaited(&self, node: u16) -> Option<&'static str> {
-        let cast = self.world.members.as_any().downcast_ref::<Processes<Maelstrom>>()?;
-        match cast.process(NodeId(node))? {
+        let of_lab = || lab::processes(&self.world)?.process(NodeId(node));
+        match processes(&self.world).map_or_else(of_lab, |all| all.process(NodeId(node)))? {
             Member::Node(node) => node.awaited(),
             _ => None,
         }
@@ -358,7 +357,7 @@ impl Live {
     }
 
     fn watch(&mut self, id: u32, event: &TraceEvent) {
-        let first_client = self.world.kernel.servers + DECLARATION.services();
+        let first_client = self.world.kernel.servers + self.world.kernel.services;
         let is_between_servers = event.node.0.max(event.peer.0) < first_client;
         self.received_between_servers +=
             u64::from(event.what == TraceEventKind::Receive && is_between_servers);

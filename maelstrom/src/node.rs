@@ -3,13 +3,14 @@
 
 use crate::advice::{self, Style};
 use crate::declare::{Backend, Config, Workload};
+use crate::lab::Reports;
 use crate::loops::LoopWatch;
-use crate::message::{Body, Message, Mistake, Output, quoted, short};
-use crate::process::{Cx, Maelstrom, Timer};
+use crate::message::{Body, Kind, Message, Mistake, Output, quoted, short};
+use crate::process::{Cx, Timer};
 use crate::tape::{Input, Step};
 use happens_before::process::{NodeId, WriteId};
 use happens_before::scenario::Span;
-use happens_before::world::{Activity, Kernel};
+use happens_before::world::{Activity, Kernel, Protocol};
 use serde_json::{Map, Value, json};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -56,6 +57,10 @@ pub struct Node {
     pub mistake: Option<Mistake>,
     /// In a sandbox, the start of what it has printed since its last line feed.
     pub unfinished: Option<Rc<str>>,
+    /// In the lab, the state that it has reported.
+    pub reports: Reports,
+    /// Whether another node's message has arrived since the lab last looked.
+    pub has_heard_peer: bool,
     loops: LoopWatch,
     news: News,
 }
@@ -86,6 +91,8 @@ impl Node {
             log: VecDeque::new(),
             mistake: None,
             unfinished: None,
+            reports: Reports::default(),
+            has_heard_peer: false,
             loops: LoopWatch::default(),
             news: News::default(),
         };
@@ -132,7 +139,8 @@ impl Node {
 
     pub fn on_message(&mut self, message: &Message, cx: &mut Cx) {
         self.start(cx);
-        if self.is_starting() && self.config.is_client(message.src) {
+        self.has_heard_peer |= message.kind != Kind::Request;
+        if self.is_starting() && (self.config.is_client(message.src) || self.config.is_lab) {
             return self.held.push_back(message.clone());
         }
         let config = self.config.clone();
@@ -173,7 +181,7 @@ impl Node {
         self.tell(Input::Synced(upto.0.saturating_sub(self.written_at_boot.0)), cx);
     }
 
-    pub fn activity(&mut self) -> Activity<Maelstrom> {
+    pub fn activity<P: Protocol>(&mut self) -> Activity<P> {
         let (news, mut activity) = (std::mem::take(&mut self.news), Activity::default());
         (activity.log, activity.hash, activity.bytes) = (news.log, news.hash, news.bytes);
         (activity.work, activity.work_done) = (news.work, news.work_done);
@@ -312,7 +320,14 @@ impl Node {
     }
 
     fn act(&mut self, output: &Output, cx: &mut Cx) {
-        if let Some(log) = &output.log {
+        let log = match &output.log {
+            Some(log) if self.config.is_lab => match self.reports.take_from(log, cx) {
+                Ok(rest) => rest,
+                Err(what) => return self.fail(what.into(), cx),
+            },
+            log => log.clone(),
+        };
+        if let Some(log) = &log {
             let latest: Vec<&str> = log.lines().rev().take(LOG_LINES).collect();
             self.log.extend(latest.iter().rev().map(|line| short(line, LOG_LINE_MAX).into()));
             self.log.drain(..self.log.len().saturating_sub(LOG_LINES));
@@ -364,9 +379,14 @@ impl Node {
     fn unknown(&mut self, field: &str, name: &str, cx: &mut Cx) {
         let (name, names) = (quoted(name), &self.config.names);
         let (first, last) = (&names[0], &names[usize::from(self.config.nodes) - 1]);
+        let others = if self.config.is_lab {
+            " or a client (the lab has no services, so the nodes must keep the data themselves)"
+        } else {
+            ", a client or a service (take the names from init and from the request)"
+        };
         let what = format!(
             "sent a message whose “{field}” is {name}, which is not a node ({first} to \
-             {last}), a client or a service (take the names from init and from the request)"
+             {last}){others}"
         );
         self.fail(what.into(), cx);
     }

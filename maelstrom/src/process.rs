@@ -16,7 +16,7 @@ use happens_before::declare::Declaration;
 use happens_before::diagram::{Chip, Diagram, Past};
 use happens_before::machine::Machine;
 use happens_before::process::{
-    BootError, Context, DiskEvent, Inspection, NodeId, NodeStatus, Process, RequestId, Role,
+    BootError, Cells, Context, DiskEvent, Inspection, NodeId, NodeStatus, Process, RequestId, Role,
     Stored, WriteId,
 };
 use happens_before::scenario::{OperationCall, Scenario};
@@ -48,6 +48,18 @@ pub enum Member {
     Node(Node),
     Service(Service, Rc<Config>),
     Client(Client),
+}
+
+impl Member {
+    pub fn activity<P: Protocol<Machine = Unmodelled>>(&mut self) -> Activity<P> {
+        let mut activity = Activity::default();
+        match self {
+            Member::Node(node) => activity = node.activity(),
+            Member::Client(client) => activity.request = client.wanted.take(),
+            Member::Service(..) => {}
+        }
+        activity
+    }
 }
 
 impl Process for Member {
@@ -113,6 +125,7 @@ impl Process for Member {
 
     fn status(&self) -> NodeStatus {
         let state = match self {
+            Member::Node(node) if let Some(state) = &node.reports.state => return state.status(),
             Member::Node(node) => u8::from(node.is_starting()),
             Member::Service(..) => 2,
             Member::Client(_) => 3,
@@ -124,6 +137,7 @@ impl Process for Member {
         let mut fields = Vec::new();
         match self {
             Member::Node(node) => {
+                fields.extend(node.reports.state.iter().flat_map(|state| state.fields()));
                 let shown = node.shown.iter();
                 fields.extend(shown.map(|(name, text)| (short(name, 40), short(text, 1_000))));
                 if !node.log.is_empty() {
@@ -144,6 +158,13 @@ impl Process for Member {
 
     fn summary(&self) -> Inspection<Timer> {
         Inspection::default()
+    }
+
+    fn cells(&self, count_max: usize) -> Cells {
+        match self {
+            Member::Node(node) if let Some(state) = &node.reports.state => state.cells(count_max),
+            _ => Cells::default(),
+        }
     }
 
     fn heap_size(&self, _later: Option<&Member>) -> usize {
@@ -249,13 +270,7 @@ impl Protocol for Maelstrom {
     }
 
     fn activity(member: &mut Member) -> Activity<Maelstrom> {
-        let mut activity = Activity::default();
-        match member {
-            Member::Node(node) => activity = node.activity(),
-            Member::Client(client) => activity.request = client.wanted.take(),
-            Member::Service(..) => {}
-        }
-        activity
+        member.activity()
     }
 
     fn body(message: &Message) -> Option<Rc<str>> {

@@ -56,7 +56,7 @@ pub fn verdict<'a>(
                 statement = format!("The history is not valid: {statement}");
             }
             if let Some(line) = line {
-                let (client, node) = (line.client, config.node_of(line.client));
+                let (client, node) = (line.client, line.entry.node);
                 statement += &format!(" {} talks to {}.", config.name(client), config.name(node));
             }
             if config.workload.is_set() && report.anomalies == ["duplicated"] {

@@ -4,7 +4,7 @@
 //! because programs are slow, and it rejects candidates that a correct program could fail too.
 
 use crate::declare::check;
-use crate::{DECLARATION, PROTOCOLS};
+use crate::{DECLARATION, DECLARATIONS, PROTOCOLS, lab};
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
 use happens_before::run::Run;
 use happens_before::scenario::ast::{Action, Kind, LinkSetting, Range, Scenario, Value};
@@ -36,14 +36,16 @@ impl Shrinker {
     pub fn new(text: &str, check: Option<&str>) -> Result<Shrinker, ShrinkError> {
         let shrink = Shrink::among(text, check, PROTOCOLS)?;
         let (start, place) = (shrink.progress(), place_of(&shrink));
-        let first = parse(text, &[&DECLARATION]).map_err(ShrinkError::Wrong)?;
+        let first = parse(text, DECLARATIONS).map_err(ShrinkError::Wrong)?;
         let (first, shrink) = shortened(&first, &shrink).unwrap_or((first, shrink));
         let affordable = STEPS_MAX / shrink.progress().now.steps.max(1);
+        let is_progress =
+            shrink.check() == lab::DECLARATION.checks[usize::from(lab::PROGRESS)].plain;
         Ok(Shrinker {
             shrink,
             start,
             first,
-            is_liveness: (check::ANSWERS..=check::LATENCY).contains(&place),
+            is_liveness: (check::ANSWERS..=check::LATENCY).contains(&place) || is_progress,
             candidates_max: affordable.clamp(CANDIDATES.0, CANDIDATES.1),
         })
     }
@@ -87,17 +89,18 @@ impl Shrinker {
     /// The smallest failing scenario so far, for its [`text`](Shrink::text), size and
     /// [time](Shrink::time_us). This plays a few more runs.
     pub fn result(&self) -> Shrink {
-        let best = parse(&self.shrink.text(), &[&DECLARATION]).ok();
+        let best = parse(&self.shrink.text(), DECLARATIONS).ok();
         let shorter = best.and_then(|best| shortened(&best, &self.shrink));
         let shrink = shorter.map_or_else(|| self.shrink.clone(), |(_, shrink)| shrink);
         without_idle_lines(&shrink).unwrap_or(shrink)
     }
 
-    /// No test gets a slower network or disk. One of liveness can only lose faults.
+    /// No test gets a slower network or disk, or another order of delivery. One of liveness can only lose faults.
     fn is_fair(&self, candidate: &Scenario) -> bool {
         let is_in = |scenario: &Scenario, kind: &Kind| scenario.lines().any(|it| it.1 == kind);
         let must_stay = |kind: &Kind| match kind {
-            Kind::Network { law: LinkSetting::Latency(..), .. } | Kind::Disk(_) => true,
+            Kind::Network { law: LinkSetting::Latency(..) | LinkSetting::Fifo(_), .. }
+            | Kind::Disk(_) => true,
             Kind::At { action, .. } | Kind::When { then: action, .. } => {
                 self.is_liveness && !is_removable(action)
             }
@@ -111,9 +114,9 @@ impl Shrinker {
 
 /// Whether the nodes have an easier time without this action.
 fn is_removable(action: &Action) -> bool {
-    use Action::{Clog, Crash, Cut, Fate, Kill, Partition, Pause, Say, Suspend, Wipe};
+    use Action::{Clog, Crash, Cut, Fate, Kill, Partition, Pause, Say, Suspend, Tell, Wipe};
     matches!(action, Crash(_) | Kill(_) | Wipe(_) | Pause(..) | Suspend(..) | Say(..))
-        || matches!(action, Partition(_) | Cut { .. } | Clog { .. } | Fate(..))
+        || matches!(action, Partition(_) | Cut { .. } | Clog { .. } | Fate(..) | Tell(..))
 }
 
 fn place_of(shrink: &Shrink) -> u8 {

@@ -151,7 +151,9 @@ impl Process {
         self.levels[1] += bytes.len() as u64;
         for line in text.lines() {
             self.levels[1] += flood::LOG_LINE;
-            let line = &line[..line.floor_char_boundary(2 * LOG_EVENT_BYTES)];
+            let is_report = line.contains(happens_before_maelstrom::lab::REPORT_MARKER);
+            let kept = if is_report { line.len() } else { 2 * LOG_EVENT_BYTES };
+            let line = &line[..line.floor_char_boundary(kept)];
             if let Some(name) = &self.echo_as {
                 note(&format!("{name}: {line}"));
             }

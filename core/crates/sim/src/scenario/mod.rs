@@ -107,12 +107,12 @@ pub use edit::{
 pub use lex::LINE_BYTES_MAX;
 #[doc(hidden)]
 pub use lex::token_ranges;
+pub use module::ModuleLine;
 pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 #[doc(hidden)]
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
 pub(crate) use print::Percent;
 pub use print::{Shift, Span};
-pub use module::ModuleLine;
 pub use program::set_program;
 pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};
 pub use quantity::span_us;

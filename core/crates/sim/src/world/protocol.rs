@@ -12,7 +12,7 @@ use crate::declare::Declaration;
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::machine::Machine;
-use crate::process::{NodeId, Process, Role};
+use crate::process::{Cells, NodeId, Process, Role};
 use crate::quorum::majority;
 use crate::rng::Rng;
 use crate::scenario::Draft;
@@ -157,7 +157,7 @@ pub struct Setup {
 /// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules) |
 /// | Use quorums other than a majority | [`suffices`](Self::suffices), [`relies_on`](Self::relies_on), [`can_commit`](Self::can_commit) |
 /// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
-/// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces) |
+/// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces), [`cells_while_down`](Self::cells_while_down) |
 /// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
 /// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
 /// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
@@ -349,6 +349,13 @@ pub trait Protocol: 'static {
     {
         let _ = (view, past);
         Diagram::default()
+    }
+
+    /// The log table's row for a node that is down, if the checker knows it. By default the row
+    /// shows the process that would boot from the node's disk.
+    fn cells_while_down(checker: &Self::Check, node: NodeId, count_max: usize) -> Option<Cells> {
+        let _ = (checker, node, count_max);
+        None
     }
 
     /// Takes notes for [`diagram`](Protocol::diagram) after a step that concerned this node.

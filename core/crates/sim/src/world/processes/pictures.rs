@@ -28,6 +28,9 @@ impl<P: Protocol> Pictures for Processes<P> {
     }
 
     fn cells_on_disk(&self, kernel: &Kernel, node: NodeId, count: usize) -> Cells {
+        if let Some(cells) = P::cells_while_down(&self.checker, node, count) {
+            return cells;
+        }
         match self.dry_boot(kernel, node) {
             Ok(process) => process.cells(count),
             Err(_) => Cells::default(),

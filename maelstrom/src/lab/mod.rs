@@ -1,0 +1,79 @@
+//! The Raft lab: the protocol `raft-lab`, which tests your own Raft as a key-value store. See
+//! `docs/raft-lab.md`.
+//!
+//! Its nodes and clients are those of the protocol `maelstrom`. A director replaces the random
+//! workload: it plays scripts of faults and requests, and never reads the nodes' own messages.
+
+mod declare;
+mod director;
+mod faults;
+mod hints;
+mod judge;
+mod observer;
+mod progress;
+mod protocol;
+mod report;
+mod safety;
+mod script;
+mod stages;
+mod workload;
+
+pub use declare::DECLARATION;
+pub use report::REPORT_MARKER;
+pub use stages::{STAGES, Stage};
+pub(crate) use {declare::check::PROGRESS, protocol::RaftLab, report::Reports};
+
+use happens_before::check::{Judgement, Violation};
+use happens_before::run::Run;
+use happens_before::world::jobs::Checkpoints;
+use happens_before::world::{Processes, World};
+
+/// The protocol's description, in Markdown.
+pub const README: &str = include_str!("README.md");
+
+/// The result of one seed of a stage.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Verdict {
+    /// The test has finished, and no check is violated or unknown.
+    Passed,
+    /// The first violation. Its statement may end with " Hint: " and the rule to look at.
+    Failed(Violation),
+    /// Why the test has no result.
+    Unknown(String),
+}
+
+pub(crate) fn processes(world: &World) -> Option<&Processes<RaftLab>> {
+    world.members.as_any().downcast_ref()
+}
+
+/// The verdict so far. None while the test goes on, and for a world of another protocol.
+pub fn verdict(world: &World) -> Option<Verdict> {
+    let judge = processes(world)?.checker();
+    if let Some(violation) = world.violations().first() {
+        return Some(Verdict::Failed(violation.clone()));
+    }
+    judge.base.is_finished().then(|| why_unknown(world).map_or(Verdict::Passed, Verdict::Unknown))
+}
+
+/// Plays a run until it has a verdict, which is usually long before its end.
+pub fn judge(run: &mut Run) -> Verdict {
+    loop {
+        if let Some(verdict) = verdict(run.world()) {
+            return verdict;
+        }
+        if !run.step() {
+            let limit = run.limit().map(|limit| format!("the run reached {limit}"));
+            let why = limit.or_else(|| why_unknown(run.world()));
+            return Verdict::Unknown(why.unwrap_or_else(|| "the test has not finished".into()));
+        }
+    }
+}
+
+fn why_unknown(world: &World) -> Option<String> {
+    processes(world)?;
+    (0..=PROGRESS).find_map(|check| match world.last_judgement(check) {
+        Judgement::Unknown(why) => Some(why),
+        _ => None,
+    })
+}

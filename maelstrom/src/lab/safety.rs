@@ -1,0 +1,286 @@
+//! Checks the five properties of the Raft paper's figure 3 on the reported states.
+//!
+//! The reports of different nodes may arrive in any order, as those of real processes do.
+
+use super::declare::check;
+use super::hints::Rule;
+use super::report::{Change, Entry, Role, State};
+use crate::declare::Config;
+use happens_before::check::{Examined, Judgement, Violation};
+use happens_before::chunks::Chunked;
+use happens_before::process::NodeId;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What is known about the entry with some index and term.
+#[derive(Clone)]
+struct Known {
+    entry: Entry,
+    previous_term: u64,
+    first_holder: NodeId,
+    /// The nodes that have ever had it.
+    holders: BTreeSet<NodeId>,
+    /// A node that removed it without putting another in its place.
+    dropped_by: Option<NodeId>,
+    /// The nodes that have had it, but not since they last started.
+    forgotten_by: BTreeSet<NodeId>,
+}
+
+#[derive(Clone)]
+struct Commit {
+    entry: Entry,
+    node: NodeId,
+    /// The node's term at that time.
+    term: u64,
+    /// Whether a leader moved its commit index to an entry of an earlier term.
+    is_of_old_term: bool,
+}
+
+#[derive(Clone, Default)]
+pub struct Safety {
+    states: BTreeMap<NodeId, State>,
+    leaders: BTreeMap<u64, NodeId>,
+    /// For each index, the entries that have been there.
+    known: Chunked<Vec<Known>>,
+    commits: Chunked<Commit>,
+    /// For each term, a node that was in it when it went down, and has restarted.
+    restarts: BTreeMap<u64, NodeId>,
+    examined: Examined,
+}
+
+type Checked = Result<(), Violation>;
+
+fn violation(check: u8, nodes: &[NodeId], index: usize, statement: String) -> Checked {
+    let (mut nodes, index) = (nodes.to_vec(), index as u64);
+    nodes.dedup();
+    let cells = nodes.iter().filter(|_| index > 0).map(|node| (*node, index)).collect();
+    let first = nodes[0];
+    Err(Violation { nodes, cells, index, ..Violation::at_node(check, first, statement) })
+}
+
+impl Safety {
+    pub fn state(&self, node: NodeId) -> Option<&State> {
+        self.states.get(&node)
+    }
+
+    pub fn committed(&self) -> u64 {
+        self.commits.len() as u64
+    }
+
+    pub fn heap_size(&self, later: Option<&Safety>) -> usize {
+        self.known.weight(later.map(|it| &it.known), |all| 2 * size_of_val(&all[..]))
+            + self.commits.weight(later.map(|it| &it.commits), |_| 0)
+    }
+
+    pub fn judgement(&self, check: u8) -> Judgement {
+        let (singular, plural) = match check {
+            _ if self.states.is_empty() => {
+                return Judgement::not_judged("no node has reported its state");
+            }
+            check::ELECTION_SAFETY => ("reported leader", "reported leaders"),
+            check::APPEND_ONLY => ("change to a leader's log", "changes to a leader's log"),
+            check::LOG_MATCHING => ("copy of an entry", "copies of entries"),
+            check::COMPLETENESS => ("leader after a commit", "leaders after a commit"),
+            _ => ("repeated commit of an entry", "repeated commits of entries"),
+        };
+        self.examined.judgement(check, singular, plural)
+    }
+
+    pub fn check(&mut self, node: NodeId, change: &Change, config: &Config) -> Checked {
+        let Change { state, kept, is_first } = change;
+        let earlier = self.states.insert(node, state.clone());
+        if let Some(earlier) = &earlier {
+            self.note_losses(node, earlier, change);
+        }
+        let before = earlier.filter(|_| !is_first).unwrap_or_default();
+        let leads = state.role == Role::Leader;
+        let is_elected = leads && (before.role, before.term) != (state.role, state.term);
+        if is_elected {
+            self.election_safety(node, state.term, config)?;
+        } else if leads && *kept < before.log.len().max(state.log.len()) {
+            self.append_only(node, &before, *kept, config)?;
+        }
+        for index in kept + 1..=state.log.len() {
+            self.log_matching(node, state, index, config)?;
+        }
+        if is_elected && self.commits.get(0).is_some_and(|first| first.term < state.term) {
+            self.examined.note(check::COMPLETENESS);
+            (1..=self.commits.len()).try_for_each(|it| self.completeness(node, it, config))?;
+        }
+        (before.committed().min(*kept) + 1..=state.committed())
+            .try_for_each(|index| self.state_machine_safety(node, state, index, config))
+    }
+
+    /// Keeps the evidence for hints: who has lost which entries, and how.
+    fn note_losses(&mut self, node: NodeId, before: &State, change: &Change) {
+        if change.is_first {
+            self.restarts.insert(before.term, node);
+        }
+        // A program may report a truncation first, and the conflicting entries afterwards. Those
+        // come from a later term than the entries that they replace.
+        let is_replaced =
+            |entry: &Entry| change.state.log.len() > change.kept || entry.term < change.state.term;
+        for (place, entry) in (change.kept..).zip(before.log.iter_from(change.kept)) {
+            let mut all = self.known.get_mut(place).into_iter().flatten();
+            let Some(known) = all.find(|it| it.entry == *entry) else { continue };
+            if change.is_first {
+                known.forgotten_by.insert(node);
+            } else if !is_replaced(entry) {
+                known.dropped_by = Some(node);
+            }
+        }
+    }
+
+    fn election_safety(&mut self, node: NodeId, term: u64, config: &Config) -> Checked {
+        self.examined.note(check::ELECTION_SAFETY);
+        let Some(first) = self.leaders.insert(term, node) else { return Ok(()) };
+        let restart = self.restarts.range(term..).next();
+        let mut statement = match (config.name(first), config.name(node)) {
+            (first, second) if first != second => {
+                format!("{first} and {second} both became the leader of term {term}.")
+            }
+            (name, _) if restart.is_some() => format!("{name} won term {term} a second time."),
+            _ => return Ok(()),
+        };
+        if let Some((term, node)) = restart {
+            statement += &format!(" {} was restarted in term {term}.", config.name(*node));
+        }
+        let rule = if restart.is_some() { Rule::StoreVote } else { Rule::OneVote };
+        violation(check::ELECTION_SAFETY, &[node, first], 0, rule.after(&statement))
+    }
+
+    fn append_only(&mut self, node: NodeId, old: &State, kept: usize, config: &Config) -> Checked {
+        self.examined.note(check::APPEND_ONLY);
+        if kept == old.log.len() {
+            return Ok(());
+        }
+        let (name, term, index) = (config.name(node), old.term, kept + 1);
+        let statement = format!(
+            "{name} removed or changed its entry at index {index} while it led term {term}."
+        );
+        violation(check::APPEND_ONLY, &[node], index, Rule::AppendOnly.after(&statement))
+    }
+
+    /// If all copies of an entry are equal and follow the same term, the logs match by induction.
+    fn log_matching(
+        &mut self,
+        node: NodeId,
+        state: &State,
+        index: usize,
+        config: &Config,
+    ) -> Checked {
+        if self.known.len() < index {
+            self.known.push(Vec::new());
+        }
+        let (Some(entry), Some(all)) = (state.entry(index), self.known.get_mut(index - 1)) else {
+            return Ok(());
+        };
+        let previous_term = state.entry(index - 1).map_or(0, |it| it.term);
+        let Some(known) = all.iter_mut().find(|it| it.entry.term == entry.term) else {
+            all.push(Known {
+                entry: entry.clone(),
+                previous_term,
+                first_holder: node,
+                holders: [node].into(),
+                dropped_by: None,
+                forgotten_by: BTreeSet::new(),
+            });
+            return Ok(());
+        };
+        self.examined.note(check::LOG_MATCHING);
+        known.holders.insert(node);
+        known.forgotten_by.remove(&node);
+        known.dropped_by.take_if(|it| *it == node);
+        let (difference, rule) = if known.previous_term != previous_term {
+            let terms = format!("terms {previous_term} and {}", known.previous_term);
+            (format!("the entries before it are from {terms}"), Rule::ConsistencyCheck)
+        } else if known.entry != *entry {
+            ("the contents differ".to_string(), Rule::SameEntry)
+        } else {
+            return Ok(());
+        };
+        let nodes = [node, known.first_holder];
+        let ([one, other], term) = (nodes.map(|it| config.name(it)), entry.term);
+        let statement = format!(
+            "{one} has an entry of term {term} at index {index}, as {other} had, but {difference}."
+        );
+        violation(check::LOG_MATCHING, &nodes, index, rule.after(&statement))
+    }
+
+    fn completeness(&self, node: NodeId, index: usize, config: &Config) -> Checked {
+        let (state, Some(commit)) = (&self.states[&node], self.commits.get(index - 1)) else {
+            return Ok(());
+        };
+        let is_later_leader = state.role == Role::Leader && state.term > commit.term;
+        if !is_later_leader || state.entry(index) == Some(&commit.entry) {
+            return Ok(());
+        }
+        let (leader, other) = (config.name(node), config.name(commit.node));
+        let (evidence, rule) = self
+            .cause_of_loss(index, commit, config)
+            .unwrap_or_else(|| (String::new(), Rule::ElectionRestriction));
+        let statement = format!(
+            "{leader} leads term {} without the entry at index {index}, which {other} committed in \
+             term {}.{evidence}",
+            state.term, commit.term
+        );
+        violation(check::COMPLETENESS, &[node, commit.node], index, rule.after(&statement))
+    }
+
+    fn state_machine_safety(
+        &mut self,
+        node: NodeId,
+        state: &State,
+        index: usize,
+        config: &Config,
+    ) -> Checked {
+        let Some(entry) = state.entry(index) else { return Ok(()) };
+        let Some(first) = self.commits.get(index - 1) else {
+            let is_of_old_term = state.role == Role::Leader
+                && state.entry(state.committed()).is_some_and(|last| last.term < state.term);
+            self.commits.push(Commit {
+                entry: entry.clone(),
+                node,
+                term: state.term,
+                is_of_old_term,
+            });
+            return self.states.keys().try_for_each(|it| self.completeness(*it, index, config));
+        };
+        self.examined.note(check::STATE_MACHINE);
+        if first.entry == *entry {
+            return Ok(());
+        }
+        let (one, other) = (config.name(node), config.name(first.node));
+        let statement = format!(
+            "At index {index}, {one} committed an entry of term {}, but {other} had committed one \
+             of term {}.",
+            entry.term, first.entry.term
+        );
+        let leads = state.role == Role::Leader;
+        let rule = if leads { Rule::CommitOnMajority } else { Rule::ConsistencyCheck };
+        violation(check::STATE_MACHINE, &[node, first.node], index, rule.after(&statement))
+    }
+
+    /// Why even a correct election could lose this entry: a sentence after a space, and the rule.
+    fn cause_of_loss(
+        &self,
+        index: usize,
+        commit: &Commit,
+        config: &Config,
+    ) -> Option<(String, Rule)> {
+        let known = self.known.get(index - 1)?.iter().find(|it| it.entry == commit.entry)?;
+        let is_minority = |count: usize| 2 * count <= config.nodes.into();
+        Some(if is_minority(known.holders.len()) {
+            (" It never reached a majority.".to_string(), Rule::CommitOnMajority)
+        } else if let Some(node) = known.dropped_by {
+            let name = config.name(node);
+            (format!(" {name} removed it without a conflict."), Rule::TruncateOnConflict)
+        } else if is_minority(known.holders.len() - known.forgotten_by.len()) {
+            let name = config.name(*known.forgotten_by.first()?);
+            (format!(" {name} lost it in a crash."), Rule::StoreLog)
+        } else if commit.is_of_old_term {
+            (format!(" The entry is from term {}.", commit.entry.term), Rule::OwnTerm)
+        } else {
+            return None;
+        })
+    }
+}

@@ -1,0 +1,74 @@
+//! Chooses the keys and values of the lab's requests. No value is written by two of them.
+
+use super::script::Probe;
+use crate::request::Request;
+use happens_before::rng::Rng;
+
+/// The `cas` of the [`opening`] that must succeed.
+pub const MATCHING_CAS: Request = Request::Cas(0, 0, 1);
+/// An audit reads at most this many of the newest keys.
+const AUDITED_MAX: i64 = 10;
+/// Random requests move to a new key after this many, which keeps the history quick to check.
+const REQUESTS_PER_KEY: u32 = 20;
+
+/// One request for each case of the store, on key 0.
+pub fn opening() -> [Request; 7] {
+    let read = || Request::ReadKey(0);
+    let mismatch = || Request::Cas(0, 2, 3);
+    [mismatch(), read(), Request::Write(0, 0), read(), MATCHING_CAS, mismatch(), read()]
+}
+
+#[derive(Clone, Default)]
+pub struct Workload {
+    newest_key: i64,
+    /// The oldest key that an audit reads.
+    oldest_key: i64,
+    values: i64,
+    /// The key of the random requests, and how many more it gets.
+    shared: (i64, u32),
+}
+
+impl Workload {
+    pub fn request(&mut self, probe: &Probe) -> Request {
+        match probe {
+            Probe::Write => Request::Write(self.new_key(), self.new_value()),
+            Probe::Read => Request::ReadKey(self.newest_key),
+            Probe::Exactly(request) => request.clone(),
+        }
+    }
+
+    pub fn random(&mut self, rng: &mut Rng) -> Request {
+        if self.shared.1 == 0 {
+            self.shared = (self.new_key(), REQUESTS_PER_KEY);
+        }
+        self.shared.1 -= 1;
+        let (key, value) = (self.shared.0, self.new_value());
+        match rng.between(0, 4) {
+            0 | 1 => Request::ReadKey(key),
+            2 | 3 => Request::Write(key, value),
+            _ => Request::Cas(key, value - rng.between(1, 2) as i64, value),
+        }
+    }
+
+    pub fn audit(&self) -> impl Iterator<Item = Request> + use<> {
+        let first = self.oldest_key.max(self.newest_key + 1 - AUDITED_MAX);
+        (first..=self.newest_key).map(Request::ReadKey)
+    }
+
+    /// Stops using all but this many of the newest keys.
+    pub fn retire_keys(&mut self, kept: i64) {
+        self.oldest_key = self.oldest_key.max(self.newest_key + 1 - kept);
+        self.shared.1 = 0;
+    }
+
+    fn new_key(&mut self) -> i64 {
+        self.newest_key += 1;
+        self.newest_key
+    }
+
+    /// Values begin above 100, so that a reader can tell them from keys.
+    fn new_value(&mut self) -> i64 {
+        self.values += 1;
+        100 + self.values
+    }
+}
