@@ -1,4 +1,5 @@
-//! Runs users' programs natively and in virtual time, in the WebAssembly interpreter wasmi.
+//! Runs users' programs in virtual time. Natively, the WebAssembly interpreter wasmi executes them.
 
 pub mod javascript;
+#[cfg(not(target_family = "wasm"))]
 pub mod wasi;

@@ -1,14 +1,9 @@
 import { expect, test } from "vitest";
-import { LIMITS, MIB } from "../../web/engine/sandbox/limits.js";
-import { createSandbox } from "../../web/engine/sandbox/sandbox.js";
-import { compileModule } from "../../web/engine/wasm-module.js";
-import moduleUrl from "../../web/generated/quickjs.wasm?url";
-import { TestNode } from "./sandbox-node.js";
+import { createSandbox, TestNode } from "./sandbox-node.js";
 
-const module = await compileModule(moduleUrl);
+const MIB = 2 ** 20;
 /** Lower limits keep the tests quick. The limits on stack and memory are the real ones. */
-const sandbox = createSandbox(module, {
-  ...LIMITS,
+const sandbox = await createSandbox({
   workPerStep: 3_000_000,
   linesPerStep: 50,
   lineBytesPerStep: MIB / 16,
@@ -65,8 +60,8 @@ test.each([
   expect(new TestNode(sandbox, source).last).toEqual(last);
 });
 
-test("the real limit on work ends an endless loop", () => {
-  const { last } = new TestNode(createSandbox(module), "for (;;);");
+test("the real limit on work ends an endless loop", async () => {
+  const { last } = new TestNode(await createSandbox(), "for (;;);");
   expect(last.error?.message).toContain("50,000,000 units of work");
 });
 
@@ -99,8 +94,8 @@ test("records from before a restart count towards the disk's size", () => {
   expect(new TestNode(sandbox, "disk.append(1);", { disk }).last.error?.message).toContain("full");
 });
 
-test("nodes share a memory limit, and one that ends gives its memory back", () => {
-  const small = createSandbox(module, { ...LIMITS, totalMemoryBytes: 16 * MIB });
+test("nodes share a memory limit, and one that ends gives its memory back", async () => {
+  const small = await createSandbox({ totalMemoryBytes: 16 * MIB });
   const source = "globalThis.kept = new Uint8Array(9e6);";
   const first = new TestNode(small, source);
   expect(first.last.error).toBeUndefined();

@@ -1,6 +1,34 @@
 // Drives one instance of the JavaScript sandbox for a test.
-import type { Input, Output } from "../../web/engine/sandbox/instance.js";
-import type { Sandbox } from "../../web/engine/sandbox/sandbox.js";
+import { loadSandbox } from "../../web/engine/sandbox/index.js";
+import { compileModule } from "../../web/engine/wasm-module.js";
+import start, { Sandbox } from "../../web/generated/nodes_engine.js";
+import engineUrl from "../../web/generated/nodes_engine_bg.wasm?url";
+
+interface Input {
+  monotonicUs: number;
+  wallUs: number;
+  boot?: { source: string; seed: string; disk: string[] };
+  line?: string;
+  timer?: true;
+  synced?: number;
+}
+
+interface Output {
+  lines: string[];
+  logs: string[];
+  writes: string[];
+  show?: [string, string][];
+  unfinished?: string;
+  work: number;
+  nextTimerUs?: number;
+  error?: { message: string; line?: number };
+}
+
+await start({ module_or_path: await compileModule(engineUrl) });
+
+/** A sandbox with the usual limits, except for these. */
+export const createSandbox = (limits?: Record<string, number>): Promise<Sandbox> =>
+  loadSandbox({ Sandbox }, limits);
 
 export class TestNode {
   /** The output of the latest step. */

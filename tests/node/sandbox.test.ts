@@ -4,10 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import library from "../../sandbox/src/javascript/guest/node.cjs?raw";
-import { loadSandbox } from "../../web/engine/sandbox/index.js";
-import { TestNode } from "./sandbox-node.js";
+import { createSandbox, TestNode } from "./sandbox-node.js";
 
-const sandbox = await loadSandbox();
+const sandbox = await createSandbox();
 const boot = (source: string, options = {}): TestNode => new TestNode(sandbox, source, options);
 
 describe("the environment of a node", () => {

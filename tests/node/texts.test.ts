@@ -20,8 +20,6 @@ const HOLE = "\u0001";
 /** The page's own modules, with their code. */
 const modules = readdirSync(WEB, { recursive: true, encoding: "utf8" })
   .filter((name) => name.endsWith(".ts") && !/^(generated|texts)|\.test\.ts$/.test(name))
-  // The sandbox's diagnoses are part of a run's digest, so they cannot be translated.
-  .filter((name) => !/^engine.sandbox/.test(name))
   .map((name) => ({ name, code: readFileSync(join(WEB, name), "utf8") }));
 
 type Language = Readonly<Record<string, unknown>>;

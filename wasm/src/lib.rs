@@ -14,6 +14,8 @@ mod objects;
 mod panic;
 mod protocols;
 mod recording;
+#[cfg(feature = "nodes")]
+mod sandbox;
 mod shown;
 mod tasks;
 mod tools;

@@ -49,9 +49,9 @@ export async function importBuild(name: BuildName): Promise<void> {
 export async function startBuild(name: BuildName, module: WebAssembly.Module): Promise<Build> {
   await importBuild(name);
   await exportsOf(name).default({ module_or_path: module });
-  if (name === "nodes_engine") {
+  if (name === "nodes_engine" && nodesExports) {
     const { loadSandbox } = await import("./sandbox/index.js");
-    nodesExports?.set_sandbox(await loadSandbox());
+    (await loadSandbox(nodesExports)).install();
   }
   return exportsOf(name);
 }

@@ -1,18 +1,24 @@
 // The JavaScript sandbox. Import this module on demand: it leads to QuickJS.
 
+import type { Sandbox } from "../../generated/nodes_engine.js";
 import moduleUrl from "../../generated/quickjs.wasm?url";
+import version from "../../generated/quickjs/version.json";
 import { compileModule } from "../wasm-module.js";
-import { createSandbox, type Sandbox } from "./sandbox.js";
-
-export type { Sandbox };
+import { type Answer, type Names, QuickJs } from "./quickjs.js";
 
 let compiled: Promise<WebAssembly.Module> | undefined;
 
-/** A new sandbox. QuickJS is downloaded and compiled only once. */
-export async function loadSandbox(): Promise<Sandbox> {
+/** A new sandbox in an engine that has started. QuickJS is downloaded and compiled only once.
+ * `limits` replaces some of those in sandbox/src/javascript/limits.rs. */
+export async function loadSandbox(
+  engine: { Sandbox: typeof Sandbox },
+  limits: Record<string, number> = {},
+): Promise<Sandbox> {
   compiled ??= compileModule(moduleUrl).catch((error: unknown) => {
     compiled = undefined;
     throw error;
   });
-  return createSandbox(await compiled);
+  const module = await compiled;
+  const instantiate = (names: Names, answer: Answer): QuickJs => new QuickJs(module, names, answer);
+  return new engine.Sandbox(instantiate, version, JSON.stringify(limits));
 }
