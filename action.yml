@@ -15,17 +15,26 @@ runs:
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
-        sources="$(cat Cargo.lock rust-toolchain.toml $(find core histories harness cli -type f | sort) | git hash-object --stdin)"
+        files="$(find core histories harness maelstrom sandbox cli -type f | sort)"
+        sources="$(cat Cargo.lock rust-toolchain.toml package-lock.json scripts/build/quickjs.mjs $files | git hash-object --stdin)"
         echo "hash=$sources" >> "$GITHUB_OUTPUT"
+        # A command that was built without Node has no JavaScript engine, and is cached apart.
+        echo "node=$(node --version 2> /dev/null | cut -d. -f1)" >> "$GITHUB_OUTPUT"
     - id: cache
       uses: actions/cache@v4
       with:
         path: ${{ runner.temp }}/happens-before
-        key: happens-before-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.hash }}
+        key: happens-before-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.node }}-${{ steps.sources.outputs.hash }}
     - if: steps.cache.outputs.cache-hit != 'true'
       shell: bash
       working-directory: ${{ github.action_path }}
-      run: cargo install --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
+      run: |
+        if node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2> /dev/null; then
+          npm run build:quickjs
+        else
+          echo "::warning::Scenarios with JavaScript nodes cannot be judged, because this runner lacks Node 20 or later. Run actions/setup-node first."
+        fi
+        cargo install --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
     # The problem matcher turns each error into an annotation on its line.
     - shell: bash
       env:

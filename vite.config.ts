@@ -117,6 +117,8 @@ function licencesPlugin(): Plugin {
         const licence = readFileSync(`node_modules/${name}/LICENSE`, "utf8");
         appendFileSync(`${dir}/${LICENCES}`, `\n## ${name}\n\n${licence}`);
       }
+      const notice = readFileSync("sandbox/quickjs/NOTICE", "utf8");
+      appendFileSync(`${dir}/${LICENCES}`, `\n## QuickJS-ng\n\n${notice}`);
     },
   };
 }

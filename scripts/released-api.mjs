@@ -15,9 +15,10 @@ const CRATES = [
   "-protocols",
   "-histories",
   "-maelstrom",
+  "-sandbox",
   "-test",
 ].map((suffix) => `happens-before${suffix}`);
-const SOURCES = ["core", "histories", "maelstrom", "harness"];
+const SOURCES = ["core", "histories", "maelstrom", "sandbox", "harness"];
 const FEATURES = "happens-before/serde,happens-before-histories/clap";
 
 const API = join(ROOT, "tests/compat/api");

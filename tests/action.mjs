@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../scripts/lib/stages.mjs";
+import { pageWithProgram } from "./own-node.mjs";
 
 /** @typedef {{ run?: string, uses?: string, env?: Record<string, string>, "working-directory"?: string }} Step */
 
@@ -77,6 +78,9 @@ try {
   assert.equal(problem[file], "docs/raft.md");
   assert.equal(problem[line], "7");
   assert.match(problem[message] ?? "", /^expect no leader/);
+
+  writeFileSync(join(place, "echo.md"), pageWithProgram());
+  assert.equal(play(last, "echo.md").status, 0, "a JavaScript node is judged");
 
   writeFileSync(join(place, "good.hb"), GOOD);
   writeFileSync(join(place, "two words.hb"), GOOD);

@@ -22,6 +22,16 @@ node.on("broadcast", (request) => {
 });
 node.main();`;
 
+/** A Markdown page whose scenario passes only if its program is run and judged.
+ * @param {string} [reply] What the node answers to `echo`. */
+export function pageWithProgram(reply = "request.body.echo") {
+  const program = `const node = require("./node");
+node.on("echo", (request) => node.reply(request, { type: "echo_ok", echo: ${reply} }));
+node.main();`;
+  const scenario = scenarioWith("nodes 1\nset time-limit 2s\nend 3s", program);
+  return `# Echo\n\n\`\`\`happens-before\n${scenario}\`\`\`\n`;
+}
+
 /** Prints how far it has got, so that the digest covers the exact point at which a limit ends it.
  * @param {string} code */
 const endless = (code) =>

@@ -29,6 +29,8 @@ jobs:
         with:
           node-version: 20
       - uses: ./.github/actions/addresses
+      # Through npm, because on Windows a script cannot start npm by its name.
+      - run: npm run build:quickjs
       - run: node scripts/build/command.mjs ${{ matrix.target }}
       - run: node bin/happens-before.js test --skip-programs docs README.md
       - uses: actions/upload-artifact@v4

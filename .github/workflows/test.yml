@@ -27,6 +27,10 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - run: npm run build:quickjs
       - run: rustup toolchain install --no-self-update
       - run: cargo test --locked --no-fail-fast
 

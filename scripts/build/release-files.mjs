@@ -17,6 +17,7 @@ export const CRATES = [
   "-test",
   "-histories",
   "-maelstrom",
+  "-sandbox",
   "-cli",
 ].map((name) => `happens-before${name}`);
 
@@ -61,5 +62,6 @@ function packPlatform(platform, folder, version) {
   const binaries = join(PACKAGE, "bin", platform);
   const archive = join(folder, `happens-before-${version}-${platform}.tar.gz`);
   const licences = ["-C", PACKAGE, "LICENSE-APACHE", "LICENSE-MIT"];
-  run("tar", ["-czf", archive, "-C", binaries, ...readdirSync(binaries), ...licences]);
+  const notices = ["-C", join(ROOT, "sandbox"), "quickjs/LICENSE", "quickjs/NOTICE"];
+  run("tar", ["-czf", archive, "-C", binaries, ...readdirSync(binaries), ...licences, ...notices]);
 }

@@ -9,6 +9,7 @@ import { createInterface } from "node:readline";
 import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 import { TARGET_DIR } from "../../scripts/build/wasm-build.mjs";
+import { pageWithProgram } from "../own-node.mjs";
 
 const SCENARIO = join(ROOT, "tests/compat/stored/stored.hb");
 const RECORDING = join(ROOT, "tests/compat/stored/stored.jsonl");
@@ -49,6 +50,23 @@ function checkCommand(cwd, [command, ...first]) {
   assert.equal(call("digest", SCENARIO).stdout.trim(), DIGEST);
   writeFileSync(join(cwd, "stale.edn"), STALE_READ);
   assert.equal(call("check", "stale.edn").status, 1);
+}
+
+/** Runs `test` on a page with a JavaScript node that gives this reply. */
+function testProgram(cwd, [command, ...first], { reply, path = process.env["PATH"] } = {}) {
+  writeFileSync(join(cwd, "echo.md"), pageWithProgram(reply));
+  const options = { cwd, env: { ...env, PATH: path }, encoding: "utf8" };
+  const { status, stdout, stderr } = spawnSync(command, [...first, "test", "echo.md"], options);
+  return { status, output: `${stdout}${stderr}` };
+}
+
+/** The command passes a correct JavaScript node and fails a wrong one. `path` replaces PATH. */
+export function checkJavaScript(cwd, command, path) {
+  const correct = testProgram(cwd, command, { path });
+  assert.equal(correct.status, 0, correct.output);
+  const wrong = testProgram(cwd, command, { path, reply: '"something else"' });
+  assert.equal(wrong.status, 1, wrong.output);
+  assert.match(wrong.output, /something else/);
 }
 
 /** Starts a command that serves a page, and looks at the address that it prints first. */
@@ -95,6 +113,7 @@ export async function checkNpm(source) {
   // With --no, npx never looks in a registry.
   const npx = ["npx", "--no", "--", "happens-before"];
   checkCommand(folder, npx);
+  checkJavaScript(folder, npx);
   await served(folder, npx, async (page) => {
     await page.getByRole("button", { name: /^n1, / }).waitFor();
     const tag = `<happens-before><pre>${TEXT}</pre></happens-before>`;
@@ -127,6 +146,8 @@ export async function checkPip(source) {
   run(folder, "python3", "-m", "venv", "venv");
   run(folder, tool("pip"), "install", "--quiet", "mkdocs==1.6.1", source);
   checkCommand(folder, [tool("happens-before")]);
+  // Node is not on this PATH.
+  checkJavaScript(folder, [tool("happens-before")], join(folder, "venv/bin"));
   await served(folder, [tool("happens-before"), "open", SCENARIO], playsTheScenario);
 
   mkdirSync(join(folder, "docs"));
@@ -138,8 +159,8 @@ export async function checkPip(source) {
 }
 
 /** `dependency` gives what follows a crate's name in Cargo.toml, `command` what follows
- * `cargo install`; `config` is passed to every call of cargo. */
-export function checkCargo({ dependency, command, config = [] }) {
+ * `cargo install`; `config` is passed to every call of cargo. Only packed crates carry QuickJS. */
+export function checkCargo({ dependency, command, config = [], hasQuickJs = false }) {
   const folder = folderFor("cargo");
   cpSync(join(ROOT, "tests/compat/rust"), folder, { recursive: true });
   const manifest = readFileSync(join(folder, "Cargo.toml"), "utf8");
@@ -150,6 +171,12 @@ export function checkCargo({ dependency, command, config = [] }) {
   run(folder, "cargo", "install", "--quiet", "--root", folder, ...command, ...config);
   const installed = join(folder, "bin/happens-before");
   checkCommand(folder, [installed]);
+  if (hasQuickJs) checkJavaScript(folder, [installed]);
+  else {
+    const refusal = testProgram(folder, [installed]);
+    assert.equal(refusal.status, 2, refusal.output);
+    assert.match(refusal.output, /no JavaScript engine[^]*npm run build:quickjs/);
+  }
   const { status, stderr } = spawnSync(installed, ["open", SCENARIO], { env, encoding: "utf8" });
   assert.equal(status, 3);
   assert.match(stderr, /has no page to serve[^]*npm run build/);

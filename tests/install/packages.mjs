@@ -7,7 +7,7 @@ import { buildCommand } from "../../scripts/build/command.mjs";
 import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
 import { LIBRARY } from "../../scripts/build/steps.mjs";
 import { ROOT, run, runStages } from "../../scripts/lib/stages.mjs";
-import { checkCargo, checkNpm, checkPip, scratch } from "./jobs.mjs";
+import { checkCargo, checkJavaScript, checkNpm, checkPip, scratch } from "./jobs.mjs";
 
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 const files = join(scratch, "release");
@@ -31,7 +31,17 @@ function checkCrates() {
     `patch.crates-io.${crate}.path=${JSON.stringify(unpacked(crate))}`,
   ]);
   const command = ["--path", unpacked("happens-before-cli")];
-  checkCargo({ dependency: `"${version}"`, command, config });
+  checkCargo({ dependency: `"${version}"`, command, config, hasQuickJs: true });
+}
+
+function checkArchive() {
+  run("tar", ["-xzf", fileEnding(`${process.platform}-${process.arch}.tar.gz`), "-C", files]);
+  checkJavaScript(files, [join(files, "happens-before")]);
+  assert.match(
+    readFileSync(join(files, "quickjs/LICENSE"), "utf8"),
+    /Permission is hereby granted/,
+  );
+  assert.match(readFileSync(join(files, "quickjs/NOTICE"), "utf8"), /Fabrice Bellard/);
 }
 
 await runStages([
@@ -40,5 +50,6 @@ await runStages([
   { name: "files of a release", run: () => writeReleaseFiles(files, version) },
   { name: "npm", run: () => checkNpm(fileEnding(".tgz")), check: true },
   { name: "pip", run: () => checkPip(fileEnding(".whl")), check: true },
+  { name: "archive", run: checkArchive, check: true },
   { name: "cargo", run: checkCrates, check: true },
 ]);
