@@ -60,6 +60,10 @@ pub fn run(arguments: &Arguments) -> Status {
         Ok(text) => text,
         Err(status) => return status,
     };
+    let why = "your own program cannot run under another protocol.";
+    if let Err(status) = crate::guests::refuse(&text, &arguments.file, why) {
+        return status;
+    }
     if Source::new(&text).is_ok() {
         eprintln!(
             "error: a design cannot run under another protocol. To compare it with another design: \

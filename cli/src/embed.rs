@@ -2,15 +2,14 @@
 //! page of Markdown with all its blocks so.
 
 use crate::file::{Limit, TextFile, is_standard};
-use crate::guests;
+use crate::guests::{self, Unrunnable};
 use crate::include::{Expanded, Origin, expand};
 use crate::input;
 use crate::markdown::{Fenced, try_blocks};
 use crate::output::{out, out_line};
 use crate::play;
 use crate::status::Status;
-use happens_before::export::{BlockError, block_among, block_scenario};
-use happens_before::run::Run;
+use happens_before::export::{BlockError, block_among, block_scenario_among};
 use happens_before::scenario::{Diagnostic, span_us};
 use std::path::{Path, PathBuf};
 
@@ -80,14 +79,25 @@ pub fn run(arguments: &Arguments) -> Status {
 
 /// A scenario as HTML, and whether its run gets as far as the picture needs.
 fn html(text: &str, options: &str, lab: &str, name: &str) -> Result<(String, Status), BlockError> {
-    let html = block_among(text, options, lab, guests::protocols_for(text))?;
-    if guests::are_in(text) {
-        // The page runs the program. Without scripts, the picture shows idle nodes.
-        return Ok((html, Status::Holds));
+    if let Some((line, _)) = guests::module_in(text) {
+        let message = "a page cannot run a module.".to_string();
+        let hint = "Show a recording or a picture of it: see `export` and `render`.".to_string();
+        return Err(BlockError::Text(vec![Diagnostic {
+            line,
+            column: 1,
+            length: 1,
+            message,
+            hint,
+        }]));
     }
+    if let Err(Unrunnable::NoEngine(why)) = guests::prepare(text, name.as_ref()) {
+        eprintln!("warning: {name}: the static picture shows idle nodes, and is {why}");
+    }
+    let html = block_among(text, options, lab, guests::protocols_for(text))?;
     let at = options.split_whitespace().rev().find_map(|word| word.strip_prefix("at="));
     let at_us = at.and_then(|time| span_us(time.trim_matches(['"', '\''])));
-    let mut run = Run::new(&block_scenario(text, options)?).map_err(BlockError::Text)?;
+    let seeded = block_scenario_among(text, options, guests::protocols_for(text))?;
+    let mut run = guests::run(&seeded).map_err(BlockError::Text)?;
     Ok((html, play::seek(&mut run, at_us, name)))
 }
 

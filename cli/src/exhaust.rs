@@ -142,6 +142,10 @@ pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Status {
         Ok(text) => text,
         Err(status) => return status,
     };
+    let why = "an exhaustive search cannot copy a running program. Add --seeds 0..1000.";
+    if let Err(status) = crate::guests::refuse(&text, file, why) {
+        return status;
+    }
     let Some(from_us) = limits.start_us() else {
         eprintln!("error: --from needs a time, such as 900ms or 1.5s.");
         return Status::Unreadable;

@@ -3,14 +3,16 @@
 //! threads are here; what a smaller text is, is decided in the library.
 
 use crate::exhaust;
+use crate::guests::{self, protocols_for};
 use crate::input;
 use crate::output::{counted, out, warn_ignored};
 use crate::play;
 use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
+use crate::shrink::shrink;
 use crate::status::Status;
 use crate::sweep::check_of;
-use happens_before::explore::{CrossChecks, Hit, Proposal, Shrink, ShrinkError, judge_run};
+use happens_before::explore::{CrossChecks, Shrink, judge_among};
 use happens_before::run::{Run, Verdict, why_unjudged};
 use happens_before::scenario::check_called;
 use happens_before_test::{link, link_note, parallel};
@@ -50,18 +52,6 @@ enum Cause {
 /// A run that neither failed nor is known to hold, with the limit that it reached, if any.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Undecided(Option<String>);
-
-/// A small text that fails.
-pub struct Small {
-    /// The text.
-    pub text: String,
-    /// The check, in words.
-    pub check: &'static str,
-    /// When it is violated, virtual µs.
-    pub time_us: u64,
-    /// Lines of the text before and after, and lines of faults after.
-    pub lines: (usize, usize, usize),
-}
 
 /// Finds, shrinks, prints the text; all else is told on standard error.
 pub fn run(arguments: &Arguments) -> Status {
@@ -143,7 +133,7 @@ pub fn run(arguments: &Arguments) -> Status {
 /// Why the text that is searched does not judge a check; none if it does.
 fn left_out(source: &Source, check: &str) -> Option<String> {
     let Source::Text(text) = source else { return None };
-    let run = Run::new(text).ok()?;
+    let run = guests::run(text).ok()?;
     let place = check_called(run.declaration(), check)?;
     why_unjudged(run.scenario(), run.declaration(), place)
 }
@@ -180,11 +170,11 @@ fn find(
     if let Source::Text(text) = source
         && let Some(cause) = cause(text)
     {
-        let own = Run::new(text).map_or(0, |run| run.scenario().seed());
+        let own = guests::run(text).map_or(0, |run| run.scenario().seed());
         return Some((own, text.clone(), cause));
     }
     let Seeds { from, to } = range(arguments);
-    let progress = Mutex::new(Progress::new(to - from));
+    let progress = Mutex::new(Progress::new(to - from).slow_if(source.has_program()));
     let (_, found) = parallel::find_first(from..to, threads, |seed, (): &mut ()| {
         let text = source.text(seed);
         let found = cause(&text);
@@ -200,7 +190,7 @@ fn find(
 /// whatever `run` finds wrong with it. Of random texts only what is promised counts.
 fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Cause>, Undecided> {
     if check.is_none() && matches!(source, Source::Text(_)) {
-        let mut run = Run::new(text).map_err(|_| Undecided(None))?;
+        let mut run = guests::run(text).map_err(|_| Undecided(None))?;
         let report = play::finish(&mut run);
         let is_known = report.status != Status::Unknown;
         return if is_known {
@@ -209,10 +199,11 @@ fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Caus
             Err(Undecided(report.limit))
         };
     }
-    let report = judge_run(text, CrossChecks::default()).map_err(|_| Undecided(None))?;
+    let report = judge_among(text, CrossChecks::default(), false, protocols_for(text))
+        .map_err(|_| Undecided(None))?;
     let is_clean = report.holds() && report.beyond.is_empty();
     let cause = match check {
-        Some(check) => (!is_clean && Shrink::new(text, Some(check)).is_ok())
+        Some(check) => (!is_clean && Shrink::among(text, Some(check), protocols_for(text)).is_ok())
             .then(|| Cause::Check(check.to_string())),
         None => match check_of(text, &report) {
             check if !check.is_empty() => Some(Cause::Check(check)),
@@ -236,28 +227,10 @@ fn cause_of_run(run: &Run, mut failing: Vec<Verdict>) -> Option<Cause> {
     (!failing.is_empty()).then(|| Cause::Lines(lines.collect()))
 }
 
-/// Shrinks a text on so many threads.
-///
-/// # Errors
-/// Why it cannot be shrunk.
-pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, ShrinkError> {
-    let mut shrink = Shrink::new(text, check)?;
-    while !shrink.progress().over {
-        let proposals = shrink.ask(threads);
-        let play = |place: u64| Proposal::play(&proposals[place as usize]);
-        let went: Vec<(Option<Hit>, u64)> = parallel::map(0..proposals.len() as u64, threads, play);
-        shrink.tell(proposals, &went);
-    }
-    let progress = shrink.progress();
-    Ok(Small {
-        text: shrink.text(),
-        check: shrink.check(),
-        time_us: shrink.time_us(),
-        lines: (progress.before.lines, progress.now.lines, progress.now.faults),
-    })
-}
-
 fn print_link(text: &str, time_us: u64) {
+    if guests::module_in(text).is_some() {
+        return eprintln!("{}", guests::HOW_TO_WATCH);
+    }
     eprintln!("watch it: {}", link(text, time_us));
     if let Some(note) = link_note() {
         eprintln!("{note}");

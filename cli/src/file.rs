@@ -19,6 +19,7 @@ impl Limit {
     pub const MARKDOWN: Limit = Limit { megabytes: 16, kind: "a Markdown page" };
     pub const HTML: Limit = Limit { megabytes: 64, kind: "an HTML page" };
     pub const BOOK: Limit = Limit { megabytes: 64, kind: "a book" };
+    pub const MODULE: Limit = Limit { megabytes: 256, kind: "a module" };
     pub const RESUME: Limit = Limit { megabytes: 512, kind: "a resume file" };
     pub const ANY: Limit = Limit { megabytes: 1024, kind: "any file" };
 

@@ -43,6 +43,13 @@ impl Expanded {
         Expanded { text, first, origins: Vec::new() }
     }
 
+    /// The file in which the `module` line is written: an included one, or else the page.
+    pub fn module_source<'a>(&'a self, page: &'a Path) -> &'a Path {
+        let module = crate::guests::module_in(&self.text);
+        let origin = module.and_then(|(line, _)| self.origins.get(line as usize - 1));
+        origin.and_then(|it| it.included.as_ref()).map_or(page, |(file, _)| file)
+    }
+
     /// Where a line of the text, from 1, is written.
     pub fn origin(&self, line: u32) -> Origin {
         let index = line.saturating_sub(1);

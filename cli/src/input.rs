@@ -1,6 +1,7 @@
 //! Reading texts, and saying what is wrong with them. Never plays one.
 
 use crate::file::{Limit, TextFile};
+use crate::guests;
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::protocols::{Registered, find};
@@ -41,16 +42,16 @@ pub fn rewrite(file: &TextFile, content: &str) -> Status {
 /// A run of a file, or complaints on standard error.
 pub fn load(path: &Path) -> Result<Run, Status> {
     let text = read_playable(path)?;
-    Run::new(&text).map_err(|wrong| {
+    guests::run(&text).map_err(|wrong| {
         complain(&wrong, &text, &path.display().to_string());
         Status::Unreadable
     })
 }
 
-/// The text of a scenario file, unless it has a program that this command cannot run.
+/// The text of a scenario file. If it has a program, that is ready to run.
 pub fn read_playable(path: &Path) -> Result<String, Status> {
     let text = read_scenario(path).ok_or(Status::Unreadable)?;
-    crate::guests::refuse(&text, &path.display().to_string())?;
+    guests::prepare_or_complain(&text, path)?;
     Ok(text)
 }
 
@@ -89,7 +90,7 @@ pub fn protocol(name: &str) -> Option<&'static Registered> {
 
 /// Says why a name cannot be used as a protocol's, and which one may be meant.
 pub fn complain_of_protocol(name: &str) {
-    if name == happens_before_maelstrom::DECLARATION.name {
+    if guests::is_protocol(name) {
         eprintln!("error: {name} needs a program, so it has no random scenarios.");
     } else if let Some(Mode { protocol, parameter, value, .. }) = Mode::named(name) {
         eprintln!(

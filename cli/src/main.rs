@@ -33,6 +33,7 @@ mod renamed;
 mod render;
 mod run;
 mod seeds;
+mod shrink;
 mod solutions;
 mod sources;
 mod status;
@@ -85,7 +86,8 @@ enum Command {
     Catalogue(catalogue::Arguments),
     /// Check whether a recorded history is linearizable, serializable, causally consistent, ...
     Check(check::Arguments),
-    /// Test your own program as a cluster of real processes, with Maelstrom's workloads and flags.
+    /// Test your own program with Maelstrom's workloads and flags: as real processes, or as a WASI
+    /// module in virtual time.
     #[command(subcommand)]
     Maelstrom(maelstrom::Command),
     /// Analyse the happens-before relation in a ShiViz log with vector clocks.

@@ -5,8 +5,9 @@ mod server;
 pub use server::Served;
 
 use crate::file::is_standard;
+use crate::guests;
 use crate::input;
-use crate::maelstrom::RECORDING;
+use crate::maelstrom::{RECORDING, main_file, recording};
 use crate::output::{out_line, plain};
 use crate::status::Status;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -118,14 +119,13 @@ fn site(arguments: &Serving) -> Option<PathBuf> {
 
 /// The name and text of the file to show; a complaint on standard error if it cannot be read.
 fn read(path: &Path) -> Option<(String, String)> {
-    let path = match path.join(RECORDING) {
-        recording if recording.is_file() => recording,
-        _ if path.is_dir() => path.join("history.edn"),
-        _ => path.to_path_buf(),
-    };
+    let path = if path.is_dir() { path.join(main_file(path)) } else { path.to_path_buf() };
     let text = input::read(&path)?;
     let name = path.file_name().filter(|_| !is_standard(&path));
     let mut name = name.map_or("input".into(), |name| name.to_string_lossy().into_owned());
+    if guests::module_in(&text).is_some() {
+        return recorded(&text, &path).map(|recording| (RECORDING.to_string(), recording));
+    }
     // The page knows a scenario by its ending.
     let names_protocol = |line: &str| line.trim_start().starts_with("protocol ");
     let is_page = name.ends_with(".html") || name.ends_with(".htm");
@@ -133,4 +133,12 @@ fn read(path: &Path) -> Option<(String, String)> {
         name += ".hb";
     }
     Some((name, text))
+}
+
+/// The page cannot run a module, so it gets a recording of the scenario.
+fn recorded(text: &str, file: &Path) -> Option<String> {
+    guests::prepare_or_complain(text, file).ok()?;
+    let mut bytes = Vec::new();
+    recording::of_run(&mut guests::run(text).ok()?, &mut bytes).ok()?;
+    String::from_utf8(bytes).ok()
 }

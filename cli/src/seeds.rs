@@ -1,14 +1,15 @@
 //! Which seeds to play, and the text of each. Never plays one.
 
-use crate::input;
 use crate::output::warn_ignored;
 use crate::status::Status;
+use crate::{guests, input};
 use happens_before::declare::Declaration;
 use happens_before::explore::{
     chaos_text, demand_progress, random_bugs, random_scenario_of, random_text_of,
 };
-use happens_before::protocols::{DECLARATIONS, find};
+use happens_before::protocols::{self, find};
 use happens_before::scenario::{Scenario, parse, set_chaos, set_seed, suggest};
+use happens_before_maelstrom::DECLARATIONS;
 use std::path::PathBuf;
 
 /// Seeds are handed out, and noted as done, so many at a time.
@@ -53,10 +54,10 @@ pub fn shard(text: &str) -> Result<Shard, String> {
 
 impl Seeds {
     /// The range in pieces, in order.
-    pub fn chunks(self) -> impl Iterator<Item = Seeds> {
-        let piece = move |from: &u64| Some(from.saturating_add(CHUNK)).filter(|&at| at < self.to);
+    pub fn chunks(self, size: u64) -> impl Iterator<Item = Seeds> {
+        let piece = move |from: &u64| Some(from.saturating_add(size)).filter(|&at| at < self.to);
         std::iter::successors(Some(self.from), piece)
-            .map(move |from| Seeds { from, to: from.saturating_add(CHUNK).min(self.to) })
+            .map(move |from| Seeds { from, to: from.saturating_add(size).min(self.to) })
     }
 
     /// Those seeds of a piece that fall to a shard of the whole range.
@@ -109,7 +110,7 @@ impl Wanted {
         match &self.file {
             None if self.catalogue => Ok(Source::Catalogue { any_rules: self.any_rules }),
             Some(file) => {
-                let text = self.text(file, input::read_playable(file)?);
+                let text = self.text(file, guests::relocated(input::read_playable(file)?, file));
                 text.map(Source::Text).ok_or(Status::Unreadable)
             }
             None => self.random().ok_or(Status::Unreadable),
@@ -210,9 +211,19 @@ impl Source {
             Source::Random { protocol, .. } => {
                 find(protocol).map(|known| known.declaration).into_iter().collect()
             }
-            Source::Catalogue { .. } => DECLARATIONS.to_vec(),
+            Source::Catalogue { .. } => protocols::DECLARATIONS.to_vec(),
             Source::Text(text) => input::declaration_of(text).into_iter().collect(),
         }
+    }
+
+    /// Whether its nodes run the user's program, which makes each run slow.
+    pub fn has_program(&self) -> bool {
+        matches!(self, Source::Text(text) if guests::are_in(text))
+    }
+
+    /// How many seeds a thread takes at a time.
+    pub fn chunk(&self) -> u64 {
+        if self.has_program() { 1 } else { CHUNK }
     }
 
     /// Every seed has its own text, drawn to reach all that can be reached.
@@ -244,12 +255,15 @@ mod tests {
             let mut seen: Vec<u64> = (1..=of)
                 .flat_map(|which| {
                     let shard = Shard { which, of };
-                    whole.chunks().flat_map(move |piece| piece.of_shard(whole, shard))
+                    whole.chunks(CHUNK).flat_map(move |piece| piece.of_shard(whole, shard))
                 })
                 .collect();
             seen.sort_unstable();
             assert_eq!(seen, (7..260).collect::<Vec<u64>>(), "{of} shards");
         }
-        assert_eq!(seeds("0..18446744073709551615").expect("a range").chunks().take(3).count(), 3);
+        assert_eq!(
+            seeds("0..18446744073709551615").expect("a range").chunks(CHUNK).take(3).count(),
+            3
+        );
     }
 }

@@ -91,7 +91,7 @@ fn edited(text: &str, edits: &str) -> Result<Draft, String> {
 }
 
 fn played(draft: &Draft) -> Result<Run, String> {
-    let mut run = Run::new(&draft.to_string()).map_err(invalid)?;
+    let mut run = crate::guests::run(&draft.to_string()).map_err(invalid)?;
     run.keep_no_checkpoints();
     run.finish();
     Ok(run)

@@ -1,21 +1,21 @@
 //! `sweep`: plays one random run for each seed, or one text under many seeds, on all cores;
 //! tells what that exercised and which seeds fail. What a run means is decided in the library.
 
-use crate::explore::{shrink, threads};
+use crate::explore::threads;
 use crate::found::{Failure, Found, Notes};
+use crate::guests;
 use crate::input;
-use crate::output::{counted, out, warn_ignored};
+use crate::output::{counted, out, plain, warn_ignored};
 use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
+use crate::shrink::shrink;
 use crate::status::Status;
 use happens_before::explore::{
-    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_expectations,
-    judge_run,
+    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_among,
 };
-use happens_before::protocols::{DECLARATIONS, find};
-use happens_before::run::Run;
 use happens_before::scenario::{Span, check_called, parse};
+use happens_before_maelstrom::DECLARATIONS;
 use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -180,7 +180,12 @@ fn identity(source: &Source, arguments: &Arguments) -> String {
     let text = source.text(arguments.seeds.from);
     let is_random = matches!(source, Source::Random { .. });
     let lines = text.split_inclusive('\n').filter(|it| !(is_random && it.contains(HANGING_DISK)));
-    lines.chain(judges_expectations(source, arguments).then_some("--expect")).collect()
+    // The results of one build of a module say nothing about the next.
+    let module =
+        guests::module_in(&text).and_then(|(_, it)| guests::read_module(it.path.as_ref()).ok());
+    let module = module.map(|bytes| bytes.escape_ascii().to_string());
+    let expect = judges_expectations(source, arguments).then_some("--expect");
+    lines.chain(expect).chain(module.as_deref()).collect()
 }
 
 fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
@@ -215,8 +220,9 @@ fn play_all(
 ) -> Option<Found> {
     let whole = arguments.seeds;
     let runs = (whole.to - whole.from).saturating_sub(shard.which - 1).div_ceil(shard.of);
-    let pieces = Mutex::new(whole.chunks());
-    let all = Mutex::new((Found::default(), notes, Progress::new(runs)));
+    let pieces = Mutex::new(whole.chunks(source.chunk()));
+    let all =
+        Mutex::new((Found::default(), notes, Progress::new(runs).slow_if(source.has_program())));
     let (stop, broken) = (AtomicBool::new(false), AtomicBool::new(false));
     let work = || {
         while !stop.load(Ordering::Relaxed) {
@@ -285,7 +291,8 @@ fn shrink_some(found: &mut Found, source: &Source, threads: usize) {
         }
         checks.push(failure.check.clone());
         if let Ok(small) = shrink(&source.text(failure.seed), None, threads) {
-            failure.link = Some(link(&small.text, small.time_us));
+            failure.link =
+                guests::module_in(&small.text).is_none().then(|| link(&small.text, small.time_us));
             failure.shrunk = Some(small.text);
         }
     }
@@ -293,8 +300,9 @@ fn shrink_some(found: &mut Found, source: &Source, threads: usize) {
 
 fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
     let text = source.text(seed);
-    let judge = if judges_expectations(source, arguments) { judge_expectations } else { judge_run };
-    match judge(&text, CrossChecks::of_seed(seed, source.is_random())) {
+    let expects = judges_expectations(source, arguments);
+    let cross_checks = CrossChecks::of_seed(seed, source.is_random());
+    match judge_among(&text, cross_checks, expects, guests::protocols_for(&text)) {
         Ok(report) => {
             found.tally.merge(&report.tally);
             let has_random_bugs = matches!(source, Source::Catalogue { any_rules: true });
@@ -326,8 +334,7 @@ fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
 /// The first violated check in words; empty if none is.
 pub fn check_of(text: &str, report: &Report) -> String {
     let Some(first) = report.violations.first() else { return String::new() };
-    let protocol = Run::new(text).ok().and_then(|run| find(run.declaration().name));
-    let checks = protocol.map_or(&[][..], |protocol| protocol.declaration.checks);
+    let checks = input::declaration_of(text).map_or(&[][..], |it| it.checks);
     checks.get(usize::from(first.check)).map_or("", |check| check.plain).to_string()
 }
 
@@ -399,16 +406,20 @@ fn table(summary: &Summary, tally: &Tally) -> String {
         }
     }
     for failure in summary.failures.iter().take(PRINTED) {
-        let _ = writeln!(out, "\nseed {}: {}", failure.seed, failure.what.join("; "));
+        let _ = writeln!(out, "\nseed {}: {}", failure.seed, plain(&failure.what.join("; ")));
         if !failure.check.is_empty() {
             let _ = writeln!(out, "  violated: {}", failure.check);
         }
         let _ = writeln!(out, "  {}", failure.replay);
-        if let (Some(small), Some(link)) = (&failure.shrunk, &failure.link) {
+        if let Some(small) = &failure.shrunk {
             let _ = writeln!(out, "  a smaller scenario that fails in the same way:\n");
             for line in small.lines() {
-                let _ = writeln!(out, "    {line}");
+                let _ = writeln!(out, "    {}", plain(line));
             }
+            let Some(link) = &failure.link else {
+                let _ = writeln!(out, "\n  {}", guests::HOW_TO_WATCH);
+                continue;
+            };
             let _ = writeln!(out, "\n  watch it: {link}");
             if let Some(note) = link_note() {
                 let _ = writeln!(out, "  {note}");

@@ -3,7 +3,7 @@
 //! holds, every line has an effect, every caption is spoken, and a pinned run is still that run.
 
 use crate::file::{TextFile, is_standard};
-use crate::guests;
+use crate::guests::{self, Unrunnable};
 use crate::include::{Expanded, Origin};
 use crate::input;
 use crate::output::{out, out_line, plain, warn_ignored};
@@ -13,7 +13,7 @@ use crate::solutions;
 use crate::sources::{self, Found, collect};
 use crate::status::Status;
 use happens_before::declare::Declaration;
-use happens_before::export::{BlockError, block_scenario};
+use happens_before::export::{BlockError, block_scenario_among};
 use happens_before::run::VerdictStatus;
 use happens_before::run::{Outcome, Run, Verdict};
 use happens_before::scenario::{Diagnostic, RunNote, parse};
@@ -32,8 +32,8 @@ pub struct Arguments {
     /// Update each scenario's "# digest:" line, and pin each caption that has a "# run:" comment.
     #[arg(long)]
     update: bool,
-    /// Skip scenarios that contain a JavaScript program, after checking their syntax. This command
-    /// cannot run them, so by default their result is unknown.
+    /// Skip scenarios that contain a JavaScript program or name a module, after checking their
+    /// syntax.
     #[arg(long)]
     skip_programs: bool,
     /// Print the result as JSON.
@@ -114,7 +114,7 @@ pub fn run(arguments: &Arguments) -> Status {
     let passed = results.iter().filter(|result| result.status == Status::Holds).count();
     out_line!("{passed} of {} scenarios pass", counted().count());
     if let skipped @ 1.. = results.len() - counted().count() {
-        out_line!("{skipped} with a JavaScript program skipped, and not judged");
+        out_line!("{skipped} for your own nodes skipped, and not judged");
     }
     worst.max(status)
 }
@@ -171,7 +171,8 @@ fn test(found: &Found, skips_programs: bool) -> Result {
             return result;
         }
     };
-    let text = match block_scenario(&scenario.text, &found.options) {
+    let protocols = guests::protocols_for(&scenario.text);
+    let text = match block_scenario_among(&scenario.text, &found.options, protocols) {
         Ok(text) => text,
         Err(BlockError::Options(what)) => {
             result.problems = vec![Problem { line: found.first - 1, what }];
@@ -180,21 +181,27 @@ fn test(found: &Found, skips_programs: bool) -> Result {
         // Said below, with its places.
         Err(BlockError::Text(_)) => scenario.text.clone(),
     };
-    if guests::are_in(&text) {
-        match parse(&text, DECLARATIONS) {
-            Ok(parsed) => {
-                (result.status, result.skipped) = (Status::Unknown, skips_programs);
-                result.title = parsed.title().to_string();
-                let why = Problem { line: 0, what: guests::NOT_JUDGED.to_string() };
-                result.problems.extend((!skips_programs).then_some(why));
+    let is_skipped = guests::are_in(&text) && (skips_programs || guests::is_exercise(&text));
+    let prepared = match is_skipped {
+        true => Err(None),
+        false => guests::prepare(&text, scenario.module_source(&found.file)).map_err(Some),
+    };
+    if let Err(why) = prepared {
+        match (why, parse(&text, DECLARATIONS)) {
+            (Some(Unrunnable::Invalid(wrong)), _) | (_, Err(wrong)) => {
+                result.problems = wrong.iter().map(|it| unreadable(it, scenario)).collect();
             }
-            Err(wrong) => {
-                result.problems = wrong.iter().map(|it| unreadable(it, scenario)).collect()
+            (why, Ok(parsed)) => {
+                (result.status, result.skipped) = (Status::Unknown, is_skipped);
+                result.title = parsed.title().to_string();
+                if let Some(Unrunnable::NoEngine(what)) = why {
+                    result.problems.push(Problem { line: 0, what });
+                }
             }
         }
         return result;
     }
-    match Run::new(&text) {
+    match guests::run(&text) {
         Ok(mut run) => {
             let mut report = play::finish(&mut run);
             if run.is_challenge() {

@@ -4,7 +4,7 @@
 //! because programs are slow, and it rejects candidates that a correct program could fail too.
 
 use crate::declare::check;
-use crate::{DECLARATION, DECLARATIONS, PROTOCOLS, lab};
+use crate::{DECLARATION, DECLARATIONS, PROTOCOLS, host, lab};
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
 use happens_before::run::Run;
 use happens_before::scenario::ast::{Action, Kind, LinkSetting, Range, Scenario, Value};
@@ -14,6 +14,8 @@ use happens_before::scenario::{check_called, parse};
 const STEPS_MAX: u64 = 300_000;
 /// However long or short a run is, the limit on the number of candidates is in this range.
 const CANDIDATES: (u64, u64) = (20, 400);
+/// A step with this much work is probably an endless loop, which every candidate would run again.
+const LOOP_WORK: u64 = 10_000_000;
 /// The shortest time limit that is tried, and the unit of all others.
 const TIME_UNIT_US: u64 = 500_000;
 
@@ -39,6 +41,8 @@ impl Shrinker {
         let first = parse(text, DECLARATIONS).map_err(ShrinkError::Wrong)?;
         let (first, shrink) = shortened(&first, &shrink).unwrap_or((first, shrink));
         let affordable = STEPS_MAX / shrink.progress().now.steps.max(1);
+        let is_loop = place == check::BEHAVIOUR && host::costliest_step() >= LOOP_WORK;
+        let candidates_max = if is_loop { 1 } else { affordable.clamp(CANDIDATES.0, CANDIDATES.1) };
         let is_progress =
             shrink.check() == lab::DECLARATION.checks[usize::from(lab::PROGRESS)].plain;
         Ok(Shrinker {
@@ -46,7 +50,7 @@ impl Shrinker {
             start,
             first,
             is_liveness: (check::ANSWERS..=check::LATENCY).contains(&place) || is_progress,
-            candidates_max: affordable.clamp(CANDIDATES.0, CANDIDATES.1),
+            candidates_max,
         })
     }
 

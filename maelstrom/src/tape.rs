@@ -132,6 +132,11 @@ impl Tape {
         self.seed == seed && self.source == source
     }
 
+    /// The most work that one step has taken.
+    pub fn costliest_step(&self) -> u64 {
+        self.steps.borrow().values().map(|step| step.work).max().unwrap_or(0)
+    }
+
     pub fn version(&self) -> String {
         self.sandbox.version()
     }

@@ -23,7 +23,7 @@ export async function servedFile(name: string): Promise<File> {
 
 /** When a test first violated a check, if this is its recording. The last line says so. */
 export async function failureTimeUs(file: File): Promise<number | undefined> {
-  if (file.name.split("/").at(-1) !== "recording.jsonl") return undefined;
+  if (!/(?:^|\/)(?:recording|shrunk)\.jsonl$/.test(file.name)) return undefined;
   const tail = (await file.slice(-LAST_LINE_BYTES).text()).trimEnd();
   try {
     const timeUs: unknown = JSON.parse(tail.slice(tail.lastIndexOf("\n") + 1)).violations[0]?.t;

@@ -30,8 +30,8 @@ pub fn note(line: &str) {
 /// A test whose processes have all been ended.
 pub struct Ended {
     pub live: Live,
-    /// The longest that the driver was late.
-    pub most_late_us: u64,
+    /// The longest that the driver was late. Virtual time has no driver.
+    pub most_late_us: Option<u64>,
     /// The nodes that had not read their input for more than a second at the end.
     pub stalled: Vec<u16>,
 }
@@ -60,9 +60,7 @@ fn micros_since(instant: Instant) -> u64 {
 }
 
 impl<'a> Driver<'a> {
-    pub fn new(mut live: Live, flags: &'a Flags, test: &'a Test, store: &'a Store) -> Driver<'a> {
-        live.traffic.logs_sends = flags.log_net_send;
-        live.traffic.logs_receipts = flags.log_net_recv;
+    pub fn new(live: Live, flags: &'a Flags, test: &'a Test, store: &'a Store) -> Driver<'a> {
         Driver {
             live,
             flags,
@@ -87,7 +85,7 @@ impl<'a> Driver<'a> {
         group::end_all();
         let deadline = Instant::now() + Duration::from_secs(2);
         self.processes.values().for_each(|process| process.finish_log(deadline));
-        outcome.map(|()| Ended { live: self.live, most_late_us: self.most_late_us, stalled })
+        outcome.map(|()| Ended { live: self.live, most_late_us: Some(self.most_late_us), stalled })
     }
 
     fn drive(&mut self) -> Result<(), String> {
@@ -211,7 +209,8 @@ impl<'a> Driver<'a> {
 
     fn start(&mut self, node: u16) -> Result<(), String> {
         let name = &self.test.names[usize::from(node)];
-        match Process::start(node, name, self.flags, &self.store.log_of(name)) {
+        let folder = self.test.stage.map(|_| self.store.files_of(name));
+        match Process::start(node, name, self.flags, &self.store.log_of(name), folder.as_deref()) {
             Ok(process) => drop(self.processes.insert(node, process)),
             Err(error) if self.origin.is_some() => {
                 let now_us = self.now_us();
@@ -238,7 +237,7 @@ impl<'a> Driver<'a> {
         }
         let Options { time_limit_us, recovery_us, workload, .. } = self.test.options;
         let has_ticked = before_us / PROGRESS_US != now_us / PROGRESS_US;
-        if has_ticked && before_us < time_limit_us {
+        if has_ticked && (before_us < time_limit_us || self.test.stage.is_some()) {
             let counts = summary(self.live.world()).unwrap_or_default().operations;
             let (all, ok, failed) =
                 (counted(counts.started, "operation"), counts.ok, counts.failed);
@@ -246,7 +245,7 @@ impl<'a> Driver<'a> {
         }
         let final_us = time_limit_us + if workload.has_final_reads() { recovery_us } else { 0 };
         let has_reached = |at_us| before_us < at_us && at_us <= now_us;
-        if self.live.is_finished() {
+        if self.live.is_finished() || self.test.stage.is_some() {
             return;
         }
         if has_reached(final_us) {

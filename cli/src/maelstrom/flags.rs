@@ -1,10 +1,10 @@
 //! Maelstrom's command line, and the tests that it describes.
 
 use super::levels::{self, Levels};
-use super::values::{self, Concurrency, Nemeses, Rate};
+use super::values::{self, Concurrency, Nemeses, Preset, Rate};
 use crate::file::{Limit, TextFile};
 use clap::value_parser;
-use happens_before_maelstrom::{Challenge, Distribution, Options, Targets, Topology, Workload};
+use happens_before_maelstrom::{Distribution, Options, Targets, Topology, Workload};
 use std::ffi::OsString;
 use std::path::PathBuf;
 
@@ -14,23 +14,28 @@ const CLIENTS_MAX: u16 = 1_000;
 /// The program, and how to run it.
 #[derive(clap::Args)]
 pub struct Flags {
-    /// The program that runs one node.
+    /// The program that runs one node. A WASI module, such as node.wasm, runs in virtual time.
     #[arg(long, value_name = "FILE")]
     pub bin: PathBuf,
     /// Arguments for the program. Put -- before them if one begins with a hyphen.
     #[arg(value_name = "ARGUMENT")]
     pub arguments: Vec<OsString>,
-    /// Run the tests of a Gossip Glomers challenge, such as 3d, and judge its targets.
-    #[arg(long, value_name = "NUMBER", value_parser = values::challenge, conflicts_with = "Test")]
-    pub challenge: Option<&'static Challenge>,
-    /// Decides the requests, faults and latencies, but not the timing of your processes [default:
-    /// random]
+    /// Run the tests of a Gossip Glomers challenge, such as 3d, or of a stage of the Raft lab,
+    /// raft-1 to raft-5.
+    #[arg(long, value_name = "NAME", value_parser = values::challenge, conflicts_with = "Test")]
+    pub challenge: Option<Preset>,
+    /// Decides the requests, faults and latencies. It repeats a module's run exactly, but not the
+    /// timing of real processes [default: random]
     #[arg(long)]
     pub seed: Option<u64>,
-    /// Repeat the test with the following seeds, until it fails or has run this often.
-    #[arg(long, value_name = "COUNT", default_value = "1", value_parser = value_parser!(u32).range(1..))]
-    pub test_count: u32,
-    /// How long a node may take to answer init, or leave its input unread.
+    /// Repeat the test with the following seeds, until it fails or has run this often. A module
+    /// is tested on all cores [default: 1, or the seeds of a stage]
+    #[arg(long, value_name = "COUNT", value_parser = value_parser!(u32).range(1..))]
+    pub test_count: Option<u32>,
+    /// Do not shrink a module's failing test.
+    #[arg(long)]
+    pub no_shrink: bool,
+    /// How long a real process may take to answer init, or leave its input unread.
     #[arg(long = "node-timeout", value_name = "SECONDS", default_value = "10", value_parser = values::seconds)]
     pub node_timeout_us: u64,
     /// Print the nodes' logs as they are written.
@@ -102,7 +107,7 @@ struct Test {
     /// constant, uniform or exponential.
     #[arg(long, value_name = "NAME", default_value = "constant", value_parser = values::distribution)]
     latency_dist: Distribution,
-    /// Faults to inject, separated by commas: partition, kill, pause.
+    /// Faults to inject, separated by commas: partition, kill, pause and, for a module, crash.
     #[arg(long, value_name = "FAULTS", value_parser = values::nemeses)]
     nemesis: Option<Nemeses>,
     /// The mean time between a fault and its repair, and until the next fault.
@@ -133,7 +138,7 @@ struct Test {
 impl Flags {
     /// The tests, without their seeds, and the nodes' names if the flags give them.
     pub fn tests(&self) -> Result<(Vec<Options<'_>>, Vec<String>), String> {
-        if let Some(challenge) = self.challenge {
+        if let Some(Preset::Challenge(challenge)) = self.challenge {
             return Ok((challenge.tests.to_vec(), Vec::new()));
         }
         let (test, usual) = (&self.test, Options::DEFAULT);
@@ -156,7 +161,7 @@ impl Flags {
             rate: test.rate.requests,
             latency_us: test.latency,
             distribution: test.latency_dist,
-            nemeses: test.nemesis.as_ref().map_or(&[], |nemeses| &nemeses.0),
+            nemeses: test.nemesis.as_ref().map_or(&[], |nemeses| &nemeses.drawn),
             nemesis_interval_us: test.nemesis_interval,
             topology: test.topology.unwrap_or(usual.topology),
             consistency: usual.consistency,
@@ -178,6 +183,10 @@ impl Flags {
     /// The time in which the clients make as many requests as a test's `rate` says.
     pub fn rate_period_us(&self) -> u64 {
         self.test.rate.period_us
+    }
+
+    pub fn nemeses(&self) -> Nemeses {
+        self.test.nemesis.clone().unwrap_or_default()
     }
 
     /// What the command line probably does not mean.

@@ -1,5 +1,5 @@
-//! `maelstrom test`: runs a user's program as a cluster of real processes, under Maelstrom's
-//! workloads. See `docs/maelstrom.md`.
+//! `maelstrom test`: runs a user's program under Maelstrom's workloads, as real processes or, if it
+//! is a WASI module, in virtual time. See `docs/maelstrom.md` and `docs/virtual-time.md`.
 #![expect(clippy::disallowed_types, reason = "real processes run by the wall clock")]
 
 mod driver;
@@ -11,25 +11,28 @@ mod flags;
 mod group;
 mod levels;
 mod pipes;
+mod plan;
 mod plots;
 mod process;
+pub mod recording;
 mod report;
 mod results;
 mod serve;
+mod simulation;
 mod store;
 mod values;
 
-pub use store::RECORDING;
+pub use store::{RECORDING, main_file};
 
+use crate::guests;
 use crate::open::Serving;
-use crate::output::{out, out_line, plain};
+use crate::output::{counted, out, out_line, plain};
 use crate::status::Status;
 use driver::Driver;
-use faults::Fault;
 use flags::Flags;
-use happens_before_maelstrom::{Live, Options};
+use happens_before_maelstrom::Live;
+use plan::{Plan, Test};
 use report::Report;
-use std::time::{SystemTime, UNIX_EPOCH};
 use store::Store;
 
 #[derive(clap::Subcommand)]
@@ -43,16 +46,6 @@ pub enum Command {
     #[cfg(unix)]
     #[command(hide = true)]
     Watchdog,
-}
-
-/// One test, with everything that follows from its flags and its seed.
-pub struct Test<'a> {
-    options: Options<'a>,
-    /// The time in which the clients make `options.rate` requests.
-    rate_period_us: u64,
-    names: &'a [String],
-    scenario: String,
-    faults: Vec<Fault>,
 }
 
 pub fn run(command: &Command) -> Status {
@@ -70,55 +63,75 @@ pub fn run(command: &Command) -> Status {
 
 /// Runs the tests that the flags ask for, up to the first that does not pass.
 fn test_all(flags: &Flags) -> Result<Status, String> {
-    let (tests, names) = flags.tests()?;
+    let plan = Plan::new(flags)?;
     flags.warnings().iter().for_each(|warning| eprintln!("warning: {}", plain(warning)));
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let first_seed = flags.seed.unwrap_or(now.subsec_micros().into());
-    let count = u64::from(flags.test_count) * tests.len() as u64;
-    for (place, options) in (0..count).zip(tests.iter().cycle()) {
+    let (count, mut first) = (plan.count(), 0);
+    if let Some(module) = &plan.module {
+        guests::load_module(&flags.bin, module.arguments.clone())?;
+        first = simulation::sweep(&plan);
+        if first > 0 {
+            let seed = plan.test(0).options.seed;
+            out_line!("{} passed, beginning with seed {seed}.", counted(first, "test"));
+        }
+    }
+    for place in first..count {
         if count > 1 {
             out_line!("{}Test {} of {count}", if place > 0 { "\n" } else { "" }, place + 1);
         }
-        let seed = first_seed.wrapping_add(place / tests.len() as u64);
-        let status = test(flags, &Options { seed, ..*options }, &names)?;
+        let status = test(&plan, &plan.test(place))?;
         if status != Status::Holds {
             return Ok(status);
         }
     }
-    if let Some(challenge) = flags.challenge {
-        out_line!("\nYou have passed challenge {}.", challenge.name);
+    if let Some(achievement) = plan.achievement() {
+        out_line!("\n{achievement}");
     }
     Ok(Status::Holds)
 }
 
-fn test(flags: &Flags, options: &Options, names: &[String]) -> Result<Status, String> {
-    let numbered: Vec<String> = (0..options.nodes).map(|node| format!("n{node}")).collect();
-    let names = if names.is_empty() { &numbered } else { names };
-    let rate_period_us = flags.rate_period_us();
-    let title = format!("scenario \"Test of {}\"\n", options.workload.word());
-    let scenario = title + &options.scenario_with_rate_period(rate_period_us);
-    let faults = faults::of(&scenario, names);
-    let test = Test { options: *options, rate_period_us, names, scenario, faults };
-    let live = Live::new(&test.scenario, names).map_err(|wrong| {
+fn test(plan: &Plan, test: &Test) -> Result<Status, String> {
+    let (flags, Test { options, names, .. }) = (plan.flags, test);
+    let mut live = Live::new(&test.scenario, names).map_err(|wrong| {
         let reasons = wrong.iter().take(1).map(|it| format!("{} {}", it.message, it.hint));
         format!("these flags make a test that cannot be run: {}", String::from_iter(reasons))
     })?;
+    live.traffic.logs_sends = flags.log_net_send;
+    live.traffic.logs_receipts = flags.log_net_recv;
     let store = Store::create(options.workload.word())?;
-    let heading = report::heading(&test);
+    let heading = report::heading(test);
     driver::note(&format!("Testing {}: {heading}.", flags.bin.display()));
-    let ended = Driver::new(live, flags, &test, &store).run();
+    let ended = match plan.module {
+        Some(_) => simulation::run(live, flags, test, &store),
+        None => Driver::new(live, flags, test, &store).run(),
+    };
     let ended = ended.inspect_err(|_| store.discard())?;
 
     let report = Report::of(&ended, names);
+    let violated = ended.live.world().violations().first().map(|it| usize::from(it.check));
     let results = results::text(&report, &ended.live, options.workload);
     let mut text = format!("{heading}\n\n{}", report.text(&ended, names, &store));
     // The files come first, because the command ends if nobody reads its output.
-    text += &store.write(&test, ended, &report, &results).inspect_err(|_| out!("{text}"))?;
-    if names != numbered {
+    text += &store.write(test, ended, &report, &results).inspect_err(|_| out!("{text}"))?;
+    if test.has_own_names() {
         text += "The recording calls the nodes n0, n1 and so on, in the order of --nodes.\n";
     }
-    text += &report.conclusion(options.seed);
-    let finished = store.finish(&test, &results, &text);
+    text += &match plan.module {
+        Some(_) => simulation::keep(test, &store).inspect_err(|_| out!("{text}"))?,
+        None => format!(
+            "--seed {} repeats the faults, but not the run: the timing of real processes differs \
+             each time.\n",
+            options.seed
+        ),
+    };
+    // The test is stored and reported before shrinking begins, so that can be interrupted.
+    let mut stored = store.finish(test, &results, &(text.clone() + &report.conclusion()));
     out!("{text}");
-    finished.map(|()| report.status)
+    if let Some(check) = violated
+        .filter(|it| *it < report.verdicts.len() && plan.module.is_some() && !flags.no_shrink)
+    {
+        let shrink = |()| simulation::keep_shrunk(test, report.verdicts[check].name, &store);
+        stored = stored.and_then(shrink).map(|shrunk| out!("{shrunk}"));
+    }
+    out!("{}", report.conclusion());
+    stored.map(|()| report.status)
 }

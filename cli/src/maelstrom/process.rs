@@ -60,15 +60,32 @@ pub struct Process {
 }
 
 impl Process {
-    pub fn start(node: u16, name: &str, flags: &Flags, log: &Path) -> io::Result<Process> {
+    /// Starts the program in `folder`, or else in the current one.
+    pub fn start(
+        node: u16,
+        name: &str,
+        flags: &Flags,
+        log: &Path,
+        folder: Option<&Path>,
+    ) -> io::Result<Process> {
         let log = File::options().create(true).append(true).open(log)?;
         let (input, stdin) = Input::new()?;
         let ((stdout, stdout_end), (stderr, stderr_end)) = (io::pipe()?, io::pipe()?);
         let (stdout, stderr) = (Output::read(stdout, None)?, Output::read(stderr, Some(log))?);
         // A file in the current folder comes before a program of that name on the PATH.
         let local = Path::new(".").join(&flags.bin);
-        let mut command = Command::new(if local.is_file() { &local } else { &flags.bin });
-        command.args(&flags.arguments).stdin(stdin).stdout(stdout_end).stderr(stderr_end);
+        let from_folder = |word: &Path| match std::path::absolute(word) {
+            Ok(path) if folder.is_some() && path.exists() => path,
+            _ => word.to_path_buf(),
+        };
+        let program = if local.is_file() { from_folder(&local) } else { flags.bin.clone() };
+        let mut command = Command::new(program);
+        command.args(flags.arguments.iter().map(|word| from_folder(word.as_ref())));
+        if let Some(folder) = folder {
+            std::fs::create_dir_all(folder)?;
+            command.current_dir(folder);
+        }
+        command.stdin(stdin).stdout(stdout_end).stderr(stderr_end);
         let (child, group) = Group::spawn(&mut command)?;
         Ok(Process {
             node,

@@ -8,9 +8,8 @@ use crate::status::Status;
 use happens_before::check::Judgement;
 use happens_before::diagram::duration_text;
 use happens_before::run::{VerdictStatus, seconds};
-use happens_before_maelstrom::{
-    DECLARATION, Live, Options, Quantiles, Summary, common_errors, summary,
-};
+use happens_before::world::jobs::Configuration;
+use happens_before_maelstrom::{Live, Options, Quantiles, Summary, common_errors, summary};
 use serde_json::{Value, json};
 
 /// The place of the check that a node fails by exiting, hanging or printing something wrong.
@@ -18,15 +17,12 @@ const BEHAVIOUR: u8 = 0;
 /// The end of a diagnosis, which the report replaces by more of the log.
 const QUOTED_LOG: &str = " Its log ends with “";
 
-/// The number of checks. The declaration's last one is the simulator's own, and says nothing about
-/// a program.
-const CHECKS: usize = DECLARATION.checks.len() - 1;
 /// How many kinds of error the report lists.
 const ERRORS_MAX: usize = 4;
 
 /// One check and its outcome.
 pub struct Verdict {
-    name: &'static str,
+    pub name: &'static str,
     pub status: VerdictStatus,
     /// What it has examined, what is wrong, or why it has no result.
     pub detail: String,
@@ -35,7 +31,7 @@ pub struct Verdict {
 pub struct Report {
     pub status: Status,
     /// In the order of the declaration.
-    pub verdicts: [Verdict; CHECKS],
+    pub verdicts: Vec<Verdict>,
     pub summary: Summary,
     figures: Vec<(&'static str, String)>,
     warnings: Vec<String>,
@@ -45,6 +41,9 @@ pub struct Report {
 pub fn heading(test: &Test) -> String {
     let Options { workload, rate, seed, nodes, time_limit_us, .. } = test.options;
     let (nodes, time) = (counted(nodes.into(), "node"), duration_text(time_limit_us));
+    if let Some(stage) = test.stage {
+        return format!("{} ({}), {nodes}, seed {seed}", stage.name, stage.title);
+    }
     let requests = match test.rate_period_us / 1_000_000 {
         1 => counted(rate, "request"),
         seconds => format!("{} requests", rate as f64 / seconds as f64),
@@ -64,7 +63,11 @@ impl Verdict {
             (_, Judgement::Unknown(why)) if live.is_finished() => (VerdictStatus::Unknown, why),
             _ => (VerdictStatus::Unknown, "the test stopped early".to_string()),
         };
-        Verdict { name: DECLARATION.checks[usize::from(check)].plain, status, detail }
+        Verdict {
+            name: world.members.declaration().checks[usize::from(check)].plain,
+            status,
+            detail,
+        }
     }
 
     fn exit_status(&self) -> Status {
@@ -78,8 +81,9 @@ impl Verdict {
 
 impl Report {
     pub fn of(ended: &Ended, names: &[String]) -> Report {
-        let verdicts: [Verdict; CHECKS] =
-            std::array::from_fn(|check| Verdict::of(&ended.live, check as u8));
+        // The last check is the simulator's own, and says nothing about a program.
+        let checks = 0..ended.live.world().members.declaration().checks.len() as u8 - 1;
+        let verdicts: Vec<Verdict> = checks.map(|check| Verdict::of(&ended.live, check)).collect();
         let status = verdicts.iter().map(Verdict::exit_status).max().unwrap_or(Status::Unknown);
         let summary = summary(ended.live.world()).unwrap_or_default();
         let (figures, warnings) = (figures(&summary, ended), warnings(ended, names));
@@ -121,7 +125,7 @@ impl Report {
     }
 
     /// The last line is Maelstrom's, because scripts look for it.
-    pub fn conclusion(&self, seed: u64) -> String {
+    pub fn conclusion(&self) -> String {
         let verdict = match self.status {
             Status::Holds => "The test passed.\nEverything looks good! ヽ(‘ー`)ノ",
             Status::Violated => "The test FAILED.\nAnalysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻",
@@ -129,10 +133,7 @@ impl Report {
                 "The result is unknown.\nErrors occurred during analysis, but no anomalies found. ಠ~ಠ"
             }
         };
-        format!(
-            "--seed {seed} repeats the faults, but not the run: the timing of real processes \
-             differs each time.\n\n{verdict}\n"
-        )
+        format!("\n{verdict}\n")
     }
 }
 
@@ -147,8 +148,7 @@ fn figures(summary: &Summary, ended: &Ended) -> Vec<(&'static str, String)> {
     let messages = summary.messages_per_op().map(|rate| {
         format!("{rate:.2} per operation between servers ({} in all)", summary.server_messages)
     });
-    let most = duration_text(ended.most_late_us);
-    let driver = match ended.live.lag_us() {
+    let driver = ended.most_late_us.map(duration_text).map(|most| match ended.live.lag_us() {
         0 => format!("kept up (at most {most} late)"),
         us => format!(
             "was more than {} late for {} of {} (at most {most} late)",
@@ -156,14 +156,14 @@ fn figures(summary: &Summary, ended: &Ended) -> Vec<(&'static str, String)> {
             duration_text(us),
             seconds(ended.live.time_us())
         ),
-    };
+    });
     let rows = [
         ("Operations", Some(operations)),
         ("Availability", availability.map(|it| format!("{}%", it as f64 / 100.0))),
         ("Messages", messages),
         ("Latency", summary.latency.map(quantiles)),
         ("Stable latency", summary.stable_latency.map(quantiles)),
-        ("Driver", Some(driver)),
+        ("Driver", driver),
     ];
     let rows = rows.into_iter().filter_map(|(name, value)| Some((name, value?)));
     let errors = common_errors(ended.live.world()).into_iter().take(ERRORS_MAX);

@@ -1,7 +1,7 @@
 //! `results.edn`: a test's verdicts and figures, under the keys that Maelstrom uses.
 
 use super::edn::{self, string};
-use super::report::Report;
+use super::report::{Report, Verdict};
 use crate::status::Status;
 use happens_before::run::VerdictStatus;
 use happens_before::world::World;
@@ -12,14 +12,28 @@ use std::fmt::Display;
 /// How many repeated IDs are listed.
 const DUPLICATES_MAX: usize = 48;
 
+/// A check that is not judged is valid, as in Maelstrom.
+fn validity(verdict: Option<&Verdict>) -> String {
+    match verdict.map(|it| (it.status, string(&it.detail))) {
+        Some((VerdictStatus::Violated, why)) => format!(":valid? false, :error {why}"),
+        Some((VerdictStatus::Unknown, why)) => format!(":valid? :unknown, :error {why}"),
+        _ => ":valid? true".to_string(),
+    }
+}
+
 pub fn text(report: &Report, live: &Live, workload: Workload) -> String {
-    // A check that is not judged is valid, as in Maelstrom.
+    let usual = maelstrom::DECLARATION.checks;
     let [behaviour, results, answers, availability, messages, latency] =
-        report.verdicts.each_ref().map(|it| match it.status {
-            VerdictStatus::Violated => format!(":valid? false, :error {}", string(&it.detail)),
-            VerdictStatus::Unknown => format!(":valid? :unknown, :error {}", string(&it.detail)),
-            _ => ":valid? true".to_string(),
+        std::array::from_fn(|check| {
+            validity(report.verdicts.iter().find(|it| it.name == usual[check].plain))
         });
+    let of_lab = report.verdicts.iter().filter(|it| usual.iter().all(|own| own.plain != it.name));
+    let of_lab: Vec<String> =
+        of_lab.map(|it| format!("{} {{{}}}", string(it.name), validity(Some(it)))).collect();
+    let raft = match of_lab.join(",\n        ") {
+        checks if checks.is_empty() => checks,
+        checks => format!("\n :raft {{{checks}}},"),
+    };
     let summary = &report.summary;
     let by_type = summary.by_type.iter().map(|(kind, it)| format!(":{kind} {{{}}}", counts(it)));
     let by_type = by_type.collect::<Vec<_>>().join(",\n                ");
@@ -54,7 +68,7 @@ pub fn text(report: &Report, live: &Live, workload: Workload) -> String {
        :clients {{{clients}}},
        :servers {{{servers}}},
        {messages}}},
- :workload {{{results}{details}}},
+ :workload {{{results}{details}}},{raft}
  :valid? {valid}}}
 "
     )

@@ -1,6 +1,6 @@
 //! `maelstrom serve`: the tests in `store/`, as the page asks for them.
 
-use super::store::{self, RECORDING, REPORT, ROOT};
+use super::store::{self, RECORDING, REPORT, ROOT, main_file};
 use crate::open::{self, Served, Serving};
 use crate::status::Status;
 use serde_json::{Value, json};
@@ -9,7 +9,10 @@ use std::io::{Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
 /// The files of a test that are served, besides its nodes' logs.
-const FILES: [&str; 8] = [
+const FILES: [&str; 11] = [
+    store::SHRUNK_RECORDING,
+    store::SHRUNK,
+    store::SCENARIO,
     RECORDING,
     REPORT,
     store::LATENCY_PLOT,
@@ -32,11 +35,6 @@ pub fn run(serving: &Serving) -> Result<Status, String> {
 /// A test's folder, with `/` between its parts on every system.
 fn address(test: &Path) -> String {
     test.iter().map(|part| part.to_string_lossy()).collect::<Vec<_>>().join("/")
-}
-
-/// A test that Maelstrom itself has run has no recording.
-fn main_file(test: &Path) -> &'static str {
-    if test.join(RECORDING).is_file() { RECORDING } else { "history.edn" }
 }
 
 /// The folder is read for each request, so that a reload shows the tests that have been run since.

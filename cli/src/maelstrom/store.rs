@@ -3,10 +3,9 @@
 use super::driver::Ended;
 use super::plots::Plots;
 use super::report::Report;
-use super::{Test, edn, faults};
-use happens_before::recorded::{ExternalViolation, Line, record_sampled};
+use super::{Test, edn, faults, recording};
 use happens_before::run::seconds;
-use happens_before_maelstrom::{Blame, DECLARATION, Live, Workload, operations};
+use happens_before_maelstrom::{Live, Workload, operations};
 use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
@@ -18,9 +17,10 @@ pub const RECORDING: &str = "recording.jsonl";
 pub const REPORT: &str = "report.json";
 pub const LATENCY_PLOT: &str = "latency-raw.svg";
 pub const RATE_PLOT: &str = "rate.svg";
-/// The recording of a test with more events than this has only `SAMPLES` pictures.
-const EXACT_EVENTS_MAX: u32 = 5_000;
-const SAMPLES: u64 = 3_000;
+/// The test of a module also leaves its scenario and, if it fails, the shrunk one.
+pub const SCENARIO: &str = "scenario.hb";
+pub const SHRUNK: &str = "shrunk.hb";
+pub const SHRUNK_RECORDING: &str = "shrunk.jsonl";
 /// How much of a log a diagnosis shows: lines, and characters of each.
 const TAIL: (usize, usize) = (15, 200);
 
@@ -40,6 +40,12 @@ pub fn tests() -> Vec<PathBuf> {
     tests.retain(|test| test.join("jepsen.log").is_file());
     tests.sort_by(|one, other| other.file_name().cmp(&one.file_name()));
     tests
+}
+
+/// The file that shows a test best. One that Maelstrom or Jepsen has run has no recording.
+pub fn main_file(test: &Path) -> &'static str {
+    let mut recordings = [SHRUNK_RECORDING, RECORDING].into_iter();
+    recordings.find(|name| test.join(name).is_file()).unwrap_or("history.edn")
 }
 
 /// Points a link at a test's folder. Not every system allows links, and `serve` does not need them.
@@ -86,6 +92,11 @@ impl Store {
 
     pub fn log_of(&self, node: &str) -> PathBuf {
         self.folder.join("node-logs").join(format!("{node}.log"))
+    }
+
+    /// The folder that stands for a real process's disk in the Raft lab.
+    pub fn files_of(&self, node: &str) -> PathBuf {
+        self.folder.join("node-files").join(node)
     }
 
     /// The last lines of a node's log.
@@ -136,7 +147,8 @@ impl Store {
             .into_iter()
             .try_for_each(|(name, text)| fs::write(self.folder.join(name), text))
             .and_then(|()| self.write_history(test, &live))
-            .and_then(|()| self.write_recording(live))
+            .and_then(|()| File::create(self.folder.join(RECORDING)))
+            .and_then(|file| recording::of_test(live, BufWriter::new(file)))
             .map_err(|error| self.cannot_write(&error))?;
         let folder = self.folder.display();
         Ok(text
@@ -158,31 +170,10 @@ impl Store {
         files.iter_mut().try_for_each(Write::flush)
     }
 
-    fn write_recording(&self, live: Live) -> io::Result<()> {
-        let (end_us, world) = (live.replay_end_us(), live.world());
-        let sample_us = if world.kernel.events > EXACT_EVENTS_MAX { end_us / SAMPLES } else { 1 };
-        let first = world.violations().first();
-        // A recording that ends early still shows that the test failed.
-        let extra = first.filter(|it| it.time_us > end_us).map(|it| ExternalViolation {
-            check: DECLARATION.checks[usize::from(it.check)].plain.to_string(),
-            statement: format!("After the end of this recording: {}", it.statement),
-            time_us: end_us,
-        });
-        let blamed = match first.filter(|_| extra.is_none()).and_then(Blame::of) {
-            Some(Blame::Event(event)) => Some(event),
-            _ => None,
-        };
-        let mut out = BufWriter::new(File::create(self.folder.join(RECORDING))?);
-        let mut outcome = Ok(());
-        live.replay(|run| {
-            run.keep_no_checkpoints();
-            record_sampled(run, end_us, sample_us, extra, &mut |line| {
-                if outcome.is_ok() {
-                    outcome = write_line(&mut out, line, blamed);
-                }
-            });
-        });
-        outcome.and_then(|()| out.flush())
+    /// Writes a further file, and returns its path.
+    pub fn save(&self, name: &str, text: &str) -> Result<PathBuf, String> {
+        let file = self.folder.join(name);
+        fs::write(&file, text).map(|()| file).map_err(|error| self.cannot_write(&error))
     }
 
     /// Writes the log, in which `check` finds the isolation level, and makes this the latest test.
@@ -202,24 +193,7 @@ impl Store {
         Ok(())
     }
 
-    fn cannot_write(&self, error: &io::Error) -> String {
+    pub fn cannot_write(&self, error: &io::Error) -> String {
         format!("cannot write the results to {}: {error}", self.folder.display())
     }
-}
-
-/// Writes a line of a recording. An invalid result is found only when the test ends, so the last
-/// line moves that violation back to the `blamed` event, at which its operation ended.
-fn write_line(out: &mut impl Write, line: &Line, blamed: Option<u64>) -> io::Result<()> {
-    if let (Line::End(_), Some(event)) = (line, blamed) {
-        let mut end = serde_json::to_value(line)?;
-        if let Some(violation) =
-            end.pointer_mut("/violations/0").filter(|it| it["cause_t"].is_u64())
-        {
-            (violation["t"], violation["event"]) = (violation["cause_t"].clone(), event.into());
-        }
-        serde_json::to_writer(&mut *out, &end)?;
-    } else {
-        serde_json::to_writer(&mut *out, line)?;
-    }
-    out.write_all(b"\n")
 }

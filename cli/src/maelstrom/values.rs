@@ -1,5 +1,6 @@
 //! Parsers for the values of Maelstrom's flags.
 
+use happens_before_maelstrom::lab::{STAGES, Stage};
 use happens_before_maelstrom::{CHALLENGES, Challenge, Distribution, Nemesis, Topology, Workload};
 
 const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
@@ -16,9 +17,17 @@ pub fn topology(word: &str) -> Result<Topology, String> {
     Topology::named(word).ok_or_else(|| one_of(Topology::WORDS))
 }
 
-pub fn challenge(name: &str) -> Result<&'static Challenge, String> {
-    let names: Vec<&str> = CHALLENGES.iter().map(|challenge| challenge.name).collect();
-    Challenge::named(name).ok_or_else(|| one_of(&names))
+/// What `--challenge` names.
+#[derive(Clone, Copy)]
+pub enum Preset {
+    Challenge(&'static Challenge),
+    Stage(&'static Stage),
+}
+
+pub fn challenge(name: &str) -> Result<Preset, String> {
+    let names = CHALLENGES.iter().map(|it| it.name).chain(STAGES.iter().map(|it| it.name));
+    let preset = Challenge::named(name).map(Preset::Challenge);
+    preset.or(Stage::named(name).map(Preset::Stage)).ok_or_else(|| one_of(&Vec::from_iter(names)))
 }
 
 pub fn distribution(word: &str) -> Result<Distribution, String> {
@@ -32,23 +41,51 @@ pub fn distribution(word: &str) -> Result<Distribution, String> {
 
 /// A list of faults, in which each occurs once.
 #[derive(Clone, Default)]
-pub struct Nemeses(pub Vec<Nemesis>);
+pub struct Nemeses {
+    /// A crash is drawn as a kill.
+    pub drawn: Vec<Nemesis>,
+    has_kills: bool,
+    has_crashes: bool,
+}
 
 pub fn nemeses(list: &str) -> Result<Nemeses, String> {
-    let mut nemeses = Vec::new();
+    let mut nemeses = Nemeses::default();
     for word in list.split(',').map(str::trim) {
         let nemesis = match word {
             "partition" => Nemesis::Partition,
-            "kill" => Nemesis::Kill,
-            "pause" if cfg!(unix) => Nemesis::Pause,
-            "pause" => return Err("processes cannot be paused on Windows".to_string()),
-            _ => return Err(one_of(&["partition", "kill", "pause"])),
+            "kill" | "crash" => Nemesis::Kill,
+            "pause" => Nemesis::Pause,
+            _ => return Err(one_of(&["partition", "kill", "pause", "crash"])),
         };
-        if !nemeses.contains(&nemesis) {
-            nemeses.push(nemesis);
+        nemeses.has_kills |= word == "kill";
+        nemeses.has_crashes |= word == "crash";
+        if !nemeses.drawn.contains(&nemesis) {
+            nemeses.drawn.push(nemesis);
         }
     }
-    Ok(Nemeses(nemeses))
+    Ok(nemeses)
+}
+
+impl Nemeses {
+    /// Fails if one of them cannot be applied to a real process.
+    pub fn check_for_processes(&self) -> Result<(), &'static str> {
+        if self.has_crashes {
+            Err("--nemesis crash needs the simulated disk of a WASI module; use kill instead")
+        } else if cfg!(windows) && self.drawn.contains(&Nemesis::Pause) {
+            Err("processes cannot be paused on Windows")
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Turns a scenario's kills into crashes: none, all or every other one.
+    pub fn with_crashes(&self, scenario: &str) -> String {
+        let part = |(place, part): (usize, &str)| {
+            let is_crash = self.has_crashes && (!self.has_kills || place.is_multiple_of(2));
+            if is_crash { part.replace(" kill ", " crash ") } else { part.to_string() }
+        };
+        scenario.split_inclusive(" kill ").enumerate().map(part).collect()
+    }
 }
 
 /// A decimal number times `scale`, if that is a whole number from 0 to `most`.

@@ -30,6 +30,9 @@ fn read(readme: &str) -> About {
 
 /// The documentation of the protocol of this name.
 pub fn of(name: &str) -> Option<About> {
+    if name == maelstrom::lab::DECLARATION.name {
+        return Some(read(maelstrom::lab::README));
+    }
     if name == maelstrom::DECLARATION.name {
         return Some(read(&maelstrom::README.replace("](../docs/", "](../")));
     }

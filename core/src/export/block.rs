@@ -164,7 +164,19 @@ pub fn block_among(
 /// # Errors
 /// What is wrong with the options. The scenario is checked only if they give a seed.
 pub fn block_scenario(text: &str, options: &str) -> Result<String, BlockError> {
-    with_seed(text, &parse_options(options).map_err(BlockError::Options)?, PROTOCOLS)
+    block_scenario_among(text, options, PROTOCOLS)
+}
+
+/// Like [`block_scenario`], for a scenario that names one of these protocols.
+///
+/// # Errors
+/// The same as for [`block_scenario`].
+pub fn block_scenario_among(
+    text: &str,
+    options: &str,
+    protocols: &'static [Registered],
+) -> Result<String, BlockError> {
+    with_seed(text, &parse_options(options).map_err(BlockError::Options)?, protocols)
 }
 
 fn with_seed(

@@ -11,7 +11,7 @@ mod still;
 
 #[doc(hidden)]
 pub use crate::released::export::*;
-pub use block::{BlockError, block, block_among, block_scenario, options};
+pub use block::{BlockError, block, block_among, block_scenario, block_scenario_among, options};
 pub use describe::describe;
 pub use jepsen::jepsen;
 pub use mermaid::{LINES_MAX, mermaid};

@@ -1,0 +1,127 @@
+//! Tests a WASI module in virtual time: one test, a sweep of many, and the shrinking of a failure.
+
+use super::driver::{Ended, note};
+use super::flags::Flags;
+use super::plan::{Plan, Test};
+use super::recording;
+use super::report::Report;
+use super::store::{SCENARIO, SHRUNK, SHRUNK_RECORDING, Store};
+use crate::output::{counted, plain};
+use crate::shrink::shrink;
+use crate::status::Status;
+use happens_before::run::PLAY_US;
+use happens_before::scenario::parse;
+use happens_before_maelstrom::{DECLARATIONS, Live};
+use happens_before_test::parallel;
+use std::fs::File;
+use std::io::{self, BufWriter, Write};
+use std::sync::Mutex;
+use std::time::{Duration, Instant};
+
+/// How often a sweep says how far it is.
+const PROGRESS: Duration = Duration::from_secs(3);
+
+/// Plays a test until its clients have finished, a check is violated or a limit is reached.
+fn play(
+    mut live: Live,
+    scenario: &str,
+    mut log: impl FnMut(u16, &str) -> io::Result<()>,
+) -> io::Result<Ended> {
+    let end_us = parse(scenario, DECLARATIONS).ok().and_then(|it| it.end_us()).unwrap_or(PLAY_US);
+    let nodes = live.world().kernel.servers;
+    let is_over = |live: &Live| {
+        !live.world().violations().is_empty()
+            || live.limit_reached().is_some()
+            || live.is_finished() && (0..nodes).all(|node| live.awaited(node).is_none())
+    };
+    while !is_over(&live) && live.step(end_us) {
+        live.logs().iter().try_for_each(|(node, lines)| log(*node, lines))?;
+        live.traffic.lines.drain(..).for_each(|line| note(&line));
+    }
+    Ok(Ended { live, most_late_us: None, stalled: Vec::new() })
+}
+
+/// Plays a scenario whose module has been loaded, without keeping its logs.
+pub fn play_quietly(scenario: &str, names: &[String]) -> Option<Ended> {
+    play(Live::new(scenario, names).ok()?, scenario, |_, _| Ok(())).ok()
+}
+
+/// Plays a test, and writes its nodes' logs to the store.
+pub fn run(live: Live, flags: &Flags, test: &Test, store: &Store) -> Result<Ended, String> {
+    let logged = || {
+        let create = |name: &String| File::create(store.log_of(name)).map(BufWriter::new);
+        let mut files = test.names.iter().map(create).collect::<io::Result<Vec<_>>>()?;
+        let ended = play(live, &test.scenario, |node, lines| {
+            let node = usize::from(node);
+            if flags.log_stderr {
+                lines.lines().for_each(|line| note(&format!("{}: {line}", test.names[node])));
+            }
+            writeln!(files[node], "{lines}")
+        })?;
+        files.iter_mut().try_for_each(Write::flush).map(|()| ended)
+    };
+    logged().map_err(|error| store.cannot_write(&error))
+}
+
+/// The place of the test to report: the first that does not pass, or else the last. That one has
+/// yet to be judged by [`run`].
+pub fn sweep(plan: &Plan) -> u64 {
+    let (count, cores) = (plan.count(), parallel::cores());
+    if count > 1 {
+        note(&format!("Running {count} tests on {}.", counted(cores as u64, "core")));
+    }
+    let progress = Mutex::new((0, Instant::now()));
+    let (_, found) = parallel::find_first(0..count - 1, cores, |place, (): &mut ()| {
+        let test = plan.test(place);
+        let ended = play_quietly(&test.scenario, &test.names);
+        if ended.is_none_or(|it| Report::of(&it, &test.names).status != Status::Holds) {
+            return Some(());
+        }
+        let (passed, shown_at) = &mut *progress.lock().ok()?;
+        *passed += 1;
+        if shown_at.elapsed() >= PROGRESS {
+            *shown_at = Instant::now();
+            note(&format!("{passed} of {count} tests have passed."));
+        }
+        None
+    });
+    found.map_or(count - 1, |(place, ())| place)
+}
+
+/// Stores the test as a scenario, and returns the line that says how to repeat it.
+pub fn keep(test: &Test, store: &Store) -> Result<String, String> {
+    let file = store.save(SCENARIO, &test.scenario)?;
+    let replay = match test.has_own_names() {
+        true => String::new(),
+        false => format!(", and so does `happens-before run {}`", file.display()),
+    };
+    Ok(format!("--seed {} repeats this run exactly{replay}.\n", test.options.seed))
+}
+
+/// Shrinks a test that violates this check, and stores the result. Returns the lines that show it.
+pub fn keep_shrunk(test: &Test, check: &str, store: &Store) -> Result<String, String> {
+    note("Shrinking the failure. --no-shrink skips this.");
+    let Ok(small) = shrink(&test.scenario, Some(check), parallel::cores()) else {
+        return Ok("It was not shrunk, because it does not fail when the nodes are called n0, n1 \
+                   and so on.\n"
+            .to_string());
+    };
+    // Without its expectations, it fails until the program is fixed.
+    let lines = small.text.lines().filter(|line| !line.starts_with("expect "));
+    let scenario: String = lines.flat_map(|line| [line, "\n"]).collect();
+    let scenario = scenario.replacen("scenario \"Test of", "scenario \"Shrunk test of", 1);
+    let file = store.save(SHRUNK, &scenario)?;
+    let Ended { live, .. } =
+        play_quietly(&scenario, &[]).ok_or("the shrunk scenario cannot be played")?;
+    let violation = live.world().violations().first().map(|it| plain(&it.statement));
+    File::create(file.with_file_name(SHRUNK_RECORDING))
+        .and_then(|file| recording::of_test(live, BufWriter::new(file)))
+        .map_err(|error| store.cannot_write(&error))?;
+    let indented: String = scenario.lines().map(|line| format!("    {}\n", plain(line))).collect();
+    Ok(format!(
+        "\nThe smallest failing scenario that was found:\n\n{indented}\n{}\n\n\
+         Replay it: happens-before run {}\nWatch it:  happens-before maelstrom serve\n",
+        violation.unwrap_or_default(),
+        file.display()
+    ))
+}
