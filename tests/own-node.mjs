@@ -1,4 +1,4 @@
-// Scenarios with JavaScript nodes, for the tests in Chromium and Firefox.
+// Scenarios with JavaScript nodes, for the tests in Chromium, Firefox and WebKit.
 
 /** @param {string} lines @param {string} program */
 export const scenarioWith = (lines, program) =>

@@ -18,6 +18,7 @@ jobs:
         parts:
           - rust long-rust units
           - scripts package browser firefox
+          - webkit
           - sweeps
           - peers
           - docs
@@ -30,4 +31,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
+      # The set-up installs a browser only as root.
+      - if: matrix.parts == 'webkit'
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       - run: npm run test:all -- ${{ matrix.parts }} --new-seeds

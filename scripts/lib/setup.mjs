@@ -2,6 +2,7 @@
 // rust-toolchain.toml, the npm packages, a Chromium for the tests. Each stage looks first and
 // does nothing when all is there. Imports nothing but Node itself, for it runs before `npm ci`.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { findFirefox, findWebKit } from "./other-browsers.mjs";
 import { fresh, stamp } from "./stamp.mjs";
 import { Failure, output, run, runAsync } from "./stages.mjs";
 
@@ -80,11 +81,11 @@ async function packages() {
   writeFileSync("node_modules/.stamp", mark);
 }
 
-/** Installs packages of Debian's. @param {string} what @param {string} name */
-function debian(what, name) {
+/** Installs packages of Debian's. @param {string} what @param {...string} names */
+function debian(what, ...names) {
   console.log(`${what}; installing Debian's package`);
   run("apt-get", ["update"]);
-  run("apt-get", ["install", "--yes", "--no-install-recommends", name], {
+  run("apt-get", ["install", "--yes", "--no-install-recommends", ...names], {
     DEBIAN_FRONTEND: "noninteractive",
   });
 }
@@ -117,21 +118,24 @@ async function chromium() {
   console.log(`Chromium: ${found}`);
 }
 
-async function firefox() {
-  const { findFirefox } = await import("./firefox.mjs");
-  let found = findFirefox();
-  if (!found && canInstall()) {
-    debian("no Firefox here", "firefox-esr");
-    found = findFirefox();
-  }
-  if (!found) {
-    throw new Failure(
-      "The long tests need a Firefox: your system's package will do (Debian, Ubuntu: sudo apt-get\n" +
-        "install firefox-esr), or FIREFOX=/path/to/it npm run test:all",
-    );
-  }
-  console.log(`Firefox: ${found}`);
-}
+/**
+ * The stage that finds or installs a browser of the long tests.
+ * @param {string} name @param {() => string | undefined} find @param {string[]} debianPackages
+ * @param {string} otherwise Advice for other systems. @returns {Stage}
+ */
+const otherBrowser = (name, find, debianPackages, otherwise) => ({
+  name,
+  run() {
+    if (!find() && canInstall()) debian(`${name} is not installed`, ...debianPackages);
+    const found = find();
+    if (!found) {
+      throw new Failure(
+        `These tests need ${name}. On Debian: sudo apt-get install ${debianPackages.join(" ")}\n${otherwise}`,
+      );
+    }
+    console.log(`${name}: ${found}`);
+  },
+});
 
 /** @type {Stage} */
 export const TOOLCHAIN = { name: "Rust toolchain", run: rust };
@@ -142,5 +146,16 @@ export const PACKAGES = { name: "npm packages", run: packages };
 /** @type {Stage} */
 export const BROWSER_SETUP = { name: "Chromium", run: chromium };
 
-/** @type {Stage} */
-export const FIREFOX_SETUP = { name: "Firefox", run: firefox };
+export const FIREFOX_SETUP = otherBrowser(
+  "Firefox",
+  findFirefox,
+  ["firefox-esr"],
+  "Any other Firefox will do too: FIREFOX=/path/to/it npm run test:all",
+);
+
+export const WEBKIT_SETUP = otherBrowser(
+  "WebKit",
+  findWebKit,
+  ["webkit2gtk-driver", "xvfb"],
+  "On another Linux, put WebKitWebDriver and Xvfb on the PATH. Other systems cannot run this part.",
+);

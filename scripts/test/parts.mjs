@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { buildCommand, COMMAND } from "../build/command.mjs";
 import { GENERATE, LIBRARY, QUICKJS, SITE, SIZE } from "../build/steps.mjs";
 import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
-import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN } from "../lib/setup.mjs";
+import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN, WEBKIT_SETUP } from "../lib/setup.mjs";
 import { Failure, run, runNode } from "../lib/stages.mjs";
 import { browserTests } from "./browser-tests.mjs";
 import { pythonChecks } from "./python-checks.mjs";
@@ -75,6 +75,23 @@ const BUILT_SITE = [...GENERATE, SITE];
 const BUILT_PACKAGE = [...BUILT_SITE, LIBRARY];
 /** @type {Stage} */
 const BUILT_COMMAND = { name: "command", run: () => buildCommand("quick") };
+
+/** The part `firefox` or `webkit`. @param {Stage} browser Its set-up. @returns {Part} */
+function inOtherBrowser(browser) {
+  const name = browser.name.toLowerCase();
+  /** @param {string} what @param {string} file */
+  const check = (what, file) =>
+    node(`${what} in ${browser.name}`, `tests/other-browsers/${file}`, name);
+  return {
+    name,
+    needs: [...BUILT_PACKAGE, browser],
+    checks: [
+      check("core paths", "paths.mjs"),
+      check("catalogue", "digests.mjs"),
+      check("JavaScript nodes", "own-node.mjs"),
+    ],
+  };
+}
 
 /** The parts of `npm test`. @type {Part[]} */
 export const SHORT_PARTS = [
@@ -185,15 +202,8 @@ export const LONG_PARTS = [
       }),
     ],
   },
-  {
-    name: "firefox",
-    needs: [...BUILT_PACKAGE, FIREFOX_SETUP],
-    checks: [
-      node("core paths in Firefox", "tests/firefox/paths.mjs"),
-      node("catalogue in Firefox", "tests/firefox/digests.mjs"),
-      node("JavaScript nodes in Firefox", "tests/firefox/own-node.mjs"),
-    ],
-  },
+  inOtherBrowser(FIREFOX_SETUP),
+  inOtherBrowser(WEBKIT_SETUP),
   {
     name: "docs",
     needs: [...BUILT_PACKAGE, BROWSER_SETUP],
