@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - rust long-rust units
+          - rust long-rust go units
           - scripts package browser firefox
           - webkit
           - sweeps

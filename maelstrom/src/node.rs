@@ -199,6 +199,9 @@ impl Node {
             None if setup == Setup::Init && !self.config.is_javascript() => {
                 "read standard input, print the reply as one line, and flush it".to_string()
             }
+            None if setup == Setup::Init && self.config.program_lines.is_empty() => {
+                "read standard input, and flush standard output after each reply".to_string()
+            }
             None if setup == Setup::Init => {
                 "call node.main(), or read standard input and reply yourself".to_string()
             }

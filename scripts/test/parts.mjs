@@ -6,6 +6,7 @@ import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN, WEBKIT_SETUP } from "../lib/setup.mjs";
 import { Failure, run, runNode } from "../lib/stages.mjs";
 import { browserTests } from "./browser-tests.mjs";
+import { GO_PART, GO_TESTS } from "./go.mjs";
 import { pythonChecks } from "./python-checks.mjs";
 
 /** @typedef {import("../lib/stages.mjs").Stage} Stage */
@@ -107,6 +108,7 @@ export const SHORT_PARTS = [
           run("cargo", ["fmt", "--all", "--check"]);
           // rustfmt does not follow the modules that the registry's macro declares.
           run("rustfmt", ["--check", ...ofEachProtocol("mod.rs")]);
+          run("rustfmt", ["--check", "tests/programs/rust/main.rs"]);
         },
       },
       cargo("Rust tests", "test --no-fail-fast --tests"),
@@ -163,7 +165,7 @@ export const LONG_PARTS = [
     checks: [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
       cargo("long tests", `test --no-fail-fast --release ${LIBRARIES} --lib -- --ignored`),
-      cargo("long integration tests", "test --no-fail-fast --test * --bins -- --ignored"),
+      cargo("long integration tests", `test --no-fail-fast --test * --bins -- --ignored --skip ${GO_TESTS}`),
       cargo("Rust documentation", "doc --no-deps", { RUSTDOCFLAGS: "--deny warnings" }),
       // For a target without std, which proves that the core needs none.
       cargo(
@@ -172,6 +174,7 @@ export const LONG_PARTS = [
       ),
     ],
   },
+  GO_PART,
   {
     name: "sweeps",
     needs: [TOOLCHAIN, ...QUICKJS, BUILT_COMMAND],

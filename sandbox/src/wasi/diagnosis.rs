@@ -28,10 +28,10 @@ pub fn of(error: &Error, logs: &[String]) -> String {
 fn of_trap(trap: TrapCode, logs: &[String]) -> String {
     match trap {
         TrapCode::OutOfFuel => format!(
-            "The program ran about {} billion instructions without waiting, so it seems to be in \
-             an endless loop. There is one thread and no preemption, so a loop that waits for \
-             something must sleep or block.",
-            FUEL / 1_000_000_000
+            "The program used {} million units of fuel without waiting, so it seems to be in an \
+             endless loop or recursion. There is one thread and no preemption, so a loop that \
+             waits for something must sleep or block.",
+            FUEL / 1_000_000
         ),
         TrapCode::GrowthOperationLimited => format!(
             "The program needs more than {} MiB of memory. Look for data that keeps growing, or \

@@ -4,7 +4,7 @@ use super::abi::{Arguments, Failure, Memory};
 use super::calls::{self, Function};
 use super::disk::Disk;
 use super::host::Host;
-use super::{Module, diagnosis, limits};
+use super::{Module, diagnosis, fuel, limits};
 use serde::{Deserialize, Serialize};
 use wasmi::{
     AsContextMut, Caller, Engine, Error, Linker, ResumableCall, ResumableCallHostTrap, Store,
@@ -119,8 +119,7 @@ fn call(
         Err(Failure::Exit(status)) => return Err(Error::i32_exit(status.cast_signed())),
         Err(Failure::Stop(message)) => return Err(Error::new(message)),
     };
-    let cost =
-        limits::FUEL_PER_CALL + limits::FUEL_PER_BYTE * memory.touched() + host.disk.take_fuel();
+    let cost = fuel::PER_CALL + fuel::PER_BYTE * memory.touched() + host.disk.take_fuel();
     store.set_fuel(store.get_fuel()?.checked_sub(cost).ok_or(TrapCode::OutOfFuel)?)?;
     if store.data().wait.is_some() {
         Err(Error::host(Suspension::Return(errno)))
@@ -157,7 +156,7 @@ impl Instance {
         let text = |line: &Vec<u8>| String::from_utf8_lossy(line).into_owned();
         let logs: Vec<String> = stderr.take().iter().map(text).collect();
         let output = result.unwrap_or_else(|error| Output::failed(diagnosis::of(&error, &logs)));
-        Output { logs, work: (fuel_before - self.fuel()).div_ceil(limits::FUEL_PER_WORK), ..output }
+        Output { logs, work: (fuel_before - self.fuel()).div_ceil(fuel::PER_WORK), ..output }
     }
 
     fn fuel(&self) -> u64 {

@@ -3,14 +3,8 @@
 
 pub const MIB: usize = 1 << 20;
 
-/// The fuel between two waits. One instruction costs about one unit.
-pub const FUEL: u64 = 2_000_000_000;
-/// What a call of the host costs, in addition to the bytes that it handles.
-pub const FUEL_PER_CALL: u64 = 1_000;
-/// What each byte costs that the host reads or writes in the program's memory.
-pub const FUEL_PER_BYTE: u64 = 16;
-/// This much fuel is one unit of the work that a run limits.
-pub const FUEL_PER_WORK: u64 = 128;
+/// The fuel between two waits.
+pub const FUEL: u64 = 500_000_000;
 /// How long a program may spin without looking at its input. It has at least 1 s to answer `init`,
 /// so this diagnosis comes first.
 pub const SPIN_NS: u64 = 900_000_000;

@@ -2,7 +2,7 @@
 
 use super::calls::{FUNCTIONS, MODULE};
 use super::limits::{CALL_DEPTH, MEMORY_BYTES, MIB, STACK_BYTES};
-use wasmi::{Config, CustomFuelCosts, Engine, ExternType, FuncType, ImportType, Module};
+use wasmi::{Config, Engine, ExternType, FuncType, ImportType, Module};
 
 const BUILD: &str = "build it with `GOOS=wasip1 GOARCH=wasm go build` or `cargo build --release \
     --target wasm32-wasip1`";
@@ -31,12 +31,7 @@ pub fn load(bytes: &[u8]) -> Result<Module, String> {
 
 fn engine() -> Engine {
     let mut config = Config::default();
-    // A function is compiled by whichever node calls it first, so compiling must cost no fuel.
-    config.consume_fuel(true).fuel_cost(CustomFuelCosts {
-        bytes_copied_per_fuel: 8,
-        fuel_per_bytes_translated: 0,
-        fuel_per_bytes_validated: 0,
-    });
+    super::fuel::meter(&mut config);
     // Every node starts with a new stack, so an overflow cannot depend on an earlier node.
     config.set_max_cached_stacks(0);
     config.set_max_recursion_depth(CALL_DEPTH).set_max_stack_height(STACK_BYTES);

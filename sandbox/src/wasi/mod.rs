@@ -8,6 +8,7 @@ mod calls;
 mod clock;
 mod diagnosis;
 mod disk;
+mod fuel;
 mod host;
 mod instance;
 mod limits;

@@ -62,7 +62,7 @@ fn files_and_folders_behave_as_on_unix() {
 
 #[test]
 fn an_endless_loop_is_stopped() {
-    let (computes, spins) = ("instructions without waiting", "spun for 900 ms");
+    let (computes, spins) = ("fuel without waiting", "spun for 900 ms");
     let cases = [
         ("loop", computes),
         ("read-loop", computes),

@@ -13,13 +13,11 @@ mod tests;
 pub use image::{Inode, Loss, Place, ROOT};
 
 use super::abi::{Failure, Outcome, errno};
+use super::fuel::BYTES_PER_UNIT;
 use super::limits::{DISK_BYTES, DISK_CHANGES_PER_STEP, FILES, MIB};
 use contents::Contents;
 use image::{Change, Image};
 use std::collections::BTreeMap;
-
-/// Copying within the host is much cheaper than interpreting.
-const COPIED_BYTES_PER_FUEL: usize = 4;
 
 struct OpenFile {
     /// Its changes are those that the journal lacks.
@@ -97,7 +95,7 @@ impl Disk {
     pub fn open(&mut self, inode: Inode) {
         let file = self.open.entry(inode).or_insert_with(|| {
             let bytes = self.image.bytes(inode).to_vec();
-            self.fuel += bytes.len() / COPIED_BYTES_PER_FUEL;
+            self.fuel += bytes.len() / BYTES_PER_UNIT;
             OpenFile { contents: Contents::new(bytes), descriptors: 0 }
         });
         file.descriptors += 1;
@@ -143,7 +141,7 @@ impl Disk {
             return Err(full(&format!("{} MiB", DISK_BYTES / MIB)));
         }
         let size = size as usize;
-        self.fuel += size.saturating_sub(contents.bytes().len()) / COPIED_BYTES_PER_FUEL;
+        self.fuel += size.saturating_sub(contents.bytes().len()) / BYTES_PER_UNIT;
         self.used_bytes = others + size;
         contents.resize(size);
         Ok(())
