@@ -8,7 +8,7 @@ use wasmi::{Error, TrapCode};
 const QUOTED_CHARACTERS: usize = 160;
 const LOSSES_LOGGED: usize = 3;
 
-/// `logs` are the lines of standard error in the program's last step.
+/// `logs` are the program's last lines on standard error.
 pub fn of(error: &Error, logs: &[String]) -> String {
     if let Some(status) = error.i32_exit_status() {
         return go_panic(logs).filter(|_| status != 0).unwrap_or_else(|| {

@@ -8,14 +8,14 @@
 
 use wasmi::{Config, CustomFuelCosts, OperatorCost};
 
-/// A call of the host, apart from the bytes that it handles.
-pub const PER_CALL: u64 = 200;
-/// Each byte that the host reads or writes in the program's memory.
-pub const PER_BYTE: u64 = 4;
+/// A call of the host, which also pays one unit for each byte of memory that it reads or writes.
+pub const PER_CALL: u64 = 50;
 /// Copying or filling this many bytes costs one unit.
-pub const BYTES_PER_UNIT: usize = 32;
+pub const BYTES_PER_UNIT: usize = 64;
+/// So does encoding this many for the disk's journal.
+pub const ENCODED_BYTES_PER_UNIT: usize = 4;
 /// This much fuel is one unit of the work that a run limits.
-pub const PER_WORK: u64 = 32;
+pub const PER_WORK: u64 = 4;
 
 pub fn meter(config: &mut Config) {
     macro_rules! free {

@@ -119,7 +119,7 @@ fn call(
         Err(Failure::Exit(status)) => return Err(Error::i32_exit(status.cast_signed())),
         Err(Failure::Stop(message)) => return Err(Error::new(message)),
     };
-    let cost = fuel::PER_CALL + fuel::PER_BYTE * memory.touched() + host.disk.take_fuel();
+    let cost = fuel::PER_CALL + memory.touched() + host.disk.take_fuel();
     store.set_fuel(store.get_fuel()?.checked_sub(cost).ok_or(TrapCode::OutOfFuel)?)?;
     if store.data().wait.is_some() {
         Err(Error::host(Suspension::Return(errno)))
@@ -133,13 +133,15 @@ pub struct Instance {
     store: Store<Host>,
     /// None until the program has booted.
     suspended: Option<(ResumableCallHostTrap, Suspension)>,
+    /// Go logs a fatal error, sleeps, and exits only in a later step.
+    last_log: Option<String>,
 }
 
 impl Instance {
     pub fn new(module: &Module, arguments: &[String]) -> Instance {
         let mut store = Store::new(module.code.engine(), Host::new(arguments));
         store.limiter(|host| &mut host.store_limits);
-        Instance { module: module.clone(), store, suspended: None }
+        Instance { module: module.clone(), store, suspended: None, last_log: None }
     }
 
     pub fn step(&mut self, input: Input) -> Output {
@@ -155,7 +157,10 @@ impl Instance {
         }
         let text = |line: &Vec<u8>| String::from_utf8_lossy(line).into_owned();
         let logs: Vec<String> = stderr.take().iter().map(text).collect();
-        let output = result.unwrap_or_else(|error| Output::failed(diagnosis::of(&error, &logs)));
+        let output = result.unwrap_or_else(|error| {
+            Output::failed(diagnosis::of(&error, &[self.last_log.as_slice(), &logs].concat()))
+        });
+        self.last_log = logs.last().cloned().or(self.last_log.take());
         Output { logs, work: (fuel_before - self.fuel()).div_ceil(fuel::PER_WORK), ..output }
     }
 

@@ -4,7 +4,7 @@
 pub const MIB: usize = 1 << 20;
 
 /// The fuel between two waits.
-pub const FUEL: u64 = 500_000_000;
+pub const FUEL: u64 = 100_000_000;
 /// How long a program may spin without looking at its input. It has at least 1 s to answer `init`,
 /// so this diagnosis comes first.
 pub const SPIN_NS: u64 = 900_000_000;

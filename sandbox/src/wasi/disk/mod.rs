@@ -13,7 +13,7 @@ mod tests;
 pub use image::{Inode, Loss, Place, ROOT};
 
 use super::abi::{Failure, Outcome, errno};
-use super::fuel::BYTES_PER_UNIT;
+use super::fuel::{BYTES_PER_UNIT, ENCODED_BYTES_PER_UNIT};
 use super::limits::{DISK_BYTES, DISK_CHANGES_PER_STEP, FILES, MIB};
 use contents::Contents;
 use image::{Change, Image};
@@ -184,7 +184,7 @@ impl Disk {
         };
         let (size, at) = (contents.bytes().len(), range.start);
         let base = self.image.likely_base(inode, range.len());
-        self.fuel += range.len();
+        self.fuel += range.len() / ENCODED_BYTES_PER_UNIT;
         let pieces = delta::encode(self.image.bytes(base), at, &contents.bytes()[range]);
         self.journal(Change::Write { inode, size, at, base, pieces });
     }
