@@ -32,6 +32,12 @@ impl Small {
 pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, ShrinkError> {
     if guests::are_in(text) {
         let mut shrinker = Shrinker::new(text, check)?;
+        if let Progress { over: true, before, .. } = shrinker.progress() {
+            // Its runs are too costly to try any.
+            let (check, time_us) = (shrinker.check(), shrinker.time_us());
+            let lines = (before.lines, before.lines, before.faults);
+            return Ok(Small { text: text.to_string(), check, time_us, lines });
+        }
         while !shrinker.progress().over {
             let proposals = shrinker.ask(threads);
             let results = play_all(&proposals, |it| shrinker.play(it));

@@ -42,7 +42,7 @@ impl Shrinker {
         let (first, shrink) = shortened(&first, &shrink).unwrap_or((first, shrink));
         let affordable = STEPS_MAX / shrink.progress().now.steps.max(1);
         let is_loop = place == check::BEHAVIOUR && host::costliest_step() >= LOOP_WORK;
-        let candidates_max = if is_loop { 1 } else { affordable.clamp(CANDIDATES.0, CANDIDATES.1) };
+        let candidates_max = if is_loop { 0 } else { affordable.clamp(CANDIDATES.0, CANDIDATES.1) };
         let is_progress =
             shrink.check() == lab::DECLARATION.checks[usize::from(lab::PROGRESS)].plain;
         Ok(Shrinker {
@@ -57,6 +57,11 @@ impl Shrinker {
     /// The plain name of the violated check.
     pub fn check(&self) -> &'static str {
         self.shrink.check()
+    }
+
+    /// The virtual time of the violation in the smallest scenario so far.
+    pub fn time_us(&self) -> u64 {
+        self.shrink.time_us()
     }
 
     /// The sizes and the work done so far.

@@ -10,8 +10,8 @@ use crate::output::{counted, plain};
 use crate::shrink::shrink;
 use crate::status::Status;
 use happens_before::run::PLAY_US;
-use happens_before::scenario::parse;
-use happens_before_maelstrom::{DECLARATIONS, Live};
+use happens_before::scenario::{Span, parse, span_us};
+use happens_before_maelstrom::{DECLARATIONS, Live, Options};
 use happens_before_test::parallel;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -27,7 +27,7 @@ fn play(
     scenario: &str,
     mut log: impl FnMut(u16, &str) -> io::Result<()>,
 ) -> io::Result<Ended> {
-    let end_us = parse(scenario, DECLARATIONS).ok().and_then(|it| it.end_us()).unwrap_or(PLAY_US);
+    let end_us = end_of(scenario);
     let nodes = live.world().kernel.servers;
     let is_over = |live: &Live| {
         !live.world().violations().is_empty()
@@ -106,10 +106,10 @@ pub fn keep_shrunk(test: &Test, check: &str, store: &Store) -> Result<String, St
                    and so on.\n"
             .to_string());
     };
-    // Without its expectations, it fails until the program is fixed.
-    let lines = small.text.lines().filter(|line| !line.starts_with("expect "));
-    let scenario: String = lines.flat_map(|line| [line, "\n"]).collect();
-    let scenario = scenario.replacen("scenario \"Test of", "scenario \"Shrunk test of", 1);
+    if small.text == test.scenario {
+        return Ok("It was not shrunk, because every try would run the loop again.\n".to_string());
+    }
+    let scenario = as_test(&small.text, test);
     let file = store.save(SHRUNK, &scenario)?;
     let Ended { live, .. } =
         play_quietly(&scenario, &[]).ok_or("the shrunk scenario cannot be played")?;
@@ -124,4 +124,22 @@ pub fn keep_shrunk(test: &Test, check: &str, store: &Store) -> Result<String, St
         violation.unwrap_or_default(),
         file.display()
     ))
+}
+
+/// A shrunk scenario expects its violation and ends there. This one fails instead, and gives a
+/// fixed program the time to finish.
+fn as_test(shrunk: &str, test: &Test) -> String {
+    let limit_us = shrunk.lines().find_map(|line| span_us(line.strip_prefix("set time-limit ")?));
+    let end_us = match limit_us.filter(|_| test.stage.is_none()) {
+        Some(time_limit_us) => Options { time_limit_us, ..test.options }.end_us(),
+        None => end_of(&test.scenario),
+    };
+    let lines = shrunk.lines().filter(|it| !it.starts_with("expect ") && !it.starts_with("end "));
+    let text: String = lines.flat_map(|line| [line, "\n"]).collect();
+    let text = text.replacen("scenario \"Test of", "scenario \"Shrunk test of", 1);
+    format!("{text}end {}\n", Span(end_us))
+}
+
+fn end_of(scenario: &str) -> u64 {
+    parse(scenario, DECLARATIONS).ok().and_then(|it| it.end_us()).unwrap_or(PLAY_US)
 }

@@ -2,6 +2,9 @@
 
 #[cfg(unix)]
 mod cases;
+mod modules;
+#[path = "../../../tests/programs/mod.rs"]
+mod programs;
 mod serve;
 
 use happens_before::recorded::{Recorded, Value};

@@ -1,0 +1,195 @@
+//! WASI modules in virtual time: `maelstrom test`, and scenarios that name a module.
+
+use super::{Place, assert_has, programs};
+use serde_json::Value;
+use std::fs;
+
+const BROADCAST: &str = "-w broadcast --node-count 3 --time-limit 4 --recovery 2 --latency 10 \
+                         --nemesis partition --nemesis-interval 1 broadcast";
+const STORE: &str = "-w lin-kv --node-count 1 --time-limit 9 --rate 40 --nemesis-interval 2 lin-kv";
+
+impl Place {
+    fn with_module() -> Place {
+        let place = Place::new();
+        place.write("node.wasm", fs::read(programs::rust()).expect("a module"));
+        place
+    }
+
+    fn write(&self, path: &str, content: impl AsRef<[u8]>) {
+        let path = self.0.path().join(path);
+        fs::create_dir_all(path.parent().expect("a folder")).expect("a folder");
+        fs::write(path, content).expect("a file");
+    }
+
+    #[track_caller]
+    fn expect(&self, words: &str, code: i32, parts: &[&str]) -> String {
+        let outcome = self.call(words);
+        assert_has(&outcome, code, parts);
+        outcome.1
+    }
+
+    #[track_caller]
+    fn simulate(&self, flags: &str, code: i32, parts: &[&str]) -> String {
+        self.expect(&format!("maelstrom test --seed 1 --bin node.wasm {flags}"), code, parts)
+    }
+
+    fn stored(&self, workload: &str, file: &str) -> String {
+        self.read(&format!("{}/{file}", self.results(workload)))
+    }
+}
+
+/// The rest of the line that has these words.
+#[track_caller]
+fn after<'a>(text: &'a str, words: &str) -> &'a str {
+    text.split_once(words).and_then(|(_, rest)| rest.lines().next()).expect(text)
+}
+
+#[test]
+fn a_seed_gives_the_same_files_alone_and_at_the_end_of_a_sweep() {
+    let files = |flags: &str| {
+        let place = Place::with_module();
+        place.simulate(&format!("{BROADCAST} {flags}"), 0, &["repeats this run exactly"]);
+        ["history.edn", "results.edn", "recording.jsonl", "node-logs/n2.log"]
+            .map(|file| place.stored("broadcast", file))
+    };
+    let alone = files("--seed 4");
+    assert_eq!(alone[3], "n2 has started\n");
+    assert_eq!(alone, files("--test-count 4"));
+    assert_ne!(alone[0], files("--seed 5")[0]);
+}
+
+#[test]
+fn a_failure_is_shrunk_and_its_replay_fails_until_the_program_is_fixed() {
+    let place = Place::with_module();
+    let text = place.simulate(&format!("{BROADCAST} no-retries"), 1, &["    nodes 2\n"]);
+    assert!(text.trim_end().ends_with("┻━┻"), "{text}");
+    let shrunk = place.stored("broadcast", "shrunk.hb");
+    assert_eq!(shrunk.matches("\nat ").count(), 1, "{shrunk}");
+    assert!(shrunk.contains("latency 10ms") && !shrunk.contains("time-limit 4s"), "{shrunk}");
+
+    let replay = after(&text, "Replay it: happens-before ");
+    place.expect(replay, 1, &["VIOLATED  Results are valid"]);
+    place.write("fixed.hb", shrunk.replace(" \"no-retries\"", ""));
+    place.expect("test fixed.hb", 0, &["1 of 1"]);
+    let whole = format!("run {}/scenario.hb", place.results("broadcast"));
+    place.expect(&whole, 1, &[after(&text, "VIOLATED  Results are valid: ")]);
+
+    let recording = place.stored("broadcast", "shrunk.jsonl");
+    assert!(recording.contains("broadcast_ok") && recording.contains("n1 has started"));
+    let end: Value = serde_json::from_str(recording.lines().last().unwrap()).unwrap();
+    assert!(end["violations"][0]["t"].is_u64(), "{end}");
+}
+
+#[test]
+fn shrinking_a_missed_target_keeps_the_repair_and_the_times() {
+    let place = Place::with_module();
+    let flags = "-w echo --node-count 2 --time-limit 6 --nemesis kill --nemesis-interval 1";
+    place.simulate(&format!("{flags} --availability total"), 1, &["VIOLATED  Available"]);
+    let [whole, shrunk] = ["scenario.hb", "shrunk.hb"].map(|file| place.stored("echo", file));
+    assert!(whole.matches(" kill ").count() > 1, "{whole}");
+    assert_eq!([" kill ", " restart "].map(|it| shrunk.matches(it).count()), [1, 1], "{shrunk}");
+    assert!(shrunk.lines().skip(1).all(|line| whole.contains(line)), "{whole}{shrunk}");
+}
+
+#[test]
+fn only_a_crash_loses_what_was_not_synced() {
+    let place = Place::with_module();
+    let flags = |more: &str| format!("{STORE} {more} --test-count 4 --no-shrink");
+    let text = place.simulate(&flags("no-fsync --nemesis crash"), 1, &["VIOLATED  Results"]);
+    assert!(!text.contains("Replay it"), "{text}");
+    place.simulate(&flags("no-fsync --nemesis kill"), 0, &["3 tests passed", "Test 4 of 4"]);
+    place.simulate(&flags("--nemesis crash"), 0, &[]);
+    place.test("--nemesis crash", 3, &["needs the simulated disk"]);
+}
+
+#[test]
+fn a_module_has_the_names_and_logs_of_real_processes() {
+    let place = Place::with_module();
+    let flags = "-w unique-ids --nodes a,b --time-limit 2 --log-stderr --log-net-recv unique-ids";
+    let text = place.simulate(flags, 0, &["b: b has started", "recv a -> c1 {"]);
+    assert!(!text.contains("Driver") && !text.contains("scenario.hb"), "{text}");
+    assert_eq!(place.stored("unique-ids", "node-logs/a.log"), "a has started\n");
+    place.expect(&format!("check {}", place.results("unique-ids")), 0, &[]);
+}
+
+#[test]
+fn a_bad_program_is_named_with_its_cause() {
+    let place = Place::with_module();
+    place.simulate("-w echo --time-limit 1 bad panic", 1, &["no leader is known", "    nodes 1\n"]);
+    let text = place.simulate("-w echo bad loop", 1, &["endless loop"]);
+    assert!(!text.contains("Replay it"), "{text}");
+    place.simulate("--bin gone.wasm", 3, &["cannot run gone.wasm: there is no such file"]);
+    place.write("node.wasm", "#!/bin/sh\n");
+    place.simulate("", 3, &["cannot run node.wasm: "]);
+}
+
+#[test]
+fn a_stage_is_passed_only_with_all_its_seeds() {
+    let place = Place::with_module();
+    let stage = |name| format!("maelstrom test --bin node.wasm lin-kv --challenge {name}");
+    place.expect(&stage("raft-1"), 0, &["You have passed challenge raft-1."]);
+    assert!(place.stored("lin-kv", "results.edn").contains(":raft {\"A majority makes progress\""));
+    place.expect(&stage("raft-1 --seed 3"), 0, &["seed 3", "only a part of raft-1"]);
+    place.expect(&stage("raft-2"), 1, &["protocol raft-lab", "Replay it"]);
+}
+
+fn scenario(module: &str) -> String {
+    format!(
+        "protocol maelstrom\nmodule {module}\nnodes 2\nset workload broadcast\n\
+         set time-limit 2s\nat 0s partition n0 | n1\nat 1s drift n0 50000ppm\nend 6s\n"
+    )
+}
+
+#[test]
+fn a_scenario_names_a_module_beside_it() {
+    let place = Place::with_module();
+    place.write("a/bad.hb", scenario(r#""../node.wasm" "broadcast" "no-retries""#));
+    let good = scenario(r#""../node.wasm" "broadcast""#);
+    place.write("a/good.hb", format!("\u{feff}{}", good.replace('\n', "\r\n")));
+    place.write("page.md", "```happens-before seed=7\n{{#include a/good.hb}}\n```\n");
+    place.expect("test a page.md", 1, &["FAILED  a/bad.hb", "ok      a/good.hb", "2 of 3"]);
+    place.expect("test a --skip-programs", 0, &["skipped a/bad.hb"]);
+    place.expect("fmt a/good.hb", 0, &[&good]);
+    place.expect("sweep a/good.hb --seeds 0..4", 0, &["0 runs failed, 0 unknown"]);
+    let parts = ["violated: Results are valid", "module \"a/../node.wasm\"", "happens-before open"];
+    place.expect("sweep a/bad.hb --seeds 0..2", 1, &parts);
+    let explore = |threads| {
+        place.expect(&format!("explore a/bad.hb --seeds 0..2 --threads {threads}"), 1, &[])
+    };
+    let small = explore(1);
+    assert!(small.contains("partition") && !small.contains("drift"), "{small}");
+    assert_eq!(small, explore(3));
+    place.expect("explore a/bad.hb", 2, &["--seeds"]);
+    place.expect("embed a/good.hb", 3, &["a page cannot run a module"]);
+}
+
+#[test]
+fn a_resumed_sweep_forgets_the_results_of_another_build() {
+    let place = Place::with_module();
+    place.write("a.hb", scenario(r#""node.wasm" "broadcast""#));
+    let sweep = "sweep a.hb --seeds 0..2 --resume notes";
+    place.expect(sweep, 0, &[]);
+    assert!(!place.expect(sweep, 0, &[]).contains("every seed is played"));
+    let custom_section = vec![0, 2, 1, b'x'];
+    place.write("node.wasm", [fs::read(programs::rust()).unwrap(), custom_section].concat());
+    place.expect(sweep, 0, &["every seed is played"]);
+}
+
+#[test]
+fn a_wrong_module_line_is_reported_at_its_place() {
+    let place = Place::with_module();
+    for (text, parts) in [
+        (scenario("\"gone.wasm\""), ["a.hb:2", "no such file"]),
+        (scenario("\"a.hb\""), ["a.hb:2", "cannot run a.hb"]),
+        (scenario("\".\""), ["a.hb:2", "not a file"]),
+        (scenario("node.wasm"), ["a.hb:2", "double quotes"]),
+        (scenario("\"\""), ["a.hb:2", "path is empty"]),
+        (scenario("\"node.wasm\"\nmodule \"node.wasm\""), ["a.hb:3", "already sets the module"]),
+        (scenario("\"node.wasm\"\n| code();"), ["a.hb:2", "program that begins on line 3"]),
+        ("protocol raft\nmodule \"node.wasm\"\n".into(), ["a.hb:2", "protocol maelstrom"]),
+    ] {
+        place.write("a.hb", text);
+        place.expect("run a.hb", 3, &parts);
+        place.expect("test a.hb", 3, &parts);
+    }
+}
