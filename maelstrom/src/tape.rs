@@ -20,7 +20,7 @@ const INSTANCES_PER_NODE: usize = 2;
 /// In an interruptible step of a world, no program is called once this much work has been done.
 const SLICE_WORK: u64 = 10_000_000;
 
-/// Runs programs deterministically. `sandbox/src/javascript` defines the JSON of inputs and outputs.
+/// Runs programs deterministically. `sandbox/src/step.rs` defines the JSON of inputs and outputs.
 pub trait Sandbox {
     /// Names the engine. It is part of every digest.
     fn version(&self) -> String;

@@ -3,44 +3,10 @@
 
 use super::limits::{Limits, count, size};
 use super::text;
-use serde::Serialize;
+use crate::step::Output;
 use std::mem::take;
 
 const QUOTED_CHARACTERS: usize = 200;
-
-/// The result of a step.
-#[derive(Default, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Output {
-    lines: Vec<String>,
-    logs: Vec<String>,
-    writes: Vec<String>,
-    /// All fields of the inspector, if one has changed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    show: Option<Vec<(String, String)>>,
-    /// The start of what is on standard output after the last line feed, for a diagnosis.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    unfinished: Option<String>,
-    pub work: i64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next_timer_us: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub error: Option<Failure>,
-}
-
-/// Why a node has ended, and at which line of its program.
-#[derive(Serialize)]
-pub struct Failure {
-    pub message: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub line: Option<usize>,
-}
-
-impl Output {
-    pub fn failed(message: String) -> Output {
-        Output { error: Some(Failure { message, line: None }), ..Output::default() }
-    }
-}
 
 /// Standard output or standard error.
 #[derive(Default)]

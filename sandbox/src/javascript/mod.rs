@@ -15,6 +15,8 @@ mod program;
 mod quickjs;
 mod runtime;
 mod template;
+#[cfg(test)]
+mod tests;
 mod text;
 mod timers;
 

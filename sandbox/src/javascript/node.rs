@@ -1,6 +1,5 @@
 //! One node: runs its steps, and explains why it ended.
 
-use super::effects::{Failure, Output};
 use super::host::{Host, WORK_RESERVE, is_out_of_work};
 use super::limits::{KIB, Limits, MIB, count, size};
 use super::program::{self, PROGRAM};
@@ -8,7 +7,7 @@ use super::quickjs::{Halt, QuickJs, Value};
 use super::runtime::{Counter, Export, Instance, Runtime, Trap};
 use super::template::{Entries, Template};
 use super::text;
-use serde::Deserialize;
+use crate::step::{Boot, Failure, Input, Output};
 use serde_json::json;
 use std::rc::Rc;
 
@@ -16,26 +15,6 @@ use std::rc::Rc;
 const WORK_PER_RECORD: usize = 2_000;
 const WORK_PER_DISK_CHARACTER: usize = 20;
 const ENGINE_FAILED: &str = "The JavaScript engine failed while it ran the node.";
-
-/// The node's clocks, and the one event that a step handles.
-#[derive(Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-pub struct Input {
-    monotonic_us: u64,
-    wall_us: u64,
-    pub boot: Option<Boot>,
-    line: Option<String>,
-    timer: bool,
-    /// How many of the records appended since the boot are on the disk.
-    synced: Option<u64>,
-}
-
-#[derive(Deserialize)]
-pub struct Boot {
-    source: String,
-    seed: String,
-    disk: Vec<String>,
-}
 
 pub struct Node {
     instance: Box<dyn Instance>,
@@ -72,7 +51,7 @@ impl Node {
         let (mut output, next_timer_us) = (state.effects.take(), state.timers.next_us());
         let halt = state.stopped.take().map(Halt::Stopped).or(result.err());
         drop(state);
-        output.work = allowed as i64 - i64::from(self.vm().left(Counter::Work));
+        output.work = (allowed as i64).abs_diff(self.vm().left(Counter::Work).into());
         match halt {
             None => output.next_timer_us = next_timer_us,
             Some(halt) => output.error = Some(self.explain(halt, shared_bytes < own_bytes)),
@@ -112,7 +91,7 @@ impl Node {
         if is_out_of_work(&self.vm()) { Err(Halt::Trapped) } else { Ok(()) }
     }
 
-    fn boot(&mut self, Boot { source, seed, disk }: &Boot) -> Result<(), Halt> {
+    fn boot(&mut self, Boot { source, seed, disk, .. }: &Boot) -> Result<(), Halt> {
         self.source_lines = source.trim_end_matches(text::is_space).split('\n').count();
         for record in disk {
             self.host.state()?.effects.count_record(record)?;

@@ -1,9 +1,9 @@
 //! A sandbox: the nodes of one run. They share a memory limit, and otherwise know nothing of each other.
 
-use super::effects::Output;
-use super::node::{Input, Node};
+use super::node::Node;
 use super::template::{Template, guest_source};
 use super::{Limits, Runtime};
+use crate::step::{Input, Output};
 use happens_before_maelstrom::Sandbox;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;

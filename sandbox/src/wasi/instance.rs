@@ -5,7 +5,7 @@ use super::calls::{self, Function};
 use super::disk::Disk;
 use super::host::Host;
 use super::{Module, diagnosis, fuel, limits};
-use serde::{Deserialize, Serialize};
+use crate::step::{Boot, Input, Output};
 use wasmi::{
     AsContextMut, Caller, Engine, Error, Linker, ResumableCall, ResumableCallHostTrap, Store,
     StoreContextMut, TrapCode, Val,
@@ -13,54 +13,6 @@ use wasmi::{
 
 /// A later deadline means "never". The simulator's timers could not hold it.
 const LAST_DEADLINE_NS: u64 = 1 << 60;
-
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Input {
-    monotonic_us: u64,
-    wall_us: u64,
-    boot: Option<Boot>,
-    line: Option<String>,
-    synced: Option<u64>,
-}
-
-#[derive(Deserialize)]
-struct Boot {
-    seed: String,
-    disk: Vec<String>,
-    #[serde(default)]
-    crashes: u32,
-}
-
-#[derive(Default, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Output {
-    lines: Vec<String>,
-    logs: Vec<String>,
-    writes: Vec<String>,
-    work: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    next_timer_us: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    unfinished: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    error: Option<Message>,
-}
-
-#[derive(Serialize)]
-struct Message {
-    message: String,
-}
-
-impl Output {
-    pub fn failed(message: String) -> Output {
-        Output { error: Some(Message { message }), ..Output::default() }
-    }
-
-    pub fn has_failed(&self) -> bool {
-        self.error.is_some()
-    }
-}
 
 /// How a suspended call goes on. It leaves the interpreter as an error of the host.
 #[derive(Clone, Copy, Debug)]

@@ -15,8 +15,9 @@ mod limits;
 mod load;
 mod streams;
 
+use crate::step::Output;
 use happens_before_maelstrom::Sandbox;
-use instance::{Instance, Output};
+use instance::Instance;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -71,7 +72,7 @@ impl Sandbox for Nodes {
             (None, _) => Output::failed("The node has already ended.".to_string()),
             (_, Err(error)) => Output::failed(format!("The step's input is malformed: {error}.")),
         };
-        if output.has_failed() {
+        if output.error.is_some() {
             self.free(id);
         }
         serde_json::to_string(&output).expect("an output is plain data")
