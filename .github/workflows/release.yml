@@ -32,7 +32,7 @@ jobs:
       # Through npm, because on Windows a script cannot start npm by its name.
       - run: npm run build:quickjs
       - run: node scripts/build/command.mjs ${{ matrix.target }}
-      - run: node bin/happens-before.js test --skip-programs docs README.md
+      - run: node bin/happens-before.js test docs README.md
       - uses: actions/upload-artifact@v4
         with:
           name: command-${{ matrix.target }}

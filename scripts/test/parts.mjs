@@ -115,7 +115,7 @@ export const SHORT_PARTS = [
       cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
       cargo(
         "scenarios of the documentation",
-        `run --quiet --bin happens-before -- test --skip-programs docs README.md ${ofEachProtocol("README.md").join(" ")}`,
+        `run --quiet --bin happens-before -- test docs README.md ${ofEachProtocol("README.md").join(" ")}`,
       ),
       cargo("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${DENY}`),
       node("manifests that select protocols, and released ones", "tests/selection/manifests.mjs"),
