@@ -4,6 +4,7 @@ use super::{Finding, load, time_text};
 use crate::common::pictures::text::thousands;
 use crate::common::traffic::picture::rounded;
 use crate::kit::{NodeId, String, Vec, secs};
+use crate::system::message::Outcome;
 use crate::system::plan::LinkPlan;
 use crate::system::survey::{LinkFault, Outage, PERCENT, Survey, Tier, percent};
 use alloc::format;
@@ -122,6 +123,12 @@ pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
     };
     let fallback = load::fallbacks(survey, callee).find(|it| it.0 == link.from && failures > 0);
     if let Some((_, other)) = fallback.filter(|it| survey.get(it.1, Metric::Requests) > 0) {
+        let caller = Tier::of(link.from);
+        let is_waiting = survey.main_failure(link) == Some(Outcome::Timeout);
+        if is_waiting && load::is_saturated(survey, caller) && !load::is_saturated(survey, other) {
+            let effect = format!("{from} waits for timeouts and runs out of workers");
+            return Some(Finding { evidence: load::supply(survey, caller), ..found.so(effect) });
+        }
         let effect = load::diverted(survey, callee, other);
         return Some(Finding { evidence: load::supply(survey, other), ..found.so(effect) });
     }

@@ -147,6 +147,14 @@ fn a_cache_that_is_down_or_cold_is_blamed_for_the_load_behind_it() {
 }
 
 #[test]
+fn a_dead_cache_can_exhaust_its_caller_while_the_database_is_idle() {
+    let lines = "part db database; set web rate 400; set app workers 4; at 2s crash cache";
+    let sentence = "cache is down, so app waits for timeouts and runs out of workers.";
+    let found = blames(&[CACHED, lines], "cache", sentence);
+    assert!(found.evidence.starts_with("app can serve"), "{found:?}");
+}
+
+#[test]
 fn one_shard_is_hot() {
     let lines = "set db shards 4; set web rate 400; set web popularity hot-key";
     blames(&[DB, READS, lines], "db", "db has a hot shard, db-1.");
