@@ -16,6 +16,8 @@ import STYLE from "./test-report.css?inline";
 const PACE_US = 200_000;
 /** How many tests are listed before the rest is folded away. */
 const LISTED = 8;
+const WHOLE = "recording.jsonl";
+const SHRUNK = "shrunk.jsonl";
 
 type Status = keyof typeof texts.testVerdicts;
 
@@ -64,7 +66,7 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
       html`<div class="test-report">
         <p class="eyebrow">${report?.test ?? titleOf(test)}</p>
         <h2 class="guide-title ${test.status}">${texts.testVerdicts[test.status]}</h2>
-        ${report ? checksTemplate(report) : nothing}
+        ${otherRunTemplate(test, name)} ${report ? checksTemplate(report) : nothing}
         ${
           failureUs === undefined
             ? nothing
@@ -80,6 +82,18 @@ export async function testVisit(lab: HappensBefore, name: string): Promise<Visit
   };
   const arrived = (): void => lab.showTab("guide");
   return { guide, scenario: file, opening: { timeUs: failureUs ?? 0, paceUs: PACE_US }, arrived };
+}
+
+/** The report is about the whole run, so it must say when the picture shows the shrunk one. */
+function otherRunTemplate({ folder, files }: StoredTest, name: string): unknown {
+  if (!files.includes(SHRUNK) || !files.includes(WHOLE)) return nothing;
+  const isShrunk = name === `${folder}/${SHRUNK}`;
+  return html`<p class="test-note">
+    ${isShrunk ? texts.testShowsShrunkRun : nothing}
+    <a href="#${SERVED}${encodeURIComponent(`${folder}/${isShrunk ? WHOLE : SHRUNK}`)}"
+      >${isShrunk ? texts.watchWholeRun : texts.watchShrunkRun}</a
+    >
+  </p>`;
 }
 
 function showFailure(lab: HappensBefore, timeUs: number): void {

@@ -26,3 +26,7 @@ export const allTests = "All tests, latest first";
 export const olderTests = (tests: number) => counted(tests, "older test", "older tests");
 export const testFiles = "Files";
 export const noSuchTest = (name: string) => `${name} is not part of a finished test.`;
+export const testShowsShrunkRun =
+  "The picture shows the smallest failing run that was found. This report is about the whole run.";
+export const watchWholeRun = "Watch the whole run";
+export const watchShrunkRun = "Watch the smallest failing run";
