@@ -169,3 +169,13 @@ test("the Code tab is accessible", async ({ page }) => {
     expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
   }
 });
+
+test("a scenario with a module says how to run it, and offers no code editor", async ({ page }) => {
+  await openPage(page, "./#own-node");
+  await page.locator("happens-before").evaluate((element: Player) => {
+    element.scenario = 'protocol maelstrom\nmodule "node.wasm" "echo"\nend 2s\n';
+  });
+  await expect(page.locator(".caption")).toHaveText("The page cannot run a WASI module.");
+  await expect(page.locator(".under")).toContainText("happens-before open FILE");
+  await expect(page.getByRole("tab", { name: "Code" })).toHaveCount(0);
+});

@@ -6,10 +6,10 @@ import { describe, expect, test } from "vitest";
 import { compileCourse, COURSE_FOLDER } from "../../scripts/build/course/compile.js";
 import { solutionFileOf } from "../../scripts/build/course/programs.mjs";
 import { Engine, loadEngine } from "../../web/engine/engine.js";
-import { notesIn } from "../../web/player/panels/tasks.js";
+import { codeOf } from "../../web/player/code/program.js";
+import { labStageOf, notesIn } from "../../web/player/panels/tasks.js";
 import { lessonsOf } from "../../web/site/course/library.js";
 import { proseOf } from "../../web/site/course/model.js";
-import { codeOf } from "../../web/site/course/saved-code.js";
 
 const LOST_VALUE = /The final read at n\d+ lacks/;
 const UNAVAILABLE = /Only \d+ of \d+ operations succeeded/;
@@ -64,7 +64,7 @@ const isLong = process.env["HAPPENS_BEFORE_ALL"] !== undefined;
 
 const steps = lessonsOf(compileCourse().course)
   .flatMap((lesson) => lesson.steps)
-  .filter(({ text }) => codeOf(text) !== "")
+  .filter(({ text, tasks }) => codeOf(text) !== "" && !tasks.some(labStageOf))
   .map((step) => ({ ...step, name: step.title.split(":")[0] ?? "" }));
 
 const CHAPTER = join(COURSE_FOLDER, "11-own-node");

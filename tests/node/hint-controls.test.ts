@@ -8,7 +8,7 @@ import type { Control } from "../../web/player/panels/hints.js";
 import { tasksIn } from "../../web/player/panels/tasks.js";
 import { GENERAL_SETTINGS } from "../../web/player/playground/setting-lines.js";
 import { lessonsOf } from "../../web/site/course/library.js";
-import { codeOf } from "../../web/site/course/saved-code.js";
+import { codeOf } from "../../web/player/code/program.js";
 
 const Engine = await loadEngine();
 

@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { lessonWith, stepWith, taskWith } from "../course-parts.js";
-import { codeOf, saveCode, savedCode } from "../../web/site/course/saved-code.js";
+import { codeOf } from "../../web/player/code/program.js";
+import { saveCode, savedCode } from "../../web/site/course/saved-code.js";
 
 const stepCalled = (title: string, was: string[] = []) =>
   stepWith(title, "protocol maelstrom\n| starter();\n", [
@@ -29,6 +30,19 @@ test("code carries over to later steps, and the starter and the solution never r
   saveCode(lesson, third, "better();");
   expect(all()).toEqual([undefined, "mine();", "better();"]);
   expect([...stored.values()]).toEqual(["mine();", "better();"]);
+});
+
+test("only a lab's stages take code from earlier lessons", () => {
+  const stage = { ...first, tasks: [{ ...taskWith("Pass."), rules: ["challenge: raft-1"] }] };
+  const [one, two] = [lessonWith("one", [stage]), lessonWith("two", [stage])];
+  const [three, other] = [lessonWith("three", [stage]), lessonCalled("other")];
+  saveCode(one, stage, "store();");
+  saveCode(other, second, "echo();");
+  expect(savedCode(three, stage, [one, two, other])).toBe("store();");
+  expect(savedCode(other, first, [one, two])).toBeUndefined();
+  saveCode(two, stage, "elect();");
+  expect(savedCode(three, stage, [one, two])).toBe("elect();");
+  expect(savedCode(one, stage, [])).toBe("store();");
 });
 
 test("without storage, code lasts as long as the page", () => {

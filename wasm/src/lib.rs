@@ -7,6 +7,8 @@ mod assets;
 mod cited;
 mod design;
 mod explore;
+#[cfg(feature = "nodes")]
+mod lab;
 mod load;
 #[cfg(feature = "nodes")]
 mod nodes;

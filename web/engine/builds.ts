@@ -5,6 +5,7 @@ import list from "../generated/builds.json";
 import * as firstExports from "../generated/happens_before.js";
 import type { InquiryClass, TrialClass } from "./answers.js";
 import type { Engine, EngineClass, ExplorerClass, RecordingClass, Summary } from "./interface.js";
+import type { LabTest } from "./lab.js";
 
 export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
 
@@ -25,6 +26,9 @@ export const BUILD_BYTES: Readonly<Partial<Record<BuildName, number>>> = list.by
 
 /** The built-in protocols of this page, known before their engine has loaded. */
 export const PROTOCOL_NAMES: readonly string[] = list.builtIn;
+
+/** The protocols whose nodes run the user's own program. */
+export const GUEST_PROTOCOLS: readonly string[] = ["maelstrom", "raft-lab"];
 
 let firstProtocols: readonly string[] | undefined = list.firstProtocols;
 let nodesExports: typeof import("../generated/nodes_engine.js") | undefined;
@@ -60,7 +64,7 @@ export async function startBuild(name: BuildName, module: WebAssembly.Module): P
 export function buildFor(text: string): BuildName {
   const protocol = /^\s*protocol\s+([\w/-]+)/m.exec(text)?.[1];
   const isInFirst = firstProtocols && (protocol === undefined || firstProtocols.includes(protocol));
-  const name = protocol === "maelstrom" ? "nodes_engine" : "full_engine";
+  const name = GUEST_PROTOCOLS.includes(protocol ?? "") ? "nodes_engine" : "full_engine";
   return !isInFirst && name in BUILD_BYTES ? name : "happens_before";
 }
 
@@ -72,6 +76,9 @@ export function doWithoutSmallEngine(): void {
 /** Whether a scenario's nodes run the user's own program. */
 export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_engine";
 
+/** Whether that program is a WASI module, which only the command can run. */
+export const namesModule = (text: string): boolean => /^\s*module\b/m.test(text);
+
 /** Whether a scenario describes the user's own system, made of parts. */
 export const isDesign = (text: string): boolean => /^\s*part\s/m.test(text);
 
@@ -80,4 +87,10 @@ export function summaryOf(engine: Engine): Summary | undefined {
   return nodesExports && engine instanceof nodesExports.Engine
     ? nodesExports.summary_of(engine)
     : undefined;
+}
+
+/** A test of a program against a stage of the Raft lab. Throws if there is no such stage. */
+export function labTest(stage: string, program: string): LabTest {
+  if (nodesExports === undefined) throw new Error("nodes_engine has not been loaded");
+  return new nodesExports.LabTest(stage, program);
 }

@@ -3,7 +3,7 @@
 
 import * as texts from "#texts";
 import type { Edit, Engine, Violation } from "./interface.js";
-import { runsProgram } from "./builds.js";
+import { namesModule, runsProgram } from "./builds.js";
 import { Clock, Reached } from "./clock.js";
 import type { Screen, World } from "./clock.js";
 import { edited, Engine as Simulator, guarded, Refused } from "./engine.js";
@@ -116,6 +116,11 @@ export class Session {
   get text(): string {
     this.lastText = this.read((engine) => engine.text()) ?? this.lastText;
     return this.lastText;
+  }
+
+  /** Whether the nodes stay idle, because the page cannot run their module. */
+  get lacksModule(): boolean {
+    return this.runsProgram && namesModule(this.lastText);
   }
 
   /** The world's cursor, virtual µs. */

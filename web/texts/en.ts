@@ -26,6 +26,7 @@ export * from "./en/header.js";
 export * from "./en/help.js";
 export * from "./en/history-checker.js";
 export * from "./en/input.js";
+export * from "./en/lab.js";
 export * from "./en/links.js";
 export * from "./en/measurements.js";
 export * from "./en/menus.js";

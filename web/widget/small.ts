@@ -287,7 +287,8 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     if (moment && script) words.showScript(this.#section("script"), moment, time);
     const { caption: usual, violated } = captionOrTitleOf(moment);
     const limit = violated ? undefined : this.session?.limit;
-    const caption = limit === undefined ? usual : texts.runStoppedAt(limit);
+    let caption = limit === undefined ? usual : texts.runStoppedAt(limit);
+    if (this.session?.lacksModule) caption = `${texts.moduleCannotRun} ${texts.moduleRemedy}`;
     const { theme = "auto", controls } = this.#settings ?? {};
     const refused = this.#refused;
     const poster = refused || !this.#shown;

@@ -1,5 +1,6 @@
 // Reads one lesson or challenge.
 
+import { labStageOf } from "../../../web/player/panels/tasks.js";
 import type { Lesson } from "../../../web/site/course/model.js";
 import { predictionOf } from "./prediction.js";
 import { sectionsOf, textOf } from "./source.js";
@@ -8,6 +9,7 @@ import type { StepContext } from "./step.js";
 
 const WORDS_PER_MINUTE = 150;
 const MINUTES_PER_TASK = 1.5;
+const MINUTES_PER_LAB_STAGE = 45;
 const SOURCES = "Sources";
 
 export function lessonOf(name: string, context: StepContext): Lesson {
@@ -28,16 +30,20 @@ export function lessonOf(name: string, context: StepContext): Lesson {
   const [asked] = predictions;
   if (!asked && !isChallenge) source.report(1, 'one of the steps needs a "### Predict".');
   const steps = parts.map((step) => stepOf(step, context));
-  const tasks = steps.flatMap((step) => step.tasks).length;
-  if (tasks === 0)
+  const tasks = steps.flatMap((step) => step.tasks);
+  if (tasks.length === 0)
     source.report(1, 'there is no task. Add a "##" step whose scenario has a goal line.');
   const read = [...before, ...parts.flatMap(({ passages, closing }) => [...passages, ...closing])];
   const words = read.flatMap(({ tokens }) => textOf(tokens).split(/\s+/)).length;
+  const workMinutes = tasks.reduce(
+    (sum, task) => sum + (labStageOf(task) ? MINUTES_PER_LAB_STAGE : MINUTES_PER_TASK),
+    0,
+  );
   return {
     name,
     title: source.title,
     isChallenge,
-    minutes: Math.ceil(words / WORDS_PER_MINUTE + tasks * MINUTES_PER_TASK),
+    minutes: Math.ceil(words / WORDS_PER_MINUTE + workMinutes),
     body,
     ...(asked ? { prediction: predictionOf(asked.predict, asked.step, context) } : {}),
     steps,

@@ -17,6 +17,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Edits } from "../input/edits.js";
+import type { Goals } from "../panels/goals.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import type { Shell } from "../shell.js";
 
@@ -27,6 +28,7 @@ export interface CodePaneDeps {
   readonly panel: SidePanel;
   readonly dialogs: Dialogs;
   readonly edits: Edits;
+  readonly goals: Goals;
 }
 
 export class CodePane {
@@ -49,10 +51,14 @@ export class CodePane {
     const deps = this.#deps;
     const isRunning = deps.run.session?.isComputing ?? false;
     const note = this.#refusal || (isRunning ? texts.programRuns : texts.codeChanged);
+    const { tester } = deps.goals;
+    // A test's progress or success needs no invitation to press Run.
+    const isOnlyTest = tester?.isTesting || (tester?.hasPassed && deps.run.time === 0);
     return html`<section class="program" aria-label=${texts.codeTab}>
       <div class="program-tools">
+        ${tester?.button("filled", () => this.#test())}
         <button
-          class="button filled"
+          class="button ${tester ? "" : "filled"}"
           @click=${() => (isRunning ? deps.run.session?.stopComputing() : this.#run())}
         >
           ${isRunning ? texts.stopProgram : html`${icons.play}${texts.runProgram}`}
@@ -65,10 +71,13 @@ export class CodePane {
       <div class="program-editor" @keydown=${(event: Event) => event.stopPropagation()}></div>
       <p id="code-keys" class="unseen">${texts.codeKeys}</p>
       <div class="program-verdict" tabindex="0" role="region" aria-label=${texts.verdictOfTheRun}>
+        ${this.#isEdited && !tester?.isTesting ? nothing : tester?.status()}
         ${
           isRunning || this.#isEdited
             ? html`<p role="status">${note}</p>`
-            : verdictTemplate(deps, (line) => this.#editor?.goTo(line))
+            : isOnlyTest
+              ? nothing
+              : verdictTemplate(deps, (line) => this.#editor?.goTo(line))
         }
       </div>
     </section>`;
@@ -102,11 +111,12 @@ export class CodePane {
     editor.number(lines);
   }
 
-  #workloadsTemplate(): TemplateResult {
+  #workloadsTemplate(): TemplateResult | typeof nothing {
     const { session, view } = this.#deps.run;
     const parameters = session?.read((engine) => engine.declaration().parameters);
     const unit = parameters?.find(({ name }) => name === "workload")?.unit;
     const workloads = typeof unit === "object" ? unit.Choice : [];
+    if (view?.description.protocol.name !== "maelstrom") return nothing;
     const current = /^[ \t]*set[ \t]+workload[ \t]+([\w-]+)/m.exec(view?.text ?? "")?.[1] ?? "echo";
     const choose = ({ target }: Event): void => {
       if (!(target instanceof HTMLSelectElement)) return;
@@ -147,6 +157,11 @@ export class CodePane {
       this.#refusal = texts.codeRefused(error.message);
       this.#deps.shell.requestUpdate();
     }
+  }
+
+  #test(): void {
+    this.#save();
+    if (!this.#isEdited) this.#deps.goals.tester?.start();
   }
 
   #run(): void {

@@ -7,6 +7,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Edits } from "../input/edits.js";
+import type { Goals } from "../panels/goals.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import type { Shell } from "../shell.js";
 
@@ -17,6 +18,7 @@ export interface CodeTabDeps {
   readonly panel: SidePanel;
   readonly dialogs: Dialogs;
   readonly edits: Edits;
+  readonly goals: Goals;
 }
 
 export class CodeTab {

@@ -16,3 +16,6 @@ export function programOf(text: string): Program {
   const source = all.filter(isProgramLine).map((line) => line.replace(BAR, ""));
   return { source: source.join("\n"), lines: lines.length > 0 ? lines : [all.length] };
 }
+
+/** The program in a scenario; empty if it has none. */
+export const codeOf = (text: string): string => programOf(text).source.trimEnd();

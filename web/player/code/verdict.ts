@@ -40,7 +40,9 @@ export function verdictTemplate(
       ${icons.unknown}<span><strong>${heading}</strong> ${why}</span>
     </p>`;
   }
-  const summary = session.read(summaryOf);
+  // In the Raft lab followers refuse requests, so a correct program has a low availability too.
+  const summary =
+    view.description.protocol.name === "raft-lab" ? undefined : session.read(summaryOf);
   return html`<div role="status">${verdict}</div>
     ${summary?.operations.started ? summaryTemplate(summary) : nothing}`;
 }

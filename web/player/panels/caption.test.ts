@@ -39,3 +39,11 @@ test("only the minimal player shows the title in place of the narration's openin
   const later = { ...starting, beats: { spoken: [opening, { ...stays, line: 0 }] } };
   expect(captionOrTitleOf(later).caption).toBe(stays.text);
 });
+
+test("a violation's hint is the second line", () => {
+  const violation = { time: 600, statement: "n1 and n2 lead. Hint: Vote once.", cause: "" };
+  expect(captionOf({ ...view(true), violation })).toMatchObject({
+    caption: "n1 and n2 lead.",
+    under: "Hint: Vote once.",
+  });
+});

@@ -24,8 +24,10 @@ export function captionOf(view: Captioned | undefined, toTheGuess = ""): Caption
   const beat = view?.beats.spoken.at(-1);
   if (view?.violation && view.showsViolation) {
     const { statement, cause, time } = view.violation;
-    const below = cause || (beat?.time === time ? beat.text : "");
-    return { caption: statement, under: `${toTheGuess} ${below}`.trim(), violated: true };
+    // The Raft lab ends a statement with a hint.
+    const [caption = "", ...hint] = statement.split(/ (?=Hint: )/);
+    const below = hint.join(" ") || cause || (beat?.time === time ? beat.text : "");
+    return { caption, under: `${toTheGuess} ${below}`.trim(), violated: true };
   }
   const { title = "", subtitle = "" } = view?.description ?? {};
   const { text = title || subtitle, under = "" } = beat ?? {};

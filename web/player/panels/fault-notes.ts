@@ -2,6 +2,7 @@
 // sentences come from the core, and are only combined here.
 
 import * as texts from "#texts";
+import { GUEST_PROTOCOLS } from "../../engine/builds.js";
 import type { CurrentRun } from "../current-run.js";
 
 export interface FaultNote {
@@ -17,7 +18,7 @@ export function aboutFault(run: CurrentRun, { models, beyond }: FaultNote): stri
   // Only a test can tell what the user's own program or design tolerates.
   const isDesign = run.view?.description.protocol.name === "system";
   if (isDesign && beyond === "") return models;
-  if (run.view?.description.protocol.name === "maelstrom") return models;
+  if (GUEST_PROTOCOLS.includes(run.view?.description.protocol.name ?? "")) return models;
   const verdict = beyond === "" ? texts.tolerates(protocolOf(run)) : warning(run, beyond);
   return `${models} ${verdict}`;
 }

@@ -8,6 +8,7 @@ import type { Assessment, Engine } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
 import type { Exercise, GoalTemplates, TaskState } from "../guide.js";
 import { withEnd } from "../input/run-end.js";
+import type { LabTester } from "../lab/tester.js";
 import { whenFetched } from "../lazy.js";
 import { ownExercise } from "./own-exercise.js";
 import type { TaskList, TaskListDeps } from "./task-list.js";
@@ -15,6 +16,7 @@ import {
   exerciseSource,
   givenSolutionIn,
   isChallenge,
+  labStageOf,
   tasksIn,
   WATCH,
   withSolution,
@@ -53,6 +55,17 @@ export class Goals implements GoalTemplates {
     this.latest = undefined;
     this.revealed.clear();
     this.#extended.clear();
+    this.#list?.tester.discard();
+  }
+
+  /** What tests the program, if a task is a stage of the Raft lab. */
+  get tester(): LabTester | undefined {
+    return this.#list?.tester.task && this.#list.tester;
+  }
+
+  /** Call this when a task's state has changed although the run has not. */
+  reassess(): void {
+    if (this.#deps.run.view) this.see(this.#deps.run.view);
   }
 
   /** Any change is against the rules of a task that takes only watching. While the reader works on
@@ -77,6 +90,7 @@ export class Goals implements GoalTemplates {
   see(view: View): string[] {
     if (view.goals.length > 0 && this.#own?.text !== view.text)
       this.#own = { text: view.text, exercise: ownExercise(this.#original, view) };
+    this.#list?.tester.follow(view.text);
     const before = this.states;
     this.#states = this.#assess(view, before);
     if (this.states.length === 0) return [];
@@ -86,7 +100,8 @@ export class Goals implements GoalTemplates {
       const isFresh = reached !== undefined && old?.reached === undefined;
       if (isFresh) {
         const usedSolution = this.#isGivenSolution(goal, view.text);
-        this.exercise?.markDone(goal, { scenario: view.text, usedSolution });
+        const scenario = this.tester?.task?.goal === goal ? this.tester.answer : view.text;
+        this.exercise?.markDone(goal, { scenario, usedSolution });
         return { goal, isFresh, sentence: `${texts.goalReached(goal)} ${explanation}`.trim() };
       }
       const isNew = objection !== "" && objection !== old?.objection;
@@ -172,6 +187,12 @@ export class Goals implements GoalTemplates {
     const ruled = this.#deps.run.session?.recorded ? [] : tasksIn(source).map(({ goal }) => goal);
     const assessed = ruled.length > 0 ? this.#assessments(view, source, hasChallenge) : [];
     return goals.map((goal) => {
+      const task = this.#taskOf(goal);
+      // No single run passes a lab's stage, so it has no moment either.
+      if (task && labStageOf(task)) {
+        const reached = this.tester?.hasPassed && this.tester.task === task ? 0 : undefined;
+        return { goal, reached, objection: "", explanation: task.explanation };
+      }
       // A recording, and a goal that the reader has written, have no rules.
       const verdict = ruled.includes(goal) ? assessed?.find((it) => it.goal === goal) : undefined;
       const bare = ruled.includes(goal) ? undefined : view.goals.find(({ text }) => text === goal);
@@ -179,7 +200,7 @@ export class Goals implements GoalTemplates {
       const explanation =
         (reached === undefined ? undefined : verdict?.explanation) ||
         before.find((state) => state.goal === goal)?.explanation ||
-        (this.#taskOf(goal)?.explanation ?? "");
+        (task?.explanation ?? "");
       return { goal, reached, objection: verdict?.objection ?? "", explanation };
     });
   }

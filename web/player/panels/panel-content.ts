@@ -52,9 +52,9 @@ export class PanelContent {
   readonly #transcript: Transcript;
 
   constructor(deps: PanelContentDeps) {
-    const { shell, run, toast, panel, dialogs, playback, edits, fork, actions } = deps;
+    const { shell, run, toast, panel, dialogs, playback, edits, fork, actions, goals } = deps;
     this.#deps = deps;
-    this.#code = new CodeTab({ shell, run, toast, panel, dialogs, edits });
+    this.#code = new CodeTab({ shell, run, toast, panel, dialogs, edits, goals });
     this.#settings = new SettingsPane({ shell, run, toast, playback, edits, actions });
     this.#counters = new Counters({ shell, run, fork });
     this.#transcript = new Transcript({ shell, run, playback });

@@ -92,7 +92,7 @@ export class SidePanel {
     const has: Partial<Record<Tab, boolean>> = {
       guide: this.#guide !== undefined || (view?.goals.length ?? 0) > 0,
       design: isDesign,
-      code: session?.runsProgram ?? false,
+      code: session?.runsProgram === true && !session.lacksModule,
       // A phone has the settings in a sheet, which leaves some of the picture in view.
       settings: !this.#deps.shell.phone && !session?.recorded,
     };

@@ -11,6 +11,7 @@ import { runToVerdict } from "../code/judging.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { TaskState } from "../guide.js";
 import type { Edits } from "../input/edits.js";
+import { LabTester } from "../lab/tester.js";
 import type { Playback } from "../playback.js";
 import { taskStyles } from "../styles/tasks.js";
 import type { Goals } from "./goals.js";
@@ -27,12 +28,15 @@ export interface TaskListDeps extends ControlDeps {
 }
 
 export class TaskList {
+  readonly tester: LabTester;
+
   readonly #deps: TaskListDeps;
   readonly #goals: Goals;
 
   constructor(deps: TaskListDeps, goals: Goals) {
     this.#deps = deps;
     this.#goals = goals;
+    this.tester = new LabTester(deps, goals);
     deps.shell.adoptStyle(taskStyles);
   }
 
@@ -64,6 +68,7 @@ export class TaskList {
     const task = exercise?.tasks.find((known) => known.goal === goal);
     // Whoever has gone on to another task is not told that the run no longer solves this one.
     const objects = objection !== "" && (!isDone || isGiven);
+    const isLab = goal === this.tester.task?.goal;
     return html`<li class="task ${isDone ? "done" : ""} ${isGiven ? "given" : ""}">
       <span class="task-mark">${isDone ? icons.tick : nothing}</span>
       <p class="task-text">
@@ -71,7 +76,8 @@ export class TaskList {
       </p>
       ${objects ? this.#objectionTemplate(objection) : nothing}
       ${isDone && explanation !== "" ? html`<p class="explanation">${explanation}</p>` : nothing}
-      ${isDone ? this.#doneTemplate(reached, isGiven) : nothing}
+      ${isDone && !isLab ? this.#doneTemplate(reached, isGiven) : nothing}
+      ${isLab ? this.#labTemplate(isDone, isGiven) : nothing}
       ${task && reached === undefined ? this.#helpTemplate(task) : nothing}
     </li>`;
   }
@@ -94,6 +100,17 @@ export class TaskList {
       </button>
       ${isGiven ? texts.withTheSolution : nothing}
     </p>`;
+  }
+
+  #labTemplate(isDone: boolean, isGiven: boolean): TemplateResult {
+    const { tester } = this;
+    const note = isGiven ? texts.doneBySolution : texts.labPassedBefore;
+    const hasNote = isGiven || (isDone && !tester.hasPassed);
+    // The Code tab has these controls itself.
+    const controls = this.#deps.panel.isShowing("code")
+      ? nothing
+      : html`<div class="lab-task">${tester.button("")}${tester.status()}</div>`;
+    return html`${hasNote ? html`<p class="task-note">${note}</p>` : nothing}${controls}`;
   }
 
   /** One button reveals each hint, then the solution, and then runs it, so it keeps the focus. */
@@ -162,7 +179,11 @@ export class TaskList {
       return;
     }
     deps.panel.uncoverPicture();
-    if (program && deps.run.session) runToVerdict(deps.run.session);
+    if (goal === this.tester.task?.goal) {
+      // The help is folded away, so that the test's progress is in view.
+      this.#goals.revealed.delete(goal);
+      this.tester.start();
+    } else if (program && deps.run.session) runToVerdict(deps.run.session);
     else deps.actions.perform("!from-start");
     deps.toast.show(program ? texts.solutionIsInCodeTab : texts.solutionRuns, solution !== WATCH);
   }
@@ -176,7 +197,7 @@ function solutionTemplate({ solution, program }: Task): TemplateResult {
       <b>${texts.solutionHeading}</b>
       ${isWatch ? texts.solutionIsToWatch : introduction}
     </p>
-    ${isWatch ? nothing : html`<pre class="mono">${code}</pre>`}`;
+    ${isWatch ? nothing : html`<pre class="mono ${program ? "listing" : ""}" tabindex=${program ? 0 : nothing}>${code}</pre>`}`;
 }
 
 /** The card that congratulates the reader. */

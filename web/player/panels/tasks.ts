@@ -75,9 +75,14 @@ export function tasksIn(source: string): Task[] {
   });
 }
 
+/** The stage of the Raft lab that judges a task's program, such as `raft-3`. */
+export function labStageOf({ rules }: Task): string | undefined {
+  return rules.map((rule) => /^challenge: (raft-\S+)$/.exec(rule)?.[1]).find(Boolean);
+}
+
 /** Whether a task is a design challenge, which the engine judges by playing it with several seeds. */
-export function isChallenge({ rules }: Task): boolean {
-  return rules.some((rule) => rule.startsWith("challenge:"));
+export function isChallenge(task: Task): boolean {
+  return task.rules.some((rule) => rule.startsWith("challenge:")) && !labStageOf(task);
 }
 
 /** What the engine judges a run by: the scenario, with each task's rules and explanations under its

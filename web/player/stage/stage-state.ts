@@ -56,7 +56,9 @@ export function stageState(deps: StageStateDeps): StageState {
   const hasFailed = failure !== "";
   const asked = playback.questions.open;
   const verdict = view ? playback.questions.verdict(view.beats) : "";
-  const { caption, under, violated } = captionOf(view, verdict);
+  const { caption, under, violated } = session?.lacksModule
+    ? { caption: texts.moduleCannotRun, under: texts.moduleRemedy, violated: false }
+    : captionOf(view, verdict);
   const isEmpty = opener.suggestions.length > 0 && (session?.empty ?? true) && !hasFailed;
   const headline = hasFailed ? texts.engineStoppedHeadline : caption;
   return {

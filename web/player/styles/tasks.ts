@@ -119,4 +119,11 @@ export const taskStyles = css`
       padding-block: 6px;
     }
   }
+  .hints pre.listing {
+    contain: inline-size;
+    max-height: 50svh;
+    overflow: auto;
+    white-space: pre;
+    scrollbar-width: thin;
+  }
 `;

@@ -6,7 +6,7 @@ import { Refused } from "../../engine/guard.js";
 import type { Opening } from "../../engine/opening.js";
 import { packFragment } from "../../player/export/share.js";
 import type { Exercise, Guide, Origin } from "../../player/guide.js";
-import { exerciseSource, givenSolutionIn, tasksIn } from "../../player/panels/tasks.js";
+import { exerciseSource, givenSolutionIn, labStageOf, tasksIn } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { HappensBefore } from "../../player/player.js";
 import { clockText } from "../../shared/format.js";
@@ -209,6 +209,7 @@ class AnswerGuide implements Guide {
       this.#lab.uncoverPicture();
       this.#lab.seek(reached ?? 0);
     };
+    const isLab = this.#original.tasks.some((task) => task.goal === goal && labStageOf(task));
     return html`<li class=${reached === undefined ? "" : "solved"}>
       <span class="answer-mark">${reached === undefined ? icons.close : icons.tick}</span>
       <div>
@@ -218,9 +219,11 @@ class AnswerGuide implements Guide {
             ? html`<p class="answer-note">
                 ${texts.notSolved} ${objection || texts.goalNotReached}
               </p>`
-            : html`<button class="plain link answer-note" @click=${show}>
-                ${texts.solvedAt(clockText(reached))}
-              </button>`
+            : isLab
+              ? html`<p class="answer-note">${texts.passesEverySeed}</p>`
+              : html`<button class="plain link answer-note" @click=${show}>
+                  ${texts.solvedAt(clockText(reached))}
+                </button>`
         }
       </div>
     </li>`;

@@ -1,7 +1,12 @@
 // Plays an answer from the start, and judges it against the original task.
 
+import { labTest } from "../../engine/builds.js";
 import { guarded } from "../../engine/guard.js";
-import type { Engine, EngineClass } from "../../engine/interface.js";
+import type { Assessment, Engine, EngineClass } from "../../engine/interface.js";
+import { codeOf } from "../../player/code/program.js";
+import { labStageOf, tasksIn } from "../../player/panels/tasks.js";
+import type { Task } from "../../player/panels/tasks.js";
+import { failsWithSeed } from "../../texts/pages/answers.js";
 
 export interface Answer {
   readonly scenario: string;
@@ -25,10 +30,18 @@ export function replay(Simulator: EngineClass, { scenario, source, goals }: Answ
   return guarded(() => {
     const engine = new Simulator(scenario);
     try {
+      const tested = tasksIn(source)
+        .filter(({ goal }) => goals.includes(goal))
+        .flatMap((task) => testedInLab(task, scenario) ?? []);
+      if (tested.length > 0 && tested.length === goals.length)
+        return { assessments: tested, changes: engine.changes(source) };
       const endUs = engine.end() ?? HORIZON_US;
       for (let untilUs = FIRST_STRIDE_US; ; untilUs *= 2) {
         engine.seek(Math.min(untilUs, endUs));
-        const assessments = engine.assess(source).filter(({ goal }) => goals.includes(goal));
+        const assessments = engine
+          .assess(source)
+          .filter(({ goal }) => goals.includes(goal))
+          .map((it) => tested.find(({ goal }) => goal === it.goal) ?? it);
         if (untilUs >= endUs || assessments.every(({ reached }) => reached !== undefined))
           return { assessments, changes: engine.changes(source) };
       }
@@ -36,4 +49,21 @@ export function replay(Simulator: EngineClass, { scenario, source, goals }: Answ
       engine.free();
     }
   });
+}
+
+/** A stage of the Raft lab takes only the program from an answer, and plays it with all its seeds. */
+function testedInLab(task: Task, scenario: string): Assessment | undefined {
+  const stage = labStageOf(task);
+  if (stage === undefined) return undefined;
+  const { goal, explanation } = task;
+  const test = labTest(stage, codeOf(scenario));
+  try {
+    for (let seed = 1; seed <= test.seeds(); seed += 1) {
+      const failure = test.play(seed);
+      if (failure) return { goal, objection: failsWithSeed(seed, failure.reason), explanation: "" };
+    }
+    return { goal, reached: 0, objection: "", explanation };
+  } finally {
+    test.free();
+  }
 }

@@ -4,6 +4,7 @@
 import { buildFor, loadBuild } from "../../engine/engine.js";
 import { firstWorker } from "../../engine/worker-client.js";
 import type { WorkerClient } from "../../engine/worker-client.js";
+import { labStageOf, tasksIn } from "../../player/panels/tasks.js";
 import * as texts from "../../texts/pages.js";
 import type { Answer, Replayed } from "./replay.js";
 import type { Request, Response } from "./replay-worker.js";
@@ -12,6 +13,8 @@ import type { Request, Response } from "./replay-worker.js";
 export type Outcome = Replayed | { readonly problem: string };
 
 const LIMIT_SECONDS = 60;
+/** A stage of the Raft lab takes many runs. */
+const LAB_LIMIT_SECONDS = 600;
 
 export class Replayer {
   #worker: WorkerClient<Request, Response> | undefined;
@@ -19,15 +22,17 @@ export class Replayer {
   /** Rejects if the engine or the worker cannot be started, which is no fault of the answer. Wait for
    * one replay before asking for the next. */
   async replay(answer: Answer): Promise<Outcome> {
+    const isLab = tasksIn(answer.source).some(labStageOf);
+    const seconds = isLab ? LAB_LIMIT_SECONDS : LIMIT_SECONDS;
     // The small engine could not read an original of another protocol.
     const own = buildFor(answer.scenario);
-    const build = own === "happens_before" ? buildFor(answer.source) : own;
+    const build = own === "happens_before" || isLab ? buildFor(answer.source) : own;
     const engine = { build, module: await loadBuild(build) };
     const worker = await this.#started(engine);
     let timer: number | undefined;
     const late = new Promise<never>((_resolve, reject) => {
-      const expire = (): void => reject(new Error(texts.replayTooLong(LIMIT_SECONDS)));
-      timer = window.setTimeout(expire, LIMIT_SECONDS * 1000);
+      const expire = (): void => reject(new Error(texts.replayTooLong(seconds)));
+      timer = window.setTimeout(expire, seconds * 1000);
     });
     try {
       const { replayed, refusal = "" } = await Promise.race([

@@ -1,13 +1,11 @@
 // The programs that the reader has written for a lesson's steps. They stay in this browser, or last
 // only as long as the page where storage is forbidden.
 
-import { programOf } from "../../player/code/program.js";
+import { codeOf } from "../../player/code/program.js";
+import { labStageOf } from "../../player/panels/tasks.js";
 import { stepKeys } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
 import { read, write } from "./store.js";
-
-/** The program in a scenario; empty if it has none. */
-export const codeOf = (text: string): string => programOf(text).source.trimEnd();
 
 /** The code that is saved for this very step, under its present title or a former one. */
 export const codeOfStep = (lesson: Lesson, step: Step): string | undefined =>
@@ -19,11 +17,21 @@ export function setCodeOfStep(lesson: Lesson, step: Step, code: string): void {
   write(`code.${stepKeys(lesson, step)[0]}`, code);
 }
 
-/** The reader's code for this step, or else for the nearest step before it. */
-export function savedCode(lesson: Lesson, step: Step): string | undefined {
+const isLabStage = ({ tasks }: Step): boolean => tasks.some(labStageOf);
+
+/** The reader's code for this step, or else for the nearest step before it. The stages of a lab
+ * build one program, so they also look among the `earlier` lessons. */
+export function savedCode(
+  lesson: Lesson,
+  step: Step,
+  earlier: readonly Lesson[] = [],
+): string | undefined {
   if (codeOf(step.text) === "") return undefined;
   const steps = lesson.steps.slice(0, lesson.steps.indexOf(step) + 1);
-  return steps.map((it) => codeOfStep(lesson, it)).findLast(Boolean);
+  const carried = (isLabStage(step) ? earlier : []).flatMap((other) =>
+    other.steps.filter(isLabStage).map((it) => codeOfStep(other, it)),
+  );
+  return [...carried, ...steps.map((it) => codeOfStep(lesson, it))].findLast(Boolean);
 }
 
 /** Saves a program, unless it is one of the step's own: those must not replace the reader's work. */

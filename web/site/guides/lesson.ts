@@ -4,6 +4,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { Engine, loadEngine } from "../../engine/engine.js";
+import { codeOf } from "../../player/code/program.js";
 import type { Exercise, GoalTemplates, Guide, Link, Origin } from "../../player/guide.js";
 import { successTemplate } from "../../player/panels/task-list.js";
 import type { HappensBefore } from "../../player/player.js";
@@ -18,7 +19,7 @@ import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import type { Course, Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
-import { codeOf, saveCode, savedCode } from "../course/saved-code.js";
+import { saveCode, savedCode } from "../course/saved-code.js";
 import { lessonAddress } from "../routes.js";
 import STYLE from "./lesson.css?inline";
 import { outlineTemplate } from "./outline.js";
@@ -46,11 +47,10 @@ export async function lessonVisit(
     });
   const timeUs = lab.hasAttribute(PROJECTOR) ? 0 : (step.passages[0]?.timeUs ?? 0);
   lab.addEventListener("update", followRun);
-  return { guide, scenario: await withSavedCode(lesson, step), opening: { timeUs }, arrived };
+  return { guide, scenario: await withCode(step, guide.savedCode), opening: { timeUs }, arrived };
 }
 
-async function withSavedCode(lesson: Lesson, step: Step): Promise<string> {
-  const code = savedCode(lesson, step);
+async function withCode(step: Step, code: string | undefined): Promise<string> {
   if (code === undefined) return step.text;
   await loadEngine(step.text);
   return Engine.with_program(step.text, code);
@@ -106,6 +106,11 @@ class LessonGuide implements Guide {
 
   get currentGoal(): string | undefined {
     return this.#view.reading.goal;
+  }
+
+  get savedCode(): string | undefined {
+    const all = lessonsOf(this.#course);
+    return savedCode(this.#lesson, this.#step, all.slice(0, all.indexOf(this.#lesson)));
   }
 
   /** The step's run is on stage. */
@@ -205,14 +210,13 @@ class LessonGuide implements Guide {
 
   #toolsTemplate(goals: GoalTemplates): TemplateResult | typeof nothing {
     const lab = this.#lab;
-    const code = savedCode(this.#lesson, this.#step);
+    const code = this.savedCode;
     const canRestore = code !== undefined && code !== codeOf(lab.scenario);
     // An objection has that button itself.
     const isObjected = goals.states.some((it) => it.objection && !this.exercise.isDone(it.goal));
     const canStartOver = goals.isEdited && !isObjected;
     if (!canStartOver && !canRestore) return nothing;
-    const restore = async (): Promise<void> =>
-      lab.open(await withSavedCode(this.#lesson, this.#step));
+    const restore = async (): Promise<void> => lab.open(await withCode(this.#step, this.savedCode));
     return html`<p class="guide-tools">
       ${canStartOver ? toolButton(texts.startOver, () => goals.startOver()) : nothing}
       ${canRestore ? toolButton(texts.restoreMyCode, restore) : nothing}

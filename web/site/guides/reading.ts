@@ -1,14 +1,14 @@
 // The reader's place in a step, and keeping it and the picture together: going to a stop moves the
 // run, and playing or changing the run moves the place.
 
-import { WATCH } from "../../player/panels/tasks.js";
+import { codeOf } from "../../player/code/program.js";
+import { labStageOf, WATCH } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { HappensBefore } from "../../player/player.js";
 import { clockText } from "../../shared/format.js";
 import * as texts from "../../texts/pages.js";
 import type { Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
-import { codeOf } from "../course/saved-code.js";
 import { Glide } from "./glide.js";
 import { givenStartOf, isTimed, momentOf, passageAt, startOf, stopsOf } from "./sequence.js";
 import type { Stop } from "./sequence.js";
@@ -93,9 +93,14 @@ export class Reading {
     return this.place + 1 < this.stops.length ? this.place + 1 : undefined;
   }
 
-  /** The current passage describes a run that the reader has changed. */
+  /** The current passage describes a run that the reader has changed. Those of a lab's stage describe
+   * only the code to write. */
   get differs(): boolean {
-    return this.stop?.kind === "passage" && this.#lab.goals.isEdited;
+    return (
+      this.stop?.kind === "passage" &&
+      this.#lab.goals.isEdited &&
+      !this.#step.tasks.some(labStageOf)
+    );
   }
 
   get hasRunAside(): boolean {

@@ -6,7 +6,7 @@ export const engineNotFetched = (status: number) => `Could not load the engine (
 export const scenarioNotParsed = "The scenario could not be parsed.";
 export const engineFault = (message: string) => `${message}. This is a bug in the engine`;
 export const needsNewRun =
-  "A run cannot change to the protocol maelstrom. Start a new run with that scenario.";
+  "A run cannot change to the protocol maelstrom or raft-lab. Start a new run with that scenario.";
 export const runClosed = "This run has been closed.";
 export const fileHoldsNoRun = (file: string) =>
   `${file} does not contain a scenario or a recording.`;
@@ -21,3 +21,6 @@ export const recordingIsReadOnly = "This is a recording, so you can watch it but
 export const errorInFile = (file: string, line: number, message: string) =>
   `${file}, line ${line}: ${message}`;
 export const checkFailed = (check: string) => `The check “${check}” has failed`;
+export const moduleCannotRun = "The page cannot run a WASI module.";
+export const moduleRemedy =
+  "Save this scenario beside the module, and run “happens-before open FILE”.";
