@@ -66,7 +66,7 @@ export function checkJavaScript(cwd, command, path) {
   assert.equal(correct.status, 0, correct.output);
   const wrong = testProgram(cwd, command, { path, reply: '"something else"' });
   assert.equal(wrong.status, 1, wrong.output);
-  assert.match(wrong.output, /something else/);
+  assert.match(wrong.output, /Results are valid: violated/);
 }
 
 /** Starts a command that serves a page, and looks at the address that it prints first. */
