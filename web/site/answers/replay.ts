@@ -6,7 +6,7 @@ import type { Assessment, Engine, EngineClass } from "../../engine/interface.js"
 import { codeOf } from "../../player/code/program.js";
 import { labStageOf, tasksIn } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
-import { failsWithSeed } from "../../texts/pages/answers.js";
+import * as texts from "../../texts/pages.js";
 
 export interface Answer {
   readonly scenario: string;
@@ -60,7 +60,8 @@ function testedInLab(task: Task, scenario: string): Assessment | undefined {
   try {
     for (let seed = 1; seed <= test.seeds(); seed += 1) {
       const failure = test.play(seed);
-      if (failure) return { goal, objection: failsWithSeed(seed, failure.reason), explanation: "" };
+      if (failure)
+        return { goal, objection: texts.failsWithSeed(seed, failure.reason), explanation: "" };
     }
     return { goal, reached: 0, objection: "", explanation };
   } finally {
