@@ -131,7 +131,7 @@ function becomeLeader() {
   report();
   for (const id of node.nodeIds()) {
     nextIndex.set(id, log.length);
-    matchIndex.set(id, 0);
+    matchIndex.set(id, id === node.nodeId() ? lastIndex() : 0);
   }
   clearTimeout(electionTimer);
   heartbeatTimer = setInterval(replicate, HEARTBEAT_MS);
@@ -174,9 +174,10 @@ onPeer("append_entries", (leader, body) => {
 onPeer("appended", (follower, body) => {
   if (role !== "leader" || body.term !== term) return;
   if (body.success) {
+    nextIndex.set(follower, Math.max(nextIndex.get(follower), body.match + 1));
     countCopy(follower, body.match);
   } else if (body.next < nextIndex.get(follower)) {
-    nextIndex.set(follower, Math.max(body.next, matchIndex.get(follower) + 1));
+    nextIndex.set(follower, body.next);
     replicateTo(follower);
   }
 });
@@ -185,7 +186,6 @@ onPeer("appended", (follower, body) => {
 function countCopy(id, index) {
   if (index <= matchIndex.get(id)) return;
   matchIndex.set(id, index);
-  nextIndex.set(id, index + 1);
   const highestFirst = [...matchIndex.values()].toSorted((a, b) => b - a);
   const onMajority = highestFirst[Math.floor(highestFirst.length / 2)];
   // An older term's entry can be overwritten even though a majority has it (section 5.4.2).

@@ -61,6 +61,8 @@ pub struct Node {
     pub reports: Reports,
     /// Whether another node's message has arrived since the lab last looked.
     pub has_heard_peer: bool,
+    /// After a violation the lab runs the program no further, because it may be flooding the network.
+    pub is_frozen: bool,
     loops: LoopWatch,
     news: News,
 }
@@ -93,6 +95,7 @@ impl Node {
             unfinished: None,
             reports: Reports::default(),
             has_heard_peer: false,
+            is_frozen: false,
             loops: LoopWatch::default(),
             news: News::default(),
         };
@@ -274,7 +277,7 @@ impl Node {
 
     /// Gives the program an input, and acts on its output.
     fn tell(&mut self, input: Input, cx: &mut Cx) {
-        if self.mistake.is_some() {
+        if self.mistake.is_some() || self.is_frozen {
             return;
         }
         match &self.config.clone().backend {

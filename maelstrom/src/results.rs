@@ -57,7 +57,8 @@ pub fn verdict<'a>(
             }
             if let Some(line) = line {
                 let (client, node) = (line.client, line.entry.node);
-                statement += &format!(" {} talks to {}.", config.name(client), config.name(node));
+                let verb = if config.is_lab { "sent this request to" } else { "talks to" };
+                statement += &format!(" {} {verb} {}.", config.name(client), config.name(node));
             }
             if config.workload.is_set() && report.anomalies == ["duplicated"] {
                 statement += " Maelstrom overlooks repeated values, but a read must return a set.";

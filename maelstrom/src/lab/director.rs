@@ -57,8 +57,9 @@ pub struct Director {
     /// How many requests have been served before their deadline.
     pub served: u64,
     steps: VecDeque<Step>,
-    /// When the first of the steps began.
+    /// When the first of the steps began, and after how many events.
     began_us: u64,
+    began_after: u32,
     faults: VecDeque<Fault>,
     /// How many of the kernel's commands it has seen.
     commands: usize,
@@ -101,7 +102,11 @@ impl Director {
 
     /// Whether it must act as soon as this node has sent something.
     pub fn watches(&self, node: NodeId) -> bool {
-        matches!(self.steps.front(), Some(Step::AwaitSends(links)) if links.iter().any(|it| it.0 == node))
+        match self.steps.front() {
+            Some(Step::AwaitSends(links)) => links.iter().any(|(from, _)| *from == node),
+            Some(Step::AwaitHeartbeat(from, _)) => *from == node,
+            _ => false,
+        }
     }
 
     /// Plays steps until one has to wait, or needs the judge.
@@ -117,7 +122,7 @@ impl Director {
                 continue;
             };
             match self.play(&step, config, kernel) {
-                Flow::Next => self.began_us = kernel.now_us,
+                Flow::Next => (self.began_us, self.began_after) = (kernel.now_us, kernel.events),
                 Flow::Cue(cue) => return Some(cue),
                 wait => {
                     self.steps.push_front(step);
@@ -163,12 +168,18 @@ impl Director {
     fn play(&mut self, step: &Step, config: &Config, kernel: &mut Kernel) -> Flow {
         let (now_us, began_us) = (kernel.now_us, self.began_us);
         let until = |us: u64| if now_us < us { Flow::WaitUntil(us) } else { Flow::Next };
+        let sent = |from, to| self.observer.sent_since(from, to, self.began_after);
         match step {
             Step::Inject(action) => kernel.inject(action.clone()),
             Step::SleepMs(ms) => return until(began_us + 1_000 * ms),
             Step::AwaitSends(links) => {
-                let mut latest = links.iter().map(|(from, to)| self.observer.last_sent(*from, *to));
-                if !latest.all(|sent| sent.is_some_and(|(us, _)| us > began_us)) {
+                if links.iter().any(|(from, to)| sent(*from, *to).is_none()) {
+                    return until(began_us + SILENCE_US);
+                }
+            }
+            Step::LearnHeartbeat(from, to) => self.observer.learn_heartbeat(*from, *to),
+            Step::AwaitHeartbeat(from, to) => {
+                if !sent(*from, *to).is_some_and(|it| self.observer.is_like_heartbeat(it)) {
                     return until(began_us + SILENCE_US);
                 }
             }
@@ -254,7 +265,7 @@ impl Director {
     }
 
     fn hold(&mut self, from: NodeId, to: NodeId, kernel: &mut Kernel) {
-        let Some((_, kind)) = self.observer.last_sent(from, to) else { return };
+        let Some(kind) = self.observer.last_sent(from, to).map(|it| it.kind) else { return };
         let message = MessageName {
             link: Link { from: name(from), to: name(to) },
             kind: DECLARATION.messages[kind as usize].name.to_string(),

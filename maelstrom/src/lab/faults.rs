@@ -127,7 +127,7 @@ impl Script {
         for _ in 0..4 {
             self.ask(old, Probe::Write, BRIEF_MS);
         }
-        self.favour(successor, voter).sleep(BRIEF_MS).write();
+        self.favour(successor, voter).sleep(BRIEF_MS).write().sleep(CATCH_UP_MS);
         self.isolate(&[successor]).favour_old_leader(old, voter).write();
         self.suspect("An old leader came back with uncommitted entries.", Rule::ConsistencyCheck);
         self.heal().sleep(CATCH_UP_MS).then(Step::HandOver(old)).audit().heal();
@@ -153,25 +153,25 @@ impl Script {
     /// The paper's figure 8, with three nodes.
     fn alternate_leaders(&mut self, [first, second, voter]: [NodeId; 3], rng: &mut Rng) {
         const WHAT: &str = "Two nodes led in turn, each with its own entry at the same index.";
-        self.sleep(CATCH_UP_MS).isolate(&[first]).then(Step::Send(first, Probe::Write, 6_000));
-        // The winner is cut off before its first append arrives. With pre-vote, that is one round later.
-        self.favour(second, voter).await_send(second, first);
-        if rng.percent(35) {
-            self.await_send(second, first);
-        }
+        self.sleep(CATCH_UP_MS).then(Step::LearnHeartbeat(first, voter));
+        self.isolate(&[first]).then(Step::Send(first, Probe::Write, 6_000));
+        // The winner is cut off before its first append arrives.
+        self.favour(second, voter).then(Step::AwaitHeartbeat(second, voter));
         self.isolate(&[second]).ask(second, Probe::Write, BRIEF_MS);
         // The first leader returns, and copies its old entry to the voter. If it has added a no-op,
         // it must be stopped before it copies that too.
-        self.favour_old_leader(first, voter).await_send(first, second);
-        if rng.percent(50) {
+        self.favour_old_leader(first, voter).then(Step::AwaitHeartbeat(first, voter));
+        if rng.percent(25) {
             self.sleep(CATCH_UP_MS);
         } else {
-            for _ in 0..rng.between(2, 3) {
+            for _ in 0..*rng.pick(&[2, 2, 2, 3]) {
                 self.await_send(voter, first);
             }
             self.clog(first, voter).sleep(DELIVERY_MS);
         }
         self.isolate(&[first]).favour_old_leader(second, voter);
+        // If the first leader has applied its entry, it will also apply a `cas` that fails here.
+        self.then(Step::Serve(Probe::CasOnEarlierWrite));
         self.suspect(WHAT, Rule::OwnTerm).write().audit();
         self.suspect(WHAT, Rule::OwnTermOrConsistencyCheck);
         self.heal().sleep(CATCH_UP_MS).then(Step::HandOver(first)).audit().heal();

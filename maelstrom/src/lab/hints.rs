@@ -20,6 +20,7 @@ pub enum Rule {
     SameEntry,
     Elect,
     Replicate,
+    EndRetries,
     Unknown,
 }
 
@@ -99,7 +100,13 @@ impl Rule {
             }
             Rule::Replicate => {
                 "A leader must resend entries until they are acknowledged, go back in its log when \
-                 a follower refuses, and commit without waiting for a minority (section 5.3)."
+                 a follower refuses, and commit without waiting for a minority. A follower must \
+                 keep what it has acknowledged, unless it conflicts (section 5.3)."
+            }
+            Rule::EndRetries => {
+                "A leader and a follower may be repeating the same exchange. Go back in the log \
+                 after a refusal, and resend at once only if there is something new. A follower \
+                 must keep what it has acknowledged, unless it conflicts (section 5.3)."
             }
             Rule::Unknown => {
                 "Every node must apply the same committed entries, in order and once each. If the \

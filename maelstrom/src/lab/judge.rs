@@ -2,7 +2,8 @@
 
 use super::declare::check;
 use super::director::{Cue, Director};
-use super::progress::Stall;
+use super::hints::Rule;
+use super::progress::{Rates, Stall};
 use super::safety::Safety;
 use crate::declare::{Backend, Config};
 use crate::judge::Invariants;
@@ -19,6 +20,7 @@ pub struct Judge {
     pub base: Invariants,
     pub safety: Safety,
     director: Director,
+    rates: Rates,
     /// How many lines of the history the director has seen.
     lines_seen: usize,
     /// What the present handler has violated.
@@ -34,6 +36,7 @@ impl Checker<Member> for Judge {
             base: Invariants::new(servers),
             safety: Safety::default(),
             director: Director::new(),
+            rates: Rates::default(),
             lines_seen: 0,
             violation: None,
             has_failed: false,
@@ -53,22 +56,30 @@ impl Checker<Member> for Judge {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
+        self.has_failed |= self.violation.is_some();
         found.extend(self.violation.take());
-        if !self.base.is_finished() {
+        let Some(config) = self.base.config.clone() else { return };
+        // After the test, a program can still fail, but the history is complete.
+        if !self.base.is_finished() || id.0 < kernel.servers {
             self.base.handled(id, member, effects, kernel, found);
+        }
+        if self.base.is_finished() {
+            return;
         }
         for effect in effects {
             if let Effect::Send { to, message, .. } = effect
                 && id.0.max(to.0) < kernel.servers
             {
-                self.director.observer.note_send((id, *to), message.kind, kernel.now_us);
+                self.director.observer.note_send((id, *to), message, kernel);
+                let flood = self.rates.count([id, *to], kernel.now_us, &config);
+                found.extend(flood.map(|it| self.explain_stall(it, Rule::EndRetries, &config)));
             }
         }
         for line in self.base.history.iter_from(self.lines_seen) {
             self.director.note_line(line, kernel);
         }
         self.lines_seen = self.base.history.len();
-        if !found.is_empty() && !self.base.is_finished() {
+        if !found.is_empty() {
             self.has_failed = true;
             let is_known = |it: &Violation| found.iter().any(|known| known.check == it.check);
             let invalid = self.finish().filter(|it| it.check == check::RESULTS && !is_known(it));
@@ -116,12 +127,12 @@ impl Judge {
         let is_over = self.base.is_finished() || matches!(config.backend, Backend::Missing(_));
         match member {
             Member::Node(node) => {
-                node.reports.is_test_over = is_over;
+                node.reports.is_test_over = self.base.is_finished();
+                node.is_frozen = self.has_failed && !node.is_starting();
                 let changes = std::mem::take(&mut node.reports.changes);
                 if !self.has_failed {
                     let mut checked = changes.iter().map(|it| self.safety.check(id, it, &config));
                     self.violation = checked.find_map(Result::err);
-                    self.has_failed = self.violation.is_some();
                 }
                 if std::mem::take(&mut node.has_heard_peer) {
                     self.director.observer.note_receipt(id, kernel.now_us);
@@ -160,7 +171,9 @@ impl Judge {
                 Cue::Check => self.invalid_result(config),
                 Cue::Finish => self.finish(),
                 // An invalid result says more, and may be the reason.
-                Cue::Stalled(Stall::Violated(stall)) => self.invalid_result(config).or(Some(stall)),
+                Cue::Stalled(Stall::Violated(stall, rule)) => self
+                    .invalid_result(config)
+                    .or_else(|| Some(self.explain_stall(stall, rule, config))),
                 Cue::Stalled(Stall::Unknown(why)) => {
                     self.excuse = Some(why);
                     self.finish().filter(|it| it.check == check::RESULTS)
@@ -178,6 +191,17 @@ impl Judge {
         let (config, mut found) = (self.base.config.clone()?, Vec::new());
         self.base.finish(&config, &mut found);
         found.into_iter().next().map(|violation| self.with_hint(violation, &config))
+    }
+
+    fn explain_stall(&self, mut stall: Violation, mut rule: Rule, config: &Config) -> Violation {
+        if let (Some((node, index)), Rule::Replicate | Rule::EndRetries) =
+            (self.safety.needless_removal(), rule)
+        {
+            let name = config.name(node);
+            stall.statement += &format!(" {name} removed its entry {index} without a conflict.");
+            rule = Rule::TruncateOnConflict;
+        }
+        Violation { statement: rule.after(&stall.statement), ..stall }
     }
 
     fn with_hint(&self, mut violation: Violation, config: &Config) -> Violation {

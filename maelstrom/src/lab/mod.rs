@@ -2,7 +2,7 @@
 //! `docs/raft-lab.md`.
 //!
 //! Its nodes and clients are those of the protocol `maelstrom`. A director replaces the random
-//! workload: it plays scripts of faults and requests, and never reads the nodes' own messages.
+//! workload: it plays scripts of faults and requests, and knows nothing about the nodes' own messages.
 
 mod declare;
 mod director;

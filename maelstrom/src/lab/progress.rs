@@ -1,4 +1,4 @@
-//! A request that the cluster must serve: its retries, its deadline, and the verdict if it is not.
+//! The check of progress: requests that the cluster must serve in time, and floods of messages.
 
 use super::declare::check;
 use super::hints::Rule;
@@ -11,11 +11,14 @@ use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
 use happens_before::world::Kernel;
+use std::collections::BTreeMap;
 
 /// A majority that is running and connected must serve a request within this time.
 const DEADLINE_US: u64 = 10_000_000;
 /// The pause before the next node is tried.
 const RETRY_US: u64 = 60_000;
+/// A flood would take minutes to simulate up to that deadline, so it is a violation by itself.
+const MESSAGES_PER_SECOND_MAX: u32 = 1_000;
 
 /// Whether both nodes are running, and messages pass both ways.
 pub fn reaches(kernel: &Kernel, a: NodeId, b: NodeId) -> bool {
@@ -36,7 +39,8 @@ pub fn majority(kernel: &Kernel) -> Vec<NodeId> {
 /// Why a test cannot go on.
 #[derive(Clone)]
 pub enum Stall {
-    Violated(Violation),
+    /// The statement does not have its hint yet.
+    Violated(Violation, Rule),
     Unknown(String),
 }
 
@@ -61,11 +65,14 @@ impl Demand {
         match line.entry.ending.as_ref().filter(|it| it.is_handled(&self.request)) {
             // The history checker ignores operations that failed.
             Some(Ending::Fail(code)) if must_succeed && !self.failures.iter().any(is_open) => {
-                let statement = Rule::Store.after(&format!(
+                let statement = format!(
                     "“{}” got error {code}, although the key had the expected value.",
                     self.request
-                ));
-                Err(Stall::Violated(Violation::at_node(check::ANSWERS, line.entry.node, statement)))
+                );
+                Err(Stall::Violated(
+                    Violation::at_node(check::ANSWERS, line.entry.node, statement),
+                    Rule::Store,
+                ))
             }
             Some(_) => Ok(true),
             None => {
@@ -133,7 +140,24 @@ impl Demand {
             3.. if config.needs_replication => Rule::Replicate,
             _ => Rule::Elect,
         };
-        let violation = Violation::at_node(check::PROGRESS, NodeId(0), rule.after(&statement));
-        Err(Stall::Violated(Violation { nodes: self.nodes.clone(), ..violation }))
+        let violation = Violation::at_node(check::PROGRESS, NodeId(0), statement);
+        Err(Stall::Violated(Violation { nodes: self.nodes.clone(), ..violation }, rule))
+    }
+}
+
+/// For each link, the present second and its number of messages.
+#[derive(Clone, Default)]
+pub struct Rates(BTreeMap<[NodeId; 2], (u64, u32)>);
+
+impl Rates {
+    /// Counts a message. The violation does not have its hint yet.
+    pub fn count(&mut self, link: [NodeId; 2], now_us: u64, config: &Config) -> Option<Violation> {
+        let (rate, second) = (self.0.entry(link).or_default(), now_us / 1_000_000);
+        *rate = (second, if rate.0 == second { rate.1 + 1 } else { 1 });
+        (rate.1 == MESSAGES_PER_SECOND_MAX).then(|| {
+            let [from, to] = link.map(|it| config.name(it));
+            let statement = format!("{from} sent {} messages to {to} within a second.", rate.1);
+            Violation::at_node(check::PROGRESS, link[0], statement)
+        })
     }
 }

@@ -85,6 +85,12 @@ impl Safety {
         self.examined.judgement(check, singular, plural)
     }
 
+    /// A node that still lacks an entry which it removed without a conflict, and the entry's index.
+    pub fn needless_removal(&self) -> Option<(NodeId, usize)> {
+        let mut indexes = self.known.iter().zip(1..);
+        indexes.find_map(|(all, index)| Some((all.last()?.dropped_by?, index)))
+    }
+
     pub fn check(&mut self, node: NodeId, change: &Change, config: &Config) -> Checked {
         let Change { state, kept, is_first } = change;
         let earlier = self.states.insert(node, state.clone());

@@ -21,6 +21,8 @@ pub enum Probe {
     Write,
     /// Reads the newest key.
     Read,
+    /// A `cas` that succeeds exactly where the write before the latest has been applied.
+    CasOnEarlierWrite,
     Exactly(Request),
 }
 
@@ -30,6 +32,10 @@ pub enum Step {
     SleepMs(u64),
     /// Waits for a new message on each of these links, or until none is likely to come.
     AwaitSends(Vec<(NodeId, NodeId)>),
+    /// Takes the type of the latest message on this link to be that of a leader's heartbeats.
+    LearnHeartbeat(NodeId, NodeId),
+    /// Waits for a new message of that type, which shows that its sender has won an election.
+    AwaitHeartbeat(NodeId, NodeId),
     /// Keeps the latest message on this link in the network.
     Hold(NodeId, NodeId),
     /// Delivers that message.

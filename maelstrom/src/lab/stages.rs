@@ -49,7 +49,7 @@ pub const STAGES: &[Stage] = &[
         seeds: 20,
         settings: "end 45s",
         tests: &[
-            (3, &[IsolateLeader, StaleFollower]),
+            (3, &[StaleFollower, IsolateLeader]),
             (3, &[LateMessage, OldLeader]),
             (3, &[RivalCandidates, AlternateLeaders]),
             (3, &[LateMessage, AlternateLeaders]),

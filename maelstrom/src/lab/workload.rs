@@ -33,6 +33,10 @@ impl Workload {
         match probe {
             Probe::Write => Request::Write(self.new_key(), self.new_value()),
             Probe::Read => Request::ReadKey(self.newest_key),
+            Probe::CasOnEarlierWrite => {
+                let value = self.new_value();
+                Request::Cas(self.newest_key - 1, value - 2, value)
+            }
             Probe::Exactly(request) => request.clone(),
         }
     }
