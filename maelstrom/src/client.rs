@@ -278,7 +278,8 @@ impl Client {
         let fresh = u64::from(cx.client_index()) + (id.number - 1) * u64::from(config.clients);
         let process = *self.process.get_or_insert(fresh);
         let body = request.body(config.workload, id.number);
-        let message = Message { src: cx.id(), kind: Kind::Request, body, route: Route::default() };
+        let message =
+            Message { src: cx.id(), kind: Kind::Request, body, route: Route::default(), term: 0 };
         let usual = (config.node_of(cx.id()), config.timeout_us);
         let (node, timeout_us) = self.route.take().unwrap_or(usual);
         cx.send(node, message, WriteId::NONE);

@@ -69,13 +69,21 @@ pub enum Kind {
 }
 
 /// A message in the network.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug)]
 pub struct Message {
     /// A node that forwards a request may leave the client here, so that the reply goes there.
     pub src: NodeId,
     pub kind: Kind,
     pub body: Rc<Body>,
     pub route: Route,
+    /// In the lab, the term that its sender has reported. It only colours the picture.
+    pub term: u64,
+}
+
+impl Hash for Message {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.src, self.kind, &self.body, &self.route).hash(state);
+    }
 }
 
 impl Message {
@@ -87,13 +95,17 @@ impl Message {
             body if body.is_reply => Kind::Response,
             _ => Kind::Message,
         };
-        Message { src, kind, body, route: Route::default() }
+        Message { src, kind, body, route: Route::default(), term: 0 }
     }
 }
 
 impl Wire for Message {
     fn kind(&self) -> u8 {
         self.kind as u8
+    }
+
+    fn epoch(&self) -> u64 {
+        self.term
     }
 
     fn bytes(&self) -> u32 {

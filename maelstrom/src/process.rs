@@ -157,7 +157,9 @@ impl Process for Member {
     }
 
     fn summary(&self) -> Inspection<Timer> {
-        Inspection::default()
+        let lacks_report = matches!(self, Member::Node(node) if node.config.is_lab && node.reports.state.is_none());
+        let state = if lacks_report { "no report" } else { "" };
+        Inspection { state: state.to_string(), ..Inspection::default() }
     }
 
     fn cells(&self, count_max: usize) -> Cells {

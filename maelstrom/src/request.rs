@@ -11,8 +11,8 @@ use std::rc::Rc;
 
 /// Values that a scenario's line leaves out start here, above those of the workload.
 const FRESH_VALUES: i64 = 1_000_000_000;
-const KEY_DOES_NOT_EXIST: i64 = 20;
-const PRECONDITION_FAILED: i64 = 22;
+pub const KEY_DOES_NOT_EXIST: i64 = 20;
+pub const PRECONDITION_FAILED: i64 = 22;
 /// The error codes which say that the operation did not happen.
 const DEFINITE: [i64; 9] = [1, 10, 11, 12, 14, KEY_DOES_NOT_EXIST, 21, PRECONDITION_FAILED, 30];
 

@@ -35,7 +35,7 @@ pub const DECLARATION: Declaration = Declaration {
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm",
     epoch: "term",
     rack: "Reported logs",
-    cells: ["", "in the log", "committed"],
+    cells: ["", "in log", "committed"],
     services: &[],
     nodes: (1, 9),
     states: &[

@@ -6,7 +6,7 @@ use super::faults::Fault;
 use super::observer::Observer;
 use super::progress::{Demand, Stall};
 use super::script::{CATCH_UP_MS, ELECTION_TIMEOUT_MAX_MS, Probe, Script, Step, name};
-use super::workload::{MATCHING_CAS, Workload, opening};
+use super::workload::{Workload, opening};
 use crate::client::Call;
 use crate::declare::Config;
 use crate::history::Line;
@@ -232,7 +232,7 @@ impl Director {
             return Ok(Flow::Wait);
         }
         if let Latest::Ended(line) = std::mem::take(&mut self.latest)
-            && demand.is_met_by(line, demand.request == MATCHING_CAS)?
+            && demand.is_met_by(line)?
         {
             self.demand = None;
             self.served += 1;

@@ -159,16 +159,13 @@ impl Script {
         self.favour(second, voter).then(Step::AwaitHeartbeat(second, voter));
         self.isolate(&[second]).ask(second, Probe::Write, BRIEF_MS);
         // The first leader returns, and copies its old entry to the voter. If it has added a no-op,
-        // it must be stopped before it copies that too.
+        // it must be stopped before it copies that too, which is usually after the second reply.
         self.favour_old_leader(first, voter).then(Step::AwaitHeartbeat(first, voter));
-        if rng.percent(25) {
-            self.sleep(CATCH_UP_MS);
-        } else {
-            for _ in 0..*rng.pick(&[2, 2, 2, 3]) {
-                self.await_send(voter, first);
-            }
-            self.clog(first, voter).sleep(DELIVERY_MS);
+        let replies = if rng.percent(70) { 2 } else { rng.between(3, 5) };
+        for _ in 0..replies {
+            self.await_send(voter, first);
         }
+        self.clog(first, voter).sleep(DELIVERY_MS);
         self.isolate(&[first]).favour_old_leader(second, voter);
         // If the first leader has applied its entry, it will also apply a `cas` that fails here.
         self.then(Step::Serve(Probe::CasOnEarlierWrite));

@@ -95,8 +95,9 @@ impl Rule {
                  Report only those fields of an entry that are the same on every node."
             }
             Rule::Elect => {
-                "A node that hears from no leader for a random time between 150 ms and 1 s must \
-                 start an election, and the winner must send heartbeats (section 5.2)."
+                "A node that hears from no leader must start an election, and the winner must send \
+                 heartbeats. Draw each timeout from a wide range, such as 300 to 600 ms, or the \
+                 votes will keep splitting (section 5.2)."
             }
             Rule::Replicate => {
                 "A leader must resend entries until they are acknowledged, go back in its log when \

@@ -2,6 +2,7 @@
 
 use super::declare::check;
 use super::hints::Rule;
+use super::workload::objection;
 use crate::advice::{self, Clues};
 use crate::declare::{Backend, Config};
 use crate::history::Line;
@@ -60,15 +61,15 @@ impl Demand {
     }
 
     /// Takes in the end of an attempt, and returns whether the request has been served.
-    pub fn is_met_by(&mut self, line: Line, must_succeed: bool) -> Result<bool, Stall> {
+    pub fn is_met_by(&mut self, line: Line) -> Result<bool, Stall> {
         let is_open = |it: &Line| it.entry.ending == Some(Ending::Info);
         match line.entry.ending.as_ref().filter(|it| it.is_handled(&self.request)) {
-            // The history checker ignores operations that failed.
-            Some(Ending::Fail(code)) if must_succeed && !self.failures.iter().any(is_open) => {
-                let statement = format!(
-                    "“{}” got error {code}, although the key had the expected value.",
-                    self.request
-                );
+            // An earlier attempt with an unknown outcome may have changed the key.
+            Some(Ending::Fail(code))
+                if let Some(why) = objection(&self.request, *code)
+                    && !self.failures.iter().any(is_open) =>
+            {
+                let statement = format!("“{}” got error {code}, although {why}.", self.request);
                 Err(Stall::Violated(
                     Violation::at_node(check::ANSWERS, line.entry.node, statement),
                     Rule::Store,

@@ -1,11 +1,12 @@
 //! Chooses the keys and values of the lab's requests. No value is written by two of them.
 
 use super::script::Probe;
-use crate::request::Request;
+use crate::request::{KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, Request};
 use happens_before::rng::Rng;
 
-/// The `cas` of the [`opening`] that must succeed.
-pub const MATCHING_CAS: Request = Request::Cas(0, 0, 1);
+const EARLY_CAS: Request = Request::Cas(0, 4, 5);
+const MATCHING_CAS: Request = Request::Cas(0, 0, 1);
+const OTHER_CAS: Request = Request::Cas(0, 2, 3);
 /// An audit reads at most this many of the newest keys.
 const AUDITED_MAX: i64 = 10;
 /// Random requests move to a new key after this many, which keeps the history quick to check.
@@ -14,8 +15,17 @@ const REQUESTS_PER_KEY: u32 = 20;
 /// One request for each case of the store, on key 0.
 pub fn opening() -> [Request; 7] {
     let read = || Request::ReadKey(0);
-    let mismatch = || Request::Cas(0, 2, 3);
-    [mismatch(), read(), Request::Write(0, 0), read(), MATCHING_CAS, mismatch(), read()]
+    [EARLY_CAS, read(), Request::Write(0, 0), read(), MATCHING_CAS, OTHER_CAS, read()]
+}
+
+/// Why a request of the opening must not get this error. The history checker ignores failures.
+pub fn objection(request: &Request, code: i64) -> Option<&'static str> {
+    match (request, code) {
+        (&EARLY_CAS, PRECONDITION_FAILED) => Some("the key did not exist"),
+        (&MATCHING_CAS, _) => Some("the key had the expected value"),
+        (&OTHER_CAS, KEY_DOES_NOT_EXIST) => Some("the key existed"),
+        _ => None,
+    }
 }
 
 #[derive(Clone, Default)]

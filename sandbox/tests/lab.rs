@@ -1,0 +1,156 @@
+//! The Raft lab's reports, checks and picture. `tests/node/raft-stages.test.ts` tests its stages.
+
+use happens_before::check::Judgement;
+use happens_before::recorded::record;
+use happens_before::run::Run;
+use happens_before::view::Safety;
+use happens_before_maelstrom::lab::{self, DECLARATION, STAGES, Verdict};
+use happens_before_maelstrom::{PROTOCOLS, Shrinker, set_sandbox};
+use happens_before_sandbox::javascript;
+
+const REFERENCE: &str = include_str!("../../maelstrom/lab/raft.js");
+const THREE_NODES: &str = "protocol raft-lab\nlatency 5ms\nend 15s";
+const FIGURE_3: std::ops::RangeInclusive<u8> = 4..=8;
+
+fn run(scenario: &str, program: &str) -> Run {
+    set_sandbox(javascript::sandbox().expect("a JavaScript engine"));
+    let code: String = program.lines().flat_map(|line| ["| ", line, "\n"]).collect();
+    Run::among(&format!("{scenario}\n{code}"), PROTOCOLS).expect("a valid scenario")
+}
+
+/// A program that handles every request with this expression.
+fn answering(expression: &str) -> String {
+    format!(
+        "const node = require('./node'); node.main();
+        for (const type of ['read', 'write', 'cas']) node.on(type, (request) => {expression});"
+    )
+}
+
+/// A run whose nodes log these reports, which are JavaScript expressions, one after another.
+fn reporting(reports: &[(u16, &str)]) -> Run {
+    let timers = reports.iter().zip(1..).map(|((node, state), ms)| {
+        format!(
+            "setTimeout(() => node.nodeId() === 'n{node}' && console.error('raft-state %j', {state}), {ms});"
+        )
+    });
+    run(THREE_NODES, &(answering("{}") + &timers.collect::<String>()))
+}
+
+#[track_caller]
+fn assert_fails(mut run: Run, check: &str, words: &str) {
+    let Verdict::Failed(violation) = lab::judge(&mut run) else { panic!("{check} holds") };
+    assert_eq!(DECLARATION.checks[usize::from(violation.check)].formal, check, "{violation:?}");
+    assert!(violation.statement.contains(words), "{}", violation.statement);
+}
+
+#[track_caller]
+fn assert_passes(run: &mut Run) {
+    let verdict = lab::judge(run);
+    assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
+}
+
+#[test]
+fn each_property_of_figure_3_can_fail() {
+    let first = (0, "{ term: 2, role: 'leader', log: [1, 2], commit: 2 }");
+    for (node, state, check, words) in [
+        (1, "term: 2, role: 'leader'", "Election safety", "n0 and n1 both"),
+        (0, "term: 2, role: 'leader', from: 2, log: []", "Leader append-only", "at index 2"),
+        (1, "term: 2, role: 'follower', log: [2, 2]", "Log matching", "terms 2 and 1"),
+        (1, "term: 2, role: 'follower', log: [{ term: 1 }]", "Log matching", "contents differ"),
+        (1, "term: 3, role: 'leader', log: [1]", "Leader completeness", "never reached a majority"),
+        (1, "term: 2, role: 'follower', log: [1, 1], commit: 2", "State machine safety", "index 2"),
+    ] {
+        assert_fails(reporting(&[first, (node, &format!("{{ {state} }}"))]), check, words);
+    }
+    let late_commit = reporting(&[(1, "{ term: 3, role: 'leader' }"), first]);
+    assert_fails(late_commit, "Leader completeness", "n1 leads term 3");
+}
+
+#[test]
+fn a_malformed_report_is_explained() {
+    for (state, words) in [
+        ("'leader'", "not a JSON object"),
+        ("{ role: 'leader' }", "“term” is missing"),
+        ("{ term: -1, role: 'leader' }", "“term” must be an integer"),
+        ("{ term: 1, role: 2 }", "“role” must be"),
+        ("{ term: 1, role: 'leader', commitIndex: 0 }", "“commitIndex” is not one of"),
+        ("{ term: 1, role: 'leader', from: 3, log: [1] }", "between 1 and 1"),
+        ("{ term: 1, role: 'leader', log: [{ term: 0 }] }", "placeholder"),
+        ("{ term: 1, role: 'leader', log: 4 }", "must be a list"),
+    ] {
+        assert_fails(reporting(&[(0, state)]), "Well-formed messages", words);
+    }
+}
+
+#[test]
+fn ordinary_variants_of_a_report_are_accepted() {
+    let mut run = reporting(&[
+        (0, "{ term: 1, role: 'Leader', log: [{ Term: 1, a: 2 }] }"),
+        (0, "{ term: 1, role: 'leader', from: 2, log: null }"),
+        (1, "{ term: 1, role: 'follower', log: [{ a: 2, Term: 1 }], commit: 5 }"),
+    ]);
+    run.seek(100_000);
+    assert!(run.violations().is_empty(), "{:?}", run.violations());
+    assert_eq!(run.stage().committed, 1);
+}
+
+#[test]
+fn reports_are_judged_drawn_and_recorded() {
+    let mut run = run(&STAGES[2].scenario(1), REFERENCE);
+    assert_passes(&mut run);
+    for check in FIGURE_3 {
+        assert!(matches!(run.world().last_judgement(check), Judgement::Holds(_)), "{check}");
+    }
+    let (stage, end_us, digest) = (run.stage(), run.time_us(), run.digest());
+    assert_eq!(stage.nodes.iter().filter(|node| node.role == "leader").count(), 1);
+    // The leader that crashed keeps its row.
+    assert!(stage.nodes[..3].iter().all(|node| node.cells[0].safety == Safety::Committed));
+    run.seek(1_200_000);
+    assert_passes(&mut run);
+    assert_eq!(run.digest(), digest);
+    let mut recording = String::new();
+    record(&mut run, end_us, None, &mut |line| {
+        recording += &serde_json::to_string(line).expect("JSON");
+    });
+    assert!(recording.contains("Committed") && recording.contains("\"term 2\""));
+}
+
+#[test]
+fn without_reports_figure_3_is_not_judged() {
+    let mut run = run(&STAGES[0].scenario(1), &REFERENCE.replace("console.error", "void "));
+    assert_passes(&mut run);
+    let not_judged = Judgement::not_judged("no node has reported its state");
+    FIGURE_3.for_each(|check| assert_eq!(run.world().last_judgement(check), not_judged));
+}
+
+#[test]
+fn a_program_must_do_the_work() {
+    let refusing = answering("node.reply(request, { type: 'error', code: 11 })");
+    assert_fails(run(THREE_NODES, &refusing), "Liveness", "start an election");
+    let proxy = answering("node.send('lin-kv', request.body)");
+    assert_fails(run(THREE_NODES, &proxy), "Well-formed messages", "the lab has no services");
+    let flood = answering("{ for (let i = 0; i < 1000; i++) node.send('n1', { i }); }");
+    assert_fails(run(THREE_NODES, &flood), "Liveness", "1000 messages");
+    let no_cas = run(&STAGES[0].scenario(1), &REFERENCE.replace("store.get(key) !== from", "true"));
+    assert_fails(no_cas, "Each type of operation succeeds", "got error 22");
+    let one_code = REFERENCE.replace("preconditionFailed", "keyDoesNotExist");
+    let one_code = run(&STAGES[0].scenario(1), &one_code);
+    assert_fails(one_code, "Each type of operation succeeds", "although the key existed");
+}
+
+#[test]
+fn a_cluster_without_a_majority_is_not_blamed() {
+    let verdict = lab::judge(&mut run(&format!("{THREE_NODES}\nat 100ms crash n0 n1"), REFERENCE));
+    assert!(matches!(verdict, Verdict::Unknown(_)), "{verdict:?}");
+}
+
+#[test]
+fn shrinking_removes_an_aimed_fault_that_does_not_matter() {
+    let faults = "at 1ms tell all crash-all\nat 1ms tell all old-leader";
+    let forgetful = REFERENCE.replace("  recover();", "");
+    let run = run(&format!("{THREE_NODES}\nnodes 1\n{faults}"), &forgetful);
+    let mut shrinker = Shrinker::new(run.text(), None).expect("a violation");
+    while shrinker.step() {}
+    let text = shrinker.result().text();
+    assert!(text.contains("crash-all") && !text.contains("old-leader"), "{text}");
+}
