@@ -5,7 +5,7 @@ use crate::input;
 use crate::status::Status;
 use happens_before::protocols::{PROTOCOLS, Registered};
 use happens_before::run::Run;
-use happens_before::scenario::{Diagnostic, Kind, ModuleLine, parse};
+use happens_before::scenario::{Diagnostic, Kind, ModuleLine, Scenario, Value, parse};
 use happens_before_maelstrom::{self as maelstrom, DECLARATIONS, ProgramKind, share_sandbox};
 use happens_before_sandbox::{javascript, wasi};
 use std::fs::File;
@@ -48,6 +48,17 @@ pub fn is_exercise(text: &str) -> bool {
 /// A valid scenario's `module` line, with its number.
 pub fn module_in(text: &str) -> Option<(u32, ModuleLine)> {
     are_in(text).then(|| parse(text, DECLARATIONS))?.ok()?.module()
+}
+
+/// How long the clients make requests. None for a built-in protocol.
+pub fn time_limit_us(scenario: &Scenario) -> Option<u64> {
+    let mut declarations = maelstrom::PROTOCOLS.iter().map(|it| it.declaration);
+    let declaration = declarations.find(|it| it.name == scenario.protocol())?;
+    let parameter = declaration.parameters.iter().find(|it| it.name == "time-limit")?;
+    match scenario.parameter(parameter.name) {
+        Some(Value::Duration(range)) => Some(range.low),
+        _ => Some(parameter.default.0),
+    }
 }
 
 /// The protocols among which to look for this scenario's.

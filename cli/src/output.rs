@@ -45,7 +45,8 @@ pub fn counted(number: u64, thing: &str) -> String {
 pub fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
-        if letter.is_control() && letter != '\t' {
+        let reorders = matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        if reorders || letter.is_control() && letter != '\t' {
             out.extend(letter.escape_default());
         } else {
             out.push(letter);

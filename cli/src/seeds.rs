@@ -8,7 +8,7 @@ use happens_before::explore::{
     chaos_text, demand_progress, random_bugs, random_scenario_of, random_text_of,
 };
 use happens_before::protocols::{self, find};
-use happens_before::scenario::{Scenario, parse, set_chaos, set_seed, suggest};
+use happens_before::scenario::{Scenario, Span, parse, set_chaos, set_seed, suggest};
 use happens_before_maelstrom::DECLARATIONS;
 use std::path::PathBuf;
 
@@ -89,7 +89,7 @@ pub struct Wanted {
     pub any_rules: bool,
     /// Add random faults to the scenario, with the options of a `chaos` line: "intensity=5 crash
     /// partition".
-    #[arg(long, value_name = "WORDS", requires = "file", num_args = 0..=1, default_missing_value = "")]
+    #[arg(long, value_name = "WORDS", requires = "file", num_args = 0..=1, default_missing_value = "intensity=5")]
     pub chaos: Option<String>,
 }
 
@@ -145,7 +145,11 @@ impl Wanted {
         let name = file.display().to_string();
         let scenario = readable(&text, &name)?;
         let Some(words) = &self.chaos else { return Some(text) };
-        let line = format!("chaos {words}");
+        let mut line = format!("chaos {words}");
+        // A program's results are unknown if faults go on while it should recover.
+        if let Some(us) = guests::time_limit_us(&scenario).filter(|_| !words.contains("until")) {
+            line += &format!(" until {}", Span(us));
+        }
         let (troubled, _) = set_chaos(&text, &scenario, Some(line.trim_end()));
         readable(&troubled, "--chaos").map(|_| troubled)
     }

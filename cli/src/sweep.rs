@@ -440,8 +440,14 @@ fn table(summary: &Summary, tally: &Tally) -> String {
     for seed in summary.unknown.iter().take(PRINTED) {
         let _ = writeln!(
             out,
-            "\nseed {seed}: unknown, because a budget ran out or the run ended too early"
+            "\nseed {seed}: unknown, because a budget ran out or the run ended too early to decide a check"
         );
+    }
+    for (check, counts) in
+        tally.checks().filter(|it| it.1.unknown > 0 && !summary.unknown.is_empty())
+    {
+        let _ =
+            writeln!(out, "\nwithout a verdict in some runs: {check} ({})", plain(&counts.reason));
     }
     let unknown = summary.unknown.len();
     let failing = summary.failures.len();

@@ -209,6 +209,9 @@ fn test(found: &Found, skips_programs: bool) -> Result {
                 report.verdicts.retain(|verdict| verdict.line == 0);
                 report.status = play::status(&run, &report.verdicts);
             }
+            if run.declaration().has_guests() {
+                add_diagnoses(&mut report, &run);
+            }
             result.problems = problems(&report, scenario, &text);
             let at = placer(scenario, &text);
             let unsolved = solutions::problems(&text, &run);
@@ -237,6 +240,16 @@ fn test(found: &Found, skips_programs: bool) -> Result {
         }
     }
     result
+}
+
+/// Says what a program has done wrong, which the name of a check does not.
+fn add_diagnoses(report: &mut Report, run: &Run) {
+    for violation in run.violations() {
+        let name = run.declaration().checks[usize::from(violation.check)].plain;
+        if let Some(verdict) = report.verdicts.iter_mut().find(|it| it.plain == name) {
+            verdict.detail += &format!(". {}", violation.statement);
+        }
+    }
 }
 
 /// Holds the pins of a text against its run. A pin in an included file is for that file by itself.

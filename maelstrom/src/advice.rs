@@ -25,6 +25,7 @@ pub struct Clues {
     pub was_partitioned: bool,
     /// Whether a node has sent anything to a node or a service.
     pub has_server_messages: bool,
+    pub outages: crate::outages::Outages,
 }
 
 /// How a program in a sandbox is written, which decides the words of some cures.

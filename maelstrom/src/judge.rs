@@ -92,6 +92,9 @@ impl Checker<Member> for Invariants {
                     found.push(self.diagnosis(*node, &what.clone().into(), &config));
                 }
                 for entry in &client.entries {
+                    if entry.ending.is_none() {
+                        self.clues.outages.note(entry.request.kind(), id, &config, kernel);
+                    }
                     self.enter(id, entry, kernel);
                 }
                 if client.is_done() && self.done.insert(id) && !self.is_finished {

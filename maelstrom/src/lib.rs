@@ -27,6 +27,7 @@ mod message;
 mod nemesis;
 mod node;
 mod options;
+mod outages;
 mod picture;
 mod process;
 mod request;

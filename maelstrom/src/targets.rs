@@ -73,6 +73,13 @@ impl Test<'_> {
                 verdict = self.excused(TIMEOUTS_EXCUSED)?;
                 continue;
             }
+            if self.clues.outages.cover(kind) {
+                verdict = Judgement::Unknown(format!(
+                    "no {kind} request succeeded, but each was made during a fault or just after \
+                     one; use a longer time limit or shorter faults"
+                ));
+                continue;
+            }
             return Err(Miss(format!(
                 "No {kind} request succeeded: {} failed, and {} timed out or had an unknown outcome.{}",
                 counts.failed,

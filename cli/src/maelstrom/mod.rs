@@ -33,6 +33,7 @@ use flags::Flags;
 use happens_before_maelstrom::Live;
 use plan::{Plan, Test};
 use report::Report;
+use simulation::Swept;
 use store::Store;
 
 #[derive(clap::Subcommand)]
@@ -68,10 +69,13 @@ fn test_all(flags: &Flags) -> Result<Status, String> {
     let (count, mut first) = (plan.count(), 0);
     if let Some(module) = &plan.module {
         guests::load_module(&flags.bin, module.arguments.clone())?;
-        first = simulation::sweep(&plan);
-        if first > 0 {
-            let seed = plan.test(0).options.seed;
-            out_line!("{} passed, beginning with seed {seed}.", counted(first, "test"));
+        let Swept { place, passed, unknown } = simulation::sweep(&plan);
+        first = place;
+        if passed + unknown > 0 {
+            let (seed, passed) = (plan.test(0).options.seed, counted(passed, "test"));
+            let unknown =
+                if unknown > 0 { format!(" and {unknown} had no verdict") } else { String::new() };
+            out_line!("From seed {seed} on, {passed} passed{unknown}, besides the one below.");
         }
     }
     for place in first..count {
@@ -106,7 +110,7 @@ fn test(plan: &Plan, test: &Test) -> Result<Status, String> {
     };
     let ended = ended.inspect_err(|_| store.discard())?;
 
-    let report = Report::of(&ended, names);
+    let report = Report::of(&ended, test);
     let violated = ended.live.world().violations().first().map(|it| usize::from(it.check));
     let results = results::text(&report, &ended.live, options.workload);
     let mut text = format!("{heading}\n\n{}", report.text(&ended, names, &store));

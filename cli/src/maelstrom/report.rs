@@ -80,13 +80,13 @@ impl Verdict {
 }
 
 impl Report {
-    pub fn of(ended: &Ended, names: &[String]) -> Report {
+    pub fn of(ended: &Ended, test: &Test) -> Report {
         // The last check is the simulator's own, and says nothing about a program.
         let checks = 0..ended.live.world().members.declaration().checks.len() as u8 - 1;
         let verdicts: Vec<Verdict> = checks.map(|check| Verdict::of(&ended.live, check)).collect();
         let status = verdicts.iter().map(Verdict::exit_status).max().unwrap_or(Status::Unknown);
         let summary = summary(ended.live.world()).unwrap_or_default();
-        let (figures, warnings) = (figures(&summary, ended), warnings(ended, names));
+        let (figures, warnings) = (figures(&summary, ended), warnings(ended, test));
         Report { status, verdicts, summary, figures, warnings }
     }
 
@@ -177,8 +177,20 @@ fn quantiles(times: Quantiles) -> String {
     format!("median {median}, p95 {p95}, p99 {p99}, maximum {max}")
 }
 
-fn warnings(Ended { live, stalled, .. }: &Ended, names: &[String]) -> Vec<String> {
+fn warnings(Ended { live, stalled, most_late_us }: &Ended, test: &Test) -> Vec<String> {
     let mut warnings = Vec::new();
+    if test.stage.is_some() && most_late_us.is_some() {
+        if live.world().violations().iter().any(|it| it.check == BEHAVIOUR) {
+            let why = "each node of the Raft lab runs in its own folder under node-files/, so a \
+                       relative path inside your program or script leads there.";
+            warnings.push(why.to_string());
+        }
+        if test.scenario.contains("\ndisk ") {
+            let why = "real processes are only killed, which loses no writes, so this test cannot \
+                       find a missing sync. A WASI module's test can.";
+            warnings.push(why.to_string());
+        }
+    }
     if let Some(limit) = live.limit_reached() {
         warnings.push(format!(
             "the test stopped at {}, when it reached the limit of {limit}. Send fewer or smaller \
@@ -194,11 +206,11 @@ fn warnings(Ended { live, stalled, .. }: &Ended, names: &[String]) -> Vec<String
     if live.lag_us() > live.time_us() / 20 {
         warnings.push(
             "the driver lagged, so latencies are too high and some timeouts may not be your nodes' \
-             fault. Lower --rate, or use a less busy machine."
+             fault. Use a less busy machine or, outside a challenge, a lower --rate."
                 .to_string(),
         );
     }
-    let stalled = stalled.iter().map(|node| &names[usize::from(*node)]);
+    let stalled = stalled.iter().map(|node| &test.names[usize::from(*node)]);
     warnings
         .extend(stalled.map(|name| format!("{name} had stopped reading its input by the end.")));
     warnings

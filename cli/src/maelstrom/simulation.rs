@@ -63,29 +63,51 @@ pub fn run(live: Live, flags: &Flags, test: &Test, store: &Store) -> Result<Ende
     logged().map_err(|error| store.cannot_write(&error))
 }
 
-/// The place of the test to report: the first that does not pass, or else the last. That one has
-/// yet to be judged by [`run`].
-pub fn sweep(plan: &Plan) -> u64 {
+/// What a sweep has found.
+pub struct Swept {
+    /// The place of the test to report, which has yet to be judged by [`run`]: the first that fails,
+    /// or else the first that is unknown, or else the last.
+    pub place: u64,
+    /// How many other tests have passed, or are unknown. Those after a failure are not counted.
+    pub passed: u64,
+    pub unknown: u64,
+}
+
+pub fn sweep(plan: &Plan) -> Swept {
     let (count, cores) = (plan.count(), parallel::cores());
     if count > 1 {
         note(&format!("Running {count} tests on {}.", counted(cores as u64, "core")));
     }
     let progress = Mutex::new((0, Instant::now()));
-    let (_, found) = parallel::find_first(0..count - 1, cores, |place, (): &mut ()| {
+    let judge = |place: u64, unknown: &mut Vec<u64>| {
         let test = plan.test(place);
         let ended = play_quietly(&test.scenario, &test.names);
-        if ended.is_none_or(|it| Report::of(&it, &test.names).status != Status::Holds) {
-            return Some(());
+        match ended.map(|it| Report::of(&it, &test).status) {
+            Some(Status::Holds) => {}
+            Some(Status::Unknown) => unknown.push(place),
+            _ => return Some(()),
         }
-        let (passed, shown_at) = &mut *progress.lock().ok()?;
-        *passed += 1;
+        let (done, shown_at) = &mut *progress.lock().ok()?;
+        *done += 1;
         if shown_at.elapsed() >= PROGRESS {
             *shown_at = Instant::now();
-            note(&format!("{passed} of {count} tests have passed."));
+            note(&format!("{done} of {count} tests have run."));
         }
         None
-    });
-    found.map_or(count - 1, |(place, ())| place)
+    };
+    let last = count - 1;
+    let (unknown, failed) = parallel::find_first(0..last, cores, judge);
+    let mut unknown = unknown.concat();
+    let place = match (failed, unknown.iter().min().copied()) {
+        (Some((place, ())), _) => place,
+        (None, Some(first)) if judge(last, &mut unknown).is_none() => {
+            let all = unknown.len() as u64;
+            return Swept { place: first, passed: count - all, unknown: all - 1 };
+        }
+        _ => last,
+    };
+    let unknown = unknown.iter().filter(|it| **it < place).count() as u64;
+    Swept { place, passed: place - unknown, unknown }
 }
 
 /// Stores the test as a scenario, and returns the line that says how to repeat it.

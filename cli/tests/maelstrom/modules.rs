@@ -103,6 +103,13 @@ fn only_a_crash_loses_what_was_not_synced() {
 }
 
 #[test]
+fn a_node_that_was_down_for_every_write_is_not_blamed_and_the_sweep_goes_on() {
+    let flags = format!("{STORE} --time-limit 6 --rate 10 --nemesis kill --nemesis-interval 1");
+    let parts = ["3 tests passed", "Test 3 of 4", "unknown  Requests are answered: no write"];
+    Place::with_module().simulate(&format!("{flags} --test-count 4"), 2, &parts);
+}
+
+#[test]
 fn a_module_has_the_names_and_logs_of_real_processes() {
     let place = Place::with_module();
     let flags = "-w unique-ids --nodes a,b --time-limit 2 --log-stderr --log-net-recv unique-ids";
@@ -148,6 +155,9 @@ fn a_scenario_names_a_module_beside_it() {
     place.write("a/good.hb", format!("\u{feff}{}", good.replace('\n', "\r\n")));
     place.write("page.md", "```happens-before seed=7\n{{#include a/good.hb}}\n```\n");
     place.expect("test a page.md", 1, &["FAILED  a/bad.hb", "ok      a/good.hb", "2 of 3"]);
+    place.expect("test a/bad.hb", 1, &["lacks the value"]);
+    place.expect("sweep a/good.hb --seeds 0..1 --print --chaos", 0, &["intensity=5 until 2s"]);
+    place.expect("sweep a/bad.hb --seeds 0..2 --no-shrink --chaos", 1, &["Results are valid"]);
     place.expect("test a --skip-programs", 0, &["skipped a/bad.hb"]);
     place.expect("fmt a/good.hb", 0, &[&good]);
     place.expect("sweep a/good.hb --seeds 0..4", 0, &["0 runs failed, 0 unknown"]);
