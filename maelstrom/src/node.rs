@@ -58,7 +58,7 @@ pub struct Node {
     /// In a sandbox, the start of what it has printed since its last line feed.
     pub unfinished: Option<Rc<str>>,
     /// In the lab, the state that it has reported.
-    pub reports: Reports,
+    pub reports: Box<Reports>,
     /// Whether another node's message has arrived since the lab last looked.
     pub has_heard_peer: bool,
     /// After a violation the lab runs the program no further, because it may be flooding the network.
@@ -93,7 +93,7 @@ impl Node {
             log: VecDeque::new(),
             mistake: None,
             unfinished: None,
-            reports: Reports::default(),
+            reports: Box::default(),
             has_heard_peer: false,
             is_frozen: false,
             loops: LoopWatch::default(),
