@@ -165,7 +165,10 @@ export const LONG_PARTS = [
     checks: [
       // Exhaustive exploration, Raft's features mixed, members that come and go, a million broken files.
       cargo("long tests", `test --no-fail-fast --release ${LIBRARIES} --lib -- --ignored`),
-      cargo("long integration tests", `test --no-fail-fast --test * --bins -- --ignored --skip ${GO_TESTS}`),
+      cargo(
+        "long integration tests",
+        `test --no-fail-fast --test * --bins -- --ignored --skip ${GO_TESTS}`,
+      ),
       cargo("Rust documentation", "doc --no-deps", { RUSTDOCFLAGS: "--deny warnings" }),
       // For a target without std, which proves that the core needs none.
       cargo(
