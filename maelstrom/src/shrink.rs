@@ -104,6 +104,11 @@ impl Shrinker {
         without_idle_lines(&shrink).unwrap_or(shrink)
     }
 
+    /// The smallest failing scenario so far. At the end it is that of [`result`](Shrinker::result).
+    pub fn text(&self) -> String {
+        if self.progress().over { self.result().text() } else { self.shrink.text() }
+    }
+
     /// No test gets a slower network or disk, or another order of delivery. One of liveness can only lose faults.
     fn is_fair(&self, candidate: &Scenario) -> bool {
         let is_in = |scenario: &Scenario, kind: &Kind| scenario.lines().any(|it| it.1 == kind);

@@ -4,8 +4,12 @@
 use super::{diagnostics, micros};
 use crate::objects::object;
 use crate::protocols::{DECLARATIONS, KNOWN};
-use happens_before::explore::{Shrink, violates_with};
+#[cfg(not(feature = "nodes"))]
+use happens_before::explore::Shrink;
+use happens_before::explore::violates_with;
 use happens_before::scenario::{Scenario, parse, set_seed};
+#[cfg(feature = "nodes")]
+use happens_before_maelstrom::Shrinker as Shrink;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// A scenario being explored.
@@ -43,7 +47,7 @@ impl Explorer {
     #[must_use]
     pub fn begin(&mut self, seed: f64) -> bool {
         let text = set_seed(&self.text, &self.scenario, micros(seed));
-        self.shrink = Shrink::among(&text, None, KNOWN).ok();
+        self.shrink = Shrink::new(&text, None).ok();
         self.shrink.is_some()
     }
 

@@ -70,7 +70,7 @@ impl LabTest {
     /// Tries one smaller scenario. After the last, it returns the smallest that fails.
     pub fn shrink(&mut self) -> Option<String> {
         let shrinker = self.shrinker.as_mut()?;
-        (!shrinker.step()).then(|| shrinker.result().text())
+        (!shrinker.step()).then(|| shrinker.text())
     }
 
     fn scenario(&self, seed: u32) -> String {
