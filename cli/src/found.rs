@@ -12,6 +12,8 @@ use std::path::Path;
 
 /// How every line of the file begins.
 const LINE_START: &str = "{\"of\":";
+/// Part of the file format: with another value, stored files would match no scenario.
+const FINGERPRINT_SALT: &[u8] = b"0.1.0";
 
 /// A failing seed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -155,12 +157,12 @@ impl Notes {
     }
 }
 
-/// Sixteen hex digits of a text and of the engine that plays it.
+/// Sixteen hex digits that identify a scenario in a resume file.
 fn fingerprint(text: &str) -> String {
     use happens_before::draw::StableHasher;
     use std::hash::Hasher;
     let mut hasher = StableHasher::default();
     hasher.write(text.as_bytes());
-    hasher.write(env!("CARGO_PKG_VERSION").as_bytes());
+    hasher.write(FINGERPRINT_SALT);
     format!("{:016x}", hasher.finish())
 }
