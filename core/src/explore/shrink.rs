@@ -18,11 +18,13 @@ use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
-use passes::{Best, Cursor, PHASES, Pass, fault_lines, next_candidate, with_seed};
+use passes::{ATTEMPTS_MAX, Best, Cursor, PHASES, Pass, fault_lines, next_candidate, with_seed};
 use reproduce::{Failure, Limit, reproduce};
 
 /// The shrinker stops after this many proposals have been run.
 const PROPOSALS_MAX: u64 = 20_000;
+/// A result with more fault lines than this explains little, so the shrinker tries again.
+const FAULT_LINES_MAX: usize = 12;
 
 /// Why a scenario cannot be shrunk.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +44,11 @@ pub enum ShrinkError {
 pub struct Shrink {
     protocol: &'static Registered,
     failure: Failure,
+    original: Best,
+    /// The smallest failing scenario of this attempt.
     best: Best,
+    /// The result of the earlier attempts that has the fewest faults.
+    earlier: Option<Best>,
     before: Size,
     cursor: Cursor,
     /// Whether a proposal was accepted in this round of the phase. If so, the phase is repeated.
@@ -172,10 +178,13 @@ impl Shrink {
         let failure =
             Failure { check, also_violated: also_violated.collect(), promised: promised(check) };
         let before = Size::of(&Best { scenario: before, hit });
+        let original = Best { scenario, hit };
         Ok(Shrink {
             protocol,
             failure,
-            best: Best { scenario, hit },
+            best: original.clone(),
+            original,
+            earlier: None,
             before,
             cursor: Cursor::default(),
             changed: false,
@@ -192,7 +201,13 @@ impl Shrink {
 
     /// The virtual time of the violation in the smallest scenario so far.
     pub fn time_us(&self) -> u64 {
-        self.best.hit.time_us
+        self.smallest().hit.time_us
+    }
+
+    fn smallest(&self) -> &Best {
+        let faults = fault_lines(&self.best.scenario);
+        let earlier = self.earlier.as_ref().filter(|it| fault_lines(&it.scenario) <= faults);
+        earlier.unwrap_or(&self.best)
     }
 
     /// The next proposals, up to `count_max`. Each assumes that the earlier ones are rejected, so
@@ -232,11 +247,7 @@ impl Shrink {
     /// reported too, because it ends the round.
     pub fn tell(&mut self, proposals: Vec<Proposal>, results: &[(Option<Hit>, u64)]) {
         if proposals.is_empty() {
-            let phase = self.cursor.phase + usize::from(!self.changed);
-            self.is_finished |= phase == PHASES.len();
-            self.changed = false;
-            self.cursor = Cursor::of_phase(phase);
-            return;
+            return self.end_round();
         }
         for (proposal, &(hit, steps)) in proposals.into_iter().zip(results) {
             self.played += 1;
@@ -253,6 +264,25 @@ impl Shrink {
         self.is_finished |= self.played >= PROPOSALS_MAX;
     }
 
+    /// Repeats the phase if it has helped. Otherwise starts the next phase or the next attempt.
+    fn end_round(&mut self) {
+        let Cursor { attempt, phase, .. } = self.cursor;
+        let phase = phase + usize::from(!core::mem::take(&mut self.changed));
+        self.cursor = Cursor::of_phase(attempt, phase);
+        if phase < PHASES.len() || self.is_finished {
+            return;
+        }
+        // Users' programs are too slow to be shrunk several times.
+        self.is_finished = fault_lines(&self.smallest().scenario) <= FAULT_LINES_MAX
+            || attempt + 1 == ATTEMPTS_MAX
+            || self.protocol.declaration.has_guests();
+        if !self.is_finished {
+            self.earlier = Some(self.smallest().clone());
+            self.best = self.original.clone();
+            self.cursor = Cursor::of_phase(attempt + 1, 0);
+        }
+    }
+
     /// Runs one proposal. Returns false when shrinking has finished.
     pub fn step(&mut self) -> bool {
         let proposals = self.ask(1);
@@ -265,7 +295,7 @@ impl Shrink {
     pub fn progress(&self) -> Progress {
         Progress {
             before: self.before,
-            now: Size::of(&self.best),
+            now: Size::of(self.smallest()),
             played: self.played,
             steps: self.steps,
             over: self.is_finished,
@@ -275,7 +305,7 @@ impl Shrink {
     /// The smallest failing scenario so far, as text. It has an `expect violated` line for each
     /// violation, so it passes when it is run.
     pub fn text(&self) -> String {
-        let mut scenario = self.best.scenario.clone();
+        let mut scenario = self.smallest().scenario.clone();
         let world = play_until(&scenario, self.protocol, |_| false);
         let checks = self.protocol.declaration.checks;
         // List every check that is violated by the end, starting with the one being shrunk.

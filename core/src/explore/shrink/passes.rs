@@ -92,12 +92,18 @@ pub(super) const PHASES: &[&[Pass]] = &[
     ],
 ];
 
+/// How often the phases may run from the original scenario. The order in which lines are removed
+/// decides which minimal scenario is found, and some are much larger than others.
+pub(super) const ATTEMPTS_MAX: usize = 7;
+
 /// The units to round to, largest first.
 const UNITS_US: &[u64] = &[1_000_000, 100_000, 10_000, 1_000];
 
 /// A position in the list of candidates.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Cursor {
+    /// How often shrinking has started again from the original scenario.
+    pub attempt: usize,
     /// Index of the phase.
     pub phase: usize,
     /// Index of the pass within it.
@@ -110,8 +116,8 @@ pub(super) struct Cursor {
 
 impl Cursor {
     /// The beginning of a phase.
-    pub fn of_phase(phase: usize) -> Cursor {
-        Cursor { phase, ..Cursor::default() }
+    pub fn of_phase(attempt: usize, phase: usize) -> Cursor {
+        Cursor { attempt, phase, ..Cursor::default() }
     }
 
     /// The pass that it is in.
@@ -268,8 +274,9 @@ pub fn fault_lines(scenario: &Scenario) -> usize {
     scenario.statements.iter().filter(|s| class(&s.kind) == Class::Fault).count()
 }
 
-/// Removes `cursor.chunk_size` lines of a class, and halves that size after each pass over them. It
-/// starts from the end, because removing a late line disturbs the run least.
+/// Removes `cursor.chunk_size` lines of a class, and halves that size after each pass over them. The
+/// first attempt starts from the end, because removing a late line disturbs the run least. Each
+/// later one starts further from the end, and so divides the lines into other chunks.
 fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Candidate {
     let is_design = scenario.is_design();
     let is_removable = |index: &usize| {
@@ -281,6 +288,8 @@ fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Can
     if indices.is_empty() {
         return Candidate::PassFinished;
     }
+    let skipped = indices.len() * cursor.attempt / ATTEMPTS_MAX;
+    indices.rotate_left(skipped);
     if cursor.chunk_size == 0 {
         cursor.chunk_size = indices.len();
     }
@@ -295,9 +304,8 @@ fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Can
     let removed =
         &indices[cursor.position..(cursor.position + cursor.chunk_size).min(indices.len())];
     let mut smaller = scenario.clone();
-    for &index in removed {
-        smaller.statements.remove(index);
-    }
+    let mut all = 0..;
+    smaller.statements.retain(|_| all.next().is_some_and(|index| !removed.contains(&index)));
     Candidate::Try(smaller)
 }
 
