@@ -162,6 +162,18 @@ fn a_recording_has_the_diagram_of_its_protocol() {
 }
 
 #[test]
+fn a_recording_has_what_changes_after_the_last_event_of_an_instant() {
+    // At 161 ms a client is answered, and then a message reaches the paused n3 without an event.
+    let entry = CATALOGUE.iter().find(|entry| entry.name == "slow-shard").expect("exists");
+    let (mut run, file) = written(entry.text);
+    let mut recorded = read(&file).expect("can be read");
+    run.seek(161_000);
+    recorded.seek(161_000);
+    assert_eq!(recorded.diagram().expect("has one").messages, []);
+    assert_eq!(recorded.diagram(), Some(&run.diagram()));
+}
+
+#[test]
 fn a_recording_has_a_scatter_plot() {
     let entry = CATALOGUE.iter().find(|entry| entry.name == "allowed-lateness").expect("exists");
     compare(entry.name, entry.text, 1);

@@ -110,6 +110,9 @@ pub fn record_sampled(
     };
     let (mut from, mut covered_events) = (0, 0);
     loop {
+        if abridged.is_none() {
+            finish_instant(run);
+        }
         let to = run.event_count();
         let is_due = match &mut abridged {
             Some(abridged) => {
@@ -161,6 +164,16 @@ fn seek(run: &mut Run, time_us: u64) {
     run.seek(time_us);
     while run.has_yielded() {
         run.seek(time_us);
+    }
+}
+
+/// After the last event of an instant, takes the instant's remaining steps. They make no events,
+/// but they can change the picture, as when a message joins the inbox of a paused node.
+fn finish_instant(run: &mut Run) {
+    let now_us = run.time_us();
+    let next_event = run.all_events().get(run.events().len());
+    if next_event.is_none_or(|it| it.time_us > now_us) && run.next_time() == Some(now_us) {
+        seek(run, now_us);
     }
 }
 
