@@ -50,7 +50,7 @@ use std::process::ExitCode;
 ///
 /// Exit codes: 0 if every check holds; 1 if a check is violated or an expectation is not met; 2 if
 /// the result is unknown, because a budget ran out or a check does not apply to the settings; 3 if
-/// the input cannot be read.
+/// the input cannot be read or an option is refused.
 #[derive(Parser)]
 #[command(name = "happens-before", version)]
 struct Cli {
