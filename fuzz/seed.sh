@@ -6,7 +6,7 @@ command="${1:-happens-before}"
 root="$(dirname "$0")/.."
 corpus="$root/fuzz/corpus"
 faults="$root/tests/faults"
-mkdir -p "$corpus"/{scenario,edn,text_log,recording}
+mkdir -p "$corpus"/{scenario,edn,text_log,recording,node_output,module}
 
 cp "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
 cp "$root"/core/crates/protocols/src/*/scenarios/*.hb "$corpus/scenario"
@@ -14,10 +14,15 @@ cat "$root"/core/crates/sim/src/scenario/design/tests/{shop,other_lines}.txt > "
 cp "$faults"/files/*.edn "$corpus/edn"
 cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
 cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"
+cp "$root"/tests/compat/programs-5bf15d32/*.hb "$corpus/scenario"
+printf 'protocol raft-lab\nmodule "my node.wasm" --fast\nend 5s\n' > "$corpus/scenario/module.hb"
+"$root/node_modules/.bin/wasm-as" "$root/fuzz/seeds/calls.wat" --output "$corpus/module/calls.wasm"
+awk -v RS= -v folder="$corpus/node_output" '{ print > (folder "/" NR ".jsonl") }' "$root/fuzz/seeds/node_output.txt"
 
-for name in echo-retry last-messenger old-over-new forget-promise forgotten-vote split-brain two-clocks; do
+for name in echo-retry last-messenger old-over-new forget-promise forgotten-vote split-brain two-clocks \
+  chord-lookup write-skew poison-message token-bucket zab-primary-order; do
   scenario="$corpus/scenario/$name.hb"
-  "$command" export "$scenario" --as jepsen > "$corpus/edn/$name.edn"
+  "$command" export "$scenario" --as jepsen > "$corpus/edn/$name.edn" || true # Some have no history.
   "$command" export "$scenario" --as shiviz --until 300ms > "$corpus/text_log/$name.log"
   # The header, the first events and the last line: short inputs are fuzzed faster.
   "$command" export "$scenario" --as json | sed -n '1,60p;61,${$p;}' > "$corpus/recording/$name.jsonl"

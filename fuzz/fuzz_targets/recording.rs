@@ -5,7 +5,7 @@ use happens_before::picture::{Shape, Stage, spacetime};
 use happens_before::recorded::{Recorded, Value};
 use happens_before::stamps::StampKind;
 use happens_before_fuzz::json;
-use libfuzzer_sys::{fuzz_mutator, fuzz_target, fuzzer_mutate};
+use libfuzzer_sys::{fuzz_mutator, fuzz_target};
 use std::hint::black_box;
 
 struct Json<'a>(&'a serde_json::Value);
@@ -41,14 +41,7 @@ fuzz_target!(|text: &str| {
 });
 
 fuzz_mutator!(|data: &mut [u8], size: usize, max_size: usize, seed: u32| {
-    let text = str::from_utf8(&data[..size]).ok().filter(|_| !seed.is_multiple_of(3));
-    match text.and_then(|text| json::mutate(text, seed)).filter(|text| text.len() <= max_size) {
-        Some(text) => {
-            data[..text.len()].copy_from_slice(text.as_bytes());
-            text.len()
-        }
-        None => fuzzer_mutate(data, size, max_size),
-    }
+    json::mutate_input(data, size, max_size, seed)
 });
 
 fn play(recorded: &mut Recorded) {
@@ -75,7 +68,7 @@ fn inspect(recorded: &Recorded) {
     let chronicle = recorded.chronicle();
     let count = events.len() as u32;
     for event in (0..=count).rev().step_by(7) {
-        black_box((recorded.words(event), chronicle.link(event, count / 2)));
+        black_box((recorded.describe_event(event), chronicle.link(event, count / 2)));
         black_box((chronicle.past_border(event), chronicle.future_border(event)));
         black_box(chronicle.stamps.text(event, StampKind::Vector));
     }

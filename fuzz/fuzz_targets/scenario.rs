@@ -1,16 +1,21 @@
 //! Any text is a scenario or gets diagnostics, and formatting a scenario keeps its meaning.
 #![no_main]
 
-use happens_before::protocols::DECLARATIONS;
-use happens_before::scenario::parse;
+use happens_before::scenario::{PictureNote, RunNote, completions, parse};
+use happens_before_maelstrom::DECLARATIONS;
 use libfuzzer_sys::fuzz_target;
+use std::hint::black_box;
 
 fuzz_target!(|text: &str| {
+    black_box(completions(text, text.lines().last().unwrap_or_default(), DECLARATIONS));
     match parse(text, DECLARATIONS) {
         Ok(scenario) => {
             let formatted = scenario.to_string();
             let reread = parse(&formatted, DECLARATIONS).expect("a formatted scenario parses");
             assert_eq!(reread.to_string(), formatted, "formatting twice changes nothing");
+            for statement in &scenario.statements {
+                black_box((PictureNote::of(statement), RunNote::of(statement)));
+            }
         }
         Err(diagnostics) => {
             assert!(!diagnostics.is_empty());

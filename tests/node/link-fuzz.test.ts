@@ -1,13 +1,10 @@
-// A seeded fuzzer for the parser of share links. It tries 300 links by default; FUZZ_SECONDS and
-// FUZZ_SEED ask for a longer or a different run (see fuzz/README.md).
+// Fuzzes the parser of share links.
 import { readdirSync, readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { BadLink, packFragment, unpackFragment } from "../../web/player/export/share.js";
+import { below, fuzz, mutator, pick } from "./fuzzing.js";
 
-const SEED = Number(process.env["FUZZ_SEED"] ?? process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 1);
-const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
-const QUICK_RUNS = 300;
 const LONGEST_TEXT = 400_000;
 
 const FOLDER = "tests/compat/scenarios";
@@ -19,29 +16,7 @@ const PIECES = String.raw`& = % %00 %ff %26 + # - _ . &t= &p= &n= &d= &v= &w= 1e
   9007199254740993 n1-0-0 n1-1001-0 __proto__ é 😀`
   .split(/\s+/)
   .concat(" ", "\n", "\r", "\0", "\uFEFF");
-
-let state = SEED >>> 0;
-
-/** A whole number below `limit`, from a linear congruential generator. */
-function below(limit: number): number {
-  state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-  return Math.floor((state / 2 ** 32) * limit);
-}
-
-function pick(choices: readonly string[]): string {
-  return choices[below(choices.length)] ?? "";
-}
-
-/** The text after a few insertions, deletions and repetitions, often at one of its ends. */
-function mutate(text: string): string {
-  const letters = Array.from(text);
-  for (let edits = below(4); edits > 0; edits -= 1) {
-    const at = [0, Math.max(0, letters.length - below(90))][below(4)] ?? below(letters.length + 1);
-    const piece = pick([pick(PIECES), "", letters.slice(at, at + below(40)).join("")]);
-    letters.splice(at, below(2) * below(20), piece);
-  }
-  return letters.join("");
-}
+const mutate = mutator(PIECES);
 
 function linkOf(bytes: Buffer): string {
   return `1=${bytes.toString("base64url")}`;
@@ -87,16 +62,11 @@ async function checkLimit(): Promise<void> {
   else expect((await opened).text.length).toBe(length);
 }
 
-test(`share links, seed ${SEED}`, { timeout: (SECONDS + 600) * 1000 }, async () => {
-  const deadline = Date.now() + SECONDS * 1000;
-  let runs = 0;
-  for (; runs < QUICK_RUNS || Date.now() < deadline; runs += 1) {
-    const link = await checkRoundTrip();
-    await checkDamaged(mutate(pick([link, STORED])));
-    const packed = deflateRawSync(pick(SCENARIOS), { level: below(10) });
-    packed[below(2) === 0 ? below(8) : below(packed.length)] = below(256);
-    await checkDamaged(linkOf(packed));
-    if (below(30) === 0) await checkLimit();
-  }
-  if (SECONDS > 0) console.log(`${runs} runs with seed ${SEED}`);
+fuzz("share links", async () => {
+  const link = await checkRoundTrip();
+  await checkDamaged(mutate(pick([link, STORED])));
+  const packed = deflateRawSync(pick(SCENARIOS), { level: below(10) });
+  packed[below(2) === 0 ? below(8) : below(packed.length)] = below(256);
+  await checkDamaged(linkOf(packed));
+  if (below(30) === 0) await checkLimit();
 });

@@ -1,0 +1,43 @@
+// What the seeded fuzzers share. Each tries 300 inputs; FUZZ_SECONDS and FUZZ_SEED ask for a longer
+// or a different run (see fuzz/README.md).
+import { test } from "vitest";
+
+const SEED = Number(process.env["FUZZ_SEED"] ?? process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 1);
+const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
+const QUICK_RUNS = 300;
+
+let state = SEED >>> 0;
+
+/** A whole number below `limit`, from a linear congruential generator. */
+export function below(limit: number): number {
+  state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+  return Math.floor((state / 2 ** 32) * limit);
+}
+
+export function pick(choices: readonly string[]): string {
+  return choices[below(choices.length)] ?? "";
+}
+
+/** Makes a few insertions of these pieces, deletions and repetitions, often at one end of a text. */
+export const mutator =
+  (pieces: readonly string[]) =>
+  (text: string): string => {
+    const letters = Array.from(text);
+    for (let edits = below(4); edits > 0; edits -= 1) {
+      const at =
+        [0, Math.max(0, letters.length - below(90))][below(4)] ?? below(letters.length + 1);
+      const piece = pick([pick(pieces), "", letters.slice(at, at + below(40)).join("")]);
+      letters.splice(at, below(2) * below(20), piece);
+    }
+    return letters.join("");
+  };
+
+/** A test that repeats `attempt`, and has the seed in its name. */
+export function fuzz(subject: string, attempt: () => Promise<void>): void {
+  test(`${subject}, seed ${SEED}`, { timeout: (SECONDS + 600) * 1000 }, async () => {
+    const deadline = Date.now() + SECONDS * 1000;
+    let runs = 0;
+    for (; runs < QUICK_RUNS || Date.now() < deadline; runs += 1) await attempt();
+    if (SECONDS > 0) console.log(`${runs} runs with seed ${SEED}`);
+  });
+}
