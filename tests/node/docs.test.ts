@@ -33,7 +33,8 @@ async function otherServer() {
 
 test("the documentation has no broken link", async () => {
   const docs = readdirSync("docs").filter((name) => name.endsWith(".md"));
-  const files = ["README.md", "ARCHITECTURE.md", ...docs.map((name) => `docs/${name}`)];
+  const ofCode = ["ARCHITECTURE.md", "core/INTERNALS.md", "web/README.md", "bench/README.md"];
+  const files = ["README.md", "BENCHMARKS.md", ...ofCode, ...docs.map((name) => `docs/${name}`)];
   expect(files.length).toBeGreaterThan(15);
   expect(await brokenLinks(ROOT, files)).toEqual([]);
 });
