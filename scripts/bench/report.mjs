@@ -74,13 +74,14 @@ export function summary({ machine, lines, reports }, template) {
     title,
     peers.map((peer) => `${against(select(workload, setting), peer)} × \`${peer}\``).join(", "),
   ]);
-  const etcd = read("porcupine", /: sum +(\S+) +\S+ +(\S+)/g);
+  const etcd = read("porcupine", /: median +(\S+) +(\S+) +(\S+)/g);
   /** @param {number} column */
-  const etcdMs = (column) => etcd.reduce((sum, row) => sum + Number(row[column]), 0);
-  comparisons.push([
-    "Checking Porcupine's etcd logs; only we also parse and explain them",
-    `${range([etcdMs(0) / etcdMs(1)])} × Porcupine`,
-  ]);
+  const againstPorcupine = (column) =>
+    `${range(etcd.map((row) => Number(row[0]) / Number(row[column])))} × Porcupine`;
+  comparisons.push(
+    ["Checking a typical etcd log that is already parsed", againstPorcupine(1)],
+    ["The same, if only we also parse it and explain a violation", againstPorcupine(2)],
+  );
 
   const speeds = SPEEDS.flatMap(([title, workload, setting, unit]) =>
     select(workload, setting, (line) => line.unit === unit).map(({ median }) => [
