@@ -62,6 +62,18 @@ test("a proof applies to a step whose words and settings have changed since", ()
   ]);
 });
 
+test("a design keeps the checks that it promises, and no other expectation", () => {
+  const parts = "protocol system\npart app service\npart db database\n";
+  const step = `${parts}expect p99 < 300ms
+expect effects happen at most once # always
+expect violated users read their own writes by 5s
+expect db replicas 1
+`;
+  expect(scenarioOf(step, proofOf(step, `${step}set db replicas 2\n`, false))).toBe(
+    `${parts}set db replicas 2\nexpect effects happen at most once\nexpect users read their own writes\n`,
+  );
+});
+
 test("a program is kept whole, and replaces the starter", () => {
   const step = "protocol maelstrom\n| starter();\n";
   const answer = "protocol maelstrom\n| // mine\n|\n|   say('#');\n";

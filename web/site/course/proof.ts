@@ -1,6 +1,7 @@
 // The proof that a task was solved: the scenario that reached its goal, as a patch to the step's own.
 // The patch ignores all prose, so it still applies once captions, goals or hints have been reworded.
 
+import { isDesign } from "../../engine/builds.js";
 import { isProgramLine, programOf } from "../../player/code/program.js";
 import { settingOf } from "../../player/panels/tasks.js";
 
@@ -15,6 +16,8 @@ export interface Proof {
 
 const STRING_OR_COMMENT = /("(?:[^"\\]|\\.)*"|“[^”]*”)|(?:#|\/\/)(?!\d).*/g;
 const CAPTION_OR_EXPECTATION = /^\s*(?:expect\s|(?:at|when)\s[^"“]*\bsay\s+["“])/;
+const EXPECTED_CHECK =
+  /^\s*expect\s+(?:violated\s+)?([a-z][a-z ]*?)(?:\s+(?:at|by|within)\s+\d.*)?\s*(?:#.*)?$/i;
 const TITLE = /^\s*scenario\s/;
 
 /** A line without its comment; empty if it has no effect on the run. */
@@ -58,6 +61,13 @@ function patchBetween(before: readonly string[], after: readonly string[]): stri
 export const changesNothing = ({ patch, program }: Proof): boolean =>
   patch.length === 0 && program === undefined;
 
+/** A design is judged only by the checks that it names, so these outlast its other expectations. */
+function promisesOf(text: string): string[] {
+  const lines = isDesign(text) ? text.split(/\r?\n/) : [];
+  const checks = new Set(lines.flatMap((line) => EXPECTED_CHECK.exec(line)?.[1] ?? []));
+  return [...checks].map((check) => `expect ${check}`);
+}
+
 /** The scenario that a proof stands for, given the step's scenario as it is now. */
 export function scenarioOf(original: string, proof: Proof): string {
   if (changesNothing(proof)) return original;
@@ -88,7 +98,7 @@ export function scenarioOf(original: string, proof: Proof): string {
   }
   copyUpTo(lines.length);
   const code = program?.split("\n").map((line) => (line === "" ? "|" : `| ${line}`)) ?? [];
-  return `${[...result, ...code].join("\n")}\n`;
+  return `${[...result, ...promisesOf(original), ...code].join("\n")}\n`;
 }
 
 /** The proof in a JSON value, or undefined if it is not one. */
