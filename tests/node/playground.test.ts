@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { passesTrial, starter } from "../../scripts/build/starters.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
+import { isDesign } from "../../web/engine/builds.js";
 import { Engine, loadAllProtocols, loadEngine, Refused } from "../../web/engine/engine.js";
 import type { Declaration, ProtocolEntry } from "../../web/engine/interface.js";
 import { withoutRemovedNodes } from "../../web/player/playground/removed-nodes.js";
@@ -105,12 +106,15 @@ test("any other error is refused", () => {
   expect(() => withoutRemovedNodes("protocol raft\nset heartbeat 0s\n", FIVE)).toThrow(Refused);
 });
 
-test("every scenario of the catalogue can be reduced to its protocol's fewest nodes", () => {
+test("every scenario of the catalogue can be reduced to its protocol's fewest nodes, unless it is a design", () => {
   for (const { name, text } of sample(CATALOGUE)) {
     const engine = new Engine(text);
     const smaller = writeSetting(text, "nodes", String(engine.declaration().nodes[0]));
     const { nodes } = engine.describe();
     engine.free();
-    expect(() => withoutRemovedNodes(smaller, nodes), name).not.toThrow();
+    const reduce = () => withoutRemovedNodes(smaller, nodes);
+    // A design's nodes follow from its parts, so its settings have no number of nodes.
+    if (isDesign(text)) expect(reduce, name).toThrow("a design has no nodes line");
+    else expect(reduce, name).not.toThrow();
   }
 });
