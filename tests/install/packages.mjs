@@ -44,6 +44,9 @@ function checkArchive() {
   assert.match(readFileSync(join(files, "quickjs/NOTICE"), "utf8"), /Fabrice Bellard/);
 }
 
+// Cargo compiles the protocols again for each crate that it packs, and runs none of those builds.
+process.env.CARGO_PROFILE_DEV_OPT_LEVEL = "0";
+
 await runStages([
   { name: "command", run: () => buildCommand("quick") },
   LIBRARY,
