@@ -28,7 +28,8 @@ test.each(sample(CATALOGUE))("$name", ({ text }) => {
   const engine = new Engine(text);
   engine.seek(engine.end() ?? HORIZON_US);
   for (const view of VIEWS) expect(engine[view](), view).toBeTypeOf("object");
-  expect(engine.inspect("n1")).toMatchObject({ name: "n1" });
+  const [name] = engine.describe().nodes;
+  expect(engine.inspect(name)).toMatchObject({ name });
   expect(engine.account(engine.events() - 1)).toBeTypeOf("object");
   expect(JSON.stringify(engine.picture("wide"))).not.toMatch(/NaN|\binf\b/);
   engine.free();
