@@ -42,7 +42,7 @@ pub struct Measure {
     pub is_ring: bool,
     /// How many cells of a strip are left out.
     pub elided: usize,
-    /// Whether any of them has no text. It may be an empty place, so their number would mislead.
+    /// Whether any of them may be an empty place, so that their number would mislead.
     pub elides_blanks: bool,
 }
 
@@ -249,7 +249,8 @@ impl Measurer<'_> {
                 let gone = &self.tree.items[gone].element;
                 if gone.kind != ElementKind::Marker {
                     own.elided += 1;
-                    own.elides_blanks |= gone.chip.text.is_empty();
+                    let is_filled = matches!(gone.chip.fill, Fill::Held | Fill::Settled);
+                    own.elides_blanks |= gone.chip.text.is_empty() && !is_filled;
                 }
                 self.lay_tracks(part, own, own.shown.len());
             }

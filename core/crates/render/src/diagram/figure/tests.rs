@@ -143,6 +143,19 @@ fn a_long_strip_keeps_its_end_and_counts_the_rest() {
 }
 
 #[test]
+fn a_long_strip_counts_filled_cells_without_text_but_not_empty_places() {
+    let run = run(1, "");
+    let drawn = |fill: Fill| {
+        let cells = (0..200).map(|_| Part::cell(Chip::new(fill, "")).small());
+        let lead = Part::column().with(node(0)).with(Part::strip().with_all(cells));
+        poster(&run, &run.stage(), &Diagram::of(Figure::new("strip", lead)), PHONE)
+    };
+    let (filled, empty) = (drawn(Fill::Held), drawn(Fill::Plain));
+    assert!(filled.contains(">+1") && !filled.contains(">…<"));
+    assert!(empty.contains(">…<") && !empty.contains(">+1"));
+}
+
+#[test]
 fn the_levels_of_a_tree_line_up() {
     let (view, diagram) =
         (run(1, "").stage(), Diagram::of(Figure::new("tree", tree("t".into(), 3))));
