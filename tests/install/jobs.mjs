@@ -168,7 +168,10 @@ export function checkCargo({ dependency, command, config = [], hasQuickJs = fals
   writeFileSync(join(folder, "Cargo.toml"), own);
   run(folder, "cargo", "test", "--quiet", ...config);
 
-  run(folder, "cargo", "install", "--quiet", "--root", folder, ...command, ...config);
+  // Cargo assumes that its git checkouts never change. In the shared folder, it would take what
+  // another install built from other sources.
+  const places = ["--root", folder, "--target-dir", join(folder, "target")];
+  run(folder, "cargo", "install", "--quiet", ...places, ...command, ...config);
   const installed = join(folder, "bin/happens-before");
   checkCommand(folder, [installed]);
   if (hasQuickJs) checkJavaScript(folder, [installed]);
