@@ -3,10 +3,10 @@
 
 use super::{ActionView, Run};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Kind, Scenario, Selector};
+use crate::scenario::ast::{Action, CommandCall, CommandValue, Kind, Scenario, Selector};
 use crate::scenario::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
 use crate::view::Status;
-use crate::world::jobs::Stepping;
+use crate::world::jobs::{Explanations, Stepping};
 use crate::world::{LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -108,8 +108,10 @@ impl Run {
                 Action::Pause(nodes, _) | Action::Suspend(nodes, _) => {
                     any(nodes, |status| !matches!(status, Status::Down | Status::Paused))
                 }
-                Action::Crash(nodes) | Action::Kill(nodes) | Action::Tell(nodes, _) => {
-                    any(nodes, is_up)
+                Action::Crash(nodes) | Action::Kill(nodes) => any(nodes, is_up),
+                Action::Tell(nodes, call) => {
+                    let mut nodes = self.world.select(nodes, (LineClass::At, 0)).into_iter();
+                    nodes.any(|id| is_up(status(id)) && !self.would_ignore(id, call))
                 }
                 Action::Timeout(nodes) => {
                     let mut nodes = self.world.select(nodes, (LineClass::At, 0)).into_iter();
@@ -122,6 +124,21 @@ impl Run {
                 Action::Partition(_) => !self.is_cut(),
                 _ => true,
             }
+    }
+
+    /// Whether a node would ignore a command now. A `set` action is not a declared command, and is
+    /// never ignored.
+    fn would_ignore(&self, id: NodeId, call: &CommandCall) -> bool {
+        let mut declared = (0..).zip(self.declaration().orders);
+        let Some((command, _)) = declared.find(|(_, it)| it.name == call.name) else {
+            return false;
+        };
+        let value = |argument: &CommandValue| match *argument {
+            CommandValue::Number(number) => Some(number),
+            CommandValue::Node(name) => find(self.world.names(), name).map(|id| u64::from(id.0)),
+        };
+        let arguments: Option<Vec<u64>> = call.arguments.iter().map(value).collect();
+        arguments.is_none_or(|it| self.world.members.ignores_command(id, command, &it).is_some())
     }
 
     fn has_election_timer(&self, id: NodeId) -> bool {

@@ -133,6 +133,19 @@ fn buttons_come_first_while_they_apply() {
 }
 
 #[test]
+fn a_button_is_hidden_while_its_command_would_be_ignored() {
+    let text = "protocol kafka\nnodes 3\nset consumers 2\nat 1s tell k2 leave\nend 2s\n\
+                # button: \"Leave\" tell k2 leave\n# button: \"Join\" tell k2 join";
+    let commands = |time_us| {
+        let mut offered = actions(&at(text, time_us));
+        offered.retain(|action| action.starts_with("tell"));
+        offered
+    };
+    assert_eq!(commands(500_000), ["tell k2 leave"]);
+    assert_eq!(commands(1_500_000), ["tell k2 join"]);
+}
+
+#[test]
 fn a_button_adds_a_timed_line_once() {
     let mut run = raft("# button: \"Crash it early\" at 100ms crash n2");
     run.edit(&run.button_text(0).expect("a button")).expect("valid");
