@@ -3,7 +3,9 @@
 
 use super::{ActionView, Run};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, CommandCall, CommandValue, Kind, Scenario, Selector};
+use crate::scenario::ast::{
+    Action, CommandCall, CommandValue, Kind, MessageName, Scenario, Selector,
+};
 use crate::scenario::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
 use crate::view::Status;
 use crate::world::jobs::{Explanations, Stepping};
@@ -122,6 +124,17 @@ impl Run {
                 }
                 Action::Heal(_) => self.is_cut() || !self.world.kernel.links.clogs.is_empty(),
                 Action::Partition(_) => !self.is_cut(),
+                Action::Cut { a, b, both } => {
+                    let kernel = &self.world.kernel;
+                    let is_open = |a: NodeId, b: NodeId| !kernel.links.cuts.contains(&(a.0, b.0));
+                    let mut links = kernel.links_named(*a, *b).into_iter();
+                    links.any(|(a, b)| is_open(a, b) || *both && is_open(b, a))
+                }
+                Action::Fate(_, message) if !message.is_whole_kind() => {
+                    self.is_in_flight(message) || self.is_unsent(message)
+                }
+                Action::Deliver(message) => self.is_in_flight(message),
+                Action::Adversary(adversary) => self.world.kernel.adversary != *adversary,
                 _ => true,
             }
     }
@@ -139,6 +152,17 @@ impl Run {
         };
         let arguments: Option<Vec<u64>> = call.arguments.iter().map(value).collect();
         arguments.is_none_or(|it| self.world.members.ignores_command(id, command, &it).is_some())
+    }
+
+    fn is_in_flight(&self, message: &MessageName) -> bool {
+        let key = self.world.message_key(message);
+        let mut flights = self.world.kernel.flights();
+        flights.any(|it| Some((it.from.0, it.to.0, it.face.kind, it.face.count)) == key)
+    }
+
+    fn is_unsent(&self, message: &MessageName) -> bool {
+        let key = self.world.message_key(message);
+        key.is_some_and(|(from, to, kind, count)| self.world.kernel.sent(from, to, kind) < count)
     }
 
     fn has_election_timer(&self, id: NodeId) -> bool {

@@ -146,6 +146,33 @@ fn a_button_is_hidden_while_its_command_would_be_ignored() {
 }
 
 #[test]
+fn a_button_is_hidden_once_its_effect_is_in_place() {
+    for action in ["cut n1--n2", "cut n1->n2", "adversary within 45ms"] {
+        let mut run = raft(&format!("# button: \"Go\" {action}"));
+        assert_eq!(actions(&run)[0], action);
+        run.act(action).expect("it is offered");
+        run.seek(run.time_us() + 1);
+        assert!(!actions(&run).contains(&action.to_string()), "{action}");
+    }
+    let half_cut = raft("at 1ms cut n1->n2\n# button: \"Go\" cut n1--n2");
+    assert_eq!(actions(&half_cut)[0], "cut n1--n2");
+}
+
+#[test]
+fn a_button_for_a_message_is_hidden_once_the_message_has_arrived() {
+    let text = "protocol raft\nnodes 3\nlatency 10ms\nat 20ms timeout n1\nend 1s\n\
+                # button: \"Drop\" drop n1->n2 vote-request #1\n\
+                # button: \"Deliver\" deliver n1->n2 vote-request #1";
+    let labels = |time_us| {
+        let offered = at(text, time_us).actions().into_iter();
+        offered.filter(|it| it.action.contains('#')).map(|it| it.label).collect::<Vec<_>>()
+    };
+    assert_eq!(labels(10_000), ["Drop"]);
+    assert_eq!(labels(28_000), ["Drop", "Deliver"]);
+    assert_eq!(labels(100_000), [""; 0]);
+}
+
+#[test]
 fn a_button_adds_a_timed_line_once() {
     let mut run = raft("# button: \"Crash it early\" at 100ms crash n2");
     run.edit(&run.button_text(0).expect("a button")).expect("valid");
