@@ -1,7 +1,10 @@
 //! Which function handles what: from each actor's `on_message` and its like, along the branches that
 //! name a variant, to the function that such a branch calls.
 
-use super::module::{Call, Function, Module};
+use super::module::{Branch, Call, Function, Module};
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::ops::Deref;
 
 /// Calls are followed so deep.
 const DEEPEST: usize = 6;
@@ -9,7 +12,33 @@ const DEEPEST: usize = 6;
 /// A function by its place, and a line of its file, or 0.
 pub type Place = (usize, usize);
 
-impl Module {
+/// A module, with the indexes for following its calls.
+pub struct CallGraph<'a> {
+    module: &'a Module,
+    /// The functions outside of trait implementations.
+    by_name: BTreeMap<&'a str, Vec<usize>>,
+    callees: Vec<OnceCell<Vec<usize>>>,
+}
+
+impl Deref for CallGraph<'_> {
+    type Target = Module;
+
+    fn deref(&self) -> &Module {
+        self.module
+    }
+}
+
+impl CallGraph<'_> {
+    pub fn new(module: &Module) -> CallGraph<'_> {
+        let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for (index, function) in module.functions.iter().enumerate() {
+            if function.of_trait.is_empty() {
+                by_name.entry(&function.name).or_default().push(index);
+            }
+        }
+        CallGraph { module, by_name, callees: vec![OnceCell::new(); module.functions.len()] }
+    }
+
     /// The functions of these names in `impl Process` and in the actors' `impl Actor`.
     pub fn entries(&self, names: &[&str]) -> Vec<usize> {
         let is_own_actor = |name: &str| {
@@ -71,8 +100,9 @@ impl Module {
         if self.functions[entry].of != "Client" {
             return vec![(entry, 0)];
         }
-        let is_reply = |it: &&Function| it.of_trait == "ClientProtocol" && it.name == "reply";
-        let mut branches = self.functions.iter().filter(is_reply).flat_map(|it| &it.branches);
+        let is_reply = |it: &Function| it.of_trait == "ClientProtocol" && it.name == "reply";
+        let mut branches =
+            self.functions.iter().filter(|it| is_reply(it)).flat_map(|it| &it.branches);
         let is_named = branches.any(|branch| branch.names.iter().any(|name| name == variant));
         if is_named || self.client_reply.as_deref() == Some(variant) {
             self.delegates(entry)
@@ -123,39 +153,50 @@ impl Module {
 
     /// Who handles a variant that an entry is given; empty if no branch names it.
     fn handlers(&self, entry: usize, variant: &str) -> Vec<Place> {
-        let mut found = Vec::new();
-        self.follow(entry, variant, DEEPEST, &mut found);
-        once(found)
+        self.follow(entry, variant, DEEPEST, &mut BTreeMap::new())
     }
 
-    fn follow(&self, at: usize, variant: &str, deep: usize, found: &mut Vec<Place>) {
-        if deep == 0 {
-            return;
+    /// The same for any function, following at most `depth` calls. Many paths lead to one function,
+    /// so `known` keeps the result for each function and depth.
+    fn follow(
+        &self,
+        at: usize,
+        variant: &str,
+        depth: usize,
+        known: &mut BTreeMap<(usize, usize), Vec<Place>>,
+    ) -> Vec<Place> {
+        if depth == 0 {
+            return Vec::new();
         }
-        let function = &self.functions[at];
-        let named = |names: &[String]| names.iter().any(|name| name == variant);
-        let mut names_it = false;
-        for branch in function.branches.iter().filter(|branch| named(&branch.names)) {
-            names_it = true;
+        if let Some(found) = known.get(&(at, depth)) {
+            return found.clone();
+        }
+        let names_it = |branch: &&Branch| branch.names.iter().any(|name| name == variant);
+        let branches: Vec<&Branch> = self.functions[at].branches.iter().filter(names_it).collect();
+        let mut found = Vec::new();
+        for branch in &branches {
             let called = branch.only_call.as_ref().map_or(Vec::new(), |call| self.called(at, call));
             if called.is_empty() {
                 found.push((at, branch.line));
             }
             for next in called {
-                let before = found.len();
-                self.follow(next, variant, deep - 1, found);
-                if found.len() == before {
-                    found.push((next, 0));
-                }
+                let inner = self.follow(next, variant, depth - 1, known);
+                found.extend(if inner.is_empty() { vec![(next, 0)] } else { inner });
             }
         }
-        if !names_it {
-            for call in &function.calls {
-                for next in self.called(at, call) {
-                    self.follow(next, variant, deep - 1, found);
-                }
+        if branches.is_empty() {
+            for &next in self.callees(at) {
+                found.extend(self.follow(next, variant, depth - 1, known));
             }
         }
+        known.entry((at, depth)).or_insert(once(found)).clone()
+    }
+
+    /// All functions that this one may call.
+    fn callees(&self, at: usize) -> &[usize] {
+        self.callees[at].get_or_init(|| {
+            once(self.functions[at].calls.iter().flat_map(|call| self.called(at, call)).collect())
+        })
     }
 
     /// The functions that an entry passes its work to, or else the entry itself. Such a function has
@@ -184,11 +225,8 @@ impl Module {
             "self" | "Self" => self.functions[at].of.to_lowercase(),
             other => other.to_lowercase(),
         };
-        let is = |k: &usize| {
-            let function = &self.functions[*k];
-            *k != at && function.name == call.name && function.of_trait.is_empty()
-        };
-        let mut all: Vec<usize> = (0..self.functions.len()).filter(is).collect();
+        let named = self.by_name.get(call.name.as_str()).into_iter().flatten();
+        let mut all: Vec<usize> = named.copied().filter(|&index| index != at).collect();
         for better in [&|k: &usize| self.functions[*k].of.to_lowercase() == whose, &|k: &usize| {
             !self.functions[*k].shared
         }] as [&dyn Fn(&usize) -> bool; 2]
@@ -201,12 +239,12 @@ impl Module {
     }
 }
 
-/// Each place once.
-fn once(places: Vec<Place>) -> Vec<Place> {
-    let mut found: Vec<Place> = Vec::new();
-    for place in places {
-        if !found.contains(&place) {
-            found.push(place);
+/// Each item once, where it first occurs.
+fn once<T: PartialEq>(items: Vec<T>) -> Vec<T> {
+    let mut found = Vec::new();
+    for item in items {
+        if !found.contains(&item) {
+            found.push(item);
         }
     }
     found

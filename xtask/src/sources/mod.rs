@@ -2,12 +2,14 @@
 //! the same commit as the engine. The page fetches it when somebody asks why an event happened.
 //! Fails the build when a message or a timer finds no handler.
 
+mod files;
 mod handlers;
 mod module;
 
 use crate::PROTOCOLS;
-use handlers::Place;
-use module::{Module, children};
+use files::{Files, children};
+use handlers::{CallGraph, Place};
+use module::Module;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fs;
@@ -67,9 +69,10 @@ pub fn write(declarations: &Path, folder: &Path) -> Result<(), String> {
     let json = fs::read(declarations).map_err(|error| failed(declarations, error))?;
     let all: Vec<Declaration> = serde_json::from_slice(&json).map_err(|error| error.to_string())?;
     fs::create_dir_all(folder).map_err(|error| failed(folder, error))?;
+    let mut files = Files::new(&root);
     // The handlers of these two are the user's own program.
     for declaration in all.iter().filter(|it| !matches!(&*it.name, "maelstrom" | "raft-lab")) {
-        let source = of_protocol(&root, declaration)?;
+        let source = of_protocol(&mut files, &folder_of(&root, declaration)?, declaration)?;
         let json = serde_json::to_string(&source).map_err(|error| error.to_string())?;
         let file = folder.join(format!("{}.json", declaration.name));
         fs::write(&file, json).map_err(|error| failed(&file, error))?;
@@ -88,8 +91,12 @@ fn folder_of(root: &Path, declaration: &Declaration) -> Result<PathBuf, String> 
     found.ok_or(format!("no {PROTOCOLS}/*/README.md begins with the line `{heading}`"))
 }
 
-fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String> {
-    let source = of_folder(root, &folder_of(root, declaration)?, declaration)?;
+fn of_protocol(
+    files: &mut Files,
+    folder: &Path,
+    declaration: &Declaration,
+) -> Result<Source, String> {
+    let source = of_folder(files, folder, declaration)?;
     let messages = declaration.messages.iter().map(|message| &message.name);
     let mut missing: Vec<&String> =
         messages.filter(|name| !source.messages.contains_key(*name)).collect();
@@ -104,8 +111,13 @@ fn of_protocol(root: &Path, declaration: &Declaration) -> Result<Source, String>
     ))
 }
 
-fn of_folder(root: &Path, folder: &Path, declaration: &Declaration) -> Result<Source, String> {
-    let module = Module::read(root, folder)?;
+fn of_folder(
+    files: &mut Files,
+    folder: &Path,
+    declaration: &Declaration,
+) -> Result<Source, String> {
+    let module = files.module(folder)?;
+    let module = CallGraph::new(&module);
     let mut kept = Kept { module: &module, source: Source::default(), places: BTreeMap::new() };
     for (position, Named { name }) in declaration.messages.iter().enumerate() {
         let handlers = kept.keep(module.of_message(name, position));
@@ -130,7 +142,7 @@ fn of_folder(root: &Path, folder: &Path, declaration: &Declaration) -> Result<So
     }
     for inner in module.wrapped.iter().map(|name| folder.with_file_name(name)) {
         if inner != folder && inner.join("README.md").exists() {
-            source.add(of_folder(root, &inner, declaration)?);
+            source.add(of_folder(files, &inner, declaration)?);
         }
     }
     Ok(source)

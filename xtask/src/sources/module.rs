@@ -2,24 +2,10 @@
 //! that it declares with the kit. `handlers.rs` draws the conclusions.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::rc::Rc;
 use syn::punctuated::Punctuated;
 use syn::spanned::Spanned;
 use syn::visit::{self, Visit};
-
-/// Files and folders that hold no handlers, without their extension.
-const SKIPPED: [&str; 10] = [
-    "tests", "testing", "check", "explain", "explored", "why_not", "random", "waiting", "picture",
-    "pictures",
-];
-
-/// The code that protocols share, relative to the folder of all protocols.
-const SHARED: [&str; 2] = ["kit/client.rs", "common"];
-
-/// Shared code with messages and handlers of its own, and the path by which a protocol imports it.
-/// It is read only for the protocols that do.
-const SERVICE: (&str, &str) = ("common/traffic/service", "traffic::service");
 
 /// A branch of a function that is taken for some variants only.
 pub struct Branch {
@@ -61,10 +47,10 @@ pub struct Function {
     pub paths: Vec<(String, usize)>,
 }
 
-/// Everything that is read of a protocol.
-#[derive(Default)]
+/// Everything that is read of a protocol, or of one of its files.
+#[derive(Clone, Default)]
 pub struct Module {
-    pub functions: Vec<Function>,
+    pub functions: Vec<Rc<Function>>,
     /// Enums and their variants; a struct is one variant of its own name.
     pub variants: BTreeMap<String, Vec<String>>,
     /// The associated types of `impl Process`, such as "Message".
@@ -86,55 +72,36 @@ pub struct Module {
 }
 
 impl Module {
-    /// Reads a protocol's folder, and the code that protocols share.
-    pub fn read(root: &Path, folder: &Path) -> Result<Module, String> {
-        let mut files = Vec::new();
-        gather(folder, &mut files)?;
-        for shared in SHARED {
-            gather(&folder.with_file_name(shared), &mut files)?;
-        }
-        let (mut module, mut uses_service) = (Module::default(), false);
-        for file in files {
-            if !uses_service && file.starts_with(folder.with_file_name(SERVICE.0)) {
-                continue;
-            }
-            let text = fs::read_to_string(&file)
-                .map_err(|error| format!("cannot read {}: {error}", file.display()))?;
-            let name = file.strip_prefix(root).unwrap_or(&file).display().to_string();
-            let (shared, lines) = (!file.starts_with(folder), text.lines().collect());
-            uses_service |= !shared && text.contains(SERVICE.1);
-            let mut reader = Reader { module: &mut module, file: name, shared, lines };
-            syn::parse_file(&text)
-                .and_then(|tree| reader.items(&tree.items))
-                .map_err(|error| format!("cannot parse {}: {error}", file.display()))?;
-            // Otherwise each line number is looked up among all the files that were ever parsed.
-            proc_macro2::extra::invalidate_current_thread_spans();
-        }
+    /// Reads one file. `name` is its path from the root, and `shared` says whether it is shared code.
+    pub fn parse(text: &str, name: String, shared: bool) -> syn::Result<Module> {
+        let mut module = Module::default();
+        let mut reader =
+            Reader { module: &mut module, file: name, shared, lines: text.lines().collect() };
+        reader.items(&syn::parse_file(text)?.items)?;
+        // Otherwise each line number is looked up among all the files that were ever parsed.
+        proc_macro2::extra::invalidate_current_thread_spans();
         Ok(module)
     }
-}
 
-/// The entries of a folder, sorted.
-pub fn children(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let failed = |error| format!("cannot read {}: {error}", folder.display());
-    let entries = fs::read_dir(folder).map_err(failed)?;
-    let mut paths: Vec<PathBuf> =
-        entries.map(|entry| entry.map(|e| e.path())).collect::<Result<_, _>>().map_err(failed)?;
-    paths.sort();
-    Ok(paths)
-}
-
-fn gather(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), String> {
-    if path.is_dir() {
-        for child in children(path)? {
-            if !SKIPPED.iter().any(|name| child.file_stem().is_some_and(|stem| stem == *name)) {
-                gather(&child, files)?;
-            }
+    /// Adds a further file. The protocol's own files come first, and their names hide the shared ones.
+    pub fn add(&mut self, file: Module, shared: bool) {
+        self.functions.extend(file.functions);
+        for (name, variants) in file.variants {
+            self.variants.entry(name).or_insert(variants);
         }
-    } else if path.extension().is_some_and(|extension| extension == "rs") {
-        files.push(path.to_path_buf());
+        self.types.extend(file.types);
+        self.actors.extend(file.actors);
+        if !file.messages.0.is_empty() && (!shared || self.messages.0.is_empty()) {
+            self.messages = file.messages;
+        }
+        if !file.events.0.is_empty() {
+            self.events = file.events;
+        }
+        self.kinds.extend(file.kinds);
+        self.retry_timer = file.retry_timer.or(self.retry_timer.take());
+        self.client_reply = file.client_reply.or(self.client_reply.take());
+        self.wrapped.extend(file.wrapped);
     }
-    Ok(())
 }
 
 /// The last two names of a path: "Message::Vote".
@@ -160,7 +127,7 @@ fn type_name(of: &syn::Type) -> String {
 }
 
 /// A table of the kit: each variant, with its declared name if that is a string literal.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Table(Vec<(String, Option<String>)>);
 
 impl Table {
@@ -249,7 +216,6 @@ impl Reader<'_> {
                 self.module.actors.extend(fields.map(|field| type_name(&field.ty)));
             }
             "events" => self.module.events = Table::of(table),
-            _ if self.shared && !self.module.messages.0.is_empty() => {}
             _ => self.module.messages = Table::of(table),
         }
         if name == "messages" {
@@ -264,7 +230,6 @@ impl Reader<'_> {
 
     fn enumeration(&mut self, of: &syn::ItemEnum) {
         let variants = of.variants.iter().map(|one| one.ident.to_string()).collect();
-        // The protocol's own files are read first, and their names hide the shared ones.
         self.module.variants.entry(of.ident.to_string()).or_insert(variants);
         for field in of.variants.iter().flat_map(|variant| &variant.fields) {
             if let syn::Type::Path(path) = &field.ty
@@ -324,7 +289,7 @@ impl Reader<'_> {
         let (first, last) = (span.start().line, span.end().line);
         let mut body = Body::default();
         body.visit_block(block);
-        self.module.functions.push(Function {
+        self.module.functions.push(Rc::new(Function {
             of: of.into(),
             of_trait: of_trait.into(),
             name: signature.ident.to_string(),
@@ -336,7 +301,7 @@ impl Reader<'_> {
             calls: body.calls,
             only_call: only_call_of(block),
             paths: body.paths,
-        });
+        }));
     }
 }
 
