@@ -10,7 +10,7 @@ import {
   writeProtocolList,
 } from "./build/assets.mjs";
 import { buildSandbox, FIRST_SCREEN, firstScreen } from "./build/steps.mjs";
-import { bind, compile, FIRST, NODES, optimize } from "./build/wasm-build.mjs";
+import { bind, compile, FIRST, NODES } from "./build/wasm-build.mjs";
 import { protocolNamed } from "./lib/protocols.mjs";
 import { commandLine, Failure, run, runNode, runStages } from "./lib/stages.mjs";
 
@@ -52,17 +52,13 @@ async function finishEngines() {
     await Promise.all([compile([NODES], protocols).then(() => bind(NODES)), buildSandbox()]);
   const engines = hasNodes ? [FIRST, NODES] : [FIRST];
   await writeCatalogue({ isAlone: true });
-  await Promise.all([
-    ...engines.map(optimize),
-    writeProtocolList(FIRST),
-    writeFirstSources({ isAlone: true }),
-  ]);
+  await Promise.all([writeProtocolList(FIRST), writeFirstSources({ isAlone: true })]);
   await writeEngineList(engines);
 }
 
 await runStages([
   ...firstScreen(protocols),
-  { name: "wasm-opt and the protocols' data", run: finishEngines },
+  { name: "the protocols' data", run: finishEngines },
   {
     name: "player",
     run: () => {

@@ -1,5 +1,5 @@
 // `npm start`: sets up what is missing, builds the small engine and serves the page, printing its
-// address. The other engines are built while the page is served; wasm-opt is left out.
+// address. The other engines are built while the page is served.
 // `--port 8000` chooses the port.
 // `npm run start:protocol -- NAME` serves one protocol and compiles it again after each edit. It
 // builds the other engines only if the page asks for them.

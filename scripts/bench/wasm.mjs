@@ -1,10 +1,10 @@
 // Our side of the benchmark in wasm, under Node and in Chromium, beside the same code natively, in
 // turn: `node scripts/bench/wasm.mjs [--json] [--quick]`. Each has done the same once before it is
-// measured. The module is built as the page's engine is.
-import { copyFileSync, readFileSync } from "node:fs";
+// measured. The module is compiled as the page's engine is.
+import { readFileSync } from "node:fs";
 import { launchChromium } from "../lib/chromium.mjs";
 import { Failure, output, run } from "../lib/stages.mjs";
-import { TARGET_DIR, WASM_TARGET, wasmOpt } from "../build/wasm-build.mjs";
+import { TARGET_DIR, WASM_TARGET } from "../build/wasm-build.mjs";
 
 const JSON_LINES = process.argv.includes("--json");
 const QUICK = process.argv.includes("--quick");
@@ -37,13 +37,10 @@ const WORKLOADS = [
 /** @param {bigint} digest */
 const hex = (digest) => BigInt.asUintN(64, digest).toString(16).padStart(16, "0");
 
-async function built() {
+function built() {
   const what = ["--quiet", "--package", CRATE, "--lib", "--crate-type", "cdylib"];
   run("cargo", ["rustc", ...what, "--target", WASM_TARGET, "--profile", "wasm"]);
-  const folder = `${TARGET_DIR}/${WASM_TARGET}/wasm`;
-  copyFileSync(`${folder}/happens_before_workloads.wasm`, `${folder}/workloads-optimized.wasm`);
-  await wasmOpt(`${folder}/workloads-optimized.wasm`);
-  return readFileSync(`${folder}/workloads-optimized.wasm`);
+  return readFileSync(`${TARGET_DIR}/${WASM_TARGET}/wasm/happens_before_workloads.wasm`);
 }
 
 /** @param {Buffer} bytes @returns {Promise<Subject>} */
@@ -89,7 +86,7 @@ const native = (workload, size) => {
 };
 
 const browser = await launchChromium();
-const module = await built();
+const module = built();
 /** @type {[string, Subject][]} */
 const subjects = [
   ["native", native],

@@ -9,7 +9,7 @@ import {
   writeFirstSources,
   writeProtocolList,
 } from "./assets.mjs";
-import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES, optimize } from "./wasm-build.mjs";
+import { bind, buildTool, CHECKER, compile, FIRST, FULL, NODES } from "./wasm-build.mjs";
 
 /** @typedef {import("../lib/stages.mjs").Stage} Stage */
 
@@ -36,15 +36,13 @@ export const buildSandbox = () => runAsync(process.execPath, ["scripts/build/qui
 /** What cargo needs first, or the command has no JavaScript engine. @type {Stage[]} */
 export const QUICKJS = [PACKAGES, { name: "QuickJS", run: buildSandbox }];
 
-/** Builds what the first screen does not need.
- * @param {(module: import("./wasm-build.mjs").Module) => Promise<void>} [finish] A last step for each module. */
-export async function buildRest(finish = async () => {}) {
-  await Promise.all([compile(LATER), buildSandbox(), finish(FIRST)]);
+/** Builds what the first screen does not need. */
+export async function buildRest() {
+  await Promise.all([compile(LATER), buildSandbox()]);
   await Promise.all(
     LATER.map(async (module) => {
       await bind(module);
-      const data = module === FULL ? [writeProtocolList(FULL), writeAllSources()] : [];
-      await Promise.all([finish(module), ...data]);
+      if (module === FULL) await Promise.all([writeProtocolList(FULL), writeAllSources()]);
     }),
   );
   await writeEngineList(ENGINES);
@@ -61,7 +59,7 @@ export function firstScreen(protocols) {
 /** From a fresh clone to all of web/generated/, as it is shipped. @type {Stage[]} */
 export const GENERATE = [
   ...firstScreen(FIRST_SCREEN),
-  { name: "other engines, history checker and wasm-opt", run: () => buildRest(optimize) },
+  { name: "other engines and history checker", run: buildRest },
 ];
 
 /** The static site in dist/. @type {Stage} */

@@ -1,6 +1,6 @@
-// Builds the WebAssembly modules into web/generated/: cargo, wasm-bindgen and one pass of
-// wasm-opt. A step is skipped when its input has not changed.
-import { existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+// Builds the WebAssembly modules into web/generated/: cargo compiles them, and `xtask` binds and
+// compacts them. A step is skipped when its input has not changed.
+import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { ROOT, runAsync } from "../lib/stages.mjs";
@@ -23,9 +23,6 @@ export const OUT = "web/generated";
 /** The tool has its own folder, so that it does not wait for cargo's lock while the tests build. */
 const TOOL_DIR = join(TARGET_DIR, "xtask");
 export const XTASK = join(TOOL_DIR, "debug/xtask");
-const WASM_OPT = "node_modules/binaryen/bin/wasm-opt";
-/** The pass of wasm-opt. rustc has optimised already, and higher levels take minutes. */
-const PASS = "-O1";
 
 /** Compiles the tool that runs wasm-bindgen. */
 export function buildTool() {
@@ -35,7 +32,8 @@ export function buildTool() {
     `profile.dev.${it}`,
   ]);
   const where = ["--package", "xtask", "--target-dir", TOOL_DIR];
-  return runAsync("cargo", ["build", "--quiet", ...where, ...settings]);
+  // It is needed only after an engine, whose last crates leave a core idle.
+  return runAsync("cargo", ["build", "--quiet", ...where, ...settings], { yields: true });
 }
 
 /** @param {Module[]} modules @param {string[]} [protocols] For the small engine. */
@@ -57,36 +55,12 @@ export const compiled = ({ crate }) =>
 /** The module as the page loads it. @param {Module} module */
 export const shipped = ({ name }) => `${OUT}/${name}_bg.wasm`;
 
-/** @param {Module} module @param {string} step */
-const stampOf = ({ name }, step) => `${OUT}/.${name}.${step}.stamp`;
-
-/**
- * Runs a step unless it has been run for the same compiled module and the same recipe.
- * @param {Module} module @param {string} step @param {() => Promise<void>} body
- */
-function once(module, step, body) {
-  if (!existsSync(shipped(module))) rmSync(stampOf(module, step), { force: true });
-  const inputs = [compiled(module), "scripts/build/wasm-build.mjs", "xtask/src/main.rs"];
-  return unlessFresh(stampOf(module, step), inputs, body);
-}
-
 /** Writes the module and its JavaScript and TypeScript bindings. @param {Module} module */
 export function bind(module) {
   mkdirSync(OUT, { recursive: true });
-  return once(module, "bindgen", async () => {
-    rmSync(stampOf(module, "opt"), { force: true });
-    await runAsync(XTASK, ["bindgen", compiled(module), module.name, OUT]);
-  });
-}
-
-/** @param {Module} module */
-export function optimize(module) {
-  return once(module, "opt", () => wasmOpt(shipped(module)));
-}
-
-/** Optimises a file, which other steps can read meanwhile. @param {string} file */
-export async function wasmOpt(file) {
-  const result = `${file}.optimised`;
-  await runAsync(process.execPath, [WASM_OPT, PASS, "--strip-debug", file, "--output", result]);
-  renameSync(result, file);
+  const stamp = `${OUT}/.${module.name}.stamp`;
+  if (!existsSync(shipped(module))) rmSync(stamp, { force: true });
+  return unlessFresh(stamp, [compiled(module), "xtask/src/main.rs", "xtask/src/compact.rs"], () =>
+    runAsync(XTASK, ["bindgen", compiled(module), module.name, OUT]),
+  );
 }

@@ -2,7 +2,7 @@
 // long it took. A check that fails lets the next ones run; a step that others need does not.
 import { spawn, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
-import { constants, setPriority, tmpdir } from "node:os";
+import { constants, getPriority, setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -33,12 +33,22 @@ export function run(command, args, env = {}) {
     );
 }
 
+/** @param {import("node:child_process").ChildProcess} child */
+function lowerPriority({ pid }) {
+  // Raising a priority needs privileges, and this process may already have a lower one.
+  const priority = Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL);
+  if (pid !== undefined) setPriority(pid, priority);
+}
+
 /**
- * As `run`, but other work goes on meanwhile.
- * @param {string} command @param {string[]} args @returns {Promise<void>}
+ * As `run`, but other work goes on meanwhile. A command that `yields` gets what that work leaves of
+ * the processor.
+ * @param {string} command @param {string[]} args @param {{ yields?: boolean }} [options]
+ * @returns {Promise<void>}
  */
-export function runAsync(command, args) {
+export function runAsync(command, args, { yields = false } = {}) {
   const child = spawn(command, args, { cwd: ROOT, stdio: ["ignore", "inherit", "inherit"] });
+  if (yields) lowerPriority(child);
   const stop = () => void child.kill();
   process.once("exit", stop);
   return new Promise((resolve, reject) => {
@@ -89,7 +99,7 @@ export function beside(args, env) {
     stdio: ["ignore", file, file, "ipc"],
   });
   closeSync(file);
-  if (child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  lowerPriority(child);
   const stop = () => void child.kill();
   process.once("exit", stop);
   /** @type {Message | undefined} */

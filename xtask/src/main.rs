@@ -2,8 +2,10 @@
 //! wasm-bindgen is used as a library, so `Cargo.lock` pins its version and nobody has to install it.
 
 mod catalogue;
+mod compact;
 mod sources;
 
+use std::fs;
 use std::path::Path;
 use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
@@ -20,8 +22,14 @@ fn bindgen(module: &Path, name: &str, folder: &Path) -> Result<(), String> {
     let mut bindgen = Bindgen::new();
     bindgen.input_path(module).web(true).map_err(failed)?.typescript(true).out_name(name);
     // The loader is given the module, so bundlers must not find a second reference to it.
-    bindgen.omit_default_module_path(true).remove_name_section(true);
-    bindgen.generate(folder).map_err(failed)
+    bindgen.omit_default_module_path(true);
+    bindgen.generate(folder).map_err(failed)?;
+    let file = folder.join(format!("{name}_bg.wasm"));
+    compact_file(&file).map_err(|error| format!("{}: {error}", file.display()))
+}
+
+fn compact_file(file: &Path) -> Result<(), Box<dyn std::error::Error>> {
+    Ok(fs::write(file, compact::compact(&fs::read(file)?)?)?)
 }
 
 fn main() -> ExitCode {
