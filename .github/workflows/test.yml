@@ -8,7 +8,15 @@ env:
   CARGO_INCREMENTAL: "0"
   CARGO_PROFILE_DEV_DEBUG: "0"
 jobs:
-  everything:
+  # Together, these are `npm test`.
+  parts:
+    strategy:
+      fail-fast: false
+      matrix:
+        parts:
+          - rust
+          - scripts package units
+          - browser
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -16,7 +24,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 20
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.parts }}
 
   rust:
     strategy:

@@ -10,10 +10,13 @@ const names = (...words: string[]) =>
 const passing = (name: string) => ({ name, run: vi.fn() });
 const failing = (name: string) => ({ name, run: () => Promise.reject(new Error("on purpose")) });
 
-test("the scheduled workflow runs every part", () => {
-  const workflow = readFileSync(".github/workflows/long-tests.yml", "utf8");
-  const scheduled = [...workflow.matchAll(/^ {10}- (.+)$/gm)].flatMap((it) => it[1]?.split(" "));
-  expect(new Set(scheduled)).toEqual(new Set(PARTS.map(({ name }) => name)));
+test.each([
+  ["test.yml", SHORT_PARTS],
+  ["long-tests.yml", PARTS],
+])("the jobs of %s run each of its parts once", (file, parts) => {
+  const workflow = readFileSync(`.github/workflows/${file}`, "utf8");
+  const run = [...workflow.matchAll(/^ {10}- (.+)$/gm)].flatMap(([, job = ""]) => job.split(" "));
+  expect(run.toSorted()).toEqual(parts.map(({ name }) => name).toSorted());
 });
 
 test("a word chooses a part, or else the checks that contain it", () => {
