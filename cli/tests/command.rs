@@ -1,8 +1,6 @@
 //! The command as scripts see it: what it prints, and its exit codes.
 
-mod common;
-
-use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
+use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
 use std::path::PathBuf;
 use std::process::Command;
 

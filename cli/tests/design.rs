@@ -1,8 +1,6 @@
 //! The command's answers about a design.
 
-mod common;
-
-use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
+use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call, folder};
 use serde_json::{Value, json};
 
 /// Two workers that take 40 ms for a request serve 50 a second, and 47 with 5% to spare.

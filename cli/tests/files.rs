@@ -1,8 +1,6 @@
 //! Encodings, line endings, includes, limits and flags that cannot apply.
 
-mod common;
-
-use common::{GOOD, HOLDS, Said, UNREADABLE, VIOLATED, call, folder};
+use crate::common::{GOOD, HOLDS, Said, UNREADABLE, VIOLATED, call, folder};
 use std::fs;
 use std::path::Path;
 

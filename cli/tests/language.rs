@@ -1,9 +1,6 @@
 //! Scenarios as a newcomer guesses them, and the limits at which a run stops.
 
-#[expect(dead_code, reason = "each test file uses a part of it")]
-mod common;
-
-use common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call};
+use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Mode, other_names};

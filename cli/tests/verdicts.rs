@@ -1,9 +1,6 @@
 //! The command tells apart what holds from what was not judged.
 
-#[expect(dead_code, reason = "each test file uses a part of it")]
-mod common;
-
-use common::{HOLDS, VIOLATED, call, folder};
+use crate::common::{HOLDS, VIOLATED, call, folder};
 use serde_json::Value;
 
 const IDLE: &str = "protocol echo\nend 1s\nexpect linearizable\n";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { TOOLCHAIN } from "../lib/setup.mjs";
 import { Failure, output, ROOT, run } from "../lib/stages.mjs";
 
-/** The module of sandbox/tests/wasi whose tests need Go. */
+/** The module of sandbox/tests/nodes whose tests need Go. */
 export const GO_TESTS = "go_programs::";
 
 /** Go 1.21 is the first that compiles to WASI. */
@@ -39,7 +39,7 @@ export const GO_PART = {
     {
       name: "Go programs as nodes",
       run: () =>
-        run("cargo", ["test", "--test", "wasi", "--", "--ignored", GO_TESTS], { GO: ensureGo() }),
+        run("cargo", ["test", "--test", "nodes", "--", "--ignored", GO_TESTS], { GO: ensureGo() }),
     },
   ],
 };

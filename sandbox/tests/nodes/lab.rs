@@ -8,7 +8,7 @@ use happens_before_maelstrom::lab::{self, DECLARATION, STAGES, Verdict};
 use happens_before_maelstrom::{PROTOCOLS, Shrinker, set_sandbox};
 use happens_before_sandbox::javascript;
 
-const REFERENCE: &str = include_str!("../../maelstrom/lab/raft.js");
+const REFERENCE: &str = include_str!("../../../maelstrom/lab/raft.js");
 const THREE_NODES: &str = "protocol raft-lab\nlatency 5ms\nend 15s";
 const FIGURE_3: std::ops::RangeInclusive<u8> = 4..=8;
 

@@ -1,6 +1,7 @@
-//! Tests of WASI nodes with the programs in `tests/programs`.
+//! Tests of WASI nodes with the programs in `tests/programs`, and of the Raft lab in JavaScript.
 
 mod go_programs;
+mod lab;
 mod loading;
 #[path = "../../../tests/programs/mod.rs"]
 mod programs;

@@ -1,0 +1,14 @@
+//! Tests of the command, with a module for each subject. They are one binary, so it is linked once.
+
+mod command;
+mod common;
+mod compat;
+mod compat_commands;
+mod design;
+mod faults;
+mod files;
+mod histories;
+mod language;
+mod maelstrom;
+mod open;
+mod verdicts;
