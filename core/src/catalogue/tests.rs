@@ -155,12 +155,13 @@ const SOLUTIONS: &[(&str, &[(u64, &str)])] = &[
 #[test]
 fn goals_are_reached_by_their_solutions_and_not_by_waiting() {
     for entry in CATALOGUE {
-        let mut run = play(entry);
-        let goals = run.goals();
-        assert!(goals.iter().all(|goal| goal.reached.is_none()), "{}: {goals:?}", entry.name);
-        if goals.is_empty() {
+        let mut run = Run::new(entry.text).expect(entry.name);
+        if run.goals().is_empty() {
             continue;
         }
+        run.finish();
+        let goals = run.goals();
+        assert!(goals.iter().all(|goal| goal.reached.is_none()), "{}: {goals:?}", entry.name);
         let solution = SOLUTIONS.iter().find(|(name, _)| *name == entry.name);
         let (_, lines) = solution.unwrap_or_else(|| panic!("{}: no solution", entry.name));
         for (at_ms, action) in *lines {

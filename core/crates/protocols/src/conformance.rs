@@ -1,8 +1,9 @@
 //! What every protocol in the registry must pass. Each function is a test for each protocol.
 
 mod pictures;
+mod played;
 
-use crate::test_seeds::test_seeds;
+use crate::test_seeds::{fixed_seeds, test_seeds};
 use crate::testing::{play, violated};
 use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
 use happens_before::check::Judgement;
@@ -12,10 +13,9 @@ use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text
 use happens_before::faults::FAULTS;
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
-use happens_before::run::why_unjudged;
 use happens_before::scenario::{parse, remove_bug};
 use pictures::{diagrams_depend_only_on_the_instant, figures_are_complete_at_every_caption};
-use std::path::{Path, PathBuf};
+use played::{Outcomes, Played};
 use std::string::{String, ToString};
 use std::vec::Vec;
 use std::{format, println};
@@ -45,10 +45,6 @@ fn folder(name: &str) -> &'static Folder {
 
 fn scenarios(folder: &Folder) -> impl Iterator<Item = (&'static Entry, &'static File)> {
     CATALOGUE.iter().zip(FILES).filter(|(_, file)| file.folder == folder.name)
-}
-
-fn tests_of(folder: &Folder) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(folder.name).join("tests")
 }
 
 fn unique<'a>(what: &str, names: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
@@ -159,20 +155,13 @@ fn has_its_features(folder: &Folder) {
 }
 
 fn scenarios_pass_with_their_digests(folder: &Folder) {
-    for (entry, file) in scenarios(folder) {
-        let (name, run) = (entry.name, play(entry.text));
-        assert_eq!(
-            run.declaration().name,
-            folder.declaration.name,
-            "{name} is in the wrong folder"
-        );
-        for verdict in run.verdicts() {
-            assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
-        }
-        assert_eq!(run.without_effect(), [], "{name}: lines without effect");
-        assert_eq!(run.pending_captions(), [0u32; 0], "{name}: captions that are never shown");
-        let (digest, Declaration { name: protocol, version, .. }) =
-            (run.digest(), folder.declaration);
+    for ((entry, file), played) in scenarios(folder).zip(&Outcomes::of(folder).catalogue) {
+        let (name, digest) = (entry.name, &played.digest);
+        let Declaration { name: protocol, version, .. } = folder.declaration;
+        assert_eq!(played.protocol, *protocol, "{name} is in the wrong folder");
+        assert_eq!(played.failures, [], "{name}");
+        assert_eq!(played.lines_without_effect, [], "{name}: lines without effect");
+        assert_eq!(played.captions_not_shown, [0u32; 0], "{name}: captions that are never shown");
         assert!(
             digest == file.digest,
             "{name}.hb gives other events than its header pins. If the protocol was meant to change, \
@@ -209,39 +198,28 @@ fn random_runs_fit_every_size(folder: &Folder) {
 }
 
 /// Whether a check fails in this scenario because of the bug: it holds once the bug is removed.
-fn exposes(text: &str, bug: &str) -> bool {
-    let scenario = parse(text, DECLARATIONS).unwrap_or_else(|errors| panic!("{bug}: {errors:?}"));
-    if !scenario.bugs().iter().any(|name| name == bug) {
+fn exposes(played: &Played, bug: &str) -> bool {
+    if !played.bugs.iter().any(|name| name == bug) {
         return false;
     }
-    let anyway = violated(&play(&remove_bug(text, &scenario, bug)));
-    violated(&play(text)).iter().any(|check| !anyway.contains(check))
+    let scenario = parse(&played.text, DECLARATIONS).expect("it has been played");
+    let anyway = violated(&play(&remove_bug(&played.text, &scenario, bug)));
+    played.violated.iter().any(|check| !anyway.contains(check))
 }
 
 /// Each bug needs a scenario that exposes it: one of the catalogue, or `tests/bugs/BUG.hb`.
 fn every_bug_is_caught(folder: &Folder) {
-    let tests = tests_of(folder);
-    let is_caught = |bug: &&str| match std::fs::read_to_string(tests.join(format!("bugs/{bug}.hb")))
-    {
-        Ok(text) => {
-            let unmet: Vec<_> = play(&text).verdicts().into_iter().filter(|it| it.fails).collect();
-            assert_eq!(unmet, [], "tests/bugs/{bug}.hb");
-            exposes(&text, bug)
+    let outcomes = Outcomes::of(folder);
+    let is_caught = |bug: &&str| match outcomes.bugs.iter().find(|(name, _)| name == bug) {
+        Some((_, played)) => {
+            assert_eq!(played.failures, [], "tests/bugs/{bug}.hb");
+            exposes(played, bug)
         }
-        Err(_) => scenarios(folder).any(|(entry, _)| exposes(entry.text, bug)),
+        None => outcomes.catalogue.iter().any(|played| exposes(played, bug)),
     };
     let bugs = folder.declaration.bugs.iter().map(|bug| bug.name);
     let missed: Vec<&str> = bugs.filter(|bug| !is_caught(bug)).collect();
     assert_eq!(missed, [""; 0], "no scenario shows a check catching these bugs");
-}
-
-/// The scenarios of the catalogue, and those in the folder's `tests/bugs` and `tests/checks`.
-fn scenarios_with_tests(folder: &Folder) -> Vec<String> {
-    let tests = tests_of(folder);
-    let files = ["bugs", "checks"].into_iter().flat_map(|it| tests.join(it).read_dir()).flatten();
-    let read = files.map(|file| std::fs::read_to_string(file.expect("a file").path()));
-    let catalogue = scenarios(folder).map(|(entry, _)| entry.text.to_string());
-    catalogue.chain(read.map(|text| text.expect("a scenario"))).collect()
 }
 
 /// Every check but the one for assertions, with its place.
@@ -253,12 +231,9 @@ fn checks(folder: &Folder) -> impl Iterator<Item = (u8, &'static CheckInfo)> + u
 /// A check that cannot fail proves nothing. A scenario in `tests/checks` can show that it can.
 fn every_check_is_violated_in_some_run(folder: &Folder) {
     let mut missing: Vec<&str> = checks(folder).map(|(_, check)| check.formal).collect();
-    for text in scenarios_with_tests(folder) {
-        let run = play(&text);
-        let unmet: Vec<_> = run.verdicts().into_iter().filter(|it| it.fails).collect();
-        assert_eq!(unmet, [], "in\n{text}");
-        let violated = violated(&run);
-        missing.retain(|check| !violated.contains(check));
+    for played in Outcomes::of(folder).all() {
+        assert_eq!(played.failures, [], "in\n{}", played.text);
+        missing.retain(|check| !played.violated.contains(check));
     }
     assert_eq!(missing, [""; 0], "no scenario violates these checks");
 }
@@ -266,15 +241,11 @@ fn every_check_is_violated_in_some_run(folder: &Folder) {
 /// Each check holds in some run, and never holds without naming what it examined.
 fn every_check_says_what_it_examined(folder: &Folder) {
     let mut missing: Vec<&str> = checks(folder).map(|(_, check)| check.formal).collect();
-    let random = (0..3).map(|seed| random_text_of(folder.declaration.name, seed, &[]));
-    for text in scenarios_with_tests(folder).into_iter().chain(random) {
-        let run = play(&text);
-        let violated = violated(&run);
-        for (place, check) in checks(folder).filter(|(_, it)| !violated.contains(&it.formal)) {
-            if why_unjudged(run.scenario(), run.declaration(), place.into()).is_some() {
-                continue;
-            }
-            match run.world().judgement(place, run.time_us()) {
+    let texts = fixed_seeds(0..3).map(|seed| random_text_of(folder.declaration.name, seed, &[]));
+    let random: Vec<Played> = texts.map(|text| Played::new(folder, &text)).collect();
+    for Played { text, judgements, .. } in Outcomes::of(folder).all().chain(&random) {
+        for (check, judgement) in judgements {
+            match judgement {
                 Judgement::Unreported => panic!("{}: implement `Protocol::judgement`", check.plain),
                 Judgement::Holds(examined) => {
                     assert_ne!(examined, "", "{} holds for nothing in\n{text}", check.plain);

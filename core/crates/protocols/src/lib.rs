@@ -60,11 +60,21 @@ pub struct Folder {
 
 /// A table that is stored once. Every crate that uses a plain constant gets a copy of it, with all
 /// that it refers to.
+#[cfg(not(test))]
 macro_rules! stored {
     ($row:ty, &[$($value:expr),*]) => {{
         static ROWS: [$row; <[&str]>::len(&[$(stringify!($value)),*])] = [$($value),*];
         &ROWS
     }};
+}
+
+/// The tests take these tables from the ordinary build, through `happens-before`. A static would make
+/// the compiler generate the code of every protocol again, whereas an unused constant costs nothing.
+#[cfg(test)]
+macro_rules! stored {
+    ($row:ty, $rows:expr) => {
+        $rows
+    };
 }
 
 macro_rules! register {

@@ -4,6 +4,7 @@
 use super::{play, violated};
 use crate::dynamo::declare::Invariant;
 use crate::scenario::{Action, Kind, parse};
+use crate::test_seeds::random_seeds;
 use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -53,7 +54,7 @@ fn what_was_found_becomes_small_and_needs_no_fault() {
     let mut shrink = Shrink::new(&a_plain_day("dynamo", seed), Some(ONE_COPY)).expect("violated");
     while shrink.step() {}
     let text = shrink.text();
-    let scenario = parse(&text, crate::DECLARATIONS).expect("a text");
+    let scenario = parse(&text, happens_before::protocols::DECLARATIONS).expect("a text");
     let does = |kind: &Kind| match kind {
         Kind::At { action, .. } => Some(action.clone()),
         _ => None,
@@ -78,7 +79,7 @@ fn random_runs_find_it_too() {
 #[test]
 #[cfg(protocol = "abd")]
 fn the_same_days_are_linearizable_where_readers_write() {
-    for seed in 0..40 {
+    for seed in random_seeds(0..40) {
         let run = play(&a_plain_day("abd", seed));
         assert!(violated(&run).is_empty(), "seed {seed}: {:?}", run.violations());
     }
