@@ -3,6 +3,7 @@
 //! the place of the first return that no order explains.
 
 use crate::fuzz::{Case, Draws};
+use crate::test_seeds::random_seeds;
 use crate::{Options, check};
 use std::collections::BTreeSet;
 
@@ -219,7 +220,7 @@ fn histories_are_judged_as_by_the_plainest_search() {
     const SEED: u64 = 4;
     println!("seed {SEED}");
     let mut violated = 0;
-    for case in 0..400 {
+    for case in random_seeds(0..400) {
         let _case = Case(case);
         let mut draws = Draws::new(SEED, case);
         let grammar = Grammar::ALL[case as usize % 4];

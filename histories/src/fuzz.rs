@@ -3,6 +3,7 @@
 
 use crate::causal::{self, causal};
 use crate::formats::{Format, Unreadable};
+use crate::test_seeds::random_seeds;
 use crate::{Options, check, quorum};
 use happens_before_primitives::draw::{Purpose, below, draw};
 use std::fmt::Write;
@@ -326,18 +327,18 @@ fn run(seed: u64, cases: std::ops::Range<u64>) {
 
 #[test]
 fn what_is_broken_is_refused_with_its_line() {
-    run(1, 0..3_000);
+    run(1, random_seeds(0..3_000));
 }
 
 #[test]
 #[ignore = "long"]
 fn a_million_broken_files() {
-    run(2, 0..1_000_000);
+    run(2, random_seeds(0..1_000_000));
 }
 
 #[test]
 fn what_is_not_broken_is_read() {
-    for case in 0..300 {
+    for case in random_seeds(0..300) {
         let _case = Case(case);
         let mut draws = Draws::new(3, case);
         let text = recorded(&mut draws);

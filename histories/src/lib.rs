@@ -34,4 +34,7 @@ mod fuzz;
 #[cfg(test)]
 mod small;
 #[cfg(test)]
+#[path = "../../tests/rust/test_seeds.rs"]
+mod test_seeds;
+#[cfg(test)]
 mod tests;

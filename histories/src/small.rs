@@ -2,6 +2,7 @@
 //! its operations. Their server forgets or answers from its past now and then.
 
 use crate::fuzz::{Case, Draws};
+use crate::test_seeds::random_seeds;
 use crate::{Consistency, Model, Options, check};
 
 const KEYS: usize = 2;
@@ -172,7 +173,7 @@ fn small_histories_are_judged_as_by_all_orders() {
         Model::MultiRegister,
         Model::RwRegister,
     ];
-    for case in 0..3_000 {
+    for case in random_seeds(0..3_000) {
         let _case = Case(case);
         let mut draws = Draws::new(5, case);
         let model = models[case as usize % models.len()];

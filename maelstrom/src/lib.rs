@@ -39,6 +39,9 @@ mod summary;
 mod tape;
 mod targets;
 #[cfg(test)]
+#[path = "../../tests/rust/test_seeds.rs"]
+mod test_seeds;
+#[cfg(test)]
 mod tests;
 
 pub use challenges::{CHALLENGES, Challenge};

@@ -1,6 +1,7 @@
 //! Stamps and relations of events, on random runs of every protocol, against what they mean by
 //! definition: happened-before as the closure of program order and messages.
 
+use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::draw::{Purpose, below, draw};
 use happens_before::explore::{chaos_text, random_text_of};
@@ -222,7 +223,7 @@ fn relations_are_what_vectors_say_and_what_happened_before_means() {
     for seed in crate::test_seeds::test_seeds(200) {
         compare(&chaos_text(seed, &[]), seed, &mut seen);
     }
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         for protocol in ["raft", "paxos", "multipaxos"] {
             compare(&random_text_of(protocol, seed, &[]), seed, &mut seen);
         }

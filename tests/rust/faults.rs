@@ -2,6 +2,7 @@
 //! trace and asks of every event whether the faults in force allow it. Never asks the world
 //! what it believes to be in force.
 
+use crate::test_seeds::random_seeds;
 use happens_before::explore::chaos_text;
 use happens_before::process::NodeId;
 use happens_before::protocols::DECLARATIONS;
@@ -163,9 +164,9 @@ fn judged(
         let mut case = Case::new(seed);
         case.text = change(&case.text);
         let run = case.played();
-        let mut monitor = Monitor::new(&run);
+        let (mut monitor, name) = (Monitor::new(&run), case.name());
         for (id, event) in (0u32..).zip(run.events()) {
-            monitor.event(id, event, &case.name());
+            monitor.event(id, event, &name);
         }
         for (what, times) in monitor.seen {
             *seen.entry(what).or_insert(0) += times;
@@ -194,7 +195,7 @@ fn the_machine_of_a_killed_process_refuses_connections() {
 
 #[test]
 fn where_order_is_promised_nothing_overtakes() {
-    let seen = judged(RUNS..RUNS + 40, |text| {
+    let seen = judged(random_seeds(RUNS..RUNS + 40), |text| {
         // Duplicates are copies: the second may come after what was sent later.
         let lines = text.lines().filter(|line| !line.contains("duplicate"));
         let lines: Vec<&str> = lines.collect();
@@ -225,19 +226,15 @@ fn nothing_crosses_a_cut() {
             }
         }
         let events = run.events();
+        // A message that waits in an inbox is already across, so only nodes that take every message
+        // at once are judged.
+        let makes_busy = [TraceEventKind::Pause, TraceEventKind::Suspend, TraceEventKind::Slow];
+        let busy = events.iter().filter(|event| makes_busy.contains(&event.what));
+        let busy: Vec<NodeId> = busy.map(|event| event.node).collect();
         for event in events.iter().filter(|event| event.what == TraceEventKind::Receive) {
             let sent_us = events[event.cause as usize].time_us;
             let (from, to) = (event.peer, event.node);
-            // Arrived and waiting in an inbox is across: only what the node could take at once
-            // is judged here.
-            let idle = !events.iter().any(|other| {
-                other.node == to
-                    && matches!(
-                        other.what,
-                        TraceEventKind::Pause | TraceEventKind::Suspend | TraceEventKind::Slow
-                    )
-            });
-            if idle {
+            if !busy.contains(&to) {
                 let crossed = broken
                     .iter()
                     .any(|&(at, a, b)| (a, b) == (from, to) && sent_us < at && at <= event.time_us);
@@ -316,7 +313,7 @@ fn chaos_has_the_prefix_law() {
 #[ignore = "long"]
 fn a_majority_is_kept_when_that_is_asked_for() {
     let mut stops = 0;
-    for seed in 0..RUNS {
+    for seed in random_seeds(0..RUNS) {
         let case = Case::new(seed);
         let chaos =
             format!("chaos seed={seed} intensity=9 crash pause partition link keep-majority");

@@ -1,6 +1,7 @@
 //! The scenario language in real runs: comparisons, spellings, per-node parameters, warnings, and
 //! actions that cannot be done.
 
+use crate::test_seeds::random_seeds;
 use happens_before::declare::{Bug, Declaration, Unit};
 use happens_before::explore::{is_promised, random_scenario_of};
 use happens_before::protocols::DECLARATIONS;
@@ -151,7 +152,8 @@ fn a_promise_needs_its_setting_on_every_node() {
 #[test]
 fn any_parameter_may_differ_on_one_node() {
     // A design's settings belong to parts, and not to single nodes.
-    for (seed, declaration) in (0..).zip(DECLARATIONS).filter(|(_, it)| !it.runs_designs()) {
+    let seeds = random_seeds(0..DECLARATIONS.len() as u64);
+    for (seed, declaration) in seeds.zip(DECLARATIONS).filter(|(_, it)| !it.runs_designs()) {
         let mut scenario = random_scenario_of(declaration.name, seed, &[]);
         let is_header = |kind: &Kind| match kind {
             Kind::Set { name, .. } => !name.contains(' '),

@@ -2,7 +2,7 @@
 //! how it came about, and a run at an instant does not depend on the way there. A failure
 //! names its seed and a command that plays the run.
 
-use crate::test_seeds::test_seeds;
+use crate::test_seeds::{random_seeds, test_seeds};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::explore::HANGING_DISK;
 use happens_before::explore::{CrossChecks, judge_run, random_text};
@@ -277,7 +277,7 @@ fn checkpoints_stay_within_their_bound() {
 /// What a checkpoint is said to weigh is about what a copy of the world allocates.
 #[test]
 fn a_checkpoint_weighs_what_it_allocates() {
-    for seed in 900..920 {
+    for seed in random_seeds(900..920) {
         let mut case = Case::new(seed);
         let mut run = case.run();
         for _ in 0..4 {
@@ -318,7 +318,7 @@ fn stepping_back_undoes_stepping() {
 #[test]
 #[ignore = "long"]
 fn the_digest_is_that_of_the_text_and_the_seed() {
-    for seed in 400..420 {
+    for seed in random_seeds(400..420) {
         let case = Case::new(seed);
         let digest = fresh(&case.text, case.end_us).digest();
         assert_eq!(digest, fresh(&case.text, case.end_us).digest(), "{}", case.name());
@@ -363,7 +363,7 @@ fn latencies(run: &Run) -> Latencies {
 #[test]
 fn a_crash_leaves_the_fates_of_other_messages_as_they_were() {
     let mut shared_later = 0;
-    for seed in 0..20u64 {
+    for seed in random_seeds(0..20) {
         let text = format!(
             "protocol raft\nnodes 5\nseed {seed}\nloss 5%\nduplicate 5%\n\
              client c1 every 50ms put x\nclient c2 at n2 every 70ms append y\nend 3s\n"
@@ -386,7 +386,7 @@ fn a_crash_leaves_the_fates_of_other_messages_as_they_were() {
 
 #[test]
 fn a_line_elsewhere_leaves_what_random_means_as_it_was() {
-    for seed in 0..20u64 {
+    for seed in random_seeds(0..20) {
         let text = format!("protocol raft\nnodes 5\nseed {seed}\nat 2s pause random\nend 3s\n");
         let paused = |text: &str| {
             let run = fresh(text, 3_000_000);
@@ -416,7 +416,7 @@ fn watch(case: &Case, mut look: impl FnMut(&Run, Option<&[TraceEvent]>)) {
 #[ignore = "long"]
 fn a_timer_is_never_early_by_its_own_clock() {
     let mut fired = 0;
-    for seed in 500..530 {
+    for seed in random_seeds(500..530) {
         let mut case = Case::new(seed);
         let run = case.run();
         for _ in 0..8 {
@@ -452,7 +452,7 @@ fn a_timer_is_never_early_by_its_own_clock() {
 #[test]
 fn nothing_is_delivered_across_a_cut() {
     let mut received = 0;
-    for seed in 600..630 {
+    for seed in random_seeds(600..630) {
         // A paused node handles later what has arrived before the cut.
         let text = random_text(seed, &[]);
         let kept = text.lines().filter(|line| !line.contains("pause") && !line.contains("resume"));
@@ -494,7 +494,7 @@ fn log_of(run: &Run, node: usize) -> (Vec<(u64, String, u64)>, usize) {
 fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
     let mut crashes = 0;
     let mut partly = 0;
-    for seed in 700..800 {
+    for seed in random_seeds(700..800) {
         let case = Case::new(seed);
         let mut run = case.run();
         let crash_lines: Vec<u64> = case
@@ -565,7 +565,7 @@ fn micros(text: &str) -> Option<u64> {
 #[test]
 fn a_paused_node_handles_nothing() {
     let mut pauses = 0;
-    for seed in 800..860 {
+    for seed in random_seeds(800..860) {
         let case = Case::new(seed);
         let run = fresh(&case.text, case.end_us);
         let mut paused = vec![false; run.names().len()];

@@ -48,7 +48,7 @@ fn every_protocol_makes_the_progress_that_it_promises() {
 fn progress_of(protocol: &str, runs: u64) -> u64 {
     let text = |seed| demand_progress(random_scenario_of(protocol, seed, &[])).to_string();
     let mut cores = 0;
-    for (seed, report) in play_all(crate::test_seeds::seeds_for(runs), text) {
+    for (seed, report) in play_all(crate::test_seeds::random_seeds(0..runs), text) {
         let next = seed + 1;
         assert!(
             report.holds() && !report.unknown,

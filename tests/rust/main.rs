@@ -24,6 +24,7 @@ mod recorded;
 mod reference;
 mod released_methods;
 mod released_paths;
+mod seeds;
 mod services;
 mod shrink;
 mod sources;

@@ -2,6 +2,7 @@
 //! holds in the declared system, what in a wild one, and each mistake hunted. More of them:
 //! `HAPPENS_BEFORE_TRIALS=5000 cargo test --release -p happens-before-tests promises -- --nocapture`.
 
+use crate::test_seeds::fixed_seeds;
 use happens_before::declare::CheckInfo;
 use happens_before::explore::{System, Trial, promised_under};
 use happens_before::protocols::{DECLARATIONS, find};
@@ -37,7 +38,9 @@ fn play(trial: &Trial, seed: u64) -> Given {
 }
 
 fn all(trial: &Trial, seeds: u64) -> Vec<Given> {
-    parallel::map(crate::test_seeds::seeds_for(seeds), parallel::cores(), |seed| play(trial, seed))
+    parallel::map(crate::test_seeds::random_seeds(0..seeds), parallel::cores(), |seed| {
+        play(trial, seed)
+    })
 }
 
 fn runs() -> u64 {
@@ -141,7 +144,7 @@ fn promises_are_broken_by_mistakes() {
         let trial = Trial { protocol, lines, bugs: &bugs, system, nodes: (2, 4) };
         let mut events = 0;
         let mut found = None;
-        for seed in 0..budget {
+        for seed in fixed_seeds(0..budget) {
             let run = play(&trial, seed);
             events += run.events;
             if let Some((check, _)) = run.violated.iter().find(|(_, promised)| *promised) {

@@ -1,6 +1,7 @@
 //! A recording shows what the run showed, at every instant; and no file, however damaged,
 //! brings its reader down.
 
+use crate::test_seeds::random_seeds;
 use happens_before::catalogue::{CATALOGUE, Entry};
 use happens_before::diagram::{Band, Chip, Panel};
 use happens_before::draw::{Purpose, between, draw};
@@ -55,6 +56,9 @@ fn picture(recorded: &Recorded, shape: Shape) -> Picture {
 fn assert_alike(left: &StageView, right: &StageView, what: &str) {
     for (left, right) in left.nodes.iter().zip(&right.nodes) {
         assert_eq!(left, right, "{what}");
+    }
+    if left == right {
+        return;
     }
     let only = |a: &StageView, b: &StageView| -> Vec<_> {
         a.messages.iter().filter(|message| !b.messages.contains(message)).cloned().collect()
@@ -189,7 +193,7 @@ fn a_recording_has_refused_connections_and_changes_of_parameters() {
 #[test]
 #[ignore = "long"]
 fn a_recording_of_a_random_run_shows_what_the_run_shows() {
-    for seed in 0..2 {
+    for seed in random_seeds(0..2) {
         compare(&format!("seed {seed}"), &random_text(seed, &[]), seed);
     }
 }
@@ -317,7 +321,7 @@ fn no_damaged_file_brings_the_reader_down() {
     let (_, file) = written(CATALOGUE[0].text);
     let file: String = file.lines().take(400).flat_map(|line| [line, "\n"]).collect();
     let (mut refused, mut played) = (0, 0);
-    for seed in 0..300u64 {
+    for seed in random_seeds(0..300) {
         let pick = |k: u64, most: usize| {
             between(draw(seed, Purpose::Generate, &[k]), 0, most as u64 - 1) as usize
         };

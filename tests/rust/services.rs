@@ -1,5 +1,6 @@
 //! Nodes beside servers and clients: a storage that servers write to, named s1.
 
+use crate::test_seeds::fixed_seeds;
 use happens_before::declare::{
     CheckInfo, Declaration, Family, MessageKind, NodeKind, StateKind, Symbol,
 };
@@ -194,7 +195,7 @@ fn it_fails_and_comes_back_as_servers_do() {
 #[test]
 fn chaos_strikes_it_too_and_a_wrong_name_is_told() {
     let mut struck = 0;
-    for seed in 0..30 {
+    for seed in fixed_seeds(0..30) {
         let text = HEAD.replace("seed 1", &format!("seed {seed}"));
         let run = at_end(&format!("{text}chaos intensity=5 crash pause\nend 2s"));
         let faults = [

@@ -1,6 +1,7 @@
 //! Corner cases in which Raft, Kafka, causal broadcast and NTP must behave as their sources say.
 
 use crate::language::holds;
+use crate::test_seeds::{fixed_seeds, random_seeds};
 use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
 
@@ -41,7 +42,7 @@ fn kafka_does_not_elect_a_broker_that_lost_power() {
         // The controller forgets the old session.
         (4, "at 402ms kill n1 n2\nat 460ms restart n1"),
     ] {
-        for seed in 1..6 {
+        for seed in random_seeds(1..6) {
             holds(&format!("protocol kafka\nnodes {nodes}\nseed {seed}\n{outage}{lines}"));
         }
     }
@@ -73,7 +74,7 @@ fn causal_broadcast_relays_what_a_dead_sender_left_behind() {
 
 #[test]
 fn ntp_samples_age_so_that_drift_does_not_split_correct_sources() {
-    for seed in 1..6 {
+    for seed in fixed_seeds(1..6) {
         let run = holds(&format!(
             "protocol ntp\nnodes 4\nseed {seed}\nlatency 1ms..3ms\nset sources 3\nset poll 64s\n\
              at 0s drift n4 50ppm\nend 3600s\nalways n4 offset > -10ms"

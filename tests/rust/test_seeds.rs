@@ -3,6 +3,7 @@
 
 extern crate std;
 
+use core::ops::Range;
 use std::env::var_os;
 
 /// `npm test` plays one seed in this many.
@@ -13,16 +14,25 @@ pub fn test_runs(all: u64) -> u64 {
     if var_os("HAPPENS_BEFORE_ALL").is_some() { all } else { all.div_ceil(SHARE) }
 }
 
-/// This many seeds, from `HAPPENS_BEFORE_FIRST_SEED` on, or else from 0.
-pub fn seeds_for(runs: u64) -> core::ops::Range<u64> {
+/// The seeds of a test whose claim holds for any seed. `npm test -- --new-seeds` moves them by setting
+/// `HAPPENS_BEFORE_FIRST_SEED`. They are printed, so a failing test shows them.
+pub fn random_seeds(usual: Range<u64>) -> Range<u64> {
     let first = var_os("HAPPENS_BEFORE_FIRST_SEED").map_or(0, |given| {
         let number = given.to_str().and_then(|text| text.parse().ok());
         number.expect("HAPPENS_BEFORE_FIRST_SEED must be a whole number")
     });
-    first..first + runs
+    let seeds = first + usual.start..first + usual.end;
+    std::println!("seeds {seeds:?}");
+    seeds
 }
 
-/// The seeds of a test that has `all` runs in the long set.
-pub fn test_seeds(all: u64) -> core::ops::Range<u64> {
-    seeds_for(test_runs(all))
+/// Seeds that never move, for a test that other seeds could fail by chance: a search for a known bug,
+/// or a comparison of a mean or a frequency with an expected value.
+pub fn fixed_seeds(seeds: Range<u64>) -> Range<u64> {
+    seeds
+}
+
+/// The random seeds of a test that has `all` runs in the long set.
+pub fn test_seeds(all: u64) -> Range<u64> {
+    random_seeds(0..test_runs(all))
 }

@@ -2,6 +2,7 @@
 //! each rule switched off is caught and its mended twin is not; what a clock promises is kept in
 //! random runs, and what it does not promise is lost in some.
 
+use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::protocols::{DECLARATIONS, find};
@@ -78,7 +79,7 @@ fn trials<'a>(
     bugs: &'a [&'a str],
 ) -> impl Iterator<Item = Vec<&'static str>> + 'a {
     let trial = Trial { protocol, lines, bugs, system: System::Calm, nodes: (2, 5) };
-    (0..seeds).map(move |seed| violated(&play(&trial.text(seed))))
+    random_seeds(0..seeds).map(move |seed| violated(&play(&trial.text(seed))))
 }
 
 #[test]

@@ -141,10 +141,11 @@ fn random_chaos(rng: &mut Rng, round: u64) -> Chaos {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test_seeds::random_seeds;
 
     #[test]
     fn every_scenario_can_be_read_with_its_chaos() {
-        for seed in 0..CATALOGUE.len() as u64 {
+        for seed in random_seeds(0..CATALOGUE.len() as u64) {
             let text = chaos_text(seed, &[]);
             assert_eq!(parse(&text, DECLARATIONS).err(), None, "seed {seed}:\n{text}");
         }

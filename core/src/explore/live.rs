@@ -178,11 +178,12 @@ fn widen_range(scenario: &mut Scenario, parameter: &str, high_us: u64) {
 mod tests {
     use super::*;
     use crate::explore::{CrossChecks, judge_run, random_scenario};
+    use crate::test_seeds::random_seeds;
 
     #[test]
     #[ignore = "long"]
     fn a_core_makes_progress() {
-        for seed in 0..12 {
+        for seed in random_seeds(0..12) {
             let text = demand_progress(random_scenario(seed, &[])).to_string();
             let report = judge_run(&text, CrossChecks::default()).expect("parses");
             assert!(

@@ -308,11 +308,12 @@ fn compare_checkers(
 mod tests {
     use super::*;
     use crate::explore::random_text;
+    use crate::test_seeds::random_seeds;
 
     #[test]
     fn correct_code_passes_every_cross_check() {
         let all = CrossChecks { random: true, search: true, twice: true, twin: true };
-        for seed in 0..4 {
+        for seed in random_seeds(0..4) {
             let report = judge_run(&random_text(seed, &[]), all).expect("parses");
             assert!(report.holds(), "seed {seed}: {report:?}");
             assert!(report.tally.steps > 100);

@@ -6,6 +6,7 @@ use crate::catalogue::CATALOGUE;
 use crate::process::NodeId;
 use crate::protocols::PROTOCOLS;
 use crate::scenario::switch;
+use crate::test_seeds::random_seeds;
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::vec::Vec;
@@ -105,7 +106,7 @@ fn faults(run: &Run) -> Vec<(u64, TraceEventKind, NodeId, NodeId, u8, u32)> {
 #[test]
 fn the_faults_are_the_same_at_the_same_times() {
     let mut compared = 0;
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         // Disk faults are left out, because their effect depends on what was written.
         let text = format!(
             "protocol raft\nnodes 5\nseed {seed}\nclient c1 every 90ms put x\n\

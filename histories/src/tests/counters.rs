@@ -3,6 +3,7 @@
 use super::console::log;
 use super::{edn, judged, verdict};
 use crate::fuzz::{Case, Draws};
+use crate::test_seeds::random_seeds;
 use crate::{Options, check};
 
 fn final_read(kind: &str, value: i64) -> String {
@@ -16,7 +17,7 @@ fn final_read(kind: &str, value: i64) -> String {
 fn a_final_read_is_one_of_the_possible_sums() {
     const SEED: u64 = 6;
     println!("seed {SEED}");
-    for case in 0..300 {
+    for case in random_seeds(0..300) {
         let _case = Case(case);
         let mut draws = Draws::new(SEED, case);
         let (mut text, mut sums) = (String::new(), vec![0]);

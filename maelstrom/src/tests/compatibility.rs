@@ -2,6 +2,7 @@
 
 use super::fake::{Fake, run, sandbox};
 use super::{scenario, violations};
+use crate::test_seeds::random_seeds;
 use crate::{Command, Live, Nemesis, Options, Workload, history, summary};
 use happens_before::run::Outcome;
 use serde_json::{Value, json};
@@ -144,7 +145,7 @@ fn transactions_that_read_nothing_are_unknown() {
 fn a_short_test_has_a_partition_that_spares_clients_and_services() {
     sandbox();
     let nemeses = &[Nemesis::Partition];
-    for seed in 1..=5 {
+    for seed in random_seeds(1..6) {
         let options =
             Options { seed, nemeses, rate: 20, time_limit_us: 2_000_000, ..Options::DEFAULT };
         let text = options.scenario() + "| proxy\n";

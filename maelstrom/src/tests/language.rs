@@ -1,6 +1,7 @@
 //! Programs, node names and test options in a scenario's text.
 
 use super::fake::run;
+use crate::test_seeds::random_seeds;
 use crate::{CHALLENGES, DECLARATIONS, Distribution, Nemesis, Options, Topology};
 use happens_before::run::Outcome;
 use happens_before::scenario::{parse, set_program};
@@ -60,7 +61,7 @@ fn options_and_challenges_give_valid_scenarios() {
 
 #[test]
 fn the_first_partition_splits_the_nodes_at_once() {
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         let lines = Nemesis::Partition.lines(seed, 5, 10_000_000, 20_000_000);
         assert!(lines.starts_with("at 10ms partition "), "{lines}");
     }

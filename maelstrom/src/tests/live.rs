@@ -2,6 +2,7 @@
 
 use super::fake::Fake;
 use crate::declare::check;
+use crate::test_seeds::random_seeds;
 use crate::{Command, Distribution, Live, Nemesis, Options, Targets, Workload, history, summary};
 use happens_before::draw::Purpose;
 use happens_before::recorded::record;
@@ -72,7 +73,7 @@ const SHORT: Options = Options {
 
 #[test]
 fn a_test_of_processes_can_be_played_again() {
-    for seed in 1..=4 {
+    for seed in random_seeds(1..5) {
         let nemeses = &[Nemesis::Partition, Nemesis::Kill, Nemesis::Pause];
         let (live, starts) = drive(&Options { seed, nemeses, ..SHORT }, "proxy");
         assert!(starts > 3 && live.world().violations().is_empty(), "seed {seed}");

@@ -1,6 +1,7 @@
 //! Reports, exports, recordings, freezing, shrinking and random runs of designs.
 
 use super::{played, shop_with, started};
+use crate::test_seeds::random_seeds;
 use happens_before::explore::{
     CrossChecks, Shrink, demand_progress, freeze, judge_expectations, judge_run, random_scenario_of,
 };
@@ -100,7 +101,7 @@ fn a_liveness_test_keeps_the_promises() {
 #[test]
 fn random_designs_are_valid_and_have_faults() {
     let mut faults = 0;
-    for seed in 0..30 {
+    for seed in random_seeds(0..30) {
         let scenario = random_scenario_of("system", seed, &[]);
         assert!(scenario.is_design(), "seed {seed}");
         for text in [scenario.to_string(), demand_progress(scenario).to_string()] {

@@ -1,6 +1,7 @@
 //! The scheduler of Fischer, Lynch and Paterson: as long as it may hold messages back, nothing
 //! is decided and nothing is unsafe, and each message arrives all the same.
 
+use crate::test_seeds::random_seeds;
 use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
 use std::string::String;
@@ -32,7 +33,7 @@ fn ballots(run: &Run) -> usize {
 #[test]
 #[ignore = "long"]
 fn it_keeps_paxos_undecided_for_as_long_as_one_likes_and_delivers_all() {
-    for seed in 1..=3 {
+    for seed in random_seeds(1..4) {
         let run = paxos(seed, "at 0s adversary", "30s");
         assert_eq!(run.stage().committed, 0, "seed {seed}");
         assert!(ballots(&run) > 150, "seed {seed}: {} ballots", ballots(&run));
@@ -50,7 +51,7 @@ fn it_keeps_paxos_undecided_for_as_long_as_one_likes_and_delivers_all() {
 #[test]
 #[ignore = "long"]
 fn a_bound_on_time_ends_it() {
-    for seed in 1..=5 {
+    for seed in random_seeds(1..6) {
         // Without it, or bounded by less than the proposers' waits: decided.
         for lines in [
             "",

@@ -1,6 +1,7 @@
 //! Orders and compaction, shown with a process that does nothing else: told to `add` it writes
 //! a record, told to `fold` it writes their sum and compacts what the sum says.
 
+use crate::test_seeds::random_seeds;
 use happens_before::declare::{
     AdminCommand, CommandArgument, Declaration, MessageKind, Parameter, Symbol, Unit,
 };
@@ -174,7 +175,7 @@ fn what_is_compacted_is_gone_once_the_sum_is_on_disk() {
 
 #[test]
 fn a_power_cut_before_the_sum_is_on_disk_removes_nothing() {
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         // Whether the unsynced sum survives is drawn; the ledger is the same either way.
         let run = play(&std::format!(
             "seed {seed}\nat 1ms tell n1 add 3\nat 20ms tell n1 add 4\nat 40ms tell n1 fold\n\

@@ -1,6 +1,7 @@
 //! The system's word about time and failures, and the core that is made whole.
 
 use super::play;
+use crate::test_seeds::random_seeds;
 use happens_before::process::NodeId;
 use happens_before::run::{LineState, Outcome, Run};
 use happens_before::view::Status;
@@ -111,7 +112,7 @@ fn with_crash_stop_nobody_comes_back() {
 #[test]
 fn a_core_is_whole_and_the_rest_is_left_broken() {
     let (mut rests, mut broken) = (0, 0);
-    for seed in 0..60 {
+    for seed in random_seeds(0..60) {
         let text = format!(
             "protocol raft\nnodes 5\nseed {seed}\nlatency 5ms..10ms\nclient c1 every 50ms put x\n\
              chaos intensity=10 until 2200ms\nat 2900ms crash n1 n2\nat 3s heal core\nend 8s\n\

@@ -324,13 +324,14 @@ impl<T: Clone + Hash, const CHUNK: usize> Hash for Chunked<T, CHUNK> {
 mod tests {
     use super::*;
     use crate::draw::{Purpose, below, draw};
+    use crate::test_seeds::random_seeds;
 
     const CHUNK: usize = 32;
     const BLOCK: usize = CHUNK * CHUNK;
 
     #[test]
     fn it_does_what_a_vector_does_and_clones_do_not_see_each_other() {
-        for seed in 0..60 {
+        for seed in random_seeds(0..60) {
             let mut plain: Vec<u64> = Vec::new();
             let mut chunked: Chunked<u64> = Chunked::default();
             let mut kept = (plain.clone(), chunked.clone());

@@ -160,6 +160,7 @@ impl PhiAccrual {
 mod tests {
     use super::*;
     use crate::draw::{Purpose, between, draw};
+    use crate::test_seeds::random_seeds;
     use alloc::vec::Vec;
 
     fn random(seed: u64, k: u64, low: u64, high: u64) -> u64 {
@@ -179,7 +180,7 @@ mod tests {
 
     #[test]
     fn mean_and_deviation_are_those_of_the_last_intervals() {
-        for seed in 0..200 {
+        for seed in random_seeds(0..200) {
             let count = random(seed, 0, 2, 40) as usize;
             let intervals: Vec<u64> =
                 (0..count as u64).map(|k| random(seed, k + 1, 1_000, 2_000_000)).collect();
@@ -197,7 +198,7 @@ mod tests {
 
     #[test]
     fn phi_grows_with_silence_and_is_that_of_the_normal_tail() {
-        for seed in 0..100 {
+        for seed in random_seeds(0..100) {
             let intervals: Vec<u64> = (0..30).map(|k| random(seed, k, 80_000, 120_000)).collect();
             let (phi, last_us) = after(&intervals, 30);
             let (mean, deviation) = phi.intervals_us().expect("thirty");
@@ -219,7 +220,7 @@ mod tests {
 
     #[test]
     fn a_fixed_timeout_suspects_exactly_the_silences_that_are_longer() {
-        for seed in 0..100 {
+        for seed in random_seeds(0..100) {
             let (timeout, last) = (random(seed, 0, 1, 1_000_000), random(seed, 1, 0, 1_000_000));
             let mut detector = Timeout::new(timeout);
             assert!(!detector.suspects(u64::MAX), "nobody is suspected who was never heard");

@@ -18,3 +18,6 @@ pub mod quorum;
 pub mod renaming;
 pub mod rng;
 pub mod segments;
+#[cfg(test)]
+#[path = "../../../../tests/rust/test_seeds.rs"]
+mod test_seeds;

@@ -104,11 +104,12 @@ mod tests {
     use super::*;
     use crate::draw::Purpose;
     use crate::rng::Rng;
+    use crate::test_seeds::random_seeds;
     use core::cmp::Reverse;
 
     #[test]
     fn every_form_agrees_with_the_standard_stable_sort() {
-        for seed in 0..400 {
+        for seed in random_seeds(0..400) {
             let mut rng = Rng::new(seed, Purpose::Generate, 0);
             let len = if seed < 40 { seed } else { rng.small(1_000) };
             // Few distinct keys make many ties, and the second number shows how each was broken.

@@ -25,6 +25,9 @@ pub mod spacetime;
 mod stage;
 mod style;
 mod svg;
+#[cfg(test)]
+#[path = "../../../../tests/rust/test_seeds.rs"]
+mod test_seeds;
 mod walls;
 mod whole;
 mod words;

@@ -6,6 +6,7 @@ use super::*;
 use crate::catalogue::{CATALOGUE, FILES, FOLDER};
 use crate::explore::random_text_of;
 use crate::protocols::{FOLDERS, Folder};
+use crate::test_seeds::random_seeds;
 use crate::view::Status;
 use crate::world::jobs::Operations;
 use crate::world::{EventId, Reason};
@@ -277,7 +278,7 @@ fn what_a_slow_node_has_not_sent_is_not_on_its_way() {
 #[test]
 #[ignore = "long"]
 fn whether_enough_replicas_can_answer_is_true() {
-    for seed in 2..12 {
+    for seed in random_seeds(2..12) {
         check_run(&random_text_of("dynamo", seed, &[]), 30, &mut Checked::default());
     }
 }
@@ -285,5 +286,5 @@ fn whether_enough_replicas_can_answer_is_true() {
 #[test]
 #[ignore = "long"]
 fn the_reasons_given_for_many_random_runs_are_true() {
-    check_all_protocols(0..200, 30);
+    check_all_protocols(random_seeds(0..200), 30);
 }

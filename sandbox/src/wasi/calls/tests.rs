@@ -1,4 +1,5 @@
 use super::*;
+use crate::test_seeds::random_seeds;
 use crate::wasi::disk::{Disk, Inode, ROOT};
 use happens_before_primitives::draw::{below, mix};
 
@@ -14,7 +15,7 @@ fn random_calls_never_panic_and_leave_a_disk_that_survives_a_kill() {
     // The addresses 0 to 7 hold paths, and 8 holds a list of buffers.
     let start = [&b"ab/a/../\0\0\0\0\x05\0\0\0"[..], &[0; 200]].concat();
     let values = [0, 0, 1, 1, 1, 2, 3, 3, 3, 4, 4, 5, 8, 8, 66, 215, 1 << 63, u64::MAX];
-    for seed in 0..20_u64 {
+    for seed in random_seeds(0..20) {
         println!("seed {seed}");
         let mut draws = (seed << 32..).map(mix);
         let mut draw = |bound: usize| below(draws.next().unwrap(), bound as u64) as usize;

@@ -1,4 +1,5 @@
 use super::*;
+use crate::test_seeds::random_seeds;
 use happens_before_primitives::draw::{below, mix};
 
 /// A disk with the records that the simulator would keep for it.
@@ -121,7 +122,7 @@ fn rewriting_a_growing_file_records_little_more_than_the_change() {
 
 #[test]
 fn random_writes_kills_and_crashes_agree_with_a_plain_copy() {
-    for seed in 0..40_u64 {
+    for seed in random_seeds(0..40) {
         let mut draws = (seed << 32..).map(mix);
         let mut draw = |bound| below(draws.next().unwrap(), bound) as usize;
         let (mut machine, mut now, mut synced) = (Machine::new(), Vec::new(), Vec::new());

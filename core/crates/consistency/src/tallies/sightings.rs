@@ -156,6 +156,7 @@ mod tests {
     use super::*;
     use crate::draw::mix;
     use crate::linear::{self, SetInput, SetOutput};
+    use crate::test_seeds::random_seeds;
 
     fn add(value: i64, called: u64, returned: u64, outcome: Outcome) -> Add {
         Add { value, called, returned, outcome }
@@ -239,7 +240,7 @@ mod tests {
     #[test]
     fn lost_and_stale_elements_agree_with_a_comparison_of_all_pairs() {
         let mut kinds = BTreeSet::new();
-        for seed in 0..2_000 {
+        for seed in random_seeds(0..2_000) {
             let (adds, reads) = history(seed);
             let sightings = set_full(&adds, &reads);
             for add in &adds {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::draw::{Purpose, below, draw};
+use crate::test_seeds::random_seeds;
 use alloc::vec;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
@@ -105,7 +106,7 @@ fn ordering(forth: bool, back: bool, same: bool) -> Option<Ordering> {
 
 #[test]
 fn a_vector_is_smaller_exactly_if_the_event_happened_before() {
-    for seed in 0..400 {
+    for seed in random_seeds(0..400) {
         let execution = Execution::random(seed);
         let process = |event: usize| execution.events[event].0;
         let vectors =
@@ -133,7 +134,7 @@ fn a_vector_is_smaller_exactly_if_the_event_happened_before() {
 #[test]
 fn lamport_numbers_and_their_total_order_extend_happened_before() {
     let mut ordered_though_concurrent = 0;
-    for seed in 0..400 {
+    for seed in random_seeds(0..400) {
         let execution = Execution::random(seed);
         let clocks = execution.stamps(&Lamport::new(), |_, mut own: Lamport, sent| {
             let _ = match sent {
@@ -161,7 +162,7 @@ fn lamport_numbers_and_their_total_order_extend_happened_before() {
 
 #[test]
 fn merging_vectors_is_a_least_upper_bound() {
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let some = |which: u64| -> VectorClock<u64> {
             (0..4).map(|p| (p, pick(seed, &[which, p], 4))).collect()
         };
@@ -218,7 +219,7 @@ impl Histories {
 #[test]
 fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
     let mut most_siblings = 0;
-    for seed in 0..600 {
+    for seed in random_seeds(0..600) {
         let replicas = 1 + pick(seed, &[0], 3) as usize;
         let mut stored = vec![Siblings::<usize, usize>::new(); replicas];
         let mut meant = vec![Histories::default(); replicas];
@@ -276,7 +277,7 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
 
 #[test]
 fn merging_siblings_commutes_associates_and_repeats_without_effect() {
-    for seed in 0..500 {
+    for seed in random_seeds(0..500) {
         let mut stored = vec![Siblings::<u64, u64>::new(); 3];
         for k in 0..12 {
             let r = pick(seed, &[1, k], 3) as usize;
@@ -305,7 +306,7 @@ fn merging_siblings_commutes_associates_and_repeats_without_effect() {
 #[test]
 fn an_hlc_keeps_the_clock_condition_and_the_published_bounds() {
     let (mut ahead, mut counted) = (0, 0);
-    for seed in 0..400 {
+    for seed in random_seeds(0..400) {
         let execution = Execution::random(seed);
         let epsilon = pick(seed, &[10], 30);
         // Real time passes between events; each process is off by less than ε, and changes.
@@ -346,7 +347,7 @@ fn a_message_from_too_far_ahead_changes_nothing() {
 
 #[test]
 fn after_commit_wait_every_later_commit_has_a_greater_stamp() {
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let epsilon = pick(seed, &[0], 50);
         // Two clocks, each off by at most ε; real time t.
         let off = |which| pick(seed, &[1, which], 2 * epsilon + 1) as i64 - epsilon as i64;
@@ -384,7 +385,7 @@ fn c7_ntp_cristian_and_berkeley() {
 #[test]
 fn an_exchange_is_never_further_off_than_half_its_delay() {
     let mut worst = 0;
-    for seed in 0..5_000 {
+    for seed in random_seeds(0..5_000) {
         let skew = pick(seed, &[0], 2_001) as i64 - 1_000;
         let [there, held, back] = [1, 2, 3].map(|k| pick(seed, &[k], 200) as i64);
         let sent = pick(seed, &[4], 10_000) as i64;
@@ -407,7 +408,7 @@ fn where_most_sources_agree_is_where_the_right_ones_do() {
     assert_eq!(marzullo(&[(5, 4)]), None, "a span that ends before it begins says nothing");
     assert_eq!(marzullo(&[(0, 10), (4, 6), (6, 20), (30, 31)]), Some((3, 6, 6)));
     let mut decided = 0;
-    for seed in 0..5_000 {
+    for seed in random_seeds(0..5_000) {
         // More than half are right: the true value lies in their spans.
         let count = 1 + 2 * pick(seed, &[0], 4);
         let wrong = pick(seed, &[1], count.div_ceil(2));

@@ -3,6 +3,7 @@
 use super::*;
 use crate::draw::Purpose;
 use crate::rng::Rng;
+use crate::test_seeds::random_seeds;
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use core::fmt::Debug;
@@ -162,7 +163,7 @@ fn execution<C: Tested>(rng: &mut Rng) -> Execution<C> {
 }
 
 fn for_each_execution<C: Tested>(test: fn(&Execution<C>, &mut Rng, u64)) {
-    for seed in 0..SEEDS {
+    for seed in random_seeds(0..SEEDS) {
         let mut rng = Rng::new(seed, Purpose::Generate, 0);
         test(&execution(&mut rng), &mut rng, seed);
     }

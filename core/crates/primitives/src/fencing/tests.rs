@@ -1,5 +1,6 @@
 use super::*;
 use crate::draw::{Purpose, between, draw};
+use crate::test_seeds::random_seeds;
 use alloc::vec::Vec;
 
 /// The `k`-th number of this seed, from `low..=high`.
@@ -30,7 +31,7 @@ fn who_reads_to_write_keeps_older_holders_out() {
 /// Unique, monotonic, available: tokens over restarts that keep the last one.
 #[test]
 fn tokens_are_unique_monotonic_and_available() {
-    for seed in 0..500 {
+    for seed in random_seeds(0..500) {
         let mut tokens = Tokens::after(Token(pick(seed, 0, 0, 100)));
         let mut given: Vec<Token> = Vec::new();
         for k in 1..100 {
@@ -49,7 +50,7 @@ fn tokens_are_unique_monotonic_and_available() {
 #[test]
 fn a_store_admits_what_the_definition_says() {
     let (mut refused, mut admitted) = (0, 0);
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let mut store = Store::new(0);
         let mut before: Vec<u64> = Vec::new();
         let mut value = 0;
@@ -136,7 +137,7 @@ fn two_believe(seed: u64, rates: Rates) -> Option<u64> {
 
 #[test]
 fn nobody_believes_in_a_lease_that_another_holds() {
-    for seed in 0..20_000 {
+    for seed in random_seeds(0..20_000) {
         assert_eq!(two_believe(seed, Rates { bound_ppm: 1 }), None, "seed {seed}");
     }
 }
@@ -149,7 +150,7 @@ fn who_does_not_allow_for_the_clocks_is_caught() {
 
 #[test]
 fn a_lock_is_held_by_one_and_given_again_when_its_lease_ends() {
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let mut lock = Lock::first_token(33);
         let (mut now_us, mut last) = (0, Token(32));
         let mut until_us = 0;

@@ -3,6 +3,7 @@
 use super::*;
 use crate::draw::Purpose;
 use crate::rng::Rng;
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -30,7 +31,7 @@ fn roots_match_the_test_vectors_of_certificate_transparency() {
 
 #[test]
 fn updating_equals_rebuilding_and_the_descent_finds_exactly_the_changes() {
-    for seed in 0..60 {
+    for seed in random_seeds(0..60) {
         let mut rng = Rng::new(seed, Purpose::Generate, 0);
         let count = rng.between(1, 20);
         let before: Vec<[u8; 1]> = (0..count).map(|_| [rng.between(0, 2) as u8]).collect();

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::draw::{Purpose, between, draw};
+use crate::test_seeds::random_seeds;
 
 /// Some system of up to seven members, sensible or not.
 fn random(seed: u64, rank: u64) -> Quorums {
@@ -31,7 +32,7 @@ fn subsets(of: u16) -> impl Iterator<Item = Members> {
 
 #[test]
 fn a_larger_set_suffices_as_well() {
-    for seed in 0..400 {
+    for seed in random_seeds(0..400) {
         let system = random(seed, 0);
         for who in subsets(system.of()).filter(|&who| system.suffices(who)) {
             for member in 0..system.of() {
@@ -43,7 +44,7 @@ fn a_larger_set_suffices_as_well() {
 
 #[test]
 fn minimal_quorums_are_those_that_lose_by_every_loss() {
-    for seed in 0..1_000 {
+    for seed in random_seeds(0..1_000) {
         let system = random(seed, 1);
         let is_minimal = |who: &Members| {
             let smaller = |other: Members| other != *who && who.includes(other);
@@ -59,7 +60,7 @@ fn minimal_quorums_are_those_that_lose_by_every_loss() {
 
 #[test]
 fn tolerated_failures_are_those_that_always_leave_a_quorum() {
-    for seed in 0..1_000 {
+    for seed in random_seeds(0..1_000) {
         let system = random(seed, 2);
         let survives = |failures: u16| {
             let gone = subsets(system.of()).filter(|gone| gone.count() == failures);
@@ -74,7 +75,7 @@ fn tolerated_failures_are_those_that_always_leave_a_quorum() {
 #[test]
 fn two_systems_meet_if_all_their_quorums_do() {
     let mut counts = [0; 2];
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let (one, other) = (random(seed, 3), random(seed, 4));
         let quorums = |of: &Quorums| -> Vec<Members> {
             subsets(of.of()).filter(|&who| of.suffices(who)).collect()

@@ -3,6 +3,7 @@
 extern crate std;
 
 use super::declare::{Event, Invariant};
+use crate::test_seeds::fixed_seeds;
 use crate::testing::{play, verdict_on, violated};
 use alloc::format;
 use alloc::string::String;
@@ -89,7 +90,7 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
         marks.filter(|e| e.time_us >= from_us).map(|e| (e.time_us, e.peer.0)).collect()
     };
     let (mut wrong, mut delay_us, mut noticed) = (0, 0, 0);
-    for seed in 0..seeds {
+    for seed in fixed_seeds(0..seeds) {
         wrong += silent(&play(&format!("{}end 60s\n", header(seed))), 5_000_000).len();
         // The beat before the crash comes at another moment for every seed.
         let crash_us = 20_000_000 + seed * 7_919;

@@ -242,6 +242,7 @@ mod tests {
     use crate::machine::Command;
     use crate::process::NodeId;
     use crate::raft::Content;
+    use crate::test_seeds::random_seeds;
 
     fn entry(number: u64) -> Entry {
         let command = HashedOnce::from(Command::Get("x".into()));
@@ -273,7 +274,7 @@ mod tests {
 
     #[test]
     fn logs_that_share_segments_do_not_see_each_other() {
-        for seed in 0..100 {
+        for seed in random_seeds(0..100) {
             let mut twins = alloc::vec![Twin::default(); 3];
             for step in 0..300 {
                 let pick = |k, bound| below(draw(seed, Purpose::Generate, &[step, k]), bound);

@@ -2,6 +2,7 @@
 
 use super::declare::Rule;
 use crate::common::testing::pictures::diagram_at;
+use crate::test_seeds::random_seeds;
 use crate::testing::{play, random_runs_find, violated};
 use crate::world::jobs::Operations;
 use alloc::format;
@@ -58,7 +59,7 @@ fn random_runs_reproduce_mongodbs_table() {
         let (protocol, system) = ("replicas", System::Calm);
         let trial = Trial { protocol, lines: &lines, bugs: &[], system, nodes: (3, 3) };
         let mut failures = [0; 4];
-        for seed in 0..100 {
+        for seed in random_seeds(0..100) {
             for (place, is_kept) in kept(&play(&trial.text(seed))).into_iter().enumerate() {
                 assert!(is_kept || !expected[place], "seed {seed}: {}", GUARANTEES[place]);
                 failures[place] += u32::from(!is_kept);

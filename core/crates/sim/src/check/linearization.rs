@@ -295,6 +295,7 @@ mod tests {
     use crate::machine::{Answer, Command, KeyValue};
     use crate::process::{NodeId, RequestId};
     use crate::rng::Rng;
+    use crate::test_seeds::random_seeds;
     use alloc::string::{String, ToString};
 
     /// Four clients use one copy of a register, and one answer in `wrong_in` is made up. Returns
@@ -366,7 +367,7 @@ mod tests {
     #[test]
     fn the_witness_agrees_with_the_full_search() {
         let mut explained = 0;
-        for seed in 0..200 {
+        for seed in random_seeds(0..200) {
             let (is_explained, verdict) = play(seed, 500, 60);
             let expected = if is_explained { Verdict::Linearizable } else { Verdict::Violated };
             assert_eq!(verdict, expected, "seed {seed}");

@@ -321,6 +321,7 @@ mod tests {
     use crate::draw::{Purpose, between, draw};
     use crate::machine::{Answer, Command, KeyValue};
     use crate::process::{NodeId, RequestId};
+    use crate::test_seeds::random_seeds;
     use alloc::string::{String, ToString};
 
     fn judge(rows: &[(u64, u64, Command, Option<Answer>)]) -> Verdict {
@@ -459,7 +460,7 @@ mod tests {
     #[test]
     fn the_search_agrees_with_the_definition() {
         let mut counts = [0; 2];
-        for seed in 0..4_000 {
+        for seed in random_seeds(0..4_000) {
             let rows = random_rows(seed);
             let expected = by_definition(&rows, &mut Vec::new());
             let wanted = if expected { Verdict::Linearizable } else { Verdict::Violated };

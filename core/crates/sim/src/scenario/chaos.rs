@@ -466,11 +466,12 @@ mod tests {
     use super::super::parse;
     use super::super::sample::RAFT;
     use super::*;
+    use crate::test_seeds::fixed_seeds;
 
     #[test]
     fn chaos_injects_every_fault_except_those_in_never_drawn() {
         let mut drawn: Vec<&str> = Vec::new();
-        for seed in 0..40 {
+        for seed in fixed_seeds(0..40) {
             let text = alloc::format!(
                 "protocol raft\nnodes 5\nchaos seed={seed} intensity=10 beyond-model\n"
             );

@@ -229,6 +229,7 @@ mod tests {
     use super::super::random::Random;
     use super::super::sample::{RAFT, SCENARIOS};
     use super::*;
+    use crate::test_seeds::random_seeds;
 
     fn read(text: &str) -> Scenario {
         parse(text, &[&RAFT]).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"))
@@ -273,7 +274,7 @@ mod tests {
 
     #[test]
     fn an_inserted_line_is_all_that_changes() {
-        for seed in 0..2_000 {
+        for seed in random_seeds(0..2_000) {
             let mut random = Random(seed);
             let sample = random.scenario();
             let text = sample.to_string();

@@ -3,6 +3,7 @@
 use super::random::Random;
 use super::sample::{RAFT, SCENARIOS};
 use super::*;
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -61,7 +62,7 @@ fn canonical_forms() {
 
 #[test]
 fn two_thousand_random_scenarios_survive_print_and_parse() {
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let scenario = Random(seed).scenario();
         let text = scenario.to_string();
         match read(&text) {

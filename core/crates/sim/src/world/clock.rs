@@ -160,10 +160,11 @@ impl WallClock {
 mod tests {
     use super::*;
     use crate::draw::{Purpose, between, draw};
+    use crate::test_seeds::random_seeds;
 
     #[test]
     fn a_timer_is_never_early_and_never_a_tick_late_by_its_own_clock() {
-        for case in 0..50_000u64 {
+        for case in random_seeds(0..50_000) {
             let pick = |k, low, high| between(draw(11, Purpose::Generate, &[case, k]), low, high);
             let mut clock = Clock::new();
             let mut now = 0;

@@ -2,6 +2,7 @@
 
 use super::revisions::Evidence;
 use super::store::{Condition, Input, Request, Response, Step, Store};
+use crate::test_seeds::random_seeds;
 use crate::value::Value;
 use happens_before_consistency::linear::{Budget, History, Specification, Verdict, check};
 use happens_before_primitives::draw::mix;
@@ -41,7 +42,7 @@ fn history(seed: u64) -> History<Input, Response> {
 #[test]
 fn the_limited_search_agrees_with_the_plain_one() {
     let mut counts = [0; 2];
-    for seed in 0..1_500 {
+    for seed in random_seeds(0..1_500) {
         let history = history(seed);
         let Some((store, limited)) = Evidence::of(&history).limit_open_writes(&history) else {
             continue;

@@ -3,6 +3,7 @@
 use super::super::{Action, History, Model, Op, Verdict, check};
 use super::brute::holds;
 use crate::draw::mix;
+use crate::test_seeds::random_seeds;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -73,12 +74,12 @@ fn many(seeds: core::ops::Range<u64>, wide: usize) {
 
 #[test]
 fn all_models_agree_with_the_definitions() {
-    many(0..7_000, 4);
+    many(random_seeds(0..7_000), 4);
 }
 
 #[test]
 #[ignore = "a million histories, minutes"]
 fn a_million_agree() {
-    many(1_000_000..1_950_000, 4);
-    many(2_000_000..2_050_000, 6);
+    many(random_seeds(1_000_000..1_950_000), 4);
+    many(random_seeds(2_000_000..2_050_000), 6);
 }

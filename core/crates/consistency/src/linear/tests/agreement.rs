@@ -4,6 +4,7 @@
 use super::super::*;
 use super::brute::{Apply, first_unexplained, linearizable, replays};
 use super::objects::*;
+use crate::test_seeds::random_seeds;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 
@@ -74,7 +75,7 @@ fn agree<S, M>(
     M: Clone,
 {
     let mut bad = 0;
-    for seed in 0..seeds {
+    for seed in random_seeds(0..seeds) {
         let mut random = Random(seed.wrapping_mul(0x5851_f42d_4c95_7f2d));
         let history = random_history(&mut random, start, apply, input);
         let expected = first_unexplained(&history, start, apply);

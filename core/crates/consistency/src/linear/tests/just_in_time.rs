@@ -6,6 +6,7 @@ use super::super::*;
 use super::agreement::random_history;
 use super::brute::{Apply, replays};
 use super::objects::*;
+use crate::test_seeds::random_seeds;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
@@ -23,7 +24,7 @@ fn explains<S, M>(
     M: Clone,
 {
     let (mut bad, mut agreed) = (0, 0);
-    for seed in 0..2_000u64 {
+    for seed in random_seeds(0..2_000) {
         let mut random = Random(seed.wrapping_mul(0x5851_f42d_4c95_7f2d));
         let history = random_history(&mut random, start, apply, input);
         let operations = history.operations();

@@ -3,6 +3,7 @@
 
 use super::super::*;
 use super::objects::Random;
+use crate::test_seeds::random_seeds;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -120,7 +121,7 @@ fn agree<S>(
     S: Specification + Clone,
 {
     let mut bad = 0;
-    for seed in 0..seeds {
+    for seed in random_seeds(0..seeds) {
         let mut random = Random(seed.wrapping_mul(0x5851_f42d_4c95_7f2d));
         let history = draw(&mut random);
         let mut search = Search::new(specification.clone(), history.clone(), Budget::default());

@@ -7,6 +7,7 @@ use super::brute::{Keep, serializable, snapshot_isolation};
 use super::check;
 use super::levels::holds;
 use crate::draw::mix;
+use crate::test_seeds::random_seeds;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
@@ -266,7 +267,7 @@ fn many(seeds: core::ops::Range<u64>, lists: bool) -> Tally {
 
 #[test]
 fn lists_agree_with_the_definitions() {
-    let tally = many(0..4_000, true);
+    let tally = many(random_seeds(0..4_000), true);
     assert!(tally.skew > 20, "{tally:?}");
 }
 
@@ -322,8 +323,8 @@ fn orders_that_nothing_tells_are_tried_out() {
 #[test]
 #[ignore = "a million histories, minutes"]
 fn a_million_agree() {
-    many(1_000_000..1_500_000, true);
-    many(1_000_000..1_500_000, false);
+    many(random_seeds(1_000_000..1_500_000), true);
+    many(random_seeds(1_000_000..1_500_000), false);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::super::declare::Revocation;
 use super::*;
 use crate::common::testing::promises::{seeds, try_promises};
+use crate::test_seeds::random_seeds;
 use happens_before::explore::{System, Trial};
 
 /// As in golang-jwt's `verifyExpiresAt`. The revocation keeps the client from renewing the token.
@@ -115,7 +116,7 @@ fn the_promise_holds_with_every_fault_but_those_of_clocks() {
         [" step ", " slew ", " drift ", " suspend "].iter().any(|it| line.contains(it))
     };
     let mut late_runs = 0;
-    for text in (0..600).map(|seed| trial.text(seed)) {
+    for text in random_seeds(0..600).map(|seed| trial.text(seed)) {
         if violated(&play(&text)).contains(&"Bounded revocation") {
             late_runs += 1;
             let rest: Vec<&str> = text.lines().filter(|it| !is_clock_fault(it)).collect();

@@ -2,6 +2,7 @@
 //! is not.
 
 use crate::common::testing::promises::{RUNS, Tried, seeds, try_promises};
+use crate::test_seeds::random_seeds;
 use core::ops::Range;
 use happens_before::explore::{System, Trial};
 
@@ -47,6 +48,6 @@ fn async_loses_writes_in_the_mildest_system() {
 #[ignore = "long"]
 fn every_mode_keeps_what_epochs_give() {
     for lines in ["set mode async", "set mode semi-sync", "set mode semi-sync\nset acks 2"] {
-        trial(lines, System::Wild, 0..60, (2, 5));
+        trial(lines, System::Wild, random_seeds(0..60), (2, 5));
     }
 }

@@ -3,6 +3,7 @@
 
 use super::{play, violated};
 use crate::broadcast::declare::Event;
+use crate::test_seeds::random_seeds;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -98,7 +99,7 @@ fn checks_say_what_the_definitions_say() {
         ("total", " with bug ignore-ties"),
     ];
     for (order, bug) in kinds {
-        for seed in 0..25 {
+        for seed in random_seeds(0..25) {
             let run = play(&small(seed, order, bug));
             let (fifo, causal, total) = broken(&run);
             let asked = match order {

@@ -2,6 +2,7 @@
 
 use super::play;
 use crate::process::NodeId;
+use crate::test_seeds::random_seeds;
 use crate::testing::field;
 use crate::view::Status;
 use crate::world::jobs::Checks;
@@ -16,7 +17,7 @@ const ORDERS: [&str; 4] = ["none", "fifo", "causal", "total"];
 #[test]
 fn at_rest_everybody_has_delivered_everything() {
     for order in ORDERS {
-        for seed in 0..10 {
+        for seed in random_seeds(0..10) {
             let run = play(&format!(
                 "protocol broadcast\nnodes 4\nseed {seed}\nset order {order}\nloss 20%\n\
                  duplicate 10%\nreorder 10%\nclient c1 at n1 every 70ms post\n\

@@ -1,6 +1,7 @@
 //! Message counts, and recovery once the network is timely again.
 
 use crate::kit::*;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play, violated};
 use alloc::format;
 
@@ -42,7 +43,7 @@ fn a_pause_gives_two_leaders() {
 
 #[test]
 fn all_follow_the_highest_node_once_faults_end() {
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         let run = play(&format!(
             "protocol bully\nnodes 5\nseed {seed}\n\
              chaos intensity=10 crash partition pause beyond-model until 3s\nend 7s\n"

@@ -9,6 +9,7 @@ mod purge;
 
 use super::declare::Rule;
 use crate::kit::*;
+use crate::test_seeds::fixed_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use happens_before::explore::random_text_of;
@@ -37,7 +38,7 @@ fn random_runs_find_every_bug() {
 #[test]
 fn most_random_runs_judge_every_check() {
     let mut judged = [0; 5];
-    for seed in 0..50 {
+    for seed in fixed_seeds(0..50) {
         let run = play(&random_text_of("cdn", seed, &[]));
         for (check, count) in (0..).zip(&mut judged) {
             let judgement = run.world().judgement(check, run.time_us());

@@ -1,5 +1,6 @@
 //! Random runs: what is promised holds, in those that say nothing of time what needs none.
 
+use crate::test_seeds::random_seeds;
 use happens_before::explore::{CrossChecks, Tally, judge_run, random_text_of, survey};
 
 fn sweep(seeds: core::ops::Range<u64>) -> (Tally, usize) {
@@ -36,7 +37,7 @@ fn what_is_promised_in_a_system_is_kept_there() {
 #[test]
 #[ignore = "long"]
 fn what_is_promised_holds_on_many_seeds_and_nothing_is_left_out() {
-    let (all, beyond) = sweep(0..1_000);
+    let (all, beyond) = sweep(random_seeds(0..1_000));
     assert!(beyond > 50, "clocks beyond their bound break something in {beyond} runs");
     assert!(all.missing().is_empty(), "{:?}", all.missing());
     let (steps, answered) = all.median();

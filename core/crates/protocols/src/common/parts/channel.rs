@@ -75,6 +75,7 @@ mod tests {
     use super::*;
     use crate::draw::Purpose;
     use crate::rng::Rng;
+    use crate::test_seeds::random_seeds;
 
     /// All messages in a drawn order, some of them twice.
     fn arrivals(seed: u64, count: u64) -> Vec<u64> {
@@ -89,7 +90,7 @@ mod tests {
 
     #[test]
     fn whatever_the_order_of_arrival_each_is_taken_once_in_the_order_of_sending() {
-        for seed in 0..200 {
+        for seed in random_seeds(0..200) {
             let count = seed % 12;
             let mut channels = Channels::new(2, true);
             let order = arrivals(seed, count);
@@ -102,7 +103,7 @@ mod tests {
 
     #[test]
     fn without_order_each_is_taken_once_as_it_comes() {
-        for seed in 0..200 {
+        for seed in random_seeds(0..200) {
             let mut channels = Channels::new(2, false);
             let order = arrivals(seed, 9);
             let taken = order.iter().flat_map(|&number| channels.take(1, number, &()));

@@ -1,6 +1,7 @@
 //! Test helpers that the lock service and Redlock share.
 
 use crate::declare::CheckKind;
+use crate::test_seeds::random_seeds;
 use crate::testing::{play, violated};
 use crate::world::jobs::Checks;
 use alloc::vec::Vec;
@@ -11,7 +12,7 @@ use happens_before::protocols::FOLDERS;
 /// Plays random runs, which must violate no promised check. Returns the number of answers.
 pub(crate) fn tries(protocol: &str, lines: &str, system: System, seeds: u64) -> usize {
     let mut answers = 0;
-    for seed in 0..seeds {
+    for seed in random_seeds(0..seeds) {
         let text = Trial { protocol, lines, bugs: &[], system, nodes: (3, 5) }.text(seed);
         let run = play(&text);
         let promised = |check| is_promised(run.scenario(), run.declaration(), usize::from(check));

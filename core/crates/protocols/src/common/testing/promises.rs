@@ -1,5 +1,6 @@
 //! Tests a protocol's table of promises with random runs.
 
+use crate::test_seeds::random_seeds;
 use crate::testing::play;
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -11,7 +12,7 @@ pub(crate) const RUNS: u64 = 150;
 /// The seeds of those runs.
 pub(crate) fn seeds() -> Range<u64> {
     let wanted = option_env!("HAPPENS_BEFORE_TRIALS").and_then(|number| number.parse().ok());
-    0..wanted.unwrap_or(RUNS)
+    random_seeds(0..wanted.unwrap_or(RUNS))
 }
 
 /// The results of a trial.

@@ -3,6 +3,7 @@
 use super::super::object::{Dot, Object, Seen, Version};
 use super::{play, violated};
 use crate::process::{NodeId, RequestId};
+use crate::test_seeds::random_seeds;
 use crate::world::jobs::Operations;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -72,7 +73,7 @@ fn merging_is_commutative_associative_and_idempotent() {
         out.merge(b, true);
         out
     };
-    for seed in 0..2_000 {
+    for seed in random_seeds(0..2_000) {
         let replicas = random_replicas(seed);
         let [a, b, c] = [&replicas[0], &replicas[1], &replicas[2]];
         assert_eq!(merged(a, b), merged(b, a), "seed {seed}");

@@ -1,12 +1,13 @@
 //! Random runs are long enough, and together they cover everything that can happen.
 
+use crate::test_seeds::random_seeds;
 use happens_before::explore::{CrossChecks, Tally, judge_run, random_text_of};
 
 #[test]
 #[ignore = "long"]
 fn what_is_promised_holds_on_many_seeds_and_nothing_is_left_out() {
     let mut all = Tally::default();
-    for seed in 0..1_000 {
+    for seed in random_seeds(0..1_000) {
         let text = random_text_of("dynamo", seed, &[]);
         let report = judge_run(&text, CrossChecks::of_seed(seed, true)).expect("parses");
         assert!(report.holds(), "seed {seed}: {report:?}\n{text}");

@@ -8,6 +8,7 @@ mod recovery;
 use super::declare::Invariant;
 use super::rules::Rule;
 use crate::kit::*;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play, random_runs_find, verdict_on, violated};
 use alloc::format;
 use happens_before::explore::random_text_of;
@@ -134,11 +135,11 @@ fn comes_to_rest(seeds: core::ops::Range<u64>) {
 
 #[test]
 fn the_cluster_comes_to_rest_after_random_faults() {
-    comes_to_rest(0..12);
+    comes_to_rest(random_seeds(0..12));
 }
 
 #[test]
 #[ignore = "long"]
 fn the_cluster_comes_to_rest_after_many_random_faults() {
-    comes_to_rest(0..500);
+    comes_to_rest(random_seeds(0..500));
 }

@@ -2,6 +2,7 @@
 //! is not.
 
 use crate::common::testing::promises::{RUNS, Tried, seeds, try_promises};
+use crate::test_seeds::random_seeds;
 use core::ops::Range;
 use happens_before::explore::{System, Trial};
 
@@ -33,7 +34,7 @@ fn every_setting_keeps_what_leader_epochs_give() {
         "set acks leader\nset unclean on",
         "set acks all\nset unclean on\nset flush async",
     ] {
-        trial(lines, System::Wild, 0..80, (3, 5));
+        trial(lines, System::Wild, random_seeds(0..80), (3, 5));
     }
 }
 

@@ -77,11 +77,12 @@ impl Spans {
 mod tests {
     use super::*;
     use crate::draw::Purpose;
+    use crate::test_seeds::random_seeds;
 
     #[test]
     fn pruning_never_loses_the_worst_span_however_long_requests_wait() {
         const PER_SECOND: u64 = 1_000;
-        for seed in 0..20 {
+        for seed in random_seeds(0..20) {
             let mut rng = Rng::new(seed, Purpose::Generate, 0);
             let (mut pruned, mut all) = (Spans::default(), Spans::default());
             let (mut waiting, mut now_us) = (Vec::new(), 0);

@@ -2,6 +2,7 @@
 
 use super::super::signature::{attempt_of, is_unsigned, without_signature};
 use super::{catalogue, told};
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::vec::Vec;
@@ -28,7 +29,7 @@ fn an_accepted_lie_locks_out_the_honest_holders() {
 
 #[test]
 fn signed_tokens_keep_every_edit_whenever_a_client_lies() {
-    for seed in 0..10 {
+    for seed in random_seeds(0..10) {
         let run = play(&format!(
             "protocol lock\nseed {seed}\nloss 3%\nduplicate 5%\nset lease 400ms\n\
              client c1 every 300ms edit x\nclient c2 every 300ms edit x\n\

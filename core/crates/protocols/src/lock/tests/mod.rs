@@ -5,6 +5,7 @@ mod figures;
 mod lies;
 mod promises;
 
+use crate::test_seeds::random_seeds;
 use crate::testing::{play, violated};
 use crate::world::TraceEventKind;
 use alloc::format;
@@ -57,7 +58,7 @@ fn renewals_count_that_take_longer_than_the_time_between_two() {
 
 #[test]
 fn a_lease_is_kept_alive_over_the_death_of_the_leader() {
-    for seed in 0..8 {
+    for seed in random_seeds(0..8) {
         let text =
             format!("{LONG_WORK}seed {seed}\nat 2s c1 edit x a\nat 3s crash leader\nend 9s\n");
         let run = play(&text);

@@ -4,6 +4,7 @@
 use super::{play, violated};
 use crate::kit::TraceEvent;
 use crate::mutex::declare::Event;
+use crate::test_seeds::random_seeds;
 use crate::world::{NONE, TraceEventKind};
 use alloc::vec::Vec;
 use happens_before::explore::random_text_of;
@@ -65,7 +66,7 @@ fn random_runs_break_nothing_and_let_everybody_in() {
 #[test]
 fn what_happened_before_is_granted_before() {
     let mut pairs = 0;
-    for seed in 0..12 {
+    for seed in random_seeds(0..12) {
         let run = play(&random_text_of("mutex", seed, &[]));
         let few = &run.events()[..run.events().len().min(4_000)];
         let pasts = pasts(few, run.names().len());

@@ -9,6 +9,7 @@ use crate::draw::Purpose;
 use crate::process::NodeId;
 use crate::rng::Rng;
 use crate::stamps::Stamps;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play, violated};
 use crate::world::{TraceEventKind, WALL_START_US};
 use alloc::format;
@@ -88,7 +89,7 @@ fn a_step_ends_a_slew_that_is_under_way() {
 /// within half the delay from then on.
 #[test]
 fn clocks_agree_within_half_of_what_the_ways_differ_by() {
-    for seed in 0..60 {
+    for seed in random_seeds(0..60) {
         let mut rng = Rng::new(seed, Purpose::Generate, 26);
         let [there, back] = [rng.between(1, 60_000), rng.between(1, 60_000)];
         let skew = 20 * (rng.between(0, 40_000) as i64 - 20_000);
@@ -110,7 +111,7 @@ fn clocks_agree_within_half_of_what_the_ways_differ_by() {
 
 #[test]
 fn a_clock_that_is_only_led_never_goes_back() {
-    for seed in 0..40 {
+    for seed in random_seeds(0..40) {
         let mut rng = Rng::new(seed, Purpose::Generate, 27);
         let skew = 100 * (rng.between(0, 20_000) as i64 - 10_000);
         let rate = *rng.pick(&[500, 5_000, 83_333, 500_000]);

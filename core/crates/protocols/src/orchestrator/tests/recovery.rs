@@ -1,6 +1,7 @@
 //! Crashes of every role, and unreliable links.
 
 use super::{FAST, passes};
+use crate::test_seeds::random_seeds;
 use crate::testing::{play, verdict_on, violated};
 use alloc::format;
 
@@ -46,7 +47,7 @@ fn pods_keep_running_without_the_control_plane() {
 
 #[test]
 fn the_cluster_converges_over_a_lossy_network() {
-    for seed in 0..10 {
+    for seed in random_seeds(0..10) {
         passes(&format!(
             "{FAST}seed {seed}\nloss 30%\nat 0s c1 deploy web 5\nat 0s c1 stateful db 2\n\
              at 8s loss 0%\nend 12s\nexpect a1 running-web 5\nexpect a1 running-db 2"

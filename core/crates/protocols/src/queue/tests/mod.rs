@@ -8,6 +8,7 @@ use crate::check::tallies::{Add, Outcome, total_queue};
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::process::Mark;
+use crate::test_seeds::random_seeds;
 use crate::testing::{Witness, field, play, process, random_runs_find, violated, world};
 use crate::world::jobs::Operations;
 use alloc::format;
@@ -114,8 +115,8 @@ fn random_runs_find_the_bugs_that_break_a_promise() {
 #[test]
 fn the_checker_agrees_with_a_tally_of_the_drained_run() {
     let (mut losses, mut repeats) = (0, 0);
-    for seed in 0..16 {
-        let guarantee = ["at-least-once", "at-most-once"][seed % 2];
+    for seed in random_seeds(0..16) {
+        let guarantee = ["at-least-once", "at-most-once"][seed as usize % 2];
         let run = play(&format!(
             "protocol queue\nnodes 2\nseed {seed}\nset guarantee {guarantee}\nset rate 8\n\
              set prefetch 2\nset delivery-limit 100\nclient c1\n\

@@ -4,6 +4,7 @@
 
 use crate::draw::Purpose;
 use crate::rng::Rng;
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::String;
 use happens_before::explore::{CrossChecks, Tally, judge_run};
@@ -94,5 +95,5 @@ fn members_come_and_go_and_nothing_is_lost() {
 #[test]
 #[ignore = "takes minutes"]
 fn members_come_and_go_for_long() {
-    judge(1_000..5_000);
+    judge(random_seeds(1_000..5_000));
 }

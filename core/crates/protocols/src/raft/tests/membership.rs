@@ -5,6 +5,7 @@ use super::Event;
 use super::stories::{field, play};
 use crate::process::{NodeId, Process};
 use crate::raft::Raft;
+use crate::test_seeds::random_seeds;
 use crate::testing::{process, world};
 use crate::view::Votes;
 use alloc::format;
@@ -333,7 +334,7 @@ end 2s
 expect leader n2 at 650ms
 expect linearizable
 ";
-    for seed in 0..5 {
+    for seed in random_seeds(0..5) {
         let run = play(&format!("seed {seed}\n{told}"));
         assert_eq!(marks(&run, Event::Busy).len(), 1, "seed {seed}: the change is refused");
     }

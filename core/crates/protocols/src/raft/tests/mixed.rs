@@ -4,6 +4,7 @@
 
 use crate::draw::Purpose;
 use crate::rng::Rng;
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::String;
 use happens_before::explore::{CrossChecks, judge_run};
@@ -138,7 +139,7 @@ fn every_feature_at_once_breaks_nothing() {
 #[test]
 #[ignore = "takes minutes"]
 fn every_feature_at_once_breaks_nothing_for_long() {
-    judge(1_000..21_000);
+    judge(random_seeds(1_000..21_000));
 }
 
 /// Mistakes about reads that chance finds soon. Of the first 600 seeds it finds `read-locally` in

@@ -1,6 +1,7 @@
 //! What the paper and etcd's tests of it say of one server, as tables.
 
 use super::*;
+use crate::test_seeds::random_seeds;
 
 // ---- §5.1 terms ----
 
@@ -42,7 +43,7 @@ fn r2_an_older_leader_is_refused_and_changes_nothing() {
 #[test]
 fn r3_an_election_timeout_is_drawn_from_ten_ticks_to_nineteen() {
     let mut hit = [false; 10];
-    for seed in 0..500 {
+    for seed in random_seeds(0..500) {
         let mut bench =
             Bench::with(3, 0, seed, [Record::Term(1)].into_iter().chain(entries_of(&[1])));
         let due_us = bench.election_due_us().expect("it waits");

@@ -4,6 +4,7 @@
 use super::stories::violated;
 use super::*;
 use crate::process::Stored;
+use crate::test_seeds::random_seeds;
 use alloc::boxed::Box;
 use happens_before::explore::{CrossChecks, judge_run};
 use happens_before::run::Run;
@@ -288,7 +289,7 @@ end 1s"
 
 #[test]
 fn a_restart_reads_the_snapshot_and_the_log_behind_it() {
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         let run = play(&alloc::format!(
             "seed {seed}\n{COMPACTED}at 200ms heal\nat 210ms crash n3\nat 230ms restart n3
 at 400ms crash n1 n2 n3\nat 410ms restart all\nat 500ms timeout n2

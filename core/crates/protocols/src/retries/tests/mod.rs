@@ -6,6 +6,7 @@ use super::declare::{Invariant, Rule};
 use super::{Node, Retries};
 use crate::common::traffic::service::testing::run_until;
 use crate::kit::*;
+use crate::test_seeds::{fixed_seeds, random_seeds};
 use crate::testing::{assert_within_percent, field, play, process, random_runs_find, violated};
 use alloc::format;
 
@@ -21,7 +22,7 @@ const BROOKER: [(&str, f64, f64); 5] = [
 fn assert_brookers_results(runs: u64, writes_percent: f64, time_percent: f64) {
     for (policy, expected_writes, expected_ms) in BROOKER {
         let (mut writes, mut took_us) = (0, 0);
-        for seed in 1..=runs {
+        for seed in fixed_seeds(1..runs + 1) {
             // This latency has a mean of 10 ms and a standard deviation of 2 ms.
             let text = format!(
                 "protocol retries\nnodes 1\nseed {seed}\nlatency 3072us..16928us normal\n\
@@ -99,7 +100,7 @@ fn recovery_holds_only_after_an_overload_has_ended() {
 fn runs_that_demand_progress_end_their_own_faults_first() {
     use happens_before::explore::{CrossChecks, demand_progress, judge_run, random_scenario_of};
     // Seed 22 sets an error rate of 100%.
-    for seed in 22..28 {
+    for seed in random_seeds(22..28) {
         let text = demand_progress(random_scenario_of("retries", seed, &[])).to_string();
         let report = judge_run(&text, CrossChecks::default()).expect("it parses");
         assert!(report.holds(), "seed {seed}: {:?}", report.broken);

@@ -2,6 +2,7 @@
 
 use super::declare::Kind;
 use crate::kit::*;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play, violated};
 use alloc::format;
 
@@ -54,7 +55,7 @@ fn a_node_whose_only_incoming_link_is_cut_never_learns_the_leader() {
 
 #[test]
 fn all_follow_the_largest_id_once_faults_end() {
-    for seed in 0..20 {
+    for seed in random_seeds(0..20) {
         let run = play(&format!(
             "protocol ring\nnodes 5\nseed {seed}\n\
              chaos intensity=10 crash partition pause beyond-model until 4s\nend 10s\n"

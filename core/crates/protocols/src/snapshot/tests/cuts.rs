@@ -4,6 +4,7 @@
 use super::{play, violated};
 use crate::kit::TraceEvent;
 use crate::snapshot::declare::Event;
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -70,7 +71,7 @@ const KINDS: [&str; 5] = [
 fn a_cut_is_consistent_exactly_if_it_is_closed() {
     let (mut consistent, mut not) = (0, 0);
     for bug in KINDS {
-        for seed in 0..20 {
+        for seed in random_seeds(0..20) {
             let run = play(&small(seed, bug));
             let events = computation(&run);
             let pasts = pasts(&events);
@@ -101,7 +102,7 @@ fn a_cut_is_consistent_exactly_if_it_is_closed() {
 #[test]
 fn the_recorded_cut_is_one_of_all_consistent_ones() {
     let mut all = 0;
-    for seed in (0..20).step_by(2) {
+    for seed in random_seeds(0..20).step_by(2) {
         let run = play(&small(seed, ""));
         let events: Vec<(u32, TraceEvent)> = computation(&run).into_iter().take(40).collect();
         let pasts = pasts(&events);

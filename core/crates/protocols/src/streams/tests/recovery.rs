@@ -1,6 +1,7 @@
 //! Crashes of every role, and disks that are lost.
 
 use super::*;
+use crate::test_seeds::random_seeds;
 
 /// Two sensors give 100 readings each, with values that add up to 20,100.
 fn hundreds(settings: &str) -> String {
@@ -18,12 +19,12 @@ fn hundreds(settings: &str) -> String {
 
 #[test]
 fn each_reading_counts_once_whichever_server_crashes() {
-    for seed in 0..24 {
-        let (node, at_ms) = (["n1", "n2", "all"][seed % 3], 400 + 113 * seed);
+    for seed in random_seeds(0..24) {
+        let (node, at_ms) = (["n1", "n2", "all"][seed as usize % 3], 400 + 113 * (seed % 24));
         let run = play(&hundreds(&format!(
             "seed {seed}\nset forward {}\nloss 10%\nduplicate 10%\nreorder 10%\n\
              at {at_ms}ms crash {node}\nat {}ms restart {node}",
-            ["readings", "partials"][seed % 2],
+            ["readings", "partials"][seed as usize % 2],
             at_ms + 100
         )));
         assert_eq!(violated(&run), [""; 0], "seed {seed}");

@@ -1,6 +1,7 @@
 //! The choker and the piece picker, against BEP 3 and the tests of real clients.
 
 use super::*;
+use crate::test_seeds::fixed_seeds;
 use alloc::collections::BTreeSet;
 
 /// The whole seconds at which n1 has had this event, and the other node.
@@ -47,7 +48,7 @@ fn the_regular_slots_go_to_the_fastest_uploaders() {
 #[test]
 fn a_free_rider_gains_less_than_the_average_peer() {
     let (mut own, mut others) = (0, 0);
-    for seed in 0..4 {
+    for seed in fixed_seeds(0..4) {
         let text = include_str!("../scenarios/free-rider.hb").replace("end 58s", "end 35s");
         let run = play(&text.replace("\nseed 4", &format!("\nseed {seed}")));
         own += number(&run, 9, "downloaded");

@@ -8,6 +8,7 @@ mod recovery;
 use super::declare::Event;
 use super::rules::Rule;
 use crate::kit::*;
+use crate::test_seeds::fixed_seeds;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use happens_before::run::Run;
@@ -65,7 +66,7 @@ fn a_piece_that_does_not_exist_cannot_be_given() {
 #[ignore = "500 runs"]
 fn every_check_is_judged_in_a_good_share_of_random_runs() {
     let mut holds = [0; 5];
-    for seed in 0..500 {
+    for seed in fixed_seeds(0..500) {
         let run = play(&happens_before::explore::random_text_of("swarm", seed, &[]));
         for (count, verdict) in holds.iter_mut().zip(run.verdicts()) {
             *count += u32::from(verdict.status().word() == "holds");

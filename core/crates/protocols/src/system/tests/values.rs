@@ -1,13 +1,13 @@
 //! Values that follow from theory, and agreement with the single protocols.
 
 use super::*;
-use crate::test_seeds::{seeds_for, test_runs};
+use crate::test_seeds::test_seeds;
 use crate::world::jobs::Pictures;
 use happens_before_sim::design::{Metric, Period, Subject};
 
 /// A mean over independent runs, and its standard error.
 fn estimate(text: &str, measure: impl Fn(&Run) -> f64) -> (f64, f64) {
-    let seeds = seeds_for(test_runs(36));
+    let seeds = test_seeds(36);
     std::println!("seeds {seeds:?}");
     let values: Vec<f64> =
         seeds.map(|seed| measure(&play(&format!("{text}\nseed {seed}")))).collect();

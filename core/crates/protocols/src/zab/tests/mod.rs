@@ -5,6 +5,7 @@ use super::log::{Log, Record, Transfer};
 use super::{Message, Zab, Zxid};
 use crate::kit::*;
 use crate::machine::{Answer, Command};
+use crate::test_seeds::random_seeds;
 use crate::testing::{Witness, field, play, violated, world};
 use alloc::{format, vec};
 use happens_before::run::Run;
@@ -115,7 +116,9 @@ fn a_leader_keeps_the_followers_that_waited_for_its_slow_disk() {
 
 #[test]
 fn a_hanging_or_slow_disk_does_not_stall_the_election() {
-    for (seed, slow_ms) in (0..12).zip([60_000, 60_000, 2_000, 700, 550, 400].iter().cycle()) {
+    for (seed, slow_ms) in
+        random_seeds(0..12).zip([60_000, 60_000, 2_000, 700, 550, 400].iter().cycle())
+    {
         let mut run = play(&format!(
             "protocol zab\nnodes 5\nseed {seed}\nclient c1 at n1\nat 900ms disk n4 slow by \
              {slow_ms}ms\nat 1s crash n5\nat 3s c1 put x 1\nend 5s\nexpect leader at 4s\n\

@@ -7,6 +7,7 @@ use super::geometry::{contains, crossing, extent, mid};
 use crate::layout::Size;
 use crate::place::{Area, meet};
 use crate::run::Run;
+use crate::test_seeds::random_seeds;
 use crate::view::{MovedNode, StageView};
 use crate::{Stage, Theme, Words};
 use alloc::format;
@@ -316,7 +317,7 @@ fn random_part(rng: &mut Rng, depth: u64, count: &mut u64) -> Part {
 fn any_figure_is_drawn_with_its_parts_inside_the_picture_and_apart() {
     let run = run(3, "at 800ms partition n1 | n2 n3\nat 850ms cut n2->n3");
     let view = run.stage();
-    for seed in 0..120 {
+    for seed in random_seeds(0..120) {
         std::println!("seed {seed}");
         let (mut rng, mut count) = (Rng::new(seed, Purpose::Generate, 54), 0);
         let mut figure = Figure::new("random", random_part(&mut rng, 3, &mut count));

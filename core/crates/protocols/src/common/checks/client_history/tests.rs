@@ -1,6 +1,7 @@
 use super::*;
 use crate::check::causal::{self as batch, Action, Model};
 use crate::draw::Purpose;
+use crate::test_seeds::random_seeds;
 
 /// A history whose writes are named by their clients and numbers.
 #[derive(Default)]
@@ -43,7 +44,7 @@ impl Clients {
 #[test]
 fn after_every_read_it_agrees_with_the_checker_for_recorded_histories() {
     let mut endings = [0; 3];
-    for seed in 0..400 {
+    for seed in random_seeds(0..400) {
         let mut rng = Rng::new(seed, Purpose::Generate, 402);
         let (mut clients, mut recorded) = (Clients::default(), batch::History::default());
         let (mut writes, mut sessions) = ([Vec::new(), Vec::new()], [0, 1, 2]);

@@ -5,6 +5,7 @@ use crate::kafka::cluster::message::Subscription;
 use crate::kafka::cluster::{Assignor, LogId};
 use crate::kafka::declare::Event;
 use crate::kit::*;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, play};
 use alloc::format;
 
@@ -43,7 +44,7 @@ expect k3 partitions {third}"
 
 #[test]
 fn the_sticky_assignor_is_balanced_and_keeps_all_that_it_can() {
-    for seed in 0..300 {
+    for seed in random_seeds(0..300) {
         let mut rng = Rng::new(seed, crate::draw::Purpose::Generate, 0);
         let (partitions, consumers) = (rng.between(1, 12) as usize, rng.between(1, 5) as usize);
         let logs: Vec<_> =

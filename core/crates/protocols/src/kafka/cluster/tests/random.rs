@@ -2,6 +2,7 @@
 
 use crate::kafka::Rule;
 use crate::scenario::parse;
+use crate::test_seeds::random_seeds;
 use crate::testing::{field, random_runs_find};
 use alloc::format;
 use alloc::string::ToString;
@@ -25,7 +26,7 @@ fn highest(run: &Run, name: &str) -> u64 {
 #[ignore = "long"]
 fn once_the_faults_end_the_group_commits_every_record() {
     let mut records = 0;
-    for seed in 0..60 {
+    for seed in random_seeds(0..60) {
         let assignor = ["range", "round-robin", "sticky"][seed as usize % 3];
         let partitions = 1 + seed % 4;
         let lines =

@@ -12,6 +12,7 @@ use crate::scenario::sample::RAFT;
 use crate::scenario::{
     Draft, Expectation, Kind, Name, Scenario, insert_action, parse, parse_action,
 };
+use crate::test_seeds::random_seeds;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -232,7 +233,7 @@ fn mutated_designs_never_panic() {
     let mut pool = original.concat();
     pool.extend(["", "", "any", "times", "call", "é", "<", ":", "\"", "18446744073709551615"]);
     let mut accepted = 0;
-    for seed in 0..800 {
+    for seed in random_seeds(0..800) {
         let (mut rng, mut lines) = (Rng::new(seed, Purpose::Chaos, 0), original.clone());
         for _ in 0..rng.between(1, 2) {
             let line = &mut lines[rng.between(1, original.len() as u64 - 1) as usize];
