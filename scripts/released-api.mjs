@@ -1,8 +1,13 @@
-// `node scripts/released-api.mjs rust|npm COMMIT` records a release's public interface in
-// tests/compat, where the tests hold later commits to it. See tests/compat/README.md.
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// Records what a release adds to the public interface in tests/compat, where the tests hold later
+// commits to it. See tests/compat/README.md.
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { allProtocols, PROTOCOLS } from "./lib/protocols.mjs";
 import { output, ROOT, run } from "./lib/stages.mjs";
+import { commandRecords, COMMANDS, newRecords } from "./released-api/commands.mjs";
+import { claimsIn, newAssertions } from "./released-api/new-assertions.mjs";
+import { snapshotOf } from "./released-api/npm.mjs";
+import { changedFiles, COMPAT, filesIn, RELEASES, writeFiles } from "./released-api/releases.mjs";
 import { assertions } from "./released-api/rust.mjs";
 
 /** The published libraries. The first re-exports most of the others. */
@@ -18,10 +23,10 @@ const CRATES = [
   "-sandbox",
   "-test",
 ].map((suffix) => `happens-before${suffix}`);
-const SOURCES = ["core", "histories", "maelstrom", "sandbox", "harness"];
+const SOURCES = ["core", "histories", "maelstrom", "sandbox", "harness", "cli/src", "web"];
 const FEATURES = "happens-before/serde,happens-before-histories/clap";
 
-const API = join(ROOT, "tests/compat/api");
+const API = join(COMPAT, "api");
 /** Apart from other builds, because `RUSTC_BOOTSTRAP` would make cargo rebuild them. */
 const TARGET = resolve(ROOT, process.env["CARGO_TARGET_DIR"] ?? "target/released-api");
 const AS_JSON =
@@ -36,11 +41,10 @@ function emptied(folder) {
 }
 
 /** @param {string} release */
+const before = (release) => RELEASES.slice(0, RELEASES.indexOf(release));
+
+/** @param {string} release */
 function recordRust(release) {
-  if (output("git", ["diff", "--name-only", release, "--", ...SOURCES]) !== "") {
-    console.error(`The libraries differ from commit ${release}. Check it out and run this again.`);
-    process.exit(1);
-  }
   const packages = CRATES.flatMap((name) => ["--package", name]);
   run("cargo", ["doc", "--no-deps", "--lib", "--features", FEATURES, ...packages], {
     ...UNSTABLE,
@@ -50,29 +54,61 @@ function recordRust(release) {
   const crates = assertions(
     CRATES.map((name) => join(TARGET, "doc", `${name.replaceAll("-", "_")}.json`)),
   );
+  const earlier = before(release).map((it) => filesIn([join(API, `release_${it}`)]));
+  const sources = earlier.flatMap((files) => [...files].filter(([path]) => path.endsWith(".rs")));
+  const known = claimsIn(sources.map(([, text]) => text));
   const folder = emptied(join(API, `release_${release}`));
   /** @type {Record<string, number>} */
   const totals = {};
+  let modules = "";
   for (const { name, source, counts } of crates) {
-    writeFileSync(join(folder, `${name}.rs`), source);
     for (const [kind, count] of counts) totals[kind] = (totals[kind] ?? 0) + count;
+    const added = newAssertions(source, known);
+    if (added === "") continue;
+    writeFileSync(join(folder, `${name}.rs`), added);
+    modules += `mod ${name};\n`;
   }
-  writeFileSync(join(folder, "mod.rs"), crates.map(({ name }) => `mod ${name};\n`).join(""));
-  const skipped = crates.flatMap((it) => it.skipped).toSorted();
-  writeFileSync(join(folder, "not-asserted.txt"), skipped.map((line) => `${line}\n`).join(""));
+  writeFileSync(join(folder, "mod.rs"), modules);
+  const listed = new Set(earlier.flatMap((files) => files.get("not-asserted.txt")?.split("\n")));
+  const skipped = crates.flatMap((it) => it.skipped).filter((line) => !listed.has(line));
+  writeFileSync(join(folder, "not-asserted.txt"), asLines(skipped.toSorted()));
   console.table(totals);
-  console.log(`${skipped.length} could not be asserted. They are in ${folder}/not-asserted.txt.`);
+  console.log(`${skipped.length} more could not be asserted. See ${folder}/not-asserted.txt.`);
+}
+
+/** @param {string[]} lines */
+const asLines = (lines) => lines.map((line) => `${line}\n`).join("");
+
+/** Stores the files that differ from those of the earlier releases.
+ * @param {string} release @param {(release: string) => string} folderOf @param {Map<string, string>} files */
+function recordFiles(release, folderOf, files) {
+  const changed = changedFiles(files, filesIn(before(release).map(folderOf)));
+  writeFiles(emptied(folderOf(release)), changed);
+  console.log(`${changed.size} of ${files.size} files are new or have changed.`);
 }
 
 /** @param {string} release @param {string} built The folder of the built package. */
 function recordNpm(release, built) {
-  const folder = emptied(join(ROOT, "tests/compat/npm", release));
-  cpSync(join(built, "dist/types"), join(folder, "types"), { recursive: true });
-  cpSync(join(built, "custom-elements.json"), join(folder, "elements.json"));
-  /** @type {{ exports: unknown }} */
-  const { exports } = JSON.parse(readFileSync(join(built, "package.json"), "utf8"));
-  const entries = JSON.stringify({ exports }, undefined, 2).replaceAll("./dist/types/", "./types/");
-  writeFileSync(join(folder, "exports.json"), `${entries}\n`);
+  recordFiles(release, (it) => join(COMPAT, "npm", it), snapshotOf(built));
+}
+
+/** @param {string} release */
+function recordScenarios(release) {
+  const folders = allProtocols().map(({ folder }) => resolve(ROOT, PROTOCOLS, folder, "scenarios"));
+  const files = [...filesIn(folders)].filter(([path]) => path.endsWith(".hb"));
+  recordFiles(release, (it) => join(COMPAT, `scenarios-${it}`), new Map(files));
+}
+
+/** @param {string} release */
+const commandsOf = (release) => join(COMMANDS, `${release}.jsonl`);
+
+/** @param {string} release @param {string} command The path of the built command. */
+function recordCommand(release, command) {
+  const lines = before(release).flatMap((it) => readFileSync(commandsOf(it), "utf8").split("\n"));
+  const earlier = lines.filter(Boolean).map((line) => JSON.parse(line));
+  const records = newRecords(commandRecords(resolve(command)), earlier);
+  writeFileSync(commandsOf(release), asLines(records.map((it) => JSON.stringify(it))));
+  console.log(`${records.length} subcommands and command lines have something new.`);
 }
 
 /** The small crate with which tests/node/released-api.test.ts tests the assertions themselves. */
@@ -83,11 +119,27 @@ function recordSample() {
     writeFileSync(join(API, "sample/assertions.rs"), it.source);
 }
 
-const [what, release = "", built = join(ROOT, "package")] = process.argv.slice(2);
-if (what === "sample") recordSample();
-else if (what === "rust" && /^\w+$/.test(release)) recordRust(release);
-else if (what === "npm" && /^\w+$/.test(release)) recordNpm(release, built);
-else {
-  console.error("Usage: node scripts/released-api.mjs rust COMMIT | npm COMMIT [PACKAGE] | sample");
-  process.exitCode = 1;
+/** @param {string} message @returns {never} */
+function refuse(message) {
+  console.error(message);
+  process.exit(1);
 }
+
+/** Returns the commit, if it is a release and the product's sources are its own. @param {string} commit */
+function checkedOut(commit) {
+  if (!RELEASES.includes(commit)) refuse(`Add ${commit} to tests/compat/releases.txt first.`);
+  if (output("git", ["diff", "--name-only", commit, "--", ...SOURCES]) !== "")
+    refuse(`The sources differ from commit ${commit}. Check it out and run this again.`);
+  return commit;
+}
+
+const [what, commit, built] = process.argv.slice(2);
+if (what === "sample") recordSample();
+else if (what === "rust" && commit) recordRust(checkedOut(commit));
+else if (what === "scenarios" && commit) recordScenarios(checkedOut(commit));
+else if (what === "npm" && commit) recordNpm(checkedOut(commit), built ?? join(ROOT, "package"));
+else if (what === "command" && commit && built) recordCommand(checkedOut(commit), built);
+else
+  refuse(
+    "Usage: node scripts/released-api.mjs rust COMMIT | scenarios COMMIT | npm COMMIT [PACKAGE] | command COMMIT PROGRAM | sample",
+  );

@@ -35,6 +35,12 @@ function header(outer, impl) {
   if (declared) {
     const { params, predicates } = generics(scope, declared);
     clauses.params = params;
+    // The compiler refuses a second `?Sized` for the same parameter.
+    const isRelaxed = (/** @type {string} */ name) =>
+      params.some((it) => it.startsWith(`${name}: `) && it.includes("?Sized"));
+    clauses.predicates = clauses.predicates.map((it) =>
+      isRelaxed(it.slice(0, it.indexOf(": "))) ? it.replace(/( \+)? \?Sized/, "") : it,
+    );
     clauses.predicates.push(...predicates);
   }
   return { self, scope, associated, elided, lifetimes, clauses };

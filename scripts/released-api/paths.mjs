@@ -42,6 +42,9 @@ export function publicPaths(crates) {
       (it) => it.visibility === "public" || module.inner.enum,
     );
     return items.flatMap(({ id, name, inner: { use } }) => {
+      // Rustdoc gives a private module no key, but a glob can still re-export its items.
+      const local = use?.is_glob ? crate.index[use.id ?? -1] : undefined;
+      if (local) return members(crate, local);
       const key = keyOf(crate, use ? (use.id ?? -1) : id);
       if (key === undefined) throw new Error(`cannot resolve ${use?.source ?? name}`);
       if (!use?.is_glob) return [{ name: use?.name ?? name ?? "", key }];

@@ -11,6 +11,10 @@ import { assertValue } from "./values.mjs";
 const isRequired = ({ inner }) =>
   !(inner.function?.has_body ?? inner.assoc_const?.value ?? inner.assoc_type?.type);
 
+/** @param {Scope} scope @param {Trait} trait */
+const hasBlanketImpl = ({ crate }, trait) =>
+  itemsOf(crate, trait.implementations).some(({ inner }) => inner.impl?.for.generic);
+
 /** @param {Scope} scope @param {Item} item */
 function definition(scope, { name, inner }) {
   if (inner.assoc_const) return `const ${name}: ${type(scope, inner.assoc_const.type)} = panic!();`;
@@ -39,7 +43,9 @@ function implementation(out, outer, path, trait, items) {
     throw new Inexpressible("it has a generic associated type");
   const scope = { ...outer, associated: new Map(types.map(({ name }) => [`${name}`, `${name}_`])) };
   const own = generics(scope, trait.generics);
-  const names = ["This", ...scope.associated.values()];
+  // A type that contains `A` cannot overlap with an `impl<A> Trait<A> for A`.
+  const contained = hasBlanketImpl(scope, trait) ? own.names.filter((it) => /^\w/.test(it)) : [];
+  const names = ["This", ...scope.associated.values(), ...contained];
   const { params, predicates } = merged(own, {
     params: [
       "This",
@@ -62,11 +68,8 @@ function implementation(out, outer, path, trait, items) {
 export function assertTrait(out, outer, [path = "", ...others], trait) {
   const items = itemsOf(outer.crate, trait.items);
   const required = items.filter(isRequired);
-  const isBlanket = itemsOf(outer.crate, trait.implementations).some(
-    ({ inner }) => inner.impl?.for.generic,
-  );
   // Such a trait only names its supertraits, and nobody else can implement it.
-  if (items.length > 0 || !isBlanket)
+  if (items.length > 0 || !hasBlanketImpl(outer, trait))
     out.assert("traits implemented with only the required items", path, () =>
       implementation(out, outer, path, trait, required),
     );

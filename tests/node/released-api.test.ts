@@ -5,8 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { ROOT } from "../../scripts/lib/stages.mjs";
+import { jsonTypes, newRecords } from "../../scripts/released-api/commands.mjs";
 import { declarationBreaks } from "../../scripts/released-api/declarations.mjs";
 import { elementBreaks } from "../../scripts/released-api/elements.mjs";
+import { claimsIn, newAssertions } from "../../scripts/released-api/new-assertions.mjs";
+import { packageBreaks, snapshotOf } from "../../scripts/released-api/npm.mjs";
+import { changedFiles, writeFiles } from "../../scripts/released-api/releases.mjs";
 
 const scratch = mkdtempSync(join(tmpdir(), "happens-before-api-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -32,12 +36,13 @@ function check(name: string, source: string, ...args: string[]): string {
 describe("the Rust assertions", () => {
   const api = join(ROOT, "tests/compat/api");
   const sample = readFileSync(join(api, "sample/sample.rs"), "utf8");
+  const recorded = readFileSync(join(api, "sample/assertions.rs"), "utf8");
 
   /** What the compiler says about the assertions when the sample has this source. */
-  function errors(source: string): string {
+  function errors(source: string, assertions = recorded): string {
     expect(check("sample", source)).toBe("");
     const root = `#[path = ${JSON.stringify(join(api, "support.rs"))}] mod support;
-      #[path = ${JSON.stringify(join(api, "sample/assertions.rs"))}] mod assertions;`;
+      mod assertions { ${assertions} }`;
     return check("assertions", root, "--extern", `sample=${join(scratch, "libsample.rmeta")}`);
   }
 
@@ -93,6 +98,27 @@ describe("the Rust assertions", () => {
       [/pub trait Machine([^]*?\n\})/, "pub trait Automaton$1 pub use Automaton as Machine;"],
     ];
     expect(errors(changes.reduce((text, change) => replaced(text, ...change), sample))).toBe("");
+  });
+
+  test("of a later release are only the new ones, and these reject a break", () => {
+    const changes: [string | RegExp, string][] = [
+      ["majority, ", ""],
+      [/^fn _sample_LIMIT.*\n/m, ""],
+      ["    fn reset(self: &mut Self) { any() }\n", ""],
+      // Generated names shift when a release adds items.
+      [/_shapes_Log_(\d)/g, "_shapes_Log_1$1"],
+    ];
+    const earlier = changes.reduce((text, change) => replaced(text, ...change), recorded);
+    const added = newAssertions(recorded, claimsIn([earlier]));
+    expect(added.match(/^\w+ _\w+/gm)).toEqual([
+      "mod _sample",
+      "fn _sample_LIMIT",
+      "struct _sample_Machine_2",
+    ]);
+    expect(added).toContain("use sample::{majority};");
+    expect(errors(sample, added)).toBe("");
+    expect(errors(replaced(sample, "LIMIT: u16", "LIMIT: u32"), added)).toContain("Same<u16>");
+    expect(newAssertions(recorded, claimsIn([earlier, added]))).toBe("");
   });
 });
 
@@ -189,5 +215,68 @@ describe("the check of the element's manifest", () => {
     expect(breaks('"attributes":[', '$&{"name":"speed"},')).toEqual([]);
     expect(breaks('\\"none\\" | ', '$&\\"few\\" | ')).toEqual([]);
     expect(breaks(/"description":"/g, "$&New. ")).toEqual([]);
+  });
+});
+
+/** Builds a package whose entry point re-exports a file with these declarations. */
+function built(name: string, source: string): string {
+  const exports = { ".": { types: "./dist/types/index.d.ts" } };
+  const files = new Map([
+    ["package.json", JSON.stringify({ exports })],
+    ["custom-elements.json", '{"modules":[]}'],
+    ["dist/types/index.d.ts", 'export * from "./run.js"; export const version: string;'],
+    ["dist/types/run.d.ts", source],
+  ]);
+  writeFiles(join(scratch, name), files);
+  return join(scratch, name);
+}
+
+describe("a release's snapshot of the npm package", () => {
+  test("has only the changed files, but is compared as a whole", () => {
+    const first = built("first", "export const seed: number;");
+    const second = built("second", "export const seed: number; export const time: number;");
+    const changed = changedFiles(snapshotOf(second), snapshotOf(first));
+    expect([...changed.keys()]).toEqual([join("types", "run.d.ts")]);
+    const folders = [snapshotOf(first), changed].map((files, index) => {
+      writeFiles(join(scratch, `release-${index}`), files);
+      return join(scratch, `release-${index}`);
+    });
+    expect(packageBreaks(folders, second)).toEqual([]);
+    expect(packageBreaks(folders, first)).toEqual(["happens-before: time was removed"]);
+    writeFileSync(join(second, "dist/types/index.d.ts"), 'export * from "./run.js";');
+    expect(packageBreaks(folders, second)).toEqual(["happens-before: version was removed"]);
+  });
+});
+
+describe("a release's record of the command", () => {
+  test("has the types of the JSON values on all lines", () => {
+    expect(jsonTypes('{"a":[1,null],"b":1.0,"c":"\\" 2.5"}\n{"b":-1e3,"d":true}\n')).toEqual({
+      "": "object",
+      ".a": "array",
+      ".a[]": "integer|null",
+      ".b": "float",
+      ".c": "string",
+      ".d": "boolean",
+    });
+    expect(jsonTypes("Every check holds.\n")).toEqual({});
+  });
+
+  test("has only what the earlier ones lack", () => {
+    const help = { subcommand: ["run"], flags: ["--json"] };
+    const call = { words: ["run"], code: 0, types: { ".seed": "integer" } };
+    const earlier = [help, call];
+    expect(newRecords(earlier, earlier)).toEqual([]);
+    const later = [
+      { ...help, flags: ["--json", "--trace"] },
+      { ...call, types: { ".seed": "integer", ".title": "string" } },
+      { ...call, code: 1 },
+      { ...call, input: "good.hb" },
+    ];
+    expect(newRecords(later, earlier)).toEqual([
+      { ...help, flags: ["--trace"] },
+      { ...call, types: { ".title": "string" } },
+      { words: ["run"], code: 1 },
+      { ...call, input: "good.hb" },
+    ]);
   });
 });
