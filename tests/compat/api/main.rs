@@ -7,3 +7,6 @@ mod support;
 
 #[rustfmt::skip]
 mod release_5bf15d32;
+
+#[rustfmt::skip]
+mod release_7387fcc0;
