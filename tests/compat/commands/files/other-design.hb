@@ -1,0 +1,10 @@
+protocol system
+part users users
+part app service
+request users view -> app
+on app view: work 50ms
+set users rate 5
+set app workers 1
+set app instances 2
+end 1s
+expect p99 < 1s
