@@ -1,22 +1,12 @@
 //! Files stored with a release (`tests/compat/`) still open and give the same results.
 
-use happens_before::catalogue::{self, FILES};
 use happens_before::protocols;
-use happens_before::run::{Run, former_check_name};
+use happens_before::run::former_check_name;
 use happens_before::scenario::check_called;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-
-/// Scenarios of 2084938 whose digest changed because a wrong result was corrected, each with the reason.
-const CORRECTED: &[(&str, &str)] = &[(
-    "snapshot-without-members",
-    "Raft added n2 to an empty log without waiting for an answer from it; now it waits.",
-)];
-
-/// The same for the scenarios of 5bf15d32.
-const CORRECTED_SINCE_5BF15D32: &[(&str, &str)] = &[];
 
 fn stored(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat").join(path)
@@ -37,76 +27,37 @@ fn command() -> Command {
     Command::new(env!("CARGO_BIN_EXE_happens-before"))
 }
 
-/// Plays a released scenario, and returns what is wrong with its run.
-fn problem(name: &str, text: &str, digest: &str, corrected: &[(&str, &str)]) -> Option<String> {
-    let mut run = Run::new(text).expect(name);
-    if let Some(failed) = run.finish().iter().find(|verdict| verdict.fails) {
-        return Some(format!("{name} fails: {failed:?}"));
-    }
-    let corrected = corrected.iter().any(|(known, _)| *known == name);
-    ((run.digest() != digest) != corrected)
-        .then(|| format!("{name}: was {digest}, is {}, corrected {corrected}", run.digest()))
-}
-
-#[test]
-fn the_catalogue_of_2084938_passes_with_its_digests() {
-    let digests = read("scenarios/digests.txt");
-    let released: Vec<_> = digests.lines().skip(1).filter_map(|l| l.split_once(' ')).collect();
-    assert_eq!(released.len(), 184);
-    let wrong = released.into_iter().filter_map(|(name, digest)| {
-        problem(name, &read(&format!("scenarios/{name}.hb")), digest, CORRECTED)
-    });
-    let wrong: Vec<String> = wrong.collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-/// Whether the conformance tests already play this scenario and require this digest.
-fn is_in_catalogue(name: &str, file: &str, digest: &str) -> bool {
-    let text = file.split_once("\n\n").map(|(_header, text)| text);
-    catalogue::find(name).is_some_and(|entry| Some(entry.text) == text)
-        && FILES.iter().any(|current| current.name == name && current.digest == digest)
-}
-
-#[test]
-fn the_catalogue_of_5bf15d32_passes_with_its_digests() {
-    let files = stored("scenarios-5bf15d32").read_dir().expect("the folder");
-    let paths: Vec<PathBuf> = files.map(|file| file.expect("a file").path()).collect();
-    assert_eq!(paths.len(), 457);
-    let mut wrong = Vec::new();
-    for path in paths {
-        let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
-        let file = fs::read_to_string(&path).expect(name);
-        let pin = file.lines().find_map(|line| line.strip_prefix("# digest: "));
-        let digest = pin.and_then(|pin| pin.split(' ').next()).expect(name);
-        if !is_in_catalogue(name, &file, digest) {
-            wrong.extend(problem(name, &file, digest, CORRECTED_SINCE_5BF15D32));
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
+/// Each stored scenario without its extension, and the seeds of its sweep.
+const STORED: [(&str, &str); 2] = [("stored/stored", "0..20"), ("stored-7387fcc0/design", "0..10")];
 
 #[test]
 fn a_stored_scenario_gives_the_digest_of_its_recording() {
-    let digest = output(command().arg("digest").arg(stored("stored/stored.hb")));
-    assert!(read("stored/stored.jsonl").contains(&format!("\"digest\":\"{}\"", digest.trim())));
+    for (name, _) in STORED {
+        let digest = output(command().arg("digest").arg(stored(&format!("{name}.hb"))));
+        let pin = format!("\"digest\":\"{}\"", digest.trim());
+        assert!(read(&format!("{name}.jsonl")).contains(&pin), "{name}");
+    }
 }
 
 #[test]
 fn a_stored_sweep_resumes_without_running_its_seeds_again() {
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored-sweep.jsonl");
-    let before = read("stored/stored-sweep.jsonl");
-    fs::write(&file, &before).expect("a copy");
-    let sweep = || {
-        let mut sweep = command();
-        sweep.arg("sweep").arg(stored("stored/stored.hb")).args(["--seeds", "0..20", "--json"]);
-        sweep
-    };
-    let summary = |text: String| serde_json::from_str::<Value>(&text).expect("JSON");
-    let resumed = summary(output(sweep().arg("--resume").arg(&file)));
-    assert_eq!(fs::read_to_string(&file).expect("the copy"), before);
-    let fresh = summary(output(&mut sweep()));
-    for key in ["runs", "steps", "events", "status"] {
-        assert_eq!(resumed[key], fresh[key], "{key}");
+    for (name, seeds) in STORED {
+        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored-sweep.jsonl");
+        let before = read(&format!("{name}-sweep.jsonl"));
+        fs::write(&file, &before).expect("a copy");
+        let sweep = || {
+            let mut sweep = command();
+            sweep.arg("sweep").arg(stored(&format!("{name}.hb")));
+            sweep.args(["--seeds", seeds, "--json"]);
+            sweep
+        };
+        let summary = |text: String| serde_json::from_str::<Value>(&text).expect("JSON");
+        let resumed = summary(output(sweep().arg("--resume").arg(&file)));
+        assert_eq!(fs::read_to_string(&file).expect("the copy"), before, "{name}");
+        let fresh = summary(output(&mut sweep()));
+        for key in ["runs", "steps", "events", "status"] {
+            assert_eq!(resumed[key], fresh[key], "{name}: {key}");
+        }
     }
 }
 

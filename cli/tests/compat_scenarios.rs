@@ -1,0 +1,170 @@
+//! The scenario files of every release (`tests/compat/scenarios*/`) still pass with their digests.
+
+use happens_before::catalogue::{self, CATALOGUE, FILES};
+use happens_before::protocols::DECLARATIONS;
+use happens_before::run::Run;
+use happens_before::scenario::{Kind, Scenario, parse};
+use happens_before_test::parallel;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// The scenarios whose digest changed because a wrong result was corrected, as (release, name, why).
+const CORRECTED: &[(&str, &str, &str)] = &[(
+    "2084938",
+    "snapshot-without-members",
+    "Raft added n2 to an empty log without waiting for an answer from it; now it waits.",
+)];
+
+/// A scenario file as it was released.
+struct Released {
+    release: String,
+    name: String,
+    text: String,
+    digest: String,
+}
+
+fn stored(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat").join(path)
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(stored(path)).expect(path)
+}
+
+/// The first release lists its digests in a file of their own.
+fn files_of_2084938() -> Vec<Released> {
+    let digests = read("scenarios/digests.txt");
+    let file = |(name, digest): (&str, &str)| Released {
+        release: "2084938".into(),
+        name: name.into(),
+        text: read(&format!("scenarios/{name}.hb")),
+        digest: digest.into(),
+    };
+    digests.lines().skip(1).filter_map(|line| line.split_once(' ')).map(file).collect()
+}
+
+fn files_of(release: &str) -> Vec<Released> {
+    let file = |path: PathBuf| {
+        let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
+        let text = fs::read_to_string(&path).expect(name);
+        let pin = text.lines().find_map(|line| line.strip_prefix("# digest: "));
+        let digest = pin.and_then(|pin| pin.split(' ').next()).expect(name).into();
+        Released { release: release.into(), name: name.into(), text, digest }
+    };
+    let folder = stored(&format!("scenarios-{release}")).read_dir().expect(release);
+    folder.map(|entry| file(entry.expect("a file").path())).collect()
+}
+
+/// What a scenario says apart from its comments, which change neither its events nor its verdicts.
+fn statements(scenario: &Scenario) -> Vec<Kind> {
+    let kinds = scenario.statements.iter().map(|statement| &statement.kind);
+    kinds.filter(|kind| **kind != Kind::Blank).cloned().collect()
+}
+
+/// The statements that are played in any case, by the digest that they must give.
+type Played<'a> = BTreeMap<&'a str, Vec<Vec<Kind>>>;
+
+/// What the conformance tests play.
+fn played_in_catalogue() -> Played<'static> {
+    let mut played = Played::new();
+    for (entry, file) in CATALOGUE.iter().zip(FILES) {
+        assert_eq!(entry.name, file.name);
+        let scenario = parse(entry.text, DECLARATIONS).expect(entry.name);
+        played.entry(file.digest).or_default().push(statements(&scenario));
+    }
+    played
+}
+
+impl Released {
+    fn is_corrected(&self) -> bool {
+        CORRECTED.iter().any(|(release, name, _)| *release == self.release && *name == self.name)
+    }
+
+    /// Reads the file without playing it, and returns its statements. A comment that is no longer
+    /// understood, such as a button or a caption's pin, gives only a warning.
+    fn open(&self) -> Result<Vec<Kind>, String> {
+        catalogue::find(&self.name).ok_or("its name, which is an address, is gone")?;
+        let run = Run::new(&self.text).map_err(|errors| format!("it is refused: {errors:?}"))?;
+        let has_comment = |line: u32| {
+            let statement = run.scenario().statements.get((line as usize).wrapping_sub(1));
+            statement.is_some_and(|it| it.comment.is_some())
+        };
+        match run.warnings().into_iter().find(|(line, _)| has_comment(*line)) {
+            Some((line, why)) if !self.is_corrected() => Err(format!("line {line}: {why}")),
+            _ => Ok(statements(run.scenario())),
+        }
+    }
+
+    fn play(&self) -> Result<(), String> {
+        let mut run = Run::new(&self.text).expect("it has been opened");
+        if let Some(failed) = run.finish().iter().find(|verdict| verdict.fails) {
+            return Err(format!("it fails: {failed:?}"));
+        }
+        match (run.digest() == self.digest, self.is_corrected()) {
+            (false, false) => Err(format!("its digest is {}, not {}", run.digest(), self.digest)),
+            (true, true) => Err("it is listed as corrected, but has its digest".into()),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Opens every file, plays those that say something new, and returns what is wrong.
+fn problems<'a>(files: &'a [Released], mut played: Played<'a>) -> Vec<String> {
+    let of = |file: &Released, why: String| format!("{} of {}: {why}", file.name, file.release);
+    let (mut problems, mut to_play) = (Vec::new(), Vec::new());
+    for file in files {
+        let known = played.entry(&file.digest).or_default();
+        match file.open() {
+            Err(why) => problems.push(of(file, why)),
+            Ok(statements) if known.contains(&statements) => {}
+            Ok(statements) => {
+                known.push(statements);
+                to_play.push(file);
+            }
+        }
+    }
+    let results = parallel::map(0..to_play.len() as u64, parallel::cores(), |index| {
+        let file = to_play[index as usize];
+        file.play().err().map(|why| of(file, why))
+    });
+    problems.extend(results.into_iter().flatten());
+    problems
+}
+
+#[test]
+fn the_scenarios_of_every_release_pass_with_their_digests() {
+    let mut releases = vec![files_of_2084938()];
+    releases.extend(read("releases.txt").lines().skip(1).map(files_of));
+    assert_eq!(releases.iter().map(Vec::len).collect::<Vec<_>>(), [184, 457, 565]);
+    let files: Vec<Released> = releases.into_iter().flatten().collect();
+    let problems = problems(&files, played_in_catalogue());
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+}
+
+#[test]
+fn a_scenario_that_no_longer_works_is_reported() {
+    let text = read("scenarios-7387fcc0/tie.hb");
+    let digest = "96ff7e438b084b69";
+    let file = |name: &str, text: &str, digest: &str| Released {
+        release: "sample".into(),
+        name: name.into(),
+        text: text.into(),
+        digest: digest.into(),
+    };
+    for (broken, expected) in [
+        (file("tie", &text, "0000000000000000"), "its digest is"),
+        (file("tie", &text.replace("seed 1", "seed 2"), digest), "written for another run"),
+        (
+            file("tie", &format!("{text}always one node in the critical section\n"), digest),
+            "it fails",
+        ),
+        (file("tie", &text.replace("set algorithm", "set method"), digest), "it is refused"),
+        (file("tie", &format!("{text}# figure: gone\n"), digest), "has no figure"),
+        (file("no-such-name", &text, digest), "an address"),
+    ] {
+        // The intact file comes first, and must not stand in for the broken one.
+        let problems = problems(&[file("tie", &text, digest), broken], Played::new());
+        assert!(matches!(&problems[..], [one] if one.contains(expected)), "{problems:?}");
+    }
+}
