@@ -1,4 +1,5 @@
 // The teachers' gradebook and shared answers, with the real engine and the real course.
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { Engine, loadAllProtocols, loadEngine, Refused } from "../../web/engine/engine.js";
@@ -10,6 +11,7 @@ import { tasksOf } from "../../web/site/course/claims.js";
 import type { CourseTask } from "../../web/site/course/claims.js";
 import { taskKeys } from "../../web/site/course/keys.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { readProgressFile } from "../../web/site/course/progress-file.js";
 import { proofOf } from "../../web/site/course/proof.js";
 import type { Proof } from "../../web/site/course/proof.js";
 import { lessonsCsv, tasksCsv } from "../../web/site/teachers/csv.js";
@@ -159,3 +161,13 @@ test.each(sample(lessons, 8))(
     ).toEqual(tasksOf([real]).map((it) => [it.task.goal, "verified"]));
   },
 );
+
+test("all 44 answers in a progress file of 7387fcc0 are verified", async () => {
+  const content = readFileSync("tests/compat/stored-7387fcc0/progress.json", "utf8");
+  const gradebook = new Gradebook(lessons);
+  gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
+  expect(await gradeAll(gradebook)).toBe(44);
+  const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
+  const others = entries.filter(({ grade }) => grade.status !== "verified");
+  expect(others.map(({ claim, grade }) => [claim.task.goal, grade])).toEqual([]);
+});

@@ -1,4 +1,4 @@
-// The progress and the addresses of release 5bf15d32 still lead to the same places in the course.
+// The progress and the addresses of the releases still lead to the same places in the course.
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
@@ -6,6 +6,7 @@ import { withSolution } from "../../web/player/panels/tasks.js";
 import { tasksOf } from "../../web/site/course/claims.js";
 import { taskKeys } from "../../web/site/course/keys.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { readProgressFile } from "../../web/site/course/progress-file.js";
 import { scenarioOf } from "../../web/site/course/proof.js";
 import { routeOf } from "../../web/site/routes.js";
 import { openBrowser } from "../course-parts.js";
@@ -39,6 +40,15 @@ test("the saved program opens", async () => {
   const { savedCode } = await openBrowser(new Map(Object.entries(STORAGE)));
   const first = tasks.find(({ lesson }) => lesson.name === "write-a-node");
   expect(first && savedCode(first.lesson, first.step)).toContain("// my saved program");
+});
+
+test("a progress file of 7387fcc0 is imported with all its tasks and predictions", async () => {
+  const content = readFileSync("tests/compat/stored-7387fcc0/progress.json", "utf8");
+  const file = await readProgressFile(new File([content], "progress.json"));
+  const { merge, collect } = await openBrowser();
+  expect(merge(file, lessons)).toEqual({ tasks: 44, programs: 0, unknown: 0, conflicts: [] });
+  const { predictions, tasks: proofs } = collect(lessons, "");
+  expect([predictions.size, [...proofs.values()].filter(Boolean).length]).toEqual([10, 44]);
 });
 
 test("every released address opens the step that has its tasks", () => {
