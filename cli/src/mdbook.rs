@@ -151,7 +151,8 @@ mod tests {
         let book = processed(BOOK).expect("a book");
         let chapter = &book["items"][0]["Chapter"];
         let content = chapter["content"].as_str().expect("a text");
-        assert!(content.starts_with("Text\n\n<div><happens-before><img "), "{content}");
+        let start = "Text\n\n<div><happens-before load=\"play\"><img ";
+        assert!(content.starts_with(start), "{content}");
         assert!(content.contains("</happens-before></div>\n\n\nMore"));
         assert!(content.ends_with("<script async src=\"../hb/embed.js\"></script>\n"));
         assert_eq!(chapter["sub_items"][0]["Chapter"]["content"], "No block");

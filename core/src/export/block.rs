@@ -24,7 +24,7 @@ struct BlockOption {
 const VIEWS: [&str; 5] = ["stage", "spacetime", "history", "script", "story"];
 
 /// All options, in the order in which they are written.
-const OPTIONS: [BlockOption; 8] = [
+const OPTIONS: [BlockOption; 9] = [
     BlockOption {
         name: "at",
         is_valid: |it| span_us(it).is_some(),
@@ -57,6 +57,11 @@ const OPTIONS: [BlockOption; 8] = [
     },
     BlockOption { name: "autoplay", is_valid: str::is_empty, expected: "no value" },
     BlockOption { name: "loop", is_valid: str::is_empty, expected: "no value" },
+    BlockOption {
+        name: "load",
+        is_valid: |it| matches!(it, "play" | "visible"),
+        expected: "play or visible",
+    },
 ];
 
 // Indexes into `OPTIONS`.
@@ -64,6 +69,7 @@ const AT: usize = 0;
 const SEED: usize = 1;
 const VIEW: usize = 2;
 const THEME: usize = 4;
+const LOAD: usize = 8;
 
 /// The names of the options that a fenced block takes. They are also attributes of the element.
 pub fn options() -> impl Iterator<Item = &'static str> {
@@ -118,7 +124,9 @@ pub fn block_among(
     site_url: &str,
     protocols: &'static [Registered],
 ) -> Result<String, BlockError> {
-    let values = parse_options(options).map_err(BlockError::Options)?;
+    let mut values = parse_options(options).map_err(BlockError::Options)?;
+    // A block has a picture to show, so its reader needs no engine until it plays.
+    values[LOAD].get_or_insert("play");
     let text = with_seed(text, &values, protocols)?;
     let mut run = Run::among(&text, protocols).map_err(BlockError::Text)?;
     let at_us = match values[AT].and_then(span_us) {
@@ -281,12 +289,18 @@ mod tests {
         let html =
             block(SCENARIO, "view=stage,script at=\"900ms\" loop", "https://a.example/").unwrap();
         assert!(!html.contains('\n'));
-        let begin = "<happens-before at=\"900ms\" view=\"stage,script\" loop><img ";
+        let begin = "<happens-before at=\"900ms\" view=\"stage,script\" loop load=\"play\"><img ";
         assert!(html.starts_with(begin), "{}", &html[..100]);
         assert!(html.contains("scenario &quot;a &lt;b&gt; &amp; c&quot;&#10;protocol raft&#10;"));
         assert!(html.contains("<a href=\"https://a.example/#1="));
         assert!(html.contains("at 0.900 s"), "the picture is described");
         assert!(!block(SCENARIO, "", "").unwrap().contains("<a "));
+    }
+
+    #[test]
+    fn a_block_can_ask_to_load_before_it_plays() {
+        let html = block(SCENARIO, "load=visible", "").unwrap();
+        assert!(html.starts_with("<happens-before load=\"visible\"><img "), "{}", &html[..100]);
     }
 
     #[test]
