@@ -20,7 +20,8 @@ from markdown.preprocessors import Preprocessor
 # Before whatever else reads fences (25), and after white space is mended (30), which would take the
 # marks of the stash away.
 PRIORITY = 27
-FENCE = re.compile(r"(```|~~~).*happens-before\b", re.IGNORECASE)
+# Either half of the name will do, because the command also reports a misspelt one.
+FENCE = re.compile(r"(```|~~~).*(happen|before)", re.IGNORECASE)
 BLOCK = re.compile(r"^([\s>*+.):\d-]*)(<div><happens-before.*</happens-before></div>)\s*$")
 # The command's exit code when a run reached a limit. The page is complete all the same.
 CUT_SHORT = 2

@@ -11,6 +11,7 @@ mod embed;
 mod exhaust;
 mod explore;
 mod export;
+mod fence;
 mod file;
 mod fmt;
 mod found;

@@ -1,13 +1,15 @@
 //! Scenarios in Markdown: the fenced blocks whose info string begins with `happens-before`, and what
 //! of a page is HTML. Reads CommonMark; where MkDocs or MDX see a fence and that does not, so does this.
 
+use crate::fence::{self, Fence, NAME};
 use crate::file::LineIndex;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use std::collections::BTreeSet;
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
 
-/// What marks a block as ours.
-const INFO: &str = "happens-before";
+/// The beginnings of HTML whose content is not Markdown in any tool.
+const VERBATIM_HTML: [&str; 4] = ["<!--", "<pre", "<script", "<textarea"];
 /// How deeply indented code is searched for blocks. Each level is parsed again.
 const DEPTH_MAX: usize = 10;
 
@@ -20,7 +22,7 @@ pub struct Fenced {
     pub content: String,
     /// What stands after its name: `at=900ms view=stage`.
     pub options: String,
-    /// It stands in indented code, and so is only shown; but MDX knows no such code, and plays it.
+    /// It is in indented code or in an `mdx-code-block`. Markdown only shows it, but MDX plays it.
     pub is_shown: bool,
 }
 
@@ -31,53 +33,100 @@ impl Fenced {
     }
 }
 
-/// A page has a block in indented code that is nested too deeply, starting on this line.
+/// Why a page's blocks cannot be read, with the line that is to blame.
 #[derive(Debug)]
-pub struct TooDeep(u32);
+pub enum PageError {
+    /// A block is in indented code that is nested too deeply.
+    TooDeep(u32),
+    /// A block's language is almost ours.
+    Misspelt(u32, String),
+    /// A line looks like our opening fence, but is part of a paragraph or of HTML.
+    NotABlock(u32),
+}
 
-impl fmt::Display for TooDeep {
+impl fmt::Display for PageError {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        write!(
-            out,
-            "{}: a block is nested in more than {DEPTH_MAX} levels of indented code",
-            self.0
-        )
+        match self {
+            PageError::TooDeep(line) => write!(
+                out,
+                "{line}: a block is nested in more than {DEPTH_MAX} levels of indented code"
+            ),
+            PageError::Misspelt(line, language) => {
+                write!(out, "{line}: unknown language “{language}”. Did you mean {NAME}?")
+            }
+            PageError::NotABlock(line) => write!(
+                out,
+                "{line}: this fence does not open a block, because it continues the text or HTML \
+                 above it. Put an empty line before it, and check its indent."
+            ),
+        }
     }
 }
 
 /// Every fenced `happens-before` block. A block inside a fenced block, a comment or the front matter
 /// is none; a block without end goes as far as what holds it.
-pub fn try_blocks(text: &str) -> Result<Vec<Fenced>, TooDeep> {
+pub fn try_blocks(text: &str) -> Result<Vec<Fenced>, PageError> {
     let mut found = Vec::new();
-    // The page, and then the indented code in it: text, lines before it, depth.
+    // The page, and then the code in it that MDX reads as Markdown: text, lines before it, depth.
     let mut pending = vec![(text.to_string(), 0, 0)];
     while let Some((text, before, depth)) = pending.pop() {
         if !text.lines().any(opens_ours) {
             continue;
         } else if depth > DEPTH_MAX {
-            return Err(TooDeep(before + 1));
+            return Err(PageError::TooDeep(before + 1));
         }
         let page = as_commonmark(&text);
         let index = LineIndex::of(&page);
         let line = |at: usize| before + index.line(at);
+        let lines = |place: &Range<usize>| {
+            line(place.start)..=line(place.start + page[place.clone()].trim_end().len())
+        };
+        let mut unread: BTreeSet<u32> = (before + 1..)
+            .zip(page.lines())
+            .filter_map(|(number, line)| is_our_fence(line).then_some(number))
+            .collect();
         let mut events = events(&page);
         while let Some((event, place)) = events.next() {
-            let Event::Start(Tag::CodeBlock(kind)) = event else { continue };
+            let Event::Start(tag) = event else { continue };
+            if is_verbatim(&tag, &page[place.clone()]) {
+                lines(&place).for_each(|number| _ = unread.remove(&number));
+            }
+            let Tag::CodeBlock(kind) = tag else { continue };
             let within = events.by_ref().take_while(|(it, _)| *it != Event::End(TagEnd::CodeBlock));
             let said = |(event, _)| if let Event::Text(said) = event { Some(said) } else { None };
             let content: String = within.filter_map(said).map(|said| said.into_string()).collect();
             let first = line(place.start);
             match kind {
-                CodeBlockKind::Fenced(info) => found.extend(options(&info).map(|options| {
-                    let lines = first..=line(place.start + page[place].trim_end().len());
-                    Fenced { lines, content, options, is_shown: depth > 0 }
-                })),
                 CodeBlockKind::Indented => pending.push((dedent(&content), first - 1, depth + 1)),
+                // Docusaurus removes this fence, and reads its content as part of the page.
+                CodeBlockKind::Fenced(info) if &*info == "mdx-code-block" => {
+                    pending.push((content, first, depth + 1));
+                }
+                CodeBlockKind::Fenced(info) => match fence::read(&info) {
+                    Some(Fence::Options(options)) => {
+                        let lines = lines(&place);
+                        found.push(Fenced { lines, content, options, is_shown: depth > 0 });
+                    }
+                    Some(Fence::Misspelt(name)) => return Err(PageError::Misspelt(first, name)),
+                    None => {}
+                },
             }
+        }
+        if let Some(&number) = unread.first() {
+            return Err(PageError::NotABlock(number));
         }
     }
     found.sort_by_key(Fenced::first);
     Ok(found)
+}
+
+/// Whether a part of a page is code, front matter or a comment, where a fence is only text.
+fn is_verbatim(tag: &Tag, source: &str) -> bool {
+    match tag {
+        Tag::CodeBlock(_) | Tag::MetadataBlock(_) => true,
+        Tag::HtmlBlock => VERBATIM_HTML.iter().any(|start| source.contains(start)),
+        _ => false,
+    }
 }
 
 /// The blocks of a page that is known to be well formed.
@@ -139,16 +188,17 @@ fn events(page: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
 /// A text of the same length in which CommonMark finds the fences that other dialects do.
 fn as_commonmark(text: &str) -> String {
     let mut page = String::with_capacity(text.len());
-    let mut lines = text.split_inclusive('\n').peekable();
-    while let Some(line) = lines.next() {
+    let lines: Vec<&str> = text.split_inclusive('\n').collect();
+    for (index, &line) in lines.iter().enumerate() {
         let line = line.strip_prefix('\u{feff}').map_or(line, |rest| {
             // Three bytes, and as many spaces change nothing.
             page.push_str("   ");
             rest
         });
-        let is_before_ours = lines.peek().is_some_and(|next| opens_ours(next));
         let said = line.trim();
-        if is_tag(said) && (is_before_ours || has_markdown_attribute(said)) {
+        if is_tag(said)
+            && (leads_to_ours(said, &lines[index + 1..]) || has_markdown_attribute(said))
+        {
             // HTML would go on up to an empty line.
             let end = line.trim_end().len();
             page.extend([&" ".repeat(end), &line[end..]]);
@@ -191,6 +241,13 @@ fn opens_container(line: &str) -> bool {
         && title.starts_with(|it: char| it.is_alphanumeric() || "\"-_".contains(it))
 }
 
+/// Whether a block of ours follows a tag, with only text between them and no empty line.
+fn leads_to_ours(tag: &str, below: &[&str]) -> bool {
+    let is_text = |line: &&&str| !line.trim().is_empty() && !line.trim_start().starts_with('<');
+    let reach = if VERBATIM_HTML.iter().any(|start| tag.contains(start)) { 1 } else { below.len() };
+    below[..reach.min(below.len())].iter().take_while(is_text).any(|line| opens_ours(line))
+}
+
 fn is_tag(said: &str) -> bool {
     said.starts_with('<') && said.ends_with('>') && !said.starts_with("<!")
 }
@@ -203,22 +260,14 @@ fn has_markdown_attribute(tag: &str) -> bool {
 /// Whether a line may open a block of ours. What is before the fence is for the parser to judge.
 fn opens_ours(line: &str) -> bool {
     let info = line.split_once("```").or_else(|| line.split_once("~~~"));
-    info.is_some_and(|(_, info)| options(info.trim_start_matches(['`', '~'])).is_some())
+    info.is_some_and(|(_, info)| fence::read(info.trim_start_matches(['`', '~'])).is_some())
 }
 
-/// The options in an info string, or nothing if it names another language. The name may be in
-/// braces or written as a class, `{.happens-before}`; other classes and an id are no options.
-/// `web/package/block.ts` reads it in the same way.
-fn options(info: &str) -> Option<String> {
-    let words = info.split(|it: char| it.is_whitespace() || "{}".contains(it));
-    let mut words = words.filter(|word| !word.is_empty() && !word.starts_with('#'));
-    let first = words.next()?;
-    let (name, attached) = first.split_once(',').unwrap_or((first, ""));
-    name.strip_prefix('.').unwrap_or(name).eq_ignore_ascii_case(INFO).then(|| {
-        let words = words.filter(|word| !word.starts_with('.'));
-        let options: Vec<&str> = std::iter::once(attached).chain(words).collect();
-        options.join(" ").trim_matches([' ', ',']).to_string()
-    })
+/// Whether a line is an opening fence of ours and nothing else, such as code within a sentence.
+fn is_our_fence(line: &str) -> bool {
+    let line = without_markers(line);
+    let is_backticks = line.starts_with("```") && !line.trim_start_matches('`').contains('`');
+    (is_backticks || line.starts_with("~~~")) && opens_ours(line)
 }
 
 #[cfg(test)]
@@ -256,9 +305,10 @@ mod tests {
             (4, format!("Term\n: Definition\n\n{}", within("    ", "    "))),
             (2, format!("Term\n{}", within(":   ", "    "))),
             (3, format!("<div markdown>\nText\n{BLOCK}</div>\n")),
-            (1, BLOCK.replace(INFO, "{.happens-before}")),
-            (1, BLOCK.replace(INFO, " { #id .happens-before .wide }")),
-            (1, BLOCK.replace(INFO, ".Happens-Before")),
+            (3, format!("<TabItem value=\"a\">\nText\n{BLOCK}</TabItem>\n")),
+            (1, BLOCK.replace(NAME, "{.happens-before}")),
+            (1, BLOCK.replace(NAME, " { #id .happens-before .wide }")),
+            (1, BLOCK.replace(NAME, ".Happens-Before")),
             (2, format!("::: tip\n{BLOCK}:::\n")),
             (4, format!("a\n\n---\n{BLOCK}\n---\n")),
             // Behind fences whose ends are easily missed.
@@ -284,9 +334,20 @@ mod tests {
     }
 
     #[test]
-    fn options_in_each_tool_s_manner() {
-        for info in [" at=1s", ",at=1s", "{at=1s}", " {at=1s} ", " at=1s,"] {
-            assert_eq!(options(&format!("{INFO}{info}")).as_deref(), Some("at=1s"), "{info}");
+    fn a_block_that_docusaurus_unwraps_is_found() {
+        let found = blocks(&format!("````mdx-code-block\n<Tabs>\n\n{BLOCK}</Tabs>\n````\n"));
+        assert!(matches!(&found[..], [it] if it.is_shown && it.lines == (4..=8)), "{found:?}");
+    }
+
+    #[test]
+    fn a_block_that_would_be_skipped_is_an_error() {
+        for (text, error) in [
+            (format!("a\n\n{}", BLOCK.replace('-', "_")), "3: unknown language “happens_before”"),
+            (format!("Text\n{}", within("    ", "    ")), "2: this fence does not open a block"),
+            (format!("<div>Text\n{BLOCK}"), "2: this fence does not open a block"),
+        ] {
+            let found = try_blocks(&text).expect_err(&text).to_string();
+            assert!(found.starts_with(error), "{text}: {found}");
         }
     }
 
@@ -299,6 +360,7 @@ mod tests {
             "```happens-before``` in a line\nx\n".to_string(),
             format!("````markdown\n{BLOCK}````\n"),
             format!("<!--\n{BLOCK}-->\n"),
+            format!("<pre>\nWrite:\n{BLOCK}</pre>\n"),
             format!("---\nsay: |\n{}---\n", within("  ", "  ")),
         ] {
             assert_eq!(blocks(&text), [], "{text}");

@@ -3,7 +3,7 @@
 use crate::file::{Limit, TextFile, is_standard};
 use crate::include::{Expanded, Unresolved, expand};
 use crate::input;
-use crate::markdown::{self, TooDeep};
+use crate::markdown::{self, PageError};
 use crate::output::plain;
 use crate::tags::{Tagged, tagged};
 use std::collections::BTreeSet;
@@ -82,7 +82,7 @@ pub fn open(file: &Path) -> Option<TextFile> {
 }
 
 /// The scenarios of a file, in their order. Warns of those that only the site's tool can find.
-pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, TooDeep> {
+pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, PageError> {
     let found = |first, scenario, options: &str| {
         let (file, options) = (file.to_path_buf(), options.to_string());
         Found { file, first, scenario, options, is_named: false }

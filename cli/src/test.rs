@@ -86,8 +86,8 @@ pub fn run(arguments: &Arguments) -> Status {
         };
         let mut tested: Vec<Result> = match sources::scenarios(&file, &source.text()) {
             Ok(found) => found.iter().map(|it| test(it, arguments.skip_programs)).collect(),
-            Err(too_deep) => {
-                eprintln!("error: {}:{too_deep}", file.display());
+            Err(why) => {
+                eprintln!("error: {}:{why}", file.display());
                 status = Status::Unreadable;
                 continue;
             }

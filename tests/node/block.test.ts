@@ -2,13 +2,16 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import MarkdownIt from "markdown-it";
+import { remark } from "remark";
 import { expect, onTestFinished, test } from "vitest";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
-import { optionsOf } from "../../web/package/block.js";
+import { readFence } from "../../web/package/fence.js";
 import { elementsOf } from "../../web/package/hast.js";
 import { happensBefore } from "../../web/package/markdown-it.js";
 import { remarkHappensBefore } from "../../web/package/remark.js";
 import { guarded } from "../../web/engine/guard.js";
+import { FENCES } from "./fences.js";
 
 test("an option that means nothing is told with what could stand there", async () => {
   const Engine = await loadEngine();
@@ -19,13 +22,44 @@ test("an option that means nothing is told with what could stand there", async (
   expect(block("at=900ms")()).toContain("<happens-before");
 });
 
-test("options are read in each tool's manner, as the command reads them", () => {
-  for (const info of [" at=1s", ",at=1s", "{at=1s}", " {at=1s} ", " at=1s,"])
-    expect(optionsOf(`happens-before${info}`), info).toBe("at=1s");
-  for (const info of ["{.happens-before at=1s}", " { #id .Happens-Before .wide at=1s }"])
-    expect(optionsOf(info), info).toBe("at=1s");
-  expect(optionsOf("happens-before-not")).toBeUndefined();
-  expect(optionsOf("{.rust .happens-before}")).toBeUndefined();
+const RAFT = "protocol raft\nend 1ms\n";
+const fenced = (info: string): string => `~~~${info}\n${RAFT}~~~\n`;
+
+const PLUGINS: Record<string, (page: string) => string> = {
+  "markdown-it": (page) => new MarkdownIt().use(happensBefore).render(page),
+  remark: (page) => String(remark().use(remarkHappensBefore).processSync(page)),
+};
+
+for (const [name, render] of Object.entries(PLUGINS))
+  test(`${name} reads every fence of the shared table as the command does`, () => {
+    for (const { info, outcome, detail } of FENCES) {
+      const page = () => render(fenced(info));
+      if (outcome === "refused") expect(page, info).toThrow(detail);
+      else expect(page().includes("<happens-before "), info).toBe(outcome === "plays");
+      if (outcome === "plays") expect(readFence(info), info).toEqual({ options: detail });
+    }
+  });
+
+test("a block waits for Play, unless its options say otherwise", () => {
+  for (const render of Object.values(PLUGINS)) {
+    expect(render(fenced("happens-before"))).toContain('<happens-before load="play">');
+    expect(render(fenced("happens-before load=visible"))).toContain(
+      '<happens-before load="visible">',
+    );
+  }
+});
+
+test("options survive a plug-in that takes a final {...} for HTML attributes", () => {
+  const markdown = new MarkdownIt();
+  markdown.core.ruler.push("attributes", ({ tokens }) => {
+    for (const token of tokens) {
+      token.info = token.info.replace(/\{.*\}$/, "");
+      token.attrSet("at", "1ms");
+    }
+  });
+  markdown.use(happensBefore);
+  for (const info of ["happens-before {at=1ms}", "{.happens-before at=1ms}"])
+    expect(markdown.render(fenced(info)), info).toContain('<happens-before at="1ms"');
 });
 
 const MISSPELT = "protocol raft\nat 1s crsh n1\n";

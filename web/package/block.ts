@@ -4,10 +4,9 @@
 
 import * as texts from "#texts";
 import { guarded, Refused } from "../engine/guard.js";
+import { readFence } from "./fence.js";
+import type { Fence } from "./fence.js";
 import { loadEngineSync } from "./sync-engine.js";
-
-/** The name of a block of ours. */
-const NAME = "happens-before";
 
 /** What all blocks of a site have in common. */
 export interface BlockSettings {
@@ -22,40 +21,38 @@ export interface BlockPlace {
   readonly line?: number | undefined;
 }
 
-/** The options in the first line of a fenced block, or nothing when the block is not ours:
- * `happens-before at=900ms view=stage,script`. The name may be in braces or written as a class,
- * `{.happens-before}`; other classes and an id are no options. */
-export function optionsOf(info: string): string | undefined {
-  const [first = "", ...words] = info.split(/[\s{}]+/).filter((word) => /^[^#]/.test(word));
-  const [, name = "", attached = ""] = /^\.?([^,]*),?(.*)$/.exec(first) ?? [];
-  if (name.toLowerCase() !== NAME) return undefined;
-  const options = [attached, ...words.filter((word) => !word.startsWith("."))];
-  return options.join(" ").replaceAll(/^[ ,]+|[ ,]+$/g, "");
-}
-
 /** A block as HTML in one line. Throws an `Error` that says what is wrong in it, and where. */
 export function blockHtml(
   text: string,
-  options: string,
+  fence: Fence,
   settings: BlockSettings = {},
   place: BlockPlace = {},
 ): string {
+  const { options, misspelt } = fence;
+  const fenceLine = (): number => lineInFile(text, fence, place) ?? place.line ?? 0;
+  if (misspelt !== undefined) {
+    const why = placed(texts.blockLanguageMisspelt(misspelt), place.file, fenceLine());
+    throw new Error(texts.blockNotPlayed(why));
+  }
   // Not every tool waits for a plug-in.
   const Engine = loadEngineSync(text);
   try {
     return guarded(() => Engine.block(text, options, settings.lab ?? ""));
   } catch (error: unknown) {
-    const line = lineInFile(text, options, place) ?? place.line ?? 0;
-    const why = reason(error, options, place.file, line);
+    const why = reason(error, options, place.file, fenceLine());
     throw new Error(texts.blockNotPlayed(why), { cause: error });
   }
+}
+
+function placed(why: string, file: string | undefined, line: number): string {
+  if (line === 0) return why;
+  return `${file ? `${file}:${line}:` : texts.lineNumber(line)} ${why}`;
 }
 
 function reason(error: unknown, options: string, file: string | undefined, fence: number): string {
   if (!(error instanceof Refused)) {
     const why = texts.blockOptionsWrong(options, error instanceof Error ? error.message : "");
-    if (fence === 0) return why;
-    return `${file ? `${file}:${fence}:` : texts.lineNumber(fence)} ${why}`;
+    return placed(why, file, fence);
   }
   const places = error.diagnostics.map(({ line, column, message, hint }) =>
     file
@@ -67,12 +64,17 @@ function reason(error: unknown, options: string, file: string | undefined, fence
 
 /** The line of the block's fence in the file itself. Some tools remove front matter or expand
  * includes before they parse a page, and then count its lines differently. */
-function lineInFile(text: string, options: string, place: BlockPlace): number | undefined {
+function lineInFile(text: string, fence: Fence, place: BlockPlace): number | undefined {
   const lines = linesOf(place.file);
   const content = text.split("\n").map((line) => line.trim());
-  const opensIt = (index: number): boolean =>
-    optionsOf(/(?:`{3,}|~{3,})(.*)/.exec(lines[index] ?? "")?.[1] ?? "") === options &&
-    content.every((line, offset) => (lines[index + 1 + offset] ?? "").trimEnd().endsWith(line));
+  const opensIt = (index: number): boolean => {
+    const found = readFence(/(?:`{3,}|~{3,})(.*)/.exec(lines[index] ?? "")?.[1] ?? "");
+    return (
+      found?.options === fence.options &&
+      found.misspelt === fence.misspelt &&
+      content.every((line, offset) => (lines[index + 1 + offset] ?? "").trimEnd().endsWith(line))
+    );
+  };
   if (place.line !== undefined && opensIt(place.line - 1)) return place.line;
   const index = lines.findIndex((_, candidate) => opensIt(candidate));
   return index < 0 ? undefined : index + 1;

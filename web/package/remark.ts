@@ -1,8 +1,9 @@
 // A plug-in of remark, for Docusaurus, Astro and other tools that are built on it: fenced
 // `happens-before` blocks become live runs.
 
-import { blockHtml, optionsOf } from "./block.js";
+import { blockHtml } from "./block.js";
 import type { BlockSettings } from "./block.js";
+import { readFence } from "./fence.js";
 import { elementsOf } from "./hast.js";
 
 /** Settings of the plug-in. */
@@ -19,7 +20,7 @@ interface Node {
   meta?: string | null;
   value?: string;
   children?: Node[];
-  data?: object;
+  data?: object | undefined;
   position?: { start: { line: number } } | undefined;
 }
 
@@ -41,14 +42,14 @@ export function remarkHappensBefore(
   const guard = keepWidgets.bind(undefined, this);
   return (tree, file) => {
     const replace = (node: Node): Node => {
-      const options =
-        node.type === "code" ? optionsOf(`${node.lang ?? ""} ${node.meta ?? ""}`) : undefined;
-      if (options === undefined) {
+      const fence =
+        node.type === "code" ? readFence(`${node.lang ?? ""} ${node.meta ?? ""}`) : undefined;
+      if (fence === undefined) {
         if (node.children) node.children = node.children.map(replace);
         return node;
       }
       const place = { file: file?.path, line: node.position?.start.line };
-      const html = blockHtml(node.value ?? "", options, settings, place);
+      const html = blockHtml(node.value ?? "", fence, settings, place);
       if (settings.mdx) return component(html);
       // Only now have all plug-ins been attached, the compiler included.
       guard();
