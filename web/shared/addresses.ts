@@ -2,9 +2,6 @@
 
 const SITE_URL: string = import.meta.env["SITE_URL"];
 
-/** Where `npm start` and `happens-before open` serve the playground. */
-const LOCAL_PLAYGROUND = "http://localhost:5173/";
-
 /** The repository's address, or an empty string. */
 export const REPOSITORY: string = import.meta.env["REPOSITORY_URL"];
 
@@ -14,11 +11,18 @@ export function siteFile(name: string): string {
   return new URL(import.meta.env.DEV ? `/${name}` : `../${name}`, here).href;
 }
 
-/** A script of the site has the playground beside it; one in somebody's bundle does not. */
-const isBundled = import.meta.env.MODE === "package";
+/** A script of the site has the playground beside it. The player's own folder has none, and neither
+ * has somebody's bundle. */
+const HAS_PLAYGROUND = !["package", "player"].includes(import.meta.env.MODE);
 
-/** Whether links lead to a playground that the reader has to start first. */
-export const PLAYGROUND_IS_LOCAL: boolean = isBundled && SITE_URL === "";
+/** The playground that opens the run of a `<happens-before>` tag, or undefined if none is known. The
+ * one that its author chose is in the link that the plug-ins write into a block. */
+export function playgroundFor(tag: Element): string | undefined {
+  const chosen = tag.querySelector<HTMLAnchorElement>('a[href*="#1="]')?.href.split("#", 1)[0];
+  return chosen ?? (HAS_PLAYGROUND ? siteFile("") : SITE_URL || undefined);
+}
 
-/** The playground that opens links to runs. */
-export const playground = (): string => (isBundled ? SITE_URL || LOCAL_PLAYGROUND : siteFile(""));
+/** Whether an address leads to the reader's own machine. */
+export function isLocal(address: string): boolean {
+  return /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(address).hostname);
+}

@@ -3,7 +3,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import { PLAYGROUND_IS_LOCAL, siteFile } from "../../shared/addresses.js";
+import { isLocal, siteFile } from "../../shared/addresses.js";
 import { Engine } from "../../engine/engine.js";
 import { clockText } from "../../shared/format.js";
 import { exportForms, saveExport, saveRun } from "./save.js";
@@ -11,7 +11,7 @@ import type { Session } from "../../engine/session.js";
 import { appearanceOf, withoutFonts } from "./appearance.js";
 import { Film } from "./film.js";
 import { FilmForm } from "./film-form.js";
-import { linkOf } from "./link.js";
+import { linkedPage, linkOf } from "./link.js";
 import { oneFile } from "./one-file.js";
 import { cargoTest, embedTags } from "./snippets.js";
 import { Camera, pngFile, svgFile } from "./image.js";
@@ -41,6 +41,8 @@ export class ExportDialog {
   readonly #deps: ExportDeps;
   readonly #session: Session;
   readonly #film: FilmForm;
+  /** The page that opens the share link. Without one there is no link. */
+  readonly #page: string | undefined;
   #link: string | undefined = "";
   /** Someone who edits a task of their own shares it as a new task instead. */
   #isAnswer = true;
@@ -52,16 +54,17 @@ export class ExportDialog {
     this.#deps = deps;
     this.#session = session;
     this.#film = new FilmForm(deps);
+    this.#page = IS_OFFLINE_PAGE ? undefined : linkedPage(deps.shell);
     deps.shell.adoptStyle(exportStyles);
   }
 
   /** Creates the share link. */
   async start(): Promise<void> {
-    if (IS_OFFLINE_PAGE) return;
+    if (this.#page === undefined) return;
     const { drawings, shell, opener } = this.#deps;
     const isAnswer = this.#isAnswer;
     const origin = isAnswer ? opener.origin : undefined;
-    const link = await linkOf(this.#session, drawings.places, shell.lab, origin);
+    const link = await linkOf(this.#session, drawings.places, this.#page, origin);
     if (isAnswer === this.#isAnswer) this.#link = link;
     shell.requestUpdate();
   }
@@ -72,7 +75,7 @@ export class ExportDialog {
   }
 
   template(): TemplateResult {
-    return html`${IS_OFFLINE_PAGE ? this.#textTemplate() : this.#linkTemplate()}
+    return html`${this.#page === undefined ? this.#textTemplate() : this.#linkTemplate()}
       ${this.#stillTemplate()}
       ${IS_OFFLINE_PAGE ? nothing : html`${this.#oneFileTemplate()} ${this.#embedTemplate()}`}
       ${this.#testTemplate()} ${this.#toolsTemplate()}
@@ -90,7 +93,7 @@ export class ExportDialog {
     const link = this.#link;
     return html`<section class="take" aria-label=${texts.linkHeading}>
       <h3>${texts.aLink}</h3>
-      <p>${texts.linkExplained} ${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : nothing}</p>
+      <p>${texts.linkExplained}</p>
       ${this.#answerTemplate()}
       <input
         class="link-field mono"
@@ -174,13 +177,15 @@ export class ExportDialog {
   }
 
   #embedTemplate(): TemplateResult {
-    const tags = embedTags(this.#session.text, siteFile("embed.js"));
+    const loader = siteFile("embed.js");
+    const tags = embedTags(this.#session.text, loader);
     const show = (): void => {
       this.#preview = this.#preview === "" ? PREVIEW + tags : "";
       this.#deps.shell.requestUpdate();
     };
     return html`<section class="take" aria-label=${texts.embedHeading}>
       <h3>${texts.embedHeading}</h3>
+      ${isLocal(loader) ? html`<p>${texts.embedCodeIsLocal}</p>` : nothing}
       ${snippet(tags, texts.embedCode)}
       <div class="dialog-tools">
         <button class="button" @click=${() => void this.#copy(tags, texts.embedCodeCopied)}>

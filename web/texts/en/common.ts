@@ -18,8 +18,6 @@ export const invalidValue = (name: string, value: string, right: string) =>
 export const isOneOf = (known: string) => `Use one of ${known}.`;
 export const isNotATime = (value: string) =>
   `${value} is not a time. Use a number of simulated microseconds, such as 900000.`;
-export const startThePlayground =
-  "This link needs the playground on your own machine. Start it with happens-before open, or with npm start in a clone.";
 export const lineNumber = (line: number) => `Line ${line}:`;
 export const nothingAskedYet = "No client has sent a request yet.";
 export const pause = "Pause";

@@ -43,6 +43,8 @@ export const oneFileExplained =
   "One HTML file of a few megabytes contains the player and this run. It needs no network or server.";
 export const saveAsHtml = "Save as HTML";
 export const embedHeading = "Embed in your page";
+export const embedCodeIsLocal =
+  "This code loads the player from your own machine. Before you publish your page, copy dist/player/ of the npm package into your site, and change the script's address.";
 export const embedCode = "Embed code";
 export const copyEmbedCode = "Copy the embed code";
 export const embedCodeCopied = "The embed code was copied to the clipboard.";
