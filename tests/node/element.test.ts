@@ -18,7 +18,7 @@ test("the element listens to every attribute that is documented, and to no other
 });
 
 test("every property and method is documented", () => {
-  const callbacks = /Callback$|^constructor$/;
+  const callbacks = /Callback$|^constructor$|^addEventListener$/;
   const own = Object.getOwnPropertyNames(HappensBefore.prototype);
   expect(names(members.filter((member) => !member.static))).toEqual(
     own.filter((name) => !callbacks.test(name)).toSorted(),

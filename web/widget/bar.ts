@@ -1,8 +1,6 @@
-// The one bar of the small player: play, the way through the run with its faults, the clock, and
-// the door to the page where everything can be done to it.
+// The one bar of the small player: play, the way through the run with its faults, and the clock.
 
 import * as texts from "#texts";
-import { playground, PLAYGROUND_IS_LOCAL } from "../shared/addresses.js";
 import type { Clock } from "../engine/clock.js";
 import { clockText } from "../shared/format.js";
 import { find } from "./find.js";
@@ -12,8 +10,6 @@ export interface BarHost {
   readonly clock: Clock | undefined;
   toggle(): void;
   scrub(timeUs: number): void;
-  /** The run's own address is wanted. */
-  wantLink(link: HTMLAnchorElement): Promise<void>;
 }
 
 /** What the bar shows. */
@@ -31,19 +27,19 @@ const AGAIN = "M8 3V.5L4 4L8 7.5V5A4 4 0 1 1 4 9H2A6 6 0 1 0 8 3Z";
 
 /** What stands in the bar. */
 export const barMarkup = (): string =>
-  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span><a part="lab" target="_blank" rel="noopener" href="${playground()}" title="${PLAYGROUND_IS_LOCAL ? texts.startThePlayground : texts.openInPlaygroundHelp}"><span>${texts.openInPlayground}</span> ↗</a>`;
+  `<button class="play"><svg width="20" height="20" viewBox="0 0 16 16" aria-hidden="true"><path fill="currentColor"/></svg></button><div class="way"><svg class="flags" viewBox="0 0 1000 6" preserveAspectRatio="none" aria-hidden="true"><path vector-effect="non-scaling-stroke"/></svg><input type="range" aria-label="${texts.timeOfTheRun}" min="0" step="1000"></div><span class="clock"></span>`;
 
 /** The bar in its element. */
 export class Bar {
   readonly #host: BarHost;
-  readonly #play: Element;
+  readonly #play: HTMLElement;
   readonly #flags: Element;
   readonly #knob: HTMLInputElement;
   readonly #clock: Element;
 
   constructor(host: BarHost, box: Element) {
     this.#host = host;
-    this.#play = find(box, ".play", Element);
+    this.#play = find(box, ".play", HTMLElement);
     this.#flags = find(box, ".flags path", Element);
     this.#clock = find(box, ".clock", Element);
     this.#play.addEventListener("click", () => host.toggle());
@@ -52,16 +48,10 @@ export class Bar {
     knob.addEventListener("input", () => host.scrub(Number(knob.value)));
     for (const end of ["change", "pointerup", "pointercancel"])
       knob.addEventListener(end, () => host.clock?.release("scrub"));
-    const link = find(box, "a", HTMLAnchorElement);
-    for (const near of ["pointerenter", "focus"])
-      link.addEventListener(near, () => void host.wantLink(link));
-    // A finger is faster than what packs the run; where that cannot be had the page itself opens.
-    link.addEventListener("click", (event) => {
-      if (link.hash) return;
-      event.preventDefault();
-      link.hash = "/";
-      void host.wantLink(link).finally(() => link.click());
-    });
+  }
+
+  focus(): void {
+    this.#play.focus({ preventScroll: true });
   }
 
   look({ spanUs, flags, ended }: BarState): void {

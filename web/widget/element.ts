@@ -1,15 +1,18 @@
 // The custom element `<happens-before>`: what is written in the tag, when anything is fetched, and
 // the commands and events that a page relies on. It is loaded wherever the tag stands, so it is
-// small; what plays is fetched when the tag comes near the viewport. Can be imported where there is
-// no page.
+// small; what plays is fetched when the tag comes near the viewport, or with `load="play"` when it
+// is about to play. Can be imported where there is no page.
 
 import * as texts from "#texts";
 import type { CheckView } from "../engine/interface.js";
 import type { Controller } from "../player/controller.js";
 import type { Told } from "../engine/events.js";
+import { Cover, COVER_STYLE } from "./cover.js";
+import type { CoverHost } from "./cover.js";
 import { LOADING_STYLE, loadWithProgress } from "./loading.js";
 import type { Player, Tag } from "./player.js";
-import { BadTag, readSettings, withSeed } from "./settings.js";
+import type { LinkedRun } from "./playground-link.js";
+import { BadTag, readSettings, waitsForPlay, withSeed } from "./settings.js";
 import type { Controls, Settings } from "./settings.js";
 import { checkLength, fetchText, readContent } from "./source.js";
 
@@ -21,7 +24,8 @@ const STYLE = `:host{display:block}:host([hidden]){display:none}
 .box{height:calc(var(--hb-height) + var(--hb-extra-height,0px))}.box:has(.note,.refusal){height:auto}.box:has(>slot){overflow:auto}
 .note{margin:0 0 8px;padding:8px 12px;border:1px solid;border-radius:8px;font:14px/20px var(--hb-font,system-ui,sans-serif);overflow-wrap:anywhere}
 .note button{min-height:24px;font:inherit}
-${LOADING_STYLE}`;
+${LOADING_STYLE}
+${COVER_STYLE}`;
 
 /** What the events of the tag carry. */
 export type HappensBeforeEventMap = { [K in keyof Told]: CustomEvent<Told[K]> };
@@ -39,7 +43,7 @@ interface Heard {
 const Base: new () => Heard & HTMLElement = Reflect.get(globalThis, "HTMLElement") ?? Object;
 
 const RUN_ATTRIBUTES = ["scenario", "src", "seed", "at"];
-const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "height"];
+const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "load", "theme", "height"];
 
 /**
  * Plays a scenario of a distributed protocol. The scenario goes in a child `<pre>` or
@@ -55,6 +59,7 @@ const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "theme", "heig
  * @attr {string} [view=stage] - One or more of `stage`, `spacetime`, `history`, `script` and `story`, separated by spaces. The full player shows the stage or the space-time diagram, and `script` or `story` adds its side panel.
  * @attr {boolean} autoplay - Plays automatically while it is visible, unless the reader prefers reduced motion.
  * @attr {boolean} loop - Starts again at the end.
+ * @attr {"visible" | "play"} [load=visible] - When the engine is downloaded. `visible` does so as the element comes near the viewport. `play` shows the picture with a play button, and waits until the run is about to play or a script uses it.
  * @attr {"auto" | "light" | "dark"} [theme=auto] - The colour scheme. `auto` follows the colour of the surrounding text.
  * @attr {number} [height] - Height in pixels: at least 300 for the stage, more with other views beside it, and 420 for `full`. Without it the element is about 400 high, and grows to fit its views and diagram.
  *
@@ -86,6 +91,10 @@ export class HappensBefore extends Base {
   #text: string | undefined;
   #isSet = false;
   #player: Player | undefined;
+  /** Stands in for the player of a tag with `load="play"`, until that has loaded. */
+  #cover: Cover | undefined;
+  /** A script has asked for something that needs the engine, so the tag does not wait for Play. */
+  #isScripted = false;
   /** Commands given while the player or the scenario is being fetched. */
   #waiting: ((controller: Controller) => void)[] = [];
   /** The run that is being fetched, as the tag names it; empty if it names none yet. */
@@ -109,6 +118,15 @@ export class HappensBefore extends Base {
     this.#box.append(this.#fallback);
   }
 
+  static {
+    // A script that listens for `ready` may do nothing else until that fires. The method is replaced
+    // here so that it keeps the overloads that it inherits.
+    this.prototype.addEventListener = function (this: HappensBefore, ...given: unknown[]): void {
+      Reflect.apply(Reflect.get(Base.prototype, "addEventListener"), this, given);
+      if (given[0] === "ready") this.#stopWaiting();
+    };
+  }
+
   // ---- What can be asked ------------------------------------------------------------------
 
   /** The scenario's text. Setting it loads a new run. */
@@ -122,11 +140,12 @@ export class HappensBefore extends Base {
     this.#text = asText(text);
     this.#isSet = true;
     this.#reopen();
+    this.#stopWaiting();
   }
 
   /** The current time in simulated µs. Setting it seeks. */
   get time(): number {
-    return this.#player?.controller.time ?? this.#left?.timeUs ?? 0;
+    return this.#controller?.time ?? this.#left?.timeUs ?? 0;
   }
 
   set time(time: number) {
@@ -135,17 +154,17 @@ export class HappensBefore extends Base {
 
   /** A hash of the run so far, as 16 hex digits. It is empty until the run has loaded. */
   get digest(): string {
-    return this.#player?.controller.digest ?? "";
+    return this.#controller?.digest ?? "";
   }
 
   /** The current result of every check. */
   get verdicts(): readonly CheckView[] {
-    return this.#player?.controller.verdicts ?? [];
+    return this.#controller?.verdicts ?? [];
   }
 
   /** Whether the run has reached its end. */
   get ended(): boolean {
-    return this.#player?.controller.ended ?? false;
+    return this.#controller?.ended ?? false;
   }
 
   /** Whether the run is playing. Playback waits while the element is off screen. */
@@ -201,16 +220,15 @@ export class HappensBefore extends Base {
     } catch {
       // What is wrong in the tag is told when it is to play.
     }
-    this.#content ??= new MutationObserver(() => this.#contentChanged());
+    this.#content ??= new MutationObserver(() => {
+      this.#contentChanged();
+      if (this.#isOpen) return;
+      // The cover's link depends on the content, which arrives after the tag while a page is parsed.
+      this.#uncover();
+      this.#prepare();
+    });
     this.#content.observe(this, { childList: true, characterData: true, subtree: true });
-    if (this.#player) return;
-    this.#sight ??= new IntersectionObserver(
-      (entries) => {
-        if (entries.some((entry) => entry.isIntersecting)) this.#open();
-      },
-      { rootMargin: NEAR },
-    );
-    this.#sight.observe(this);
+    if (!this.#player) this.#prepare();
   }
 
   /** @ignore */
@@ -240,7 +258,7 @@ export class HappensBefore extends Base {
       // Another player goes on with the run, or a mistake in the tag is mended.
       this.#leave();
       this.#open();
-    }
+    } else if (this.isConnected) this.#prepare();
   }
 
   /** A property that was set before the tag was known hides the one that it has now. */
@@ -256,6 +274,12 @@ export class HappensBefore extends Base {
     this.#fallback.assign(...fallback);
     const fromContent = !this.#isSet && !this.hasAttribute("scenario") && !this.hasAttribute("src");
     if (fromContent && text !== (this.#text ?? "")) this.#reopen();
+  }
+
+  /** The controller, for a script that reads the run's state and may be waiting for it to change. */
+  get #controller(): Controller | undefined {
+    this.#stopWaiting();
+    return this.#player?.controller;
   }
 
   /** The player, unless another text is on its way to it. */
@@ -292,7 +316,71 @@ export class HappensBefore extends Base {
     this.#player?.close();
     this.#isLoading = false;
     this.#player = undefined;
+    this.#uncover();
     this.#box.replaceChildren(this.#fallback);
+  }
+
+  // ---- Before the run loads -----------------------------------------------------------------
+
+  /** Shows the cover if the tag has one, and decides whether coming near the viewport loads the run. */
+  #prepare(): void {
+    let waits = false;
+    try {
+      const settings = this.#read();
+      this.#showCover(settings);
+      const { matches: reducedMotion } = window.matchMedia("(prefers-reduced-motion: reduce)");
+      waits = !this.#isScripted && !this.#left && waitsForPlay(settings, reducedMotion);
+    } catch {
+      // An invalid attribute is reported when the tag comes near the viewport.
+    }
+    this.#sight ??= new IntersectionObserver(
+      (entries) => {
+        if (entries.some((entry) => entry.isIntersecting)) this.#open();
+      },
+      { rootMargin: NEAR },
+    );
+    if (waits) this.#sight.disconnect();
+    else this.#sight.observe(this);
+  }
+
+  /** From now on the tag loads as if it had no `load` attribute. */
+  #stopWaiting(): void {
+    if (this.#isScripted) return;
+    this.#isScripted = true;
+    if (this.isConnected && !this.#isOpen) this.#prepare();
+  }
+
+  #showCover(settings: Settings): void {
+    if (settings.load !== "play") return this.#uncover();
+    const host: CoverHost = {
+      element: this,
+      fallback: this.#fallback,
+      run: () => this.#writtenRun(),
+      play: () => {
+        this.#cover?.showStarting();
+        this.play();
+      },
+    };
+    this.#cover ??= new Cover(host, this.#box);
+    this.#cover.set(settings);
+  }
+
+  #uncover(): void {
+    if (this.#cover === undefined) return;
+    this.#cover.close();
+    this.#cover = undefined;
+    this.#box.replaceChildren(this.#fallback);
+  }
+
+  #writtenRun(): LinkedRun | undefined {
+    const text = this.#written;
+    const { seed, atUs } = this.#read();
+    return text ? { text: withSeed(text, seed), timeUs: atUs, digest: "" } : undefined;
+  }
+
+  /** Whether the keyboard focus is on a button of the cover or of a note, which is about to go. */
+  get #hasFocus(): boolean {
+    return this.#root.activeElement?.matches(".cover *, .note *") ?? false;
   }
 
   // ---- Opening a run ------------------------------------------------------------------------
@@ -335,7 +423,9 @@ export class HappensBefore extends Base {
     this.#turn += 1;
     this.#isLoading = settings !== undefined;
     this.#loadingRun = this.#namedRun;
-    if (settings) void this.#load(settings.controls, this.#turn);
+    if (settings === undefined) return;
+    if (!this.#player) this.#showCover(settings);
+    void this.#load(settings.controls, this.#turn);
   }
 
   async #load(controls: Controls, turn: number): Promise<void> {
@@ -352,9 +442,12 @@ export class HappensBefore extends Base {
       const { timeUs = settings.atUs, playing = settings.autoplay } = this.#left ?? {};
       this.#isReady = false;
       this.#earlyEnd = undefined;
+      const hadFocus = this.#hasFocus;
+      this.#uncover();
       const player = (this.#player ??= make(this.#tag()));
       player.set(settings);
       player.open(withSeed(text, settings.seed), { timeUs, playing });
+      if (hadFocus) player.focus();
       for (const command of this.#waiting.splice(0)) command(player.controller);
     } catch (error: unknown) {
       if (turn === this.#turn) this.#refuse(error);
@@ -398,8 +491,10 @@ export class HappensBefore extends Base {
     const isBad = error instanceof BadTag;
     if (isBad) this.#waiting = [];
     else console.error("happens-before:", error);
+    const hadFocus = this.#hasFocus;
     this.#leave();
     this.#note(isBad ? error.message : texts.cannotPlayHere, !isBad);
+    if (hadFocus) this.#box.querySelector("button")?.focus({ preventScroll: true });
   }
 
   /** Says it over all that is there. What a network may have kept away can be tried again. */
@@ -414,6 +509,8 @@ export class HappensBefore extends Base {
       button.addEventListener("click", () => {
         this.#leave();
         this.#open();
+        if (this.#waiting.length > 0) this.#cover?.showStarting();
+        this.#cover?.focus();
       });
       note.append(" ", button);
     }

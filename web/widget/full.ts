@@ -71,6 +71,14 @@ class FullPlayer implements Player {
     [this.#view] = views;
   }
 
+  focus(): void {
+    void this.#inner.updateComplete.then(() =>
+      this.#inner.shadowRoot
+        ?.querySelector<HTMLElement>(".dock .main")
+        ?.focus({ preventScroll: true }),
+    );
+  }
+
   /** Beside the run stands what is wrong with its text; a tag without that says it in its place. */
   #refuse({ diagnostics }: ErrorDetail): void {
     const { root, box, fallback } = this.#tag;

@@ -29,6 +29,8 @@ export interface Player {
   open(text: string, opening: Opening): void;
   /** The attributes have changed. */
   set(settings: Settings): void;
+  /** Moves the keyboard focus to the play button. */
+  focus(): void;
   /** Leaves the page and gives all memory back. */
   close(): void;
 }

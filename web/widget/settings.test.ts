@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readSettings, withSeed } from "./settings.js";
+import { readSettings, waitsForPlay, withSeed } from "./settings.js";
 
 const read = (written: Record<string, string>) => readSettings((name) => written[name] ?? null);
 
@@ -30,10 +30,24 @@ test.each([
   ["seed", "7\ncrash all", /whole number/],
   ["view", "stage cinema", /view="cinema".*stage, spacetime, history, script, story/],
   ["controls", "all", /none, minimal, full/],
+  ["load", "lazy", /visible, play/],
   ["height", "50%", /number of pixels/],
   ["theme", "x".repeat(900), /^.{0,120}$/],
 ])("refuses %s=%j and says what would be right", (name, value, words) => {
   expect(() => read({ [name]: value })).toThrow(words);
+});
+
+test.each([
+  [{}, false, false],
+  [{ autoplay: "" }, true, false],
+  [{ load: "play" }, false, true],
+  [{ load: "play", view: "stage script", controls: "full" }, false, true],
+  [{ load: "play", autoplay: "" }, false, false],
+  [{ load: "play", autoplay: "" }, true, true],
+  [{ load: "play", controls: "none" }, false, true],
+  [{ load: "play", controls: "none", view: "stage story" }, false, false],
+])("%j with reduced motion %j waits for Play: %j", (attributes, reducedMotion, waits) => {
+  expect(waitsForPlay(read(attributes), reducedMotion)).toBe(waits);
 });
 
 test("another seed takes the place of the text's, or stands under the protocol", () => {

@@ -12,6 +12,10 @@ export type Controls = "none" | "minimal" | "full";
 /** `auto` is light or dark as the text around the tag. */
 export type Theme = "auto" | "light" | "dark";
 
+/** When the engine is fetched: as the tag comes near the viewport, or when it is about to play. */
+export type Load = "visible" | "play";
+
+const LOADS: readonly Load[] = ["visible", "play"];
 const VIEWS: readonly View[] = ["stage", "spacetime", "history", "script", "story"];
 const CONTROLS: readonly Controls[] = ["none", "minimal", "full"];
 const THEMES: readonly Theme[] = ["auto", "light", "dark"];
@@ -51,6 +55,7 @@ export interface Settings {
   readonly views: readonly View[];
   readonly autoplay: boolean;
   readonly loop: boolean;
+  readonly load: Load;
   readonly theme: Theme;
   readonly heightPx: number;
   /** The tag has a `height`. Without one it may grow to fit a diagram. */
@@ -70,6 +75,7 @@ export function readSettings(attribute: (name: string) => string | null): Settin
     views: [...views],
     autoplay: attribute("autoplay") !== null,
     loop: attribute("loop") !== null,
+    load: oneOf("load", LOADS, value("load") ?? "visible"),
     theme: oneOf("theme", THEMES, value("theme") ?? "auto"),
     hasHeight: value("height") !== undefined,
     heightPx: Math.max(
@@ -78,6 +84,18 @@ export function readSettings(attribute: (name: string) => string | null): Settin
       controls === "full" ? LEAST_FULL_PX : 0,
     ),
   };
+}
+
+/** Whether a still picture shows all that these views do. */
+export const isPictured = (views: readonly View[]): boolean =>
+  /^(?:stage|spacetime)$/.test(views.join());
+
+/** Whether a tag fetches nothing until a reader or a script starts it. */
+export function waitsForPlay(settings: Settings, reducedMotion: boolean): boolean {
+  const { load, autoplay, controls, views } = settings;
+  if (load !== "play" || (autoplay && !reducedMotion)) return false;
+  // Without a play button, the reader would never see the views that the picture lacks.
+  return controls !== "none" || isPictured(views);
 }
 
 function oneOf<T extends string>(name: string, known: readonly T[], value: string): T {

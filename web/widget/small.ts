@@ -2,7 +2,6 @@
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
-import { playground } from "../shared/addresses.js";
 import { captionOrTitleOf } from "../player/panels/caption.js";
 import type { Clock } from "../engine/clock.js";
 import { Controller } from "../player/controller.js";
@@ -20,6 +19,8 @@ import { readMoment } from "./moment.js";
 import type { Moment } from "./moment.js";
 import type { Pane, PaneHost } from "./pane.js";
 import type { Player, Tag } from "./player.js";
+import { addPlaygroundLink } from "./playground-link.js";
+import { isPictured } from "./settings.js";
 import type { Settings, View } from "./settings.js";
 import { adopt } from "./sheets.js";
 import SMALL_STYLE from "./small.css?inline";
@@ -102,6 +103,10 @@ class SmallPlayer implements Player, PaneHost, BarHost {
       screen,
     );
     this.#bar = new Bar(this, this.#find(".bar"));
+    addPlaygroundLink(this.#find(".bar"), tag.element, () => {
+      const { digest, scenario: text, time: timeUs } = this.controller;
+      return { text, timeUs, digest };
+    });
     const box = this.#section("stage");
     box.innerHTML = stageMarkup();
     this.#render();
@@ -153,6 +158,10 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.controller.seek(timeUs);
   }
 
+  focus(): void {
+    this.#bar.focus();
+  }
+
   close(): void {
     this.controller.close();
     this.#closePanes();
@@ -166,9 +175,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
 
   #opened(session: Session): void {
     this.#spanUs = session.read((engine) => engine.end()) ?? SPAN_US;
-    // A picture says nothing of a story or a text.
-    const isPictured = /^(?:stage|spacetime)$/.test(this.#views.join());
-    if (!this.#tag.hasPoster || !isPictured) this.#show();
+    if (!this.#tag.hasPoster || !isPictured(this.#views)) this.#show();
     this.#jumped();
     this.#openPanes();
   }
@@ -346,13 +353,6 @@ class SmallPlayer implements Player, PaneHost, BarHost {
 
   scrub(timeUs: number): void {
     this.controller.seekNow(timeUs);
-  }
-
-  /** Gives the link to the lab this run at this instant. */
-  async wantLink(link: HTMLAnchorElement): Promise<void> {
-    const { packFragment } = await import("../player/export/share.js");
-    const { digest, scenario: text, time: timeUs } = this.controller;
-    link.href = `${playground()}#${await packFragment({ text, timeUs, digest })}`;
   }
 
   #find(selector: string): HTMLElement {
