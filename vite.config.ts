@@ -9,6 +9,7 @@ import { addressConstants } from "./scripts/lib/addresses.mjs";
 import { coursePlugin } from "./scripts/build/course/plugin.js";
 import { buildServiceWorker } from "./scripts/build/offline.mjs";
 import { litWithoutGlobals } from "./scripts/build/lit.mjs";
+import { loaderPlugin } from "./scripts/build/loader.mjs";
 import { withoutMissingEngines } from "./scripts/build/missing-engines.mjs";
 import { oneFilePage } from "./scripts/build/one-file.mjs";
 import { poster } from "./scripts/build/poster.mjs";
@@ -49,30 +50,6 @@ function thumbnailsPlugin(): Plugin {
     async generateBundle() {
       for (const { name, svg } of await thumbnails())
         this.emitFile({ type: "asset", fileName: `stills/${name}.svg`, source: svg });
-    },
-  };
-}
-
-/** The classic loader, told the address of the player's module. */
-function loader(player: string): string {
-  return readFileSync("web/embed-loader.js", "utf8").replace("PLAYER_MODULE", player);
-}
-
-/** Serves and writes `embed.js`. */
-function loaderPlugin(): Plugin {
-  return {
-    name: "embed-loader",
-    configureServer(server) {
-      server.middlewares.use("/embed.js", (_request, response) => {
-        response.setHeader("content-type", "text/javascript").end(loader("embed.ts"));
-      });
-    },
-    generateBundle(_options, bundle) {
-      const player = Object.values(bundle).find(
-        (chunk) => chunk.type === "chunk" && chunk.isEntry && chunk.name === "player",
-      );
-      if (!player) return;
-      this.emitFile({ type: "asset", fileName: "embed.js", source: loader(player.fileName) });
     },
   };
 }

@@ -17,6 +17,17 @@ _TRIED = "HAPPENS_BEFORE_TRIED"
 """Lists the commands on the PATH that launchers have already passed this call on to."""
 
 
+def player_files(*, playground: bool = True) -> dict[str, Path]:
+    """The files that a site needs to play blocks, by their paths in the folder of `embed.js`."""
+    folder = PLAYER if playground else _HERE / "player_alone"
+    paths = (path for path in sorted(folder.rglob("*")) if path.is_file())
+    files = {path.relative_to(folder).as_posix(): path for path in paths}
+    if files and not playground:
+        shared = (_HERE / "shared.txt").read_text(encoding="utf-8").splitlines()
+        files.update((name, PLAYER / name) for name in shared)
+    return files
+
+
 def _command_on_path() -> str:
     """Finds the next `happens-before` on the PATH, or exits if there is none.
 

@@ -6,7 +6,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import BasePlugin
 from mkdocs.structure.files import File, Files
 
-from happens_before import PLAYER
+from happens_before import player_files
 
 EXTENSION = "happens_before"
 FOLDER = "happens-before"
@@ -18,6 +18,9 @@ class Settings(Config):
 
     lab = config_options.Type(str, default="")
     """The address of a playground. Every block gets a link that opens its run there."""
+
+    playground = config_options.Type(bool, default=True)
+    """Whether the site gets its own copy of the playground and the course, or only the player."""
 
 
 class Plugin(BasePlugin[Settings]):
@@ -32,8 +35,6 @@ class Plugin(BasePlugin[Settings]):
         return config
 
     def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
-        for path in sorted(PLAYER.rglob("*")):
-            if path.is_file():
-                address = f"{FOLDER}/{path.relative_to(PLAYER).as_posix()}"
-                files.append(File.generated(config, address, abs_src_path=str(path)))
+        for name, path in player_files(playground=self.config.playground).items():
+            files.append(File.generated(config, f"{FOLDER}/{name}", abs_src_path=str(path)))
         return files

@@ -1,11 +1,15 @@
 // Adds the library to the built site in dist/: the element and `Run` with the engine beside them,
 // the same with the engine in the scripts, the plug-ins and the types. Also writes the manifest of
 // the element.
+//
+// The library's files are in dist/player/, which also has `embed.js` and `embed.html`. So that folder
+// is a player for plain HTML, without the playground, and costs no second copy of the engines.
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { build } from "vite";
 import { addressConstants } from "../lib/addresses.mjs";
 import { litWithoutGlobals } from "./lit.mjs";
+import { loaderPlugin } from "./loader.mjs";
 import { manifest } from "./manifest.mjs";
 import { ROOT, runNode } from "../lib/stages.mjs";
 import { texts } from "./texts.mjs";
@@ -14,6 +18,8 @@ import { WORKER } from "./worker.mjs";
 const DIST = join(ROOT, "dist");
 /** The element with `Run`, and plug-ins of documentation tools. */
 const ENTRIES = ["index", "markdown-it", "remark", "vitepress"];
+/** The files of the site that the player's folder needs too. */
+const FROM_SITE = ["licences.txt", "one-file.html"];
 
 /**
  * Vite puts a helper around each `import()` that asks the browser for other parts at the same time, by
@@ -29,10 +35,15 @@ const plainImports = {
       : undefined,
 };
 
-/** Scripts, with the engine beside them or in them.
- * @param {string} folder @param {string[]} names @param {boolean} inline */
-async function scripts(folder, names, inline) {
-  await build({
+/** @param {string} name */
+const entry = (name) => join(ROOT, `web/package/${name}.ts`);
+
+/** Builds scripts into a folder of dist/, and returns its files.
+ * @param {string} folder @param {Record<string, string>} input
+ * @param {import("vite").Rolldown.OutputOptions} output
+ * @param {boolean} inline Whether the engines are in the scripts, or beside them. */
+async function scripts(folder, input, output, inline) {
+  const built = await build({
     configFile: false,
     root: join(ROOT, "web"),
     base: "./",
@@ -40,7 +51,7 @@ async function scripts(folder, names, inline) {
     mode: "package",
     define: addressConstants(),
     logLevel: "warn",
-    plugins: [litWithoutGlobals(), plainImports, texts()],
+    plugins: [litWithoutGlobals(), plainImports, texts(), loaderPlugin()],
     worker: { ...WORKER, plugins: () => [texts()] },
     build: {
       outDir: join(DIST, folder),
@@ -49,19 +60,34 @@ async function scripts(folder, names, inline) {
       target: "es2022",
       assetsInlineLimit: inline ? Number.MAX_SAFE_INTEGER : 0,
       modulePreload: false,
-      rolldownOptions: {
-        input: Object.fromEntries(
-          names.map((name) => [name, join(ROOT, `web/package/${name}.ts`)]),
-        ),
-        preserveEntrySignatures: "strict",
-        output: {
-          entryFileNames: "[name].js",
-          chunkFileNames: "parts/[name]-[hash].js",
-          assetFileNames: "parts/[name]-[hash][extname]",
-        },
-      },
+      rolldownOptions: { input, preserveEntrySignatures: "strict", output },
     },
   });
+  return [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+}
+
+/** dist/player/, and the package's entries in dist/, which re-export from there. */
+async function player() {
+  const input = {
+    ...Object.fromEntries(ENTRIES.map((name) => [name, entry(name)])),
+    player: join(ROOT, "web/embed.ts"),
+    frame: join(ROOT, "web/embed.html"),
+  };
+  for (const file of await scripts("player", input, {}, false)) {
+    if (file.type !== "chunk" || !file.isEntry || !ENTRIES.includes(file.name)) continue;
+    const line = `export { ${file.exports.join(", ")} } from "./player/${file.fileName}";\n`;
+    writeFileSync(join(DIST, `${file.name}.js`), line);
+  }
+  for (const name of FROM_SITE) cpSync(join(DIST, name), join(DIST, "player", name));
+}
+
+function inlined() {
+  const output = {
+    entryFileNames: "[name].js",
+    chunkFileNames: "parts/[name]-[hash].js",
+    assetFileNames: "parts/[name]-[hash][extname]",
+  };
+  return scripts("inline", { index: entry("index") }, output, true);
 }
 
 /** The types that the entries lead to. The compiler writes those of every file that it has read. */
@@ -81,9 +107,9 @@ function types() {
   rmSync(all, { recursive: true });
 }
 
-for (const folder of ["parts", "inline", "types"])
+for (const folder of ["player", "inline", "types"])
   rmSync(join(DIST, folder), { recursive: true, force: true });
-await scripts(".", ENTRIES, false);
-await scripts("inline", ["index"], true);
+await player();
+await inlined();
 types();
 writeFileSync(join(ROOT, "custom-elements.json"), JSON.stringify(manifest(), undefined, 2));

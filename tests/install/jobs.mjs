@@ -2,7 +2,15 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -155,7 +163,15 @@ export async function checkPip(source) {
   const theme = "theme: { name: mkdocs, highlightjs: false }";
   writeFileSync(join(folder, "mkdocs.yml"), `site_name: Runs\n${theme}\nplugins: [happens-before]`);
   run(folder, tool("mkdocs"), "build", "--strict");
-  await served(folder, [tool("happens-before"), "open", "--playground", "site"], playsTheScenario);
+  const site = [tool("happens-before"), "open", "--playground", "site"];
+  await served(folder, site, playsTheScenario);
+  assert.ok(existsSync(join(folder, "site/happens-before/index.html")));
+
+  const plugins = "plugins: [{ happens-before: { playground: false } }]";
+  writeFileSync(join(folder, "mkdocs.yml"), `site_name: Runs\n${theme}\n${plugins}`);
+  run(folder, tool("mkdocs"), "build", "--strict");
+  await served(folder, site, playsTheScenario);
+  assert.ok(!existsSync(join(folder, "site/happens-before/index.html")));
 }
 
 /** `dependency` gives what follows a crate's name in Cargo.toml, `command` what follows

@@ -1,9 +1,10 @@
-// Which command the Python package runs: its own, or else the one on the PATH.
+// Which command the Python package runs, which pages it hands to it, and which files it gives a site.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { FENCES } from "./fences.js";
 
 const asked = spawnSync("python3", ["-c", "import sys; print(sys.executable)"], {
   encoding: "utf8",
@@ -19,12 +20,19 @@ const MARKDOWN = {
   "markdown/__init__.py": "class Extension: pass\n",
   "markdown/preprocessors.py": "class Preprocessor:\n  def __init__(self, md): self.md = md\n",
 };
-const EMBED = `
+const BLOCKS = `
 from types import SimpleNamespace
 from happens_before_markdown import Blocks, HappensBefore
 settings = {key: value for key, (value, _) in HappensBefore().config.items()}
-print(Blocks(SimpleNamespace(treeprocessors={}), settings).embedded(""))
+blocks = Blocks(SimpleNamespace(treeprocessors={}), settings)
 `;
+const EMBED = `${BLOCKS}print(blocks.embedded(""))`;
+/** Prints those of its arguments that, as info strings, do not make the extension run the command. */
+const SKIPPED = `${BLOCKS}import sys
+print([info for info in sys.argv[1:] if blocks.run(["~~~" + info]) == ["~~~" + info]])`;
+const FILES = `import json, sys, happens_before
+files = happens_before.player_files(playground=sys.argv[1] == "with")
+print(json.dumps({name: path.read_text() for name, path in files.items()}))`;
 
 let root = "";
 
@@ -48,6 +56,8 @@ function run(program: string, ...words: string[]): { status: number | null; outp
 
 const launch = () => run(join(root, "first/happens-before"), "run", "a.hb");
 const embed = () => run(python ?? "", "-c", EMBED);
+const files = (playground: string): unknown =>
+  JSON.parse(run(python ?? "", "-c", FILES, playground).output);
 
 // The stand-ins are scripts with a #! line, which Windows cannot start.
 describe.skipIf(python === undefined || process.platform === "win32")("the Python package", () => {
@@ -73,6 +83,26 @@ describe.skipIf(python === undefined || process.platform === "win32")("the Pytho
     install({ "third/happens-before": command("installed") });
     expect(launch()).toEqual({ status: 0, output: "installed run a.hb" });
     expect(embed().output).toMatch(/^installed embed --markdown/);
+  });
+
+  test("hands the command every fence of the shared table that is not plain code", () => {
+    const fences = FENCES.filter(({ outcome }) => outcome !== "code").map(({ info }) => info);
+    install({ "happens_before/happens-before": command("embedded") });
+    const { status, output } = run(python ?? "", "-c", SKIPPED, "js", ...fences);
+    expect({ status, output }).toEqual({ status: 0, output: "['js']" });
+  });
+
+  test("gives a site the player with or without the playground", () => {
+    install({
+      "happens_before/player/index.html": "playground",
+      "happens_before/player/embed.js": "site",
+      "happens_before/player/assets/engine.wasm": "engine",
+      "happens_before/player_alone/embed.js": "alone",
+      "happens_before/shared.txt": "assets/engine.wasm",
+    });
+    const engine = { "assets/engine.wasm": "engine" };
+    expect(files("with")).toEqual({ ...engine, "embed.js": "site", "index.html": "playground" });
+    expect(files("without")).toEqual({ ...engine, "embed.js": "alone" });
   });
 
   test("stops with an error if the PATH has only launchers", () => {

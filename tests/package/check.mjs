@@ -55,7 +55,7 @@ function compile(project) {
 async function open(project) {
   await build({ configFile: false, root: project, base: "./", logLevel: "warn" });
   const copy = join(project, "dist/player");
-  cpSync(join(project, "node_modules/happens-before/dist"), copy, { recursive: true });
+  cpSync(join(project, "node_modules/happens-before/dist/player"), copy, { recursive: true });
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? "/", "http://localhost").pathname;
     const file = path === "/" ? "index.html" : path;
