@@ -20,7 +20,12 @@ end 2s
 export const FALLBACK = `<img alt="A still" width="40" height="40" src="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'/%3E">`;
 
 /** Opens a page of somebody else's with this in it; what the browser complains about. */
-export async function openHost(page: Page, body: string, headers: Record<string, string> = {}) {
+export async function openHost(
+  page: Page,
+  body: string,
+  headers: Record<string, string> = {},
+  loader = "embed.js",
+) {
   const complaints: string[] = [];
   page.on("console", (message) => {
     if (["error", "warning"].includes(message.type())) complaints.push(message.text());
@@ -31,7 +36,7 @@ export async function openHost(page: Page, body: string, headers: Record<string,
       contentType: "text/html; charset=utf-8",
       headers,
       body: `<!doctype html><html lang="en"><title>A page</title><link rel="icon" href="data:,">
-        <body><h1>Somebody's page</h1>${body}<script src="embed.js"></script></body></html>`,
+        <body><h1>Somebody's page</h1>${body}<script src="${loader}"></script></body></html>`,
     }),
   );
   await page.goto("./host.html");

@@ -1,7 +1,7 @@
 // Builds the example sites with the real documentation tools, each in a folder of its own below
 // target/docs, where the tools stay installed for the next time.
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { delimiter, dirname, join } from "node:path";
 import { Failure, ROOT, run } from "../../scripts/lib/stages.mjs";
 
 const SOURCES = join(ROOT, "tests/docs");
@@ -15,6 +15,13 @@ const COMMAND = { PATH: [join(ROOT, "target/debug"), process.env["PATH"]].join(d
 const mdbook = join(TARGET, "bin/mdbook");
 const python = join(TARGET, "python/bin/python");
 const PIP = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check"];
+
+/** A block for every info string of the shared table that plays. */
+const FENCES = readFileSync(join(SOURCES, "fences.tsv"), "utf8")
+  .split("\n")
+  .map((row) => row.split("\t"))
+  .filter(([, outcome]) => outcome === "plays")
+  .map(([info]) => `\`\`\`${info}\nprotocol raft\nend 2s\n\`\`\`\n`);
 
 /** The packages of a site, ours as a copy of what would be published. @param {string} folder */
 function npm(folder) {
@@ -35,14 +42,16 @@ function expectWidgets(file, expected) {
 }
 
 /**
- * `page`: where the page goes; `site`: where the built site is then.
- * @typedef {{ page: string, site: string, install: (folder: string) => void, build: (folder: string) => void }} Tool
+ * `page`: where the page goes; `site`: where the built site is then; `fences`: where the page of
+ * `FENCES` is in that site.
+ * @typedef {{ page: string, site: string, fences?: string, install: (folder: string) => void, build: (folder: string) => void }} Tool
  * @type {Record<string, Tool>}
  */
 const TOOLS = {
   mdbook: {
     page: "src/index.md",
     site: "book",
+    fences: "fences.html",
     install() {
       if (existsSync(mdbook)) return;
       const command = `install --debug --locked --no-default-features mdbook@${MDBOOK} --root`;
@@ -56,6 +65,7 @@ const TOOLS = {
   vitepress: {
     page: "index.md",
     site: ".vitepress/dist",
+    fences: "fences.html",
     install: npm,
     build: (folder) =>
       run(process.execPath, [
@@ -67,6 +77,7 @@ const TOOLS = {
   docusaurus: {
     page: "docs/index.md",
     site: "build",
+    fences: "fences/index.html",
     install: npm,
     build: (folder) =>
       run(process.execPath, [
@@ -78,6 +89,7 @@ const TOOLS = {
   mkdocs: {
     page: "docs/index.md",
     site: "site",
+    fences: "fences/index.html",
     install() {
       if (!existsSync(python)) run("python3", ["-m", "venv", join(TARGET, "python")]);
       run(python, [...PIP, `mkdocs==${MKDOCS}`, `pymdown-extensions==${PYMDOWN}`]);
@@ -96,6 +108,8 @@ const TOOLS = {
       const config = join(folder, "mkdocs.yml");
       run(python, ["-m", "mkdocs", "build", "--strict", "--config-file", config], COMMAND);
       expectWidgets(join(folder, "site/containers/index.html"), 10);
+      if (existsSync(join(folder, "site/happens-before/index.html")))
+        throw new Failure("MkDocs has added the playground in spite of `playground: false`");
     },
   },
   remark: {
@@ -112,12 +126,13 @@ const TOOLS = {
 export function buildSites(names) {
   run("cargo", ["build", "--quiet", "--bin", "happens-before"]);
   const sites = new Map();
-  for (const [name, { page, site, install, build }] of Object.entries(TOOLS)) {
+  for (const [name, { page, site, fences, install, build }] of Object.entries(TOOLS)) {
     if (names.length > 0 && !names.includes(name)) continue;
     const folder = join(TARGET, name);
     mkdirSync(folder, { recursive: true });
     cpSync(join(SOURCES, name), folder, { recursive: true });
     cpSync(join(SOURCES, "page.md"), join(folder, page));
+    if (fences) writeFileSync(join(folder, dirname(page), "fences.md"), FENCES.join("\n"));
     try {
       install(folder);
     } catch (error) {
@@ -126,6 +141,7 @@ export function buildSites(names) {
       continue;
     }
     build(folder);
+    if (fences) expectWidgets(join(folder, site, fences), FENCES.length);
     sites.set(name, join(folder, site));
   }
   if (sites.size === 0) throw new Failure("none of the documentation tools can be installed here");

@@ -19,7 +19,8 @@ test("the first page plays a cluster and leads on", async ({ page, baseURL }) =>
   const found = troubles(page);
   await page.goto("docs/");
   const cluster = page.locator("happens-before").first();
-  await expect(cluster.getByRole("button", { name: "Play" })).toBeVisible();
+  await cluster.getByRole("button", { name: "Play" }).click();
+  await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
   await page.getByRole("link", { name: "Put a run into your docs" }).last().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Put a run into your docs");
   expect(page.url()).toBe(`${baseURL}docs/write.html`);

@@ -1,11 +1,12 @@
-// The example sites, built by the real tools and opened in Chromium: every run plays, what is shown
-// without scripts is there, and no tool has changed what a text means. `npm run test:all` runs it;
+// The example sites, built by the real tools and opened in Chromium: no engine is fetched before Play,
+// every run plays, what is shown without scripts is there, and no tool has changed what a text means. `npm run test:all` runs it;
 // by hand `node tests/docs/sites.mjs [TOOL...]` after `npm run build`.
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, sep } from "node:path";
 import { chromium } from "@playwright/test";
 import { findChromium } from "../../scripts/lib/chromium.mjs";
+import { addresses } from "../../scripts/lib/addresses.mjs";
 import { digest } from "../../scripts/lib/engine.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 import { buildSites } from "./build.mjs";
@@ -66,6 +67,26 @@ const browser = await chromium.launch({
 });
 const expected = await Promise.all(TEXTS.map((text) => digest(text)));
 
+/** A code group shows one tab at a time, whether that is a block, an imported file or other code.
+ * @param {import("@playwright/test").Page} page @param {string} url */
+async function checkCodeGroup(page, url) {
+  await page.goto(url);
+  const shown = () =>
+    page
+      .locator("happens-before:visible")
+      .evaluateAll((tags) =>
+        tags.map((tag) => [tag.getAttribute("at"), tag.textContent?.match(/nodes \d/)?.[0]]),
+      );
+  await page.getByRole("button", { name: "Play" }).waitFor();
+  expect("vitepress", "the first tab, with its options in braces", await shown(), [
+    ["1s", "nodes 3"],
+  ]);
+  await page.getByText("Five servers").click();
+  expect("vitepress", "a tab with an imported file", await shown(), [[null, "nodes 5"]]);
+  await page.getByText("Command", { exact: true }).click();
+  expect("vitepress", "a tab with other code", await shown(), []);
+}
+
 for (const site of sites.keys()) {
   if (site === "player") continue;
   const url = `http://localhost:${port}/${site}/`;
@@ -85,7 +106,9 @@ for (const site of sites.keys()) {
     );
   expect(site, "a picture where no script runs", pictures, [904, 904]);
   const links = await plain.locator("happens-before > a").count();
-  expect(site, "a link to the run", links, 2);
+  // One site names no playground.
+  const hasLab = site !== "docusaurus";
+  expect(site, "a link to the run", links, hasLab ? 2 : 0);
   await plain.screenshot({ path: join(ROOT, `target/docs/${site}-still.png`), fullPage: true });
   await still.close();
 
@@ -93,11 +116,23 @@ for (const site of sites.keys()) {
   /** @type {string[]} */
   const errors = [];
   page.on("pageerror", ({ message }) => errors.push(message));
+  /** @type {string[]} */
+  const engines = [];
+  page.on("request", (request) => request.url().endsWith(".wasm") && engines.push(request.url()));
   await page.goto(url);
   const players = page.locator("happens-before");
+  await players.last().getByRole("button", { name: "Play" }).hover();
+  await page.waitForLoadState("networkidle");
+  expect(site, "no engine before Play", engines, []);
+  const lab = hasLab ? `http://localhost:${port}/player/` : addresses().site;
+  const labs = () =>
+    players
+      .getByRole("link", { name: "Open in playground" })
+      .evaluateAll((all) => all.map((link) => link.getAttribute("href")?.split("#")[0]));
+  expect(site, "links before Play", await labs(), lab ? [lab, lab] : []);
   for (const place of [0, 1]) {
     const player = players.nth(place);
-    await player.scrollIntoViewIfNeeded();
+    await player.getByRole("button", { name: "Play" }).click();
     const played = await page
       .waitForFunction(
         (/** @type {any} */ element) => element.digest && element.scenario,
@@ -108,8 +143,10 @@ for (const site of sites.keys()) {
       .catch(String);
     expect(site, `run ${place + 1} plays what the page says`, played, expected[place]);
   }
-  expect(site, "no errors", errors, []);
+  expect(site, "links after Play", await labs(), lab ? [lab, lab] : []);
   await page.screenshot({ path: join(ROOT, `target/docs/${site}.png`) });
+  if (site === "vitepress") await checkCodeGroup(page, `${url}group.html`);
+  expect(site, "no errors", errors, []);
   await page.close();
 }
 await browser.close();

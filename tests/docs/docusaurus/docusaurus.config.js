@@ -2,7 +2,7 @@ import happensBefore from "happens-before/remark";
 
 const docs = {
   routeBasePath: "/",
-  remarkPlugins: [[happensBefore, { mdx: true, lab: "/player/" }]],
+  remarkPlugins: [[happensBefore, { mdx: true }]],
 };
 
 export default {

@@ -11,7 +11,8 @@ markdown_extensions:
   - pymdownx.superfences
   - pymdownx.tabbed:
       alternate_style: true
-  - happens_before:
+plugins:
+  - search
+  - happens-before:
       lab: /player/
-extra_javascript:
-  - /player/embed.js
+      playground: false

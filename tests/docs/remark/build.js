@@ -1,6 +1,6 @@
 // Builds the page with remark-html's default settings, and checks the other ways to HTML.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import happensBefore from "happens-before/remark";
 import rehypeStringify from "rehype-stringify";
 import { remark } from "remark";
@@ -21,6 +21,8 @@ for (const output of [
   assert.doesNotMatch(output, /<script/, "the page's own HTML is still removed");
 }
 
-mkdirSync(new URL("site", import.meta.url), { recursive: true });
-const head = '<!doctype html><meta charset="utf-8"><script async src="/player/embed.js"></script>';
+// As for any plain HTML, the site gets a copy of the player's folder.
+const player = new URL("node_modules/happens-before/dist/player", import.meta.url);
+cpSync(player, new URL("site/player", import.meta.url), { recursive: true });
+const head = '<!doctype html><meta charset="utf-8"><script async src="player/embed.js"></script>';
 writeFileSync(new URL("site/index.html", import.meta.url), head + html);

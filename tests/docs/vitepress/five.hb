@@ -1,0 +1,3 @@
+protocol raft
+nodes 5
+end 2s
