@@ -78,6 +78,10 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     return this.#found.picture;
   }
 
+  get hasFile(): boolean {
+    return this.#file !== undefined;
+  }
+
   get rows(): Rows {
     return this.#found?.rows ?? new Rows([]);
   }

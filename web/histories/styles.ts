@@ -26,7 +26,7 @@ export const historyStyles = css`
       "head head" 56px
       "verdict verdict" auto
       "field side" minmax(0, 1fr) / minmax(0, 1fr) 396px;
-    height: 100svh;
+    height: calc(100svh - var(--hb-strip, 0px));
     min-height: 560px;
     outline: none;
   }

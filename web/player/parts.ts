@@ -63,6 +63,7 @@ export interface Parts {
   readonly dialogs: Dialogs;
   readonly opener: Opener;
   readonly edits: Edits;
+  readonly script: ScriptPane;
   readonly goals: Goals;
   readonly views: Views;
   readonly projector: Projector;
@@ -443,6 +444,7 @@ export function createParts(shell: Shell): Parts {
     dialogs,
     opener,
     edits,
+    script,
     goals,
     views,
     projector,

@@ -112,6 +112,11 @@ export class HappensBefore extends LitElement {
     return this.#parts.opener.original;
   }
 
+  /** Whether the editor holds text that is not part of the scenario, such as a draft with errors. */
+  get hasUnappliedDraft(): boolean {
+    return this.#parts.script.hasUnappliedDraft;
+  }
+
   /** The run's digest at the current instant, as 16 hex digits. */
   get digest(): string {
     return this.controller.digest;

@@ -59,6 +59,12 @@ export class Draft {
     return this.#diagnostics.length > 0;
   }
 
+  /** Whether the user has typed something that is not part of the scenario. */
+  get isUnapplied(): boolean {
+    const { scenario } = this.#deps.run;
+    return this.#setAside !== undefined || (this.#text ?? scenario) !== scenario;
+  }
+
   /** Opens the editor with the cursor at the end of a line (from 0). An open editor keeps its
    * draft. */
   begin(text: string, line: number): void {

@@ -62,6 +62,10 @@ export class ScriptPane {
     return this.#draft?.hasErrors ?? false;
   }
 
+  get hasUnappliedDraft(): boolean {
+    return this.#draft?.isUnapplied ?? false;
+  }
+
   /** Opens the editor with the cursor at the end of a line (0-based), or at the end. */
   open(line: number): void {
     const { session, view } = this.#deps.run;
