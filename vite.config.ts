@@ -77,12 +77,11 @@ function oneFilePlugin(): Plugin {
 }
 
 const LICENCES = "licences.txt";
-/** Shipped packages that Vite does not see: the fonts, QuickJS, and the library of the service worker. */
+/** Shipped packages that Vite does not see: the fonts and QuickJS. */
 const UNBUNDLED = [
   "@fontsource-variable/inter",
   "@fontsource-variable/jetbrains-mono",
   "quickjs-wasi",
-  "workbox-precaching",
 ];
 
 /** Adds the unbundled packages to the list of licences that Vite writes. */
@@ -100,9 +99,16 @@ function licencesPlugin(): Plugin {
   };
 }
 
-/** The page works without a network: its service worker knows all files of the build. */
+/** Adds the service worker, once all other files have been written. */
 function offlinePlugin(): Plugin {
-  return { name: "offline", apply: "build", closeBundle: buildServiceWorker };
+  return {
+    name: "offline",
+    apply: "build",
+    writeBundle: {
+      order: "post",
+      handler: ({ dir = "dist" }, bundle) => buildServiceWorker(dir, bundle),
+    },
+  };
 }
 
 /** The plug-ins that the workers need too. */

@@ -27,6 +27,7 @@ const GUIDES = [
   item("Narrate your protocol", "/narration"),
   item("Write a lesson", "/lessons"),
   item("Teach with the course", "/teaching"),
+  item("Use the site offline", "/offline"),
 ];
 
 const LIBRARY = [

@@ -1,47 +1,87 @@
-// The service worker of a build: compiled last, when all other files are there, and told their
-// names and contents.
+// Builds the site's service worker. It is compiled last, because it contains the list of all other files.
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { gzipSync } from "node:zlib";
 import { build } from "vite";
+import { isHashed, PAGE, stemOf } from "../../web/site/offline/files.js";
 import { ROOT } from "../lib/stages.mjs";
 
-const DIST = join(ROOT, "dist");
-const WORKER = join(ROOT, "web/site/service-worker.ts");
-/** Files with a hash of their content in their name. */
-const HASHED = /^assets\//;
-const NAME = "sw.js";
+/** @typedef {import("../../web/site/offline/files.js").BuildFile} BuildFile */
 
-/** What the service worker keeps: every file of the build.
- * @returns {{ url: string, revision: string | null }[]} */
-function files() {
-  return readdirSync(DIST, { recursive: true, withFileTypes: true })
+const WORKER = join(ROOT, "web/site/offline/service-worker.ts");
+
+/** Fetched ahead, with what they import: the full engine, its scenarios, what stepping through a run
+ * and editing it load, and the page that says what is saved. */
+const AHEAD = [
+  "full_engine_bg.wasm",
+  "full_engine.js",
+  "catalogue.js",
+  "story.js",
+  "share.js",
+  "about.js",
+].map((name) => `assets/${name}`);
+
+/** @param {string | Buffer} content */
+const hashOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
+
+/** Every file's content, by its path. @param {string} folder */
+function contentsOf(folder) {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .map((file) => {
-      const url = relative(DIST, file).split(sep).join("/");
-      const revision = createHash("sha256").update(readFileSync(file)).digest("hex").slice(0, 16);
-      return { url, revision: HASHED.test(url) ? null : revision };
-    })
-    .filter(({ url }) => url !== NAME)
-    .toSorted((a, b) => (a.url < b.url ? -1 : 1));
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join("/"));
+  return new Map(paths.toSorted().map((path) => [path, readFileSync(join(folder, path))]));
 }
 
-/** Writes `sw.js` beside the page. */
-export async function buildServiceWorker() {
+/** Writes the build's id into its HTML files, and returns it.
+ * @param {string} folder @param {Map<string, Buffer>} contents */
+function stamp(folder, contents) {
+  const id = hashOf([...contents].map(([path, content]) => `${path} ${hashOf(content)}`).join());
+  for (const [path, content] of contents) {
+    if (!path.endsWith(".html")) continue;
+    const html = String(content).replace("<head>", `<head><meta name="build" content="${id}" />`);
+    if (!html.includes(id)) throw new Error(`${path} has no <head> for the id of the build.`);
+    contents.set(path, Buffer.from(html));
+    writeFileSync(join(folder, path), html);
+  }
+  return id;
+}
+
+/** @param {Map<string, Buffer>} contents @param {import("vite").Rolldown.OutputBundle} bundle
+ * @param {string} id @returns {BuildFile[]} */
+function filesOf(contents, bundle, id) {
+  const page = String(contents.get(PAGE));
+  return [...contents].map(([path, content]) => {
+    const part = bundle[path];
+    const imports =
+      part?.type === "chunk" ? [...part.imports, ...(part.viteMetadata?.importedCss ?? [])] : [];
+    const isShell = path === PAGE || (isHashed(path) && page.includes(path));
+    const role = isShell ? "shell" : AHEAD.includes(stemOf(path)) ? "ahead" : undefined;
+    return {
+      path,
+      bytes: gzipSync(content).length,
+      ...(isHashed(path) ? {} : { revision: path.endsWith(".html") ? id : hashOf(content) }),
+      ...(role ? { role } : {}),
+      ...(imports.length > 0 ? { imports } : {}),
+    };
+  });
+}
+
+/** Writes `sw.js` beside the page.
+ * @param {string} folder @param {import("vite").Rolldown.OutputBundle} bundle */
+export async function buildServiceWorker(folder, bundle) {
+  const contents = contentsOf(folder);
+  const id = stamp(folder, contents);
   await build({
     configFile: false,
     logLevel: "warn",
-    define: { FILES: JSON.stringify(files()) },
+    define: { THIS_BUILD: JSON.stringify({ id, files: filesOf(contents, bundle, id) }) },
     build: {
-      outDir: DIST,
+      outDir: folder,
       emptyOutDir: false,
       copyPublicDir: false,
       target: "es2022",
-      rolldownOptions: {
-        input: WORKER,
-        output: { format: "iife", entryFileNames: NAME },
-      },
+      rolldownOptions: { input: WORKER, output: { format: "iife", entryFileNames: "sw.js" } },
     },
   });
 }

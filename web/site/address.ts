@@ -11,7 +11,6 @@ import { unpackPlaces } from "../engine/places.js";
 import NEW_DESIGN from "../player/design/new-design.hb?raw";
 import type { Guide } from "../player/guide.js";
 import type { HappensBefore } from "../player/player.js";
-import * as siteTexts from "../texts/site.js";
 import { keptHere } from "./browser-history.js";
 import type { Kept } from "./browser-history.js";
 import { Overview } from "./guides/overview.js";
@@ -39,6 +38,8 @@ export interface Navigation {
   /** False once another address has followed. */
   isCurrent(): boolean;
   showPlayer(): void;
+  /** What the address needs could not be downloaded. */
+  showFailure(): void;
 }
 
 export async function openAddress(
@@ -47,7 +48,12 @@ export async function openAddress(
   navigation: Navigation,
 ): Promise<void> {
   const kept = keptHere();
-  const original = await visitOf(lab, route, kept);
+  const original = await visitOf(lab, route, kept).catch((error: unknown) => {
+    console.error("happens-before: the address could not be opened", error);
+    // Another scenario in its place would be saved as this address's, and outlast a reload.
+    if (navigation.isCurrent()) navigation.showFailure();
+  });
+  if (!original) return;
   const { guide, scenario, opening, notice, arrived } = kept
     ? await resumed(original, kept)
     : original;
@@ -63,10 +69,7 @@ export async function openAddress(
 }
 
 async function visitOf(lab: HappensBefore, route: PlayerRoute, kept?: Kept): Promise<Visit> {
-  const visit = await fetchVisit(lab, route, kept).catch((error: unknown) => {
-    console.error("happens-before: the address could not be opened", error);
-    return siteTexts.pageNotLoaded;
-  });
+  const visit = await fetchVisit(lab, route, kept);
   return typeof visit === "string"
     ? { ...heroVisit(), notice: texts.firstRunInstead(visit) }
     : visit;

@@ -30,7 +30,12 @@ export class Destinations {
     }
     hideHistory(this.#lab);
     if (route.kind === "page") void pages.show(route.name, route.detail, isCurrent);
-    else void openAddress(this.#lab, route, { isCurrent, showPlayer: () => pages.hide() });
+    else
+      void openAddress(this.#lab, route, {
+        isCurrent,
+        showPlayer: () => pages.hide(),
+        showFailure: () => void pages.showFailure(isCurrent),
+      });
   }
 
   /** Gives an address and a guide to a scenario that the user has chosen in the player. `name` is its

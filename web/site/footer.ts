@@ -10,5 +10,6 @@ export function siteLinks(): TemplateResult {
     <a href="#about">${texts.about}</a>
     ${REPOSITORY === "" ? nothing : html`<a href=${REPOSITORY}>${texts.source}</a>`}
     <a href="#about/teachers">${texts.forTeachers}</a>
+    <a href="#about/offline">${texts.useOffline}</a>
   </p>`;
 }

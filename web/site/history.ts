@@ -2,6 +2,8 @@
 
 import * as texts from "#texts";
 import type { HappensBefore } from "../player/player.js";
+import * as siteTexts from "../texts/site.js";
+import { holdsWork } from "./offline/unsaved-work.js";
 import { HISTORY } from "./routes.js";
 
 const TAG = "happens-before-history";
@@ -32,7 +34,8 @@ export async function showHistory(
     // The user may have navigated away while the checker was loading.
     if (window.location.hash !== `#${HISTORY}`) return;
     if (!customElements.get(TAG)) customElements.define(TAG, HistoryView);
-    let view = document.querySelector<InstanceType<typeof HistoryView>>(TAG);
+    type View = InstanceType<typeof HistoryView>;
+    let view = document.querySelector<View>(TAG);
     if (view === null) {
       view = new HistoryView();
       view.addEventListener("close", () => listener.leave());
@@ -45,6 +48,10 @@ export async function showHistory(
         if (event instanceof CustomEvent) player.showOperation(Number(event.detail));
       });
       player.after(view);
+      holdsWork(
+        siteTexts.checkedHistory,
+        () => document.querySelector<View>(TAG)?.hasFile ?? false,
+      );
     }
     player.clock?.pause();
     player.hidden = true;

@@ -4,15 +4,21 @@
 import { HappensBefore } from "../player/player.js";
 import * as texts from "../texts/site.js";
 import { adopt } from "../widget/sheets.js";
-import { BrowserHistory } from "./browser-history.js";
+import { BrowserHistory, keptHere } from "./browser-history.js";
 import { Destinations } from "./destinations.js";
 import GUIDE_STYLE from "./guides/guide.css?inline";
 import { headerLinks, markSection } from "./header.js";
 import type { Checked } from "./history.js";
-import { keepForOffline } from "./offline.js";
+import { Notice } from "./offline/notice.js";
+import type { NoticeHost } from "./offline/notice.js";
+import { offline } from "./offline/offline.js";
+import { holdsWork } from "./offline/unsaved-work.js";
 import { Pages } from "./pages.js";
 import { Router } from "./router.js";
 import { titleOf } from "./scenario-text.js";
+
+/** The delay keeps the service worker's downloads from slowing down the first run. */
+const SAVE_AFTER_MS = 3000;
 
 customElements.define("happens-before", HappensBefore);
 
@@ -23,10 +29,11 @@ if (import.meta.env.MODE === "development")
 
 function start(lab: HappensBefore): void {
   const browserHistory = new BrowserHistory(lab);
-  const pages = new Pages(lab);
+  const pages = new Pages(lab, () => router.open());
   const router: Router = new Router(window, {
     open: (route, isCurrent) => {
       browserHistory.cancelSave();
+      offline.forgetMiss();
       destinations.open(route, isCurrent);
     },
     saveEntry: () => browserHistory.save(),
@@ -51,8 +58,27 @@ function start(lab: HappensBefore): void {
   window.addEventListener("popstate", () => router.open());
 
   router.open();
-  if (router.route.kind === "page") keepForOffline(lab);
-  else lab.addEventListener("ready", () => keepForOffline(lab), { once: true });
+  keepForOffline(lab, router, {
+    save: () => browserHistory.save(),
+    hasFailed: () => pages.hasFailed || (!lab.hidden && lab.session === undefined),
+  });
+}
+
+function keepForOffline(lab: HappensBefore, { route }: Router, host: NoticeHost): void {
+  holdsWork(texts.unappliedDraft, () => lab.hasUnappliedDraft);
+  holdsWork(
+    texts.unkeptRun,
+    () => !lab.hidden && lab.session !== undefined && keptHere()?.text !== lab.scenario,
+  );
+  document.body.prepend(new Notice(host).element);
+  lab.addEventListener("ready", () => offline.forgetMiss());
+  offline.listen();
+  if (route.kind === "page" || route.kind === "history") saveSoon();
+  else lab.addEventListener("ready", saveSoon, { once: true });
+}
+
+function saveSoon(): void {
+  window.setTimeout(() => offline.start(), SAVE_AFTER_MS);
 }
 
 /** The catalogue name in the player's `choose` event, if there is one. */

@@ -21,7 +21,7 @@ export interface PageHost {
   update(): void;
 }
 
-type PageModule = { createPage(host: PageHost): Page | Promise<Page> };
+type PageModule = { createPage: (host: PageHost) => Page | Promise<Page> };
 
 const MODULES: Record<PageName, () => Promise<PageModule>> = {
   course: () => import("./pages/course.js"),
@@ -34,13 +34,35 @@ const MODULES: Record<PageName, () => Promise<PageModule>> = {
 
 export class Pages {
   readonly #lab: HappensBefore;
+  readonly #failure: Page;
   #element: HTMLElement | undefined;
+  #page: Page | undefined;
 
-  constructor(lab: HappensBefore) {
+  /** `retry` opens the current address again. */
+  constructor(lab: HappensBefore, retry: () => void) {
     this.#lab = lab;
+    this.#failure = failurePage(retry);
   }
 
-  async show(name: PageName, detail: string, isCurrent: () => boolean): Promise<void> {
+  get hasFailed(): boolean {
+    return this.#page === this.#failure;
+  }
+
+  show(name: PageName, detail: string, isCurrent: () => boolean): Promise<void> {
+    const create = async (host: PageHost) => (await MODULES[name]()).createPage(host);
+    return this.#show(create, detail, isCurrent);
+  }
+
+  /** Says that the current address could not be loaded. */
+  showFailure(isCurrent: () => boolean): Promise<void> {
+    return this.#show(() => this.#failure, "", isCurrent);
+  }
+
+  async #show(
+    create: PageModule["createPage"],
+    detail: string,
+    isCurrent: () => boolean,
+  ): Promise<void> {
     const lab = this.#lab;
     lab.clock?.pause();
     if (lab.hasAttribute(PROJECTOR)) lab.toggleProjector();
@@ -51,14 +73,15 @@ export class Pages {
     let page: Page | undefined;
     const update = (): void => void render(page?.template(), element);
     try {
-      page = await (await MODULES[name]()).createPage({ element, detail, update });
+      page = await create({ element, detail, update });
     } catch (error: unknown) {
       console.error("happens-before: the page could not be loaded", error);
-      page = failurePage(() => void this.show(name, detail, isCurrent));
+      page = this.#failure;
     }
     if (!isCurrent()) return;
     this.#element?.remove();
     this.#element = element;
+    this.#page = page;
     lab.after(element);
     update();
     document.title = texts.pageTitle(page.title);
@@ -69,13 +92,15 @@ export class Pages {
     if (!this.#lab.hidden) return;
     this.#element?.remove();
     this.#element = undefined;
+    this.#page = undefined;
     this.#lab.hidden = false;
     window.scrollTo(0, 0);
   }
 
   /** Notes in the browser's history how far the page is scrolled, for the way back. */
   savePosition(): void {
-    if (this.#element) window.history.replaceState({ scrollY: window.scrollY }, "");
+    // The entry of an address that failed may hold the reader's edits.
+    if (this.#page && !this.hasFailed) window.history.replaceState({ scrollY: window.scrollY }, "");
   }
 }
 

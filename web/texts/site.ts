@@ -13,6 +13,7 @@ export const glossary = "Glossary";
 export const about = "About";
 export const source = "Source";
 export const forTeachers = "For teachers";
+export const useOffline = "Use offline";
 export const switchTheme = "Switch between the light, dark and system themes";
 export const pageTitle = (title: string) => `${title} · Happens-Before`;
 export const untitledScenario = "Untitled scenario";
@@ -43,6 +44,32 @@ export const playlistIsFull = (most: number) =>
 export const pageNotLoaded = "This page could not be loaded. Check your connection.";
 export const loadAgain = "Try again";
 export const noSuchLesson = (name: string) => `The course has no lesson called “${name}”.`;
+
+// The strip above every page.
+export const siteNotice = "Site status";
+export const updateReady = "A new version is ready.";
+export const updateNeeded = "This part of the site opens only in the new version, which is ready.";
+export const updateNow = "Update now";
+export const notNow = "Not now";
+export const fetchingUpdate =
+  "The server no longer has this part of the site. Fetching the site's new version…";
+export const noUpdateFound =
+  "The server no longer has this part of the site, and no new version could be downloaded.";
+export const lookAgain = "Look again";
+export const notSavedForOffline =
+  "You seem to be offline, and a part of this page has not been saved in this browser.";
+export const backOnline = "You are online again. Reload the page to get the part that was missing.";
+export const reload = "Reload";
+export const reloadWouldDiscard = (work: readonly string[]) =>
+  `Reloading would discard ${new Intl.ListFormat("en-GB").format(work)}. A new tab leaves this one as it is.`;
+export const openNewTab = "Open a new tab";
+export const discardAndReload = "Discard and reload";
+export const unappliedDraft = "the draft in the scenario editor";
+export const unkeptRun = "the run that is open";
+export const unstoredProgress = "the progress that this browser could not store";
+export const unstoredPlaylist = "your playlist";
+export const classResults = "the table of results";
+export const checkedHistory = "the history that you are checking";
 
 // Under `npm start`, while the first screen is served and the rest is not built yet.
 export const stillBuilding =

@@ -1,6 +1,8 @@
 // Where the learner's work is kept: the browser's storage, or memory for whatever that refuses.
 
 import { recall, remember, STORAGE_PREFIX } from "../../shared/theme-choice.js";
+import * as texts from "../../texts/site.js";
+import { holdsWork } from "../offline/unsaved-work.js";
 import { warnOfUnstoredWork } from "./storage-warning.js";
 
 /** What storage has refused to keep, because it is full or forbidden. */
@@ -15,6 +17,7 @@ export function write(key: string, value: string): void {
     return;
   }
   unstored.set(key, value);
+  holdsWork(texts.unstoredProgress, () => unstored.size > 0);
   warnOfUnstoredWork();
 }
 

@@ -1,4 +1,5 @@
-// The About page: what the site is, how to teach with it, its licence and source, and how to cite it.
+// The About page: what the site is, how to use it offline and teach with it, its licence and source,
+// and how to cite it.
 
 import { html } from "lit";
 import type { TemplateResult } from "lit";
@@ -8,11 +9,19 @@ import * as texts from "../../texts/pages.js";
 import type { Page, PageHost } from "../pages.js";
 import { pageAddress } from "../routes.js";
 import { pageTemplate } from "./layout.js";
+import { followOfflineUse, offlineUseTemplate } from "./offline-use.js";
 
-export function createPage({ detail }: PageHost): Page {
+/** The sections that have an address of their own. */
+const SECTIONS = new Map([
+  ["teachers", ".teachers"],
+  ["offline", ".offline-use"],
+]);
+
+export function createPage(host: PageHost): Page {
+  followOfflineUse(host);
   return {
     title: texts.aboutHeading,
-    target: detail === "teachers" ? ".teachers" : undefined,
+    target: SECTIONS.get(host.detail),
     template: () => pageTemplate("about", template()),
   };
 }
@@ -22,6 +31,8 @@ function template(): TemplateResult {
   return html`<h1 tabindex="-1">${texts.aboutHeading}</h1>
     <p>${texts.aboutWhat}</p>
     <p>${texts.aboutPrivacy}</p>
+
+    ${offlineUseTemplate()}
 
     <h2 class="teachers" tabindex="-1">${texts.teachersHeading}</h2>
     <p>${texts.teachersPlaylists} ${texts.teachersProjector}</p>

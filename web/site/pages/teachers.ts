@@ -4,11 +4,14 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { download } from "../../shared/download.js";
 import * as texts from "../../texts/pages.js";
+import * as siteTexts from "../../texts/site.js";
 import { Replayer } from "../answers/replayer.js";
 import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import type { Course } from "../course/model.js";
 import { BadFile, readProgressFile } from "../course/progress-file.js";
+import { offline } from "../offline/offline.js";
+import { holdsWork } from "../offline/unsaved-work.js";
 import type { Page, PageHost } from "../pages.js";
 import { lessonsCsv, tasksCsv } from "../teachers/csv.js";
 import { detailsTemplate } from "../teachers/details.js";
@@ -75,6 +78,7 @@ class Teachers implements Page {
     this.#course = course;
     this.#gradebook = new Gradebook(lessonsOf(course));
     this.#scopes = scopesOf(course);
+    holdsWork(siteTexts.classResults, () => this.#gradebook.learners.length > 0);
   }
 
   showIn(host: PageHost): void {
@@ -102,6 +106,8 @@ class Teachers implements Page {
         this.#problems.push(error.message);
       }
     }
+    // A newer version of the site may be able to read a file that this one has refused.
+    if (this.#problems.length > 0) offline.lookForUpdate();
     void this.#replayAll();
   }
 

@@ -10,6 +10,7 @@ import { BadFile, LONGEST_NAME, progressText, readProgressFile } from "../course
 import { codeOfStep, setCodeOfStep } from "../course/saved-code.js";
 import { collect, merge } from "../course/transfer.js";
 import type { Conflict, Merged } from "../course/transfer.js";
+import { offline } from "../offline/offline.js";
 import type { PageHost } from "../pages.js";
 import { EXPORT } from "../routes.js";
 import { fileButton } from "./layout.js";
@@ -103,6 +104,8 @@ export class Transfer {
     } catch (error: unknown) {
       if (!(error instanceof BadFile)) throw error;
       this.#show({ kind: "failed", problem: error.message });
+      // A newer version of the site may be able to read the file.
+      offline.lookForUpdate();
     }
   }
 

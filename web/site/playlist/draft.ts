@@ -1,6 +1,8 @@
 // The playlist that the user is putting together. It stays in this browser.
 
 import { recall, remember } from "../../shared/theme-choice.js";
+import * as texts from "../../texts/site.js";
+import { holdsWork } from "../offline/unsaved-work.js";
 import { MOST_ITEMS, parsePlaylist } from "./playlist.js";
 import type { Item, Playlist } from "./playlist.js";
 
@@ -19,6 +21,7 @@ export function saveDraft(playlist: Playlist): void {
   const json = JSON.stringify(playlist);
   remember(STORAGE_KEY, json);
   unsaved = recall(STORAGE_KEY) === json ? undefined : playlist;
+  holdsWork(texts.unstoredPlaylist, () => unsaved !== undefined);
 }
 
 /** Returns the new number of items, or nothing if the playlist is full. */

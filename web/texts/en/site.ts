@@ -1,4 +1,4 @@
-// The site's messages about addresses, the history checker and updates.
+// The site's messages about addresses and the history checker.
 
 export const whatHappens = "What happens";
 export const firstRunInstead = (reason: string) =>
@@ -9,7 +9,5 @@ export const noSuchRun = (nearest: string) =>
 export const checkAHistoryTitle = "Check a history · Happens-Before";
 export const checkerNotFetched =
   "Could not load the history checker. Check your connection and try again.";
-export const newerVersion =
-  "A new version of this site is ready. Close all its tabs and reopen it to update.";
 export const fileNotServed = (name: string) =>
   `${name} is no longer being served. Run happens-before open again.`;

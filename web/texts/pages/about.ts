@@ -4,7 +4,31 @@ export const aboutHeading = "About Happens-Before";
 export const aboutWhat =
   "Happens-Before is a course and a playground for distributed systems. The protocols are real implementations, written in Rust and compiled to WebAssembly. They run in a deterministic simulator, so the same scenario gives the same events on every machine.";
 export const aboutPrivacy =
-  "Everything runs in your browser. The site has no accounts and no tracking, and it works offline from your second visit.";
+  "Everything runs in your browser. The site has no accounts and no tracking.";
+
+const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
+export const offlineHeading = "Offline use";
+export const offlineExplained =
+  "This browser keeps the parts of the site that you have used, so they open without a network. Before a flight or a lecture, you can save all lessons, scenarios and tools.";
+export const offlineStarting = "Checking what is saved…";
+export const offlineUnavailable =
+  "The site cannot be saved here. That needs a connection to a published copy with an https address, and a browser that lets sites store data.";
+export const visitedSaved = "So far, only a part of the site is saved.";
+export const savingEverything = "Saving the whole site. You can go on using it meanwhile.";
+export const everythingSaved = "The whole site is saved, and new versions will be saved too.";
+export const savingStopped = {
+  network: "The connection was lost. Saving will continue when it returns.",
+  quota: "This browser has no room for more. Free some space on this device, and try again.",
+  gone: "The server no longer has some of the files. Saving will continue with the site's next version.",
+};
+export const saveAll = (bytes: number) => `Save everything (${megabytes(bytes)} to download)`;
+export const continueSaving = "Try again";
+export const stopAndRemove = "Stop and remove the files";
+export const removeSaved = "Remove the saved files";
+export const savedSoFar = "Saved for offline use";
+export const savedOf = (saved: number, total: number) =>
+  `${megabytes(saved)} of ${megabytes(total)} saved`;
+
 export const teachersHeading = "For teachers";
 export const teachersPlaylists =
   "A playlist is an ordered list of scenarios in one link. It can include scenarios that you have edited.";

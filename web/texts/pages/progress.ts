@@ -40,7 +40,7 @@ export const fileNotUnicode =
 export const fileIsDamaged = (cause: string) =>
   `It is cut off or is no longer valid JSON (${cause}). Export it again.`;
 export const fileIsNewer =
-  "It comes from a newer version of this site. Reload the page, or use that site.";
+  "It comes from a newer version of this site. Press “Update now” if that appears at the top of the page, or else use the site that made the file.";
 export const badField = (field: string) =>
   `Its field “${field}” is missing or invalid. Export it again.`;
 export const badName = (longest: number) =>
