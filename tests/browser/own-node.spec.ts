@@ -106,7 +106,9 @@ test("a link and a saved file open the same run, also offline", async ({ page, b
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const first = await context.newPage();
   await openPage(first, new URL("./", address).href);
-  await first.waitForFunction(() => navigator.serviceWorker.ready.then(() => true));
+  await first.waitForFunction(() => navigator.serviceWorker.controller);
+  // The site keeps what has been visited.
+  await openPage(await context.newPage(), address);
   await context.setOffline(true);
   for (const url of [address, pathToFileURL(path).href]) {
     const other = await context.newPage();
