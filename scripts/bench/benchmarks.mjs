@@ -19,10 +19,9 @@ const SCRIPTS = {
   porcupine: "scripts/bench/porcupine.mjs",
   "page/size": "scripts/build/size.mjs",
   ...Object.fromEntries(
-    ["first-frame", "frames", "figures", "load", "spacetime", "seek", "checks"].map((name) => [
-      `page/${name}`,
-      `scripts/bench/${name}.mjs`,
-    ]),
+    ["first-frame", "first-visit", "frames", "figures", "load", "spacetime", "seek", "checks"].map(
+      (name) => [`page/${name}`, `scripts/bench/${name}.mjs`],
+    ),
   ),
 };
 

@@ -110,12 +110,16 @@ export function summary({ machine, lines, reports }, template) {
     `The ${name}`,
     ...kB.map((size) => `${Number(size).toLocaleString("en")} kB`),
   ]);
+  const visits = read("page/first-visit", /^(.+): (\d+) kB in (\d+) files/gm).map(
+    ([name = "", kB, files = ""]) => [name, `${(Number(kB) / 1000).toFixed(1)} MB`, files],
+  );
   /** @type {Record<string, string>} */
   const parts = {
     machine,
     comparisons: table(["Workload", "Our speed"], comparisons),
     speeds: table(["Workload", "Result"], speeds),
     sizes: table(["WebAssembly module", "Size", "After gzip"], sizes),
+    visits: table(["Visit to the site", "Downloaded, after gzip", "Files"], visits),
   };
   return template.replaceAll(/\{\{(\w+)\}\}/g, (name, key) => parts[key] ?? name);
 }
