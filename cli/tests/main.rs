@@ -4,6 +4,8 @@ mod command;
 mod common;
 mod compat;
 mod compat_commands;
+mod compat_names;
+mod compat_scenarios;
 mod design;
 mod faults;
 mod files;

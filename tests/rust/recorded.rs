@@ -12,14 +12,14 @@ use happens_before::run::{PLAY_US, Run};
 use happens_before::view::StageView;
 
 /// JSON as `serde_json` reads it.
-struct Json(serde_json::Value);
+struct Json<'a>(&'a serde_json::Value);
 
-impl Value for Json {
+impl Value for Json<'_> {
     fn field(&self, name: &str) -> Option<Self> {
-        self.0.get(name).filter(|field| !field.is_null()).cloned().map(Json)
+        self.0.get(name).filter(|field| !field.is_null()).map(Json)
     }
     fn items(&self) -> Option<Vec<Self>> {
-        Some(self.0.as_array()?.iter().cloned().map(Json).collect())
+        Some(self.0.as_array()?.iter().map(Json).collect())
     }
     fn number(&self) -> Option<f64> {
         self.0.as_f64()
@@ -33,8 +33,8 @@ impl Value for Json {
 }
 
 pub fn read(file: &str) -> Result<Recorded, ReadError> {
-    let parse = |line| serde_json::from_str(line).map(Json).map_err(|wrong| wrong.to_string());
-    Recorded::read(file.lines().map(parse))
+    let lines: Vec<Result<serde_json::Value, _>> = file.lines().map(serde_json::from_str).collect();
+    Recorded::read(lines.iter().map(|line| line.as_ref().map(Json).map_err(|it| it.to_string())))
 }
 
 pub fn written(text: &str) -> (Run, String) {

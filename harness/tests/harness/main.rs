@@ -1,12 +1,18 @@
 //! Tests of the harness through its public interface: what passes, what fails, and how it is
 //! reported.
 
+extern crate alloc;
+
 mod auction;
 mod buggy_store;
+mod compat;
 mod failures;
 mod store;
 mod tickets;
 mod verdicts;
+
+// The released tutorial expects these two names at the root of its crate.
+use {compat::ids, happens_before::kit};
 
 use happens_before_test::Harness;
 use happens_before_test::happens_before::protocols::raft::Raft;

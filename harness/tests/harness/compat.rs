@@ -2,27 +2,23 @@
 //! (`tests/compat/programs-5bf15d32/`), still compile and pass.
 #![allow(deprecated, clippy::all, reason = "the programs are frozen")]
 
-extern crate alloc;
-
 #[rustfmt::skip]
-#[path = "../../tests/compat/programs-5bf15d32/auction.rs"]
+#[path = "../../../tests/compat/programs-5bf15d32/auction.rs"]
 mod auction;
 #[rustfmt::skip]
-#[path = "../../tests/compat/programs-5bf15d32/chaos.rs"]
+#[path = "../../../tests/compat/programs-5bf15d32/chaos.rs"]
 mod chaos;
 #[rustfmt::skip]
-#[path = "../../tests/compat/programs-5bf15d32/ids.rs"]
-mod ids;
+#[path = "../../../tests/compat/programs-5bf15d32/ids.rs"]
+pub mod ids;
 #[rustfmt::skip]
-#[path = "../../tests/compat/programs-5bf15d32/store.rs"]
+#[path = "../../../tests/compat/programs-5bf15d32/store.rs"]
 mod store;
 #[rustfmt::skip]
-#[path = "../../tests/compat/programs-5bf15d32/tickets.rs"]
+#[path = "../../../tests/compat/programs-5bf15d32/tickets.rs"]
 mod tickets;
 
 use happens_before::export::{Still, still};
-// The tutorial's protocol expects this name at the root of its crate.
-use happens_before::kit;
 use happens_before::run::Run;
 use happens_before::world::Registered;
 
@@ -35,7 +31,7 @@ fn the_released_examples_survive_chaos() {
 #[test]
 fn the_released_tutorial_finds_its_bug_and_draws_its_diagram() {
     const KNOWN: &[Registered] = &[Registered::of::<ids::Ids>()];
-    let scenario = include_str!("../../tests/compat/programs-5bf15d32/same-id-twice.hb");
+    let scenario = include_str!("../../../tests/compat/programs-5bf15d32/same-id-twice.hb");
     let mut run = Run::among(scenario, KNOWN).expect("a valid scenario");
     assert!(run.finish().iter().all(|verdict| !verdict.fails));
     assert_eq!(run.violations()[0].statement, "ID 1 was handed out twice.");
