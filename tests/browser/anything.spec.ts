@@ -2,6 +2,7 @@
 // text says. A failure names the seed and all that was done.
 import { expect, test, type Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
+import { dice, FIRST_SEED } from "../random.js";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
 
 /** So many hands, and what each does. */
@@ -29,15 +30,6 @@ const LINES = [
   "end 3s",
   "chaos intensity=5 crash partition",
 ];
-
-/** Numbers below a bound, the same for the same seed. */
-function dice(seed: number): (below: number) => number {
-  let state = BigInt(seed) + 1n;
-  return (below) => {
-    state = BigInt.asUintN(64, state * 6_364_136_223_846_793_005n + 1_442_695_040_888_963_407n);
-    return Number((state >> 33n) % BigInt(below));
-  };
-}
 
 interface Thing {
   readonly x: number;
@@ -148,12 +140,12 @@ async function handle(page: Page, seed: number): Promise<void> {
   expect(wrong, `seed ${seed} on ${name}: ${done.join("; ")}`).toEqual([]);
 }
 
-for (let seed = 1; seed <= HANDS; seed += 1)
-  test(`whatever hand ${seed} does, the page stands`, async ({ page }) => handle(page, seed));
+for (let seed = FIRST_SEED + 1; seed <= FIRST_SEED + HANDS; seed += 1)
+  test(`random input never breaks the page, seed ${seed}`, async ({ page }) => handle(page, seed));
 
-test("whatever many hands do, the page stands @long", async ({ browser, baseURL }) => {
+test(`random input never breaks the page, more seeds after ${FIRST_SEED + HANDS} @long`, async ({ browser, baseURL }) => {
   test.setTimeout(1_800_000);
-  for (let seed = HANDS + 1; seed <= MANY_HANDS; seed += 1) {
+  for (let seed = FIRST_SEED + HANDS + 1; seed <= FIRST_SEED + MANY_HANDS; seed += 1) {
     const context = await browser.newContext({ baseURL: baseURL ?? "", serviceWorkers: "block" });
     await handle(await context.newPage(), seed);
     await context.close();

@@ -1,18 +1,14 @@
 // What the seeded fuzzers share. Each tries 300 inputs; FUZZ_SECONDS and FUZZ_SEED ask for a longer
 // or a different run (see fuzz/README.md).
 import { test } from "vitest";
+import { dice, FIRST_SEED } from "../random.js";
 
-const SEED = Number(process.env["FUZZ_SEED"] ?? process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 1);
+const SEED = Number(process.env["FUZZ_SEED"] ?? FIRST_SEED);
 const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
 const QUICK_RUNS = 300;
 
-let state = SEED >>> 0;
-
-/** A whole number below `limit`, from a linear congruential generator. */
-export function below(limit: number): number {
-  state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-  return Math.floor((state / 2 ** 32) * limit);
-}
+/** Draws a whole number below a limit. */
+export const below = dice(SEED);
 
 export function pick(choices: readonly string[]): string {
   return choices[below(choices.length)] ?? "";

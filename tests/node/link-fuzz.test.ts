@@ -26,7 +26,7 @@ function linkOf(bytes: Buffer): string {
 async function checkRoundTrip(): Promise<string> {
   const run = {
     text: mutate(pick(SCENARIOS)),
-    timeUs: below(2 ** 32),
+    timeUs: below(2 ** 16) * 2 ** 16 + below(2 ** 16),
     paceUs: below(2) * below(1e6),
     digest: "0123456789abcdef",
     version: mutate("0.1.0"),
