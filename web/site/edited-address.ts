@@ -36,14 +36,20 @@ export class EditedAddress {
       !guide?.origin && (REPLACEABLE.test(hash.slice(1)) || holdsRun(hash.slice(1)));
     if (text === this.#linked || recording !== undefined || !isReplaceable) return;
     this.#linked = text;
+    // If the address changes during a reload, Chromium drops the entry's state, and the edit with it.
+    let isUnloading = false;
+    const noteUnloading = (): void => void (isUnloading = true);
+    window.addEventListener("beforeunload", noteUnloading);
     try {
       const fragment = text === this.#opened.text ? this.#opened.fragment : await this.#pack(text);
       // The visitor may have moved on meanwhile.
-      if (text !== this.#linked || href !== window.location.href) return;
+      if (isUnloading || text !== this.#linked || href !== window.location.href) return;
       const address = pathname + search + (fragment === "" ? "" : `#${fragment}`);
       window.history.replaceState(window.history.state, "", address);
     } catch (error: unknown) {
       console.error("happens-before: could not update the address", error);
+    } finally {
+      window.removeEventListener("beforeunload", noteUnloading);
     }
   }
 
