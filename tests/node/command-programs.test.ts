@@ -1,12 +1,10 @@
 // The command runs JavaScript nodes in wasmi, and the engine runs them in V8. Both must give the
 // same digests and verdicts.
-import { execFileSync, spawnSync } from "node:child_process";
-import { beforeAll, expect, test } from "vitest";
+import { spawnSync } from "node:child_process";
+import { expect, test } from "vitest";
 import { Run } from "../../web/package/run.js";
 import { END_US, PORTABLE_RUNS, scenarioWith } from "../own-node.mjs";
-
-const BUILD_MS = 600_000;
-const COMMAND = ["run", "--quiet", "--bin", "happens-before", "--"];
+import { COMMAND } from "./command.js";
 
 /** Hands out IDs from a counter on the disk, and logs all that could differ between runtimes. */
 const counter = (store: string): string => `
@@ -60,11 +58,8 @@ const RUNS = [
   })),
 ];
 
-beforeAll(() => void execFileSync("cargo", [...COMMAND, "--version"]), BUILD_MS);
-
 test.each(RUNS)("run %# with the diagnosis $diagnosis", async ({ text, diagnosis }) => {
-  const words = [...COMMAND, "run", "--json", "-"];
-  const command = spawnSync("cargo", words, { input: text, encoding: "utf8" });
+  const command = spawnSync(COMMAND, ["run", "--json", "-"], { input: text, encoding: "utf8" });
   expect(command).toMatchObject({ status: diagnosis === "" ? 0 : 1 });
 
   const run = await Run.from(text);

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { CATALOGUE, loadEngine, SCENARIO_PATHS } from "../../scripts/lib/engine.mjs";
 import { sample } from "../sample.js";
+import { COMMAND } from "./command.js";
 
 const Engine = await loadEngine();
 const FOLDER = mkdtempSync(join(tmpdir(), "happens-before-"));
@@ -19,10 +20,9 @@ describe.each(["stage", "spacetime"])("%s", (view) => {
   const scenarios = sample(CATALOGUE);
   const files = scenarios.map(({ name }) => SCENARIO_PATHS[name] ?? name);
   const at = Object.keys(INSTANTS).flatMap((word) => ["--at", word]);
-  const command = "run --quiet --bin happens-before -- render --view".split(" ");
   const output = join(FOLDER, view);
   mkdirSync(output);
-  execFileSync("cargo", [...command, view, ...at, "--output", output, ...files]);
+  execFileSync(COMMAND, ["render", "--view", view, ...at, "--output", output, ...files]);
 
   test.each(scenarios)("$name", ({ name, text }) => {
     const engine = new Engine(text);

@@ -3,23 +3,16 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
+import { COMMAND } from "./command.js";
 
-const BUILD_MS = 600_000;
 const folder = mkdtempSync(join(tmpdir(), "recording-"));
 const path = (name: string) => join(folder, name);
 
-// By binary name: cargo then shares what a build of the workspace has made.
 const command = (...words: string[]) =>
-  execFileSync("cargo", ["run", "--quiet", "--bin", "happens-before", "--", ...words], {
-    encoding: "utf8",
-    maxBuffer: 2 ** 28,
-  });
+  execFileSync(COMMAND, words, { encoding: "utf8", maxBuffer: 2 ** 28 });
 
-beforeAll(() => {
-  command("--version");
-}, BUILD_MS);
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** What the page saves at an instant, or at the end. */
