@@ -1,4 +1,5 @@
 // Unit tests under Node: beside the page's code, and what crosses into the wasm module.
+import { readdirSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { defineConfig, type Plugin } from "vitest/config";
 import { addressConstants } from "./scripts/lib/addresses.mjs";
@@ -14,8 +15,39 @@ const wasmFileUrls: Plugin = {
   },
 };
 
+const FILES = ["web", "tests/node"].flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".test.ts"))
+    .map((name) => `${folder}/${name.replaceAll("\\", "/")}`),
+);
+const filesWith = (pattern: RegExp) =>
+  FILES.filter((file) => pattern.test(readFileSync(file, "utf8")));
+
+/** These compare the engine with the native command, which `cargo test` must have built. */
+const WITH_COMMAND = filesWith(/from "\.\/command\.js"/);
+/** These replace modules, globals or timers, so each needs a process of its own. */
+const WITH_MOCKS = filesWith(/\bvi\s*\./).filter((file) => !WITH_COMMAND.includes(file));
+
 export default defineConfig({
   define: addressConstants(),
   plugins: [texts(), wasmFileUrls],
-  test: { include: ["web/**/*.test.ts", "tests/node/**/*.test.ts"], testTimeout: 60_000 },
+  test: {
+    testTimeout: 60_000,
+    // Vitest would leave one of two cores idle.
+    maxWorkers: "100%",
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: "plain",
+          include: ["web/**/*.test.ts", "tests/node/**/*.test.ts"],
+          exclude: [...WITH_COMMAND, ...WITH_MOCKS],
+          isolate: false,
+          setupFiles: "tests/node/fresh-modules.ts",
+        },
+      },
+      { extends: true, test: { name: "mocks", include: WITH_MOCKS } },
+      { extends: true, test: { name: "command", include: WITH_COMMAND } },
+    ],
+  },
 });
