@@ -34,6 +34,10 @@ export default defineConfig({
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        // The pages of one context share a renderer process: see tests/browser/test.ts.
+        "--process-per-site",
+        // Validate only the engine's functions that run, and keep scripts compiled between pages.
+        "--js-flags=--wasm-lazy-validation --no-flush-bytecode",
       ],
     },
   },

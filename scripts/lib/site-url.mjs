@@ -4,3 +4,6 @@ process.env["SITE_PORT"] ??= String(20_000 + Math.floor(Math.random() * 12_000))
 
 /** The page, some folders deep as a stranger would host it. */
 export const SITE = `http://localhost:${process.env["SITE_PORT"]}/some/where/`;
+
+/** A browser that sends this cookie may cache the site's assets. Any other fetches them each time. */
+export const CACHE_COOKIE = "may-cache";

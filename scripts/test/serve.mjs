@@ -3,6 +3,7 @@
 import { createServer } from "node:http";
 import { join } from "node:path";
 import sirv from "sirv";
+import { CACHE_COOKIE } from "../lib/site-url.mjs";
 import { ROOT } from "../lib/stages.mjs";
 
 const PREFIX = "/some/where/";
@@ -12,8 +13,12 @@ const serve = sirv(process.env["SITE_FOLDER"] ?? join(ROOT, "dist"), {
   dev: true,
   gzip: true,
   extensions: [],
-  // Static hosts send this too. A sandboxed frame has no origin of its own.
-  setHeaders: (response) => response.setHeader("access-control-allow-origin", "*"),
+  setHeaders(response, path) {
+    // Static hosts send this too. A sandboxed frame has no origin of its own.
+    response.setHeader("access-control-allow-origin", "*");
+    if (path.startsWith("/assets/") && response.req.headers.cookie?.includes(CACHE_COOKIE))
+      response.setHeader("cache-control", "max-age=31536000, immutable");
+  },
 });
 
 createServer((request, response) => {

@@ -1,9 +1,10 @@
 // Whoever presses anything, in any order, finds a page that stands, and on its stage the run that its
 // text says. A failure names the seed and all that was done.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { dice, FIRST_SEED } from "../random.js";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
+import { expect, test } from "./test.js";
 
 /** So many hands, and what each does. */
 const HANDS = 1;
@@ -143,7 +144,10 @@ async function handle(page: Page, seed: number): Promise<void> {
 for (let seed = FIRST_SEED + 1; seed <= FIRST_SEED + HANDS; seed += 1)
   test(`random input never breaks the page, seed ${seed}`, async ({ page }) => handle(page, seed));
 
-test(`random input never breaks the page, more seeds after ${FIRST_SEED + HANDS} @long`, async ({ browser, baseURL }) => {
+test(`random input never breaks the page, more seeds after ${FIRST_SEED + HANDS} @long`, async ({
+  browser,
+  baseURL,
+}) => {
   test.setTimeout(1_800_000);
   for (let seed = FIRST_SEED + HANDS + 1; seed <= FIRST_SEED + MANY_HANDS; seed += 1) {
     const context = await browser.newContext({ baseURL: baseURL ?? "", serviceWorkers: "block" });

@@ -1,8 +1,9 @@
 // Axe over every view and every dialog, in both themes: a table of what there is, and how a
 // visitor gets there.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations, inPlayer } from "./accessibility.js";
 import { openPage, PHONE, share, WIDE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 /** Something that can be seen, and the way to it. Escape leads back, or the press says how. */
 interface Sight {
@@ -113,12 +114,9 @@ const SIGHTS: readonly Sight[] = [
 
 /** What is found, with where: in all of the page, or in what lies over it. */
 async function complaints(page: Page, sight: string) {
-  // Without frames there is nothing to gather from other pages, and that takes longest.
-  const axe = new AxeBuilder({ page }).setLegacyMode(true);
   const over = page.getByRole("dialog").or(page.getByRole("menu"));
-  if ((await over.count()) > 0) axe.include({ fromShadowDom: ["happens-before", "dialog, .menu"] });
-  const { violations } = await axe.analyze();
-  return violations.map(({ id, nodes }) => ({ sight, id, at: nodes.map(({ html }) => html) }));
+  const part = (await over.count()) > 0 ? inPlayer("dialog, .menu") : undefined;
+  return (await axeViolations(page, part)).map(({ id, at }) => ({ sight, id, at }));
 }
 
 for (const [colorScheme, viewport] of share([
@@ -162,3 +160,13 @@ for (const [colorScheme, viewport] of share([
     expect(await complaints(page, "home in the other theme")).toEqual([]);
   });
 }
+
+test("axe finds a planted fault, but only in the part that it is given", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openPage(page, "./");
+  await page.locator(".dock").evaluate((dock) => dock.append(document.createElement("button")));
+  const planted = [{ id: "button-name", at: ["<button></button>"] }];
+  expect(await axeViolations(page, inPlayer(".dock"))).toEqual(planted);
+  expect(await axeViolations(page, inPlayer(".head"))).toEqual([]);
+  expect(await axeViolations(page)).toEqual(planted);
+});

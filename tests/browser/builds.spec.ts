@@ -3,11 +3,12 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
-import { expect, test, type Page, type Route } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import sirv from "sirv";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 import { digestOf, FALLBACK, openHost, type Tag } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const FULL_BUILD = /\/full_engine_bg[^/]*\.wasm$/;
 const FIRST_BUILD = /\/happens_before_bg[^/]*\.wasm$/;

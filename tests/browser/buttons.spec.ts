@@ -1,7 +1,8 @@
 // A scenario's own buttons and its choice of figure: they edit the scenario, so they can be undone and
 // shared, and they give away no answer.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, showTab, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

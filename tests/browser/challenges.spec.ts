@@ -1,6 +1,6 @@
 // A challenge of the course in which the reader writes the nodes' program.
-import { expect, test } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 test("a reader's code is judged, and survives steps, reloads and the solution", async ({
   page,

@@ -1,7 +1,8 @@
 // The same faults under another protocol or rule beside the run, in step; and what a run costs over
 // time, as charts and as a table.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before:not(.twin)");
 const twin = (page: Page) => page.locator("happens-before.twin");

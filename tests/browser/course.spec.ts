@@ -1,8 +1,9 @@
 // The course, the glossary and challenges, with the small course in the folder `course`.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
+import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const { course } = compileCourse("tests/browser/course");
 
@@ -162,8 +163,7 @@ test("on a phone, the current passage or task is below the picture, whole", asyn
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await playTo(page, 999_000);
   await expectBelowPicture("The other two are still a majority.");
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  expect(violations.map(({ id, nodes }) => [id, nodes[0]?.html])).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test("on a phone, a challenge gives hints and a solution, which is recorded as such", async ({
@@ -240,8 +240,6 @@ test("axe finds nothing in a lesson or on a page", async ({ page }) => {
   for (const address of [...addresses, "playlist"]) {
     await page.goto(`./#${address}`);
     await expect(page.locator(".outline:visible, .page h1")).toBeVisible();
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-    const found = violations.map(({ id, nodes }) => [id, nodes[0]?.html]);
-    expect(found, address).toEqual([]);
+    expect(await axeViolations(page), address).toEqual([]);
   }
 });

@@ -1,7 +1,8 @@
 // The answers about a design: workers compute them, they can be stopped, and each row opens its run.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 /** Two workers that take 40 ms for a request serve 50 a second, and 47 with 5% to spare. */
 const DESIGN = `protocol system
@@ -40,7 +41,7 @@ test("a fault opens its run, and the answer leads back to the design", async ({ 
   await ask(page, DESIGN, "Find a failure");
   await worker;
   await expect(headline(page)).toHaveText("app is a single point of failure.");
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await press(page, "crash app");
   await expect.poll(() => scenario(page)).toContain("at 4s crash app");
   await chooseFromMore(page, "Find a failure");

@@ -1,6 +1,6 @@
 // A reader solves one of the course's design challenges with the editor.
-import { expect, test } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 test("a design challenge says what is unmet or forbidden, and accepts a solution", async ({
   page,

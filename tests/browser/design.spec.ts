@@ -1,8 +1,9 @@
 // The design editor: by mouse, keyboard and touch, with the scenario's text, and in a lesson.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
+import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, LOOKS, openPage, PHONE, share, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -164,7 +165,15 @@ test("a reload right after an edit keeps the edit", async ({ page }) => {
   await newDesign(page, "Cache");
   await expect(page).toHaveURL(/#1=/);
   // The page reloads itself, so that no timer can fire between the click and the reload.
-  await page.evaluate(() => window.addEventListener("click", () => window.location.reload()));
+  await page.evaluate(() =>
+    window.addEventListener("click", () => {
+      window.location.reload();
+      setTimeout(() => console.log("still here"), 1000);
+    }),
+  );
+  // The server answers late, so the old page has time to finish what the edit began.
+  const stayed = page.waitForEvent("console", (message) => message.text() === "still here");
+  await page.route("./", (route) => stayed.then(() => route.continue()));
   await Promise.all([page.waitForEvent("load"), adder(page, "Database").click()]);
   await expect(button(pane(page), "db Database")).toBeVisible();
 });
@@ -253,8 +262,7 @@ for (const [colorScheme, viewport] of share(LOOKS))
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.setViewportSize(viewport);
     await newDesign(page, "Cache", "Database", "Region");
-    const check = async () =>
-      expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+    const check = async () => expect(await axeViolations(page)).toEqual([]);
     await box(page, "app").click();
     await pane(page).getByText("More settings").first().click();
     await check();

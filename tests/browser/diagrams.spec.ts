@@ -1,25 +1,12 @@
 // Every scenario's picture at every caption, in the rooms that the page really has, measured with the
 // page's fonts.
-import { expect, test, type Page } from "@playwright/test";
-import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
-import type { Beats } from "../../web/engine/interface.js";
-import { NEAR } from "../../web/player/stage/distance.js";
-import { fitPicture, hasFigure, isServiceMap, type Size } from "../../web/player/stage/fit.js";
+import type { Page } from "@playwright/test";
+import { CATALOGUE } from "../../scripts/lib/engine.mjs";
+import type { Size } from "../../web/player/stage/fit.js";
+import { drawingsOf, type Drawing } from "../drawings.js";
 import { sample } from "../sample.js";
 import { chooseFromMore, openPage, PHONE, showTab, type Player } from "./player.js";
-
-interface Drawing {
-  /** The scenario, instant and room, for the message of a failure. */
-  readonly place: string;
-  readonly markup: string;
-  readonly size: Size;
-  /** It is the ring and log table, which has a fixed size and shortens long values on purpose. */
-  readonly isLogs: boolean;
-  /** It is a figure that needs more than its room. */
-  readonly overflows?: boolean;
-}
-
-const Engine = await loadEngine();
+import { expect, test } from "./test.js";
 
 /** A drawing with each of the faults that the test looks for. */
 const FAULTY = `<text x="10" y="20" font-size="12">first</text>
@@ -40,34 +27,6 @@ async function measureRooms(page: Page): Promise<Size[]> {
   const besidePanel = await room();
   await page.setViewportSize(PHONE);
   return [wide, besidePanel, await room()];
-}
-
-/** The drawings of a scenario at each of its captions. */
-function drawingsOf(name: string, text: string, rooms: readonly Size[]): Drawing[] {
-  const engine = new Engine(text);
-  engine.seek(engine.end() ?? HORIZON_US);
-  const { spoken }: Beats = engine.beats();
-  const drawings: Drawing[] = [];
-  for (const timeUs of new Set(spoken.map(({ time }) => time))) {
-    engine.seek(timeUs);
-    for (const room of rooms) {
-      const { picture, scrolls, isWide } = fitPicture(engine, room, NEAR);
-      const place = `${name} at ${timeUs} µs, ${room.width} × ${room.height}`;
-      const isLogs = picture.diagram === undefined;
-      // On a phone, a design's plots are below the fold.
-      const mayScroll = isServiceMap(picture) && !isWide;
-      const overflows = scrolls && hasFigure(picture) && !mayScroll;
-      for (const part of ["ring", "rack"] as const) {
-        const groups = picture.groups.filter(({ drawing }) => drawing === part);
-        // Only text is measured, and paths are most of the markup.
-        const markup = groups.map(({ svg }) => svg.replaceAll(/<path [^>]*\/>/g, "")).join("");
-        const size = picture[part];
-        if (markup !== "") drawings.push({ place, markup, size, isLogs, overflows });
-      }
-    }
-  }
-  engine.free();
-  return drawings;
 }
 
 /** Runs in the page. Returns the faults of the drawings. */
@@ -142,15 +101,6 @@ test("at every caption a figure fits, and no text is overlapping, clipped, short
   }
   expect(count).toBeGreaterThan(6 * scenarios.length);
   expect(faults).toEqual([]);
-});
-
-test("no figure is too wide for a widget of 320 px, at any caption", () => {
-  const tooWide = sample(CATALOGUE, 24).flatMap(({ name, text }) =>
-    drawingsOf(name, text, [{ width: 320, height: 540 }])
-      .filter(({ size, isLogs }) => !isLogs && size.width > 320)
-      .map(({ place, size }) => `${place}: ${size.width} px`),
-  );
-  expect(tooWide).toEqual([]);
 });
 
 test("screen readers reach the panels, and dragging across one does nothing", async ({ page }) => {

@@ -1,7 +1,8 @@
 // What is taken hold of directly: messages, nodes, flags of the timeline; by mouse, by finger and
 // by keyboard. What is dragged away comes back by Escape, what is written by Undo.
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { openPage, PHONE, showTab, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 interface Run extends Player {
   pause(): void;

@@ -1,9 +1,10 @@
 // Why something happened and why something has not: the rule with its section, the handler's source
 // in place, the state before and after, and the answers that the protocol reads off all nodes.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
+import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const Engine = await loadEngine();
 const TEXT = `protocol raft
@@ -68,8 +69,7 @@ test("an event says its rule, its handler's source, what it changed and what led
   await expect(page.locator(".spacetime-said [role=status]")).toContainText("happened before it.");
   await page.keyboard.press("y");
   await expect(why).toBeVisible();
-  const { violations } = await new AxeBuilder({ page }).include("happens-before").analyze();
-  expect(violations.map(({ id, nodes }) => [id, nodes[0]?.html])).toEqual([]);
+  expect(await axeViolations(page, "happens-before")).toEqual([]);
 });
 
 test("a node says what its last step changed, a message why it was sent", async ({ page }) => {

@@ -1,7 +1,8 @@
 // The search for a seed that breaks the run: workers find one, shrink it, and the small text
 // opens in place of the long one; also where a page may not start workers.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

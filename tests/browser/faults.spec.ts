@@ -1,7 +1,8 @@
 // Every fault by menu, by palette and under a thumb, with what it models; chaos by its form.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -141,9 +142,7 @@ test("chaos is let in from now on, changed, frozen into the same run, and sent a
   await form.getByRole("checkbox", { name: /^link/ }).check();
   const line = "chaos intensity=9 crash link keep-majority from 661ms";
   await expect(form.locator(".would")).toHaveText(line);
-  expect((await new AxeBuilder({ page }).include("happens-before").analyze()).violations).toEqual(
-    [],
-  );
+  expect(await axeViolations(page, "happens-before")).toEqual([]);
   await form.getByRole("button", { name: "Add chaos" }).click();
   expect((await scenario(page)).split("\n")).toContain(line);
   expect(await digest()).toBe(past);
@@ -187,9 +186,7 @@ test("on a phone a sheet tells it under each entry", async ({ browser }) => {
   await expect(page.getByRole("menuitem", { name: /^Wipe its disk/ })).toContainText(
     "Raft does not tolerate this",
   );
-  expect((await new AxeBuilder({ page }).include("happens-before").analyze()).violations).toEqual(
-    [],
-  );
+  expect(await axeViolations(page, "happens-before")).toEqual([]);
   await page.getByRole("menuitem", { name: /^Disk/ }).tap();
   await page.getByRole("menuitem", { name: /^Syncs fail/ }).tap();
   expect(await scenario(page)).toContain("disk n1 fails");

@@ -1,9 +1,10 @@
 // A lead figure on the page and in the widget: its size, and acting on what it draws.
 import { readFile } from "node:fs/promises";
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { openPage, PHONE, showTab, type Player } from "./player.js";
 import { openHost, RAFT } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const SCENARIO = "poison-message";
 /** The broker b1 is delivering a message to the consumer n1, virtual µs. */

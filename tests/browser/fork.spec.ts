@@ -1,7 +1,8 @@
 // Fork and compare: the run as it was stands beside the run that a hand goes on with, at one
 // instant; where they part is said. And the self-test: the same run each time.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, PHONE, share, type Player, WIDE } from "./player.js";
+import { expect, test } from "./test.js";
 
 interface Hand extends Player {
   pause(): void;

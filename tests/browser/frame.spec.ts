@@ -1,7 +1,8 @@
 // A run in an `<iframe>` of somebody else's page, in a sandbox that allows nothing but scripts: it
 // plays, tells its height and what happens, does what that page asks, and hears nobody else.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import type { Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const TEXT = "protocol raft\nclient c1 every 100ms put x\nat 800ms crash leader\nend 2s\n";
 

@@ -1,7 +1,8 @@
 // A question holds the clock until somebody guesses or plays on, and the run says which guess it
 // bears out; a goal is reached by a line of one's own, and that is kept.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, PHONE, WIDE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const seek = (page: Page, timeUs: number) =>
@@ -120,6 +121,7 @@ test("a right answer that comes late is ticked, because the run goes on by itsel
   await openScenario(page, STORE);
   await seek(page, 2_950_000);
   await apply(page, "partition n1 c1 | n2 c2");
+  await page.getByRole("combobox", { name: "Playback speed" }).selectOption("1000000");
   await player(page).evaluate((element: Player) => element.play());
   await expect(page.getByText("It gives up availability.").first()).toBeVisible({
     timeout: 60_000,

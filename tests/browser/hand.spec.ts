@@ -1,7 +1,8 @@
 // What a hand does becomes a line of the text, by pointer and by keyboard alike; undo takes the
 // line back; the clock holds meanwhile.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

@@ -1,10 +1,11 @@
 // A history from a file, checked in the page: dropped or chosen, right, wrong, undecided or
 // unreadable; walked with keys, heard by those who do not see it, without a worker, under a
 // strict policy, and large.
-import { AxeBuilder } from "@axe-core/playwright";
 import { readFile } from "node:fs/promises";
-import { expect, test, type Page, type Route } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
 import { idle, LOOKS, openPage, share, showTab, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const sheet = (page: Page) => page.locator("happens-before-history");
 const title = (page: Page) => sheet(page).locator(".big");
@@ -399,14 +400,10 @@ for (const [colorScheme, viewport] of share(LOOKS)) {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await openCheck(page);
-    const find = async () => {
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      return violations.map(({ id, nodes }) => ({ id, at: nodes.map(({ html }) => html) }));
-    };
-    expect(await find()).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
     await drop(page, STALE, "stale.edn", "happens-before-history");
     await expect(title(page)).toContainText("Not linearizable");
-    expect(await find()).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }
 

@@ -1,7 +1,8 @@
 // What a visitor did is there again after a reload, and on the way back and forward.
 import { deflateRawSync } from "node:zlib";
-import { expect, test, type Page, type Route } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import { idle, openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const title = (page: Page) => page.getByRole("button", { name: /: open another scenario$/ });

@@ -1,7 +1,8 @@
 // The player's frame: how much of the window the picture gets, what opens on demand, and that
 // everything without a button of its own can be reached.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, WIDE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before:not(.twin)");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

@@ -2,9 +2,10 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { chooseFromMore, openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
@@ -167,9 +168,4 @@ test("the outline shows the current lesson, however far down it is", async ({ pa
   await page.setViewportSize({ width: 1280, height: 800 });
   await openPage(page, "./#course/content-delivery");
   await expect(page.locator('.outline [aria-current="page"]')).toBeInViewport({ ratio: 1 });
-});
-
-test("a task's start must be a time before the run's end", () => {
-  expect(() => courseOf(CHALLENGE.replace("start: 300ms", "start: soon"))).toThrow("not a time");
-  expect(() => courseOf(CHALLENGE.replace("start: 300ms", "start: 1s"))).toThrow("ends at 1s");
 });

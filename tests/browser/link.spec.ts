@@ -1,7 +1,8 @@
 // A link holds a run: it opens the same text at the same instant, paused, with the same digest.
 // Links that cannot be opened say so in words.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 

@@ -1,7 +1,8 @@
 // Systems under load: controls for live parameters, measurements and traces.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations, inPlayer } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -31,11 +32,6 @@ async function openAt(page: Page, text: string, timeUs: number) {
   await player(page).evaluate((element: Player, it) => void (element.scenario = it), text);
   await seek(page, timeUs);
   await expect.poll(() => time(page)).toBe(timeUs);
-}
-
-async function violationsOfAxe(page: Page, selector: string) {
-  const axe = new AxeBuilder({ page }).setLegacyMode(true);
-  return (await axe.include({ fromShadowDom: ["happens-before", selector] }).analyze()).violations;
 }
 
 test("a control shows the value at the cursor and writes a line", async ({ page }) => {
@@ -107,14 +103,14 @@ test("on a phone the run plays on in real time behind the controls", async ({ pa
   const changedUs = await time(page);
   await expect.poll(() => time(page)).toBeGreaterThan(changedUs + 1_000_000);
   await player(page).evaluate((element: Player) => element.pause());
-  expect(await violationsOfAxe(page, "dialog")).toEqual([]);
+  expect(await axeViolations(page, inPlayer("dialog"))).toEqual([]);
 });
 
 test("traces are accessible, and measurements replace the counters", async ({ page }) => {
   await openAt(page, SHOP, 2_000_000);
   await button(page, "Traces").click();
   await expect(page.locator(".waterfalls svg")).toHaveCount(2);
-  expect(await violationsOfAxe(page, "dialog")).toEqual([]);
+  expect(await axeViolations(page, inPlayer("dialog"))).toEqual([]);
   await page.keyboard.press("Escape");
   // Live parameters are not commands.
   await expect(button(page, "Commands")).toHaveCount(0);

@@ -1,8 +1,9 @@
 // The page before its engine has loaded, when it cannot be loaded, and when it panics.
 import { deflateRawSync } from "node:zlib";
-import { expect, type Page, type Route, test } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { idle, openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 interface Inside extends Player {
   show(mode: "stage" | "space-time"): void;

@@ -1,6 +1,7 @@
 // A run under load goes on past two million events: it can be revisited, edited and recorded.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player, showTab } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const digest = (page: Page) => player(page).evaluate((element: Player) => element.digest);

@@ -1,9 +1,10 @@
 // What can be measured of the look: contrast of the colours, smallest text and target, nothing
 // that scrolls sideways, nothing that moves when nothing should.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
 import { sample } from "../sample.js";
+import { expect, test } from "./test.js";
 
 const SMALLEST_TEXT_PX = 12;
 const SMALLEST_TARGET_PX = 24;

@@ -1,10 +1,11 @@
 // Users' own JavaScript nodes in the page: the Code tab, links, the widget, and hostile programs.
 import { pathToFileURL } from "node:url";
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { END_US, GOSSIP, PORTABLE_RUNS, scenarioWith, underNode } from "../own-node.mjs";
+import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, openPage, type Player } from "./player.js";
 import { digestOf, openHost, tagOf, timeOf } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const editor = (page: Page) => page.getByRole("textbox", { name: "The node's JavaScript" });
 const verdict = (page: Page) => page.getByRole("region", { name: "Verdict" });
@@ -168,7 +169,7 @@ test("the Code tab is accessible", async ({ page }) => {
   await expect(verdict(page)).toContainText("Every check holds.");
   for (const colorScheme of ["light", "dark"] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   }
 });
 

@@ -1,7 +1,8 @@
 // The first screen, the gallery with its search, and playlists.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const titleOf = (name: string) => CATALOGUE.find((entry) => entry.name === name)?.title ?? name;

@@ -1,7 +1,7 @@
 // On a phone there is one view at a time: a swipe or a dot turns from the cluster to its logs
 // where both do not fit, and the space-time diagram is left as it was entered.
-import { expect, test } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const SHORT = { width: 390, height: 664 };
 

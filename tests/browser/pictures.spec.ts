@@ -1,8 +1,9 @@
 // What the page paints on its canvases and what stands in a picture are the same drawing, words
 // excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
 // other beside it, however empty the picture is.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, share, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {

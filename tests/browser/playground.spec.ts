@@ -1,6 +1,7 @@
 // The playground without typing: a new scenario, its settings, and the protocol's own operations.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

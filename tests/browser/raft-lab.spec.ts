@@ -1,8 +1,9 @@
 // The Raft lab's chapter: testing a stage's seeds, the failing run, and what is kept of the work.
 import { readFileSync } from "node:fs";
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect as quickly, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect as quickly, test } from "./test.js";
 
 /** A verdict takes many runs. */
 const expect = quickly.configure({ timeout: 150_000 });
@@ -81,7 +82,7 @@ test("a failure is shrunk, and opens at its violation with a hint and the roles"
   await expect(page.locator(".stage.violated .ring")).toContainText(/leader/i);
   expect(await scenario(page)).not.toMatch(/^(?:at|expect) /m);
   await expect.poll(() => page.workers().length).toBe(0);
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.locator("happens-before").evaluate((element: Player) => void (element.time = 0));
   await button(page, "Show the failure").click();

@@ -1,8 +1,9 @@
 // A recorded run from a file: it plays like a run, it cannot be changed, and it says so; a file
 // that is wrong is told by its line and leaves the run on stage alone.
 import { readFileSync } from "node:fs";
-import { expect, type Page, test } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const FILE = "tests/browser/recordings/not-durable.jsonl";
 

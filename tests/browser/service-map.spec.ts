@@ -1,9 +1,10 @@
 // The picture of a user's design: its map, captions, plots and traces, in the page and in docs.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
+import { axeViolations, inPlayer } from "./accessibility.js";
 import { openPage, type Player } from "./player.js";
 import { openHost, tagOf, timeOf } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const SHOP = `protocol system
 part shoppers users
@@ -45,9 +46,7 @@ test("the caption names the cause, and the plots show what users see", async ({ 
   await expect(group(page, "panel:0")).toContainText(/Successful requests.*s0\/s/);
   await expect(group(page, "panel:1")).toContainText("goal: 300 ms");
   await expect(group(page, "panel:2")).toContainText("Stale reads");
-  const axe = new AxeBuilder({ page }).setLegacyMode(true);
-  const found = await axe.include({ fromShadowDom: ["happens-before", ".picture"] }).analyze();
-  expect(found.violations).toEqual([]);
+  expect(await axeViolations(page, inPlayer(".picture"))).toEqual([]);
 });
 
 test("an instance, a part and a call each have their faults", async ({ page }) => {

@@ -1,10 +1,10 @@
 // The built site as a stranger hosts it: opens without a complaint, asks nobody else for
 // anything, and replays every scenario of the catalogue to the digest that the engine has outside
 // the browser.
-import { expect, test } from "@playwright/test";
 import { CATALOGUE, digest, loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 import { sample } from "../sample.js";
+import { expect, test } from "./test.js";
 
 const Engine = await loadEngine();
 /** How far a text without an end is played: virtual µs. */

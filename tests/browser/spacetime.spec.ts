@@ -1,8 +1,9 @@
 // The space-time view as a person uses it: switching, choosing events by pointer and by keys, what
 // happened before what in words, stamps; and that it costs nothing before it is opened.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, LOOKS, openPage, share, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 /** What these tests ask of the engine itself. */
 interface Asked extends Player {
@@ -237,8 +238,7 @@ for (const [colorScheme, viewport] of share(LOOKS)) {
     await expect(diagram(page)).toBeVisible();
     await diagram(page).focus();
     await page.keyboard.press("Enter");
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    expect(violations.map(({ id, nodes }) => ({ id, at: nodes.map((n) => n.html) }))).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
     const scroll = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(scroll).toBeLessThanOrEqual(viewport.width);
   });

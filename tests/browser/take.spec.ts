@@ -2,8 +2,9 @@
 // tools. What comes out is opened.
 import { copyFile, readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const MOMENT_US = 560_000;
 

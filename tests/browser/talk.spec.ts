@@ -1,7 +1,8 @@
 // Talk mode: the stage alone on the whole screen, told with a presenter's remote, readable from
 // the last row.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const SMALLEST_TEXT_PX = 18;
 

@@ -1,13 +1,14 @@
 // Progress files, the teachers' page and shared answers, with the real course.
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, test, type Browser, type Page } from "@playwright/test";
+import type { Browser, Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { withSolution } from "../../web/player/panels/tasks.js";
 import { tasksOf, type CourseTask } from "../../web/site/course/claims.js";
 import { lessonsOf } from "../../web/site/course/library.js";
+import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const tasks = tasksOf(lessonsOf(compileCourse().course));
 
@@ -93,7 +94,7 @@ async function inFreshBrowser(
 }
 
 async function expectAccessible(page: Page) {
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 }
 
 test("a solved task is exported, imported elsewhere, and verified for the teacher", async ({

@@ -1,7 +1,8 @@
 // The text pane: typing plays to the same instant, a mistake is named with its place and leaves
 // the last good run on stage; the timeline and the line numbers move time.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);

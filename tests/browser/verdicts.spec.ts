@@ -1,6 +1,7 @@
 // The list of checks tells apart what holds from what is not judged.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, showTab, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 async function showChecks(page: Page, scenario: string) {
   await openPage(page);

@@ -1,8 +1,9 @@
 // A violation: the run stops at the event that broke the rule and says so in words; why, the
 // first cause, the repair and playing on are one press away.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, openPage, showTab, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const Engine = await loadEngine();
 const broken = CATALOGUE.find(({ name }) => name === "forgotten-vote")?.text ?? "";

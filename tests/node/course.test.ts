@@ -75,6 +75,18 @@ test.each([
   [LESSON, "A cluster of three", "<!-- at 1s -->\nIt", ":43: only a passage before"],
   [LESSON, "(menu n1)", "(click n1)", ':35: the task "Crash a server." links to "click n1"'],
   [LESSON, "# solution: at 10ms crash n1", "", ':32: the task "Crash a server." has no solution'],
+  [
+    LESSON,
+    "# requires: crash",
+    "# start: soon",
+    ':34: the task "Crash a server." starts at "soon", which is not a time',
+  ],
+  [
+    LESSON,
+    "# requires: crash",
+    "# start: 1s",
+    ':34: the task "Crash a server." starts at 1s, but the run ends at 1s',
+  ],
   [LESSON, "leader-dies.hb", "gone.hb", ":50: cannot include"],
   [LESSON, "at 10ms crash n1", "program gone.js", ":32: cannot read the program gone.js"],
   [LESSON, "# solution: watch", "# program: glossary.md", ":30: cannot read the program glossary"],
