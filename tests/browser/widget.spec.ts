@@ -2,6 +2,7 @@
 import { expect, type Page, type Route, test } from "@playwright/test";
 import { chooseFromMore } from "./player.js";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
+import { dice, FIRST_SEED } from "../random.js";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
 
 declare global {
@@ -315,15 +316,6 @@ test("is light or dark as the text around it", async ({ page }) => {
   await expect.poll(ink).toBe("rgb(23, 24, 29)");
 });
 
-/** Draws from a seed; a test that fails can be run again. */
-function draws(seed: number) {
-  let state = seed;
-  return (below: number): number => {
-    state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
-    return (state >>> 8) % below;
-  };
-}
-
 /** What could become markup, and what could become work without end. */
 const HOSTILE = [
   `<img src=x onerror="window.hit=1">`,
@@ -343,12 +335,14 @@ const HOSTILE = [
 ];
 const ATTRIBUTES = ["scenario", "src", "seed", "at", "controls", "view", "theme", "height"];
 
-test("hostile content becomes neither markup nor a tab that hangs", async ({ page }) => {
+test(`hostile content becomes neither markup nor a tab that hangs, seed ${FIRST_SEED}`, async ({
+  page,
+}) => {
   const thrown: string[] = [];
   page.on("pageerror", ({ message }) => thrown.push(message));
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
-  const draw = draws(7);
+  const draw = dice(FIRST_SEED);
   const one = () => HOSTILE[draw(HOSTILE.length)] ?? "";
   const lines = RAFT.split("\n");
   for (let k = 0; k < 60; k += 1) {
