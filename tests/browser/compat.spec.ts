@@ -1,7 +1,8 @@
 // Links, recordings and browser storage from the releases still open.
 import { readFileSync } from "node:fs";
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const stored = (path: string) => readFileSync(`tests/compat/${path}`, "utf8");
 const player = (page: Page) => page.locator("happens-before");

@@ -1,7 +1,8 @@
 // What does not move: no frames at rest, nothing shifts when the player takes over from the
 // still; and where the page may do less: strict CSP, no WebAssembly, reduced motion, widths.
-import { expect, test, type Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { openPage, share, type Player } from "./player.js";
+import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
 const time = (page: Page) => player(page).evaluate((element: Player) => element.time);

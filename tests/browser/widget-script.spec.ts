@@ -1,8 +1,9 @@
 // What a script of the page around does to a tag: commands in any order and at any time, and what it
 // hears of them.
-import { expect, type Page, type Route, test } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import { digest } from "../../scripts/lib/engine.mjs";
 import { digestOf, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
 

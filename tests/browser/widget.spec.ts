@@ -1,9 +1,10 @@
 // `<happens-before>` on other people's pages, loaded by embed.js.
-import { expect, type Page, type Route, test } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import { chooseFromMore } from "./player.js";
 import { CATALOGUE, digest } from "../../scripts/lib/engine.mjs";
 import { dice, FIRST_SEED } from "../random.js";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
+import { expect, test } from "./test.js";
 
 declare global {
   interface Window {
