@@ -10,10 +10,15 @@ pub(crate) fn message_number(client_place: u16, clients: u16, position: u64) -> 
 }
 
 /// Whether the network or a node's inbox holds a message with this [`Wire::number`], or may hold
-/// one soon because the effects of some handler have not left yet.
+/// one soon: the effects of some handler have not left yet, or a slow or paused node has yet to hear
+/// of the sync that they wait for.
 pub(crate) fn is_in_transit(kernel: &Kernel, number: u32) -> bool {
     let number = u64::from(number);
-    let is_it = |it: &Input| matches!(it, Input::Message { face, .. } if face.number == number);
+    let is_it = |input: &Input| match input {
+        Input::Message { face, .. } => face.number == number,
+        Input::Durable(_) => true,
+        _ => false,
+    };
     kernel.flights().any(|flight| flight.face.number == number)
         || kernel.nodes.iter().any(|node| node.effects_wait || node.inbox.iter().any(is_it))
 }

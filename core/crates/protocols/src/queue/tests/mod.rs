@@ -115,7 +115,8 @@ fn random_runs_find_the_bugs_that_break_a_promise() {
 #[test]
 fn the_checker_agrees_with_a_tally_of_the_drained_run() {
     let (mut losses, mut repeats) = (0, 0);
-    for seed in random_seeds(0..16) {
+    // With this seed, a slow broker sends a delivery some time after its deletion is synced.
+    for seed in random_seeds(0..16).chain([987_654_329]) {
         let guarantee = ["at-least-once", "at-most-once"][seed as usize % 2];
         let run = play(&format!(
             "protocol queue\nnodes 2\nseed {seed}\nset guarantee {guarantee}\nset rate 8\n\
