@@ -4,24 +4,38 @@
 use super::{play, violated};
 use crate::kit::TraceEvent;
 use crate::mutex::declare::Event;
+use crate::mutex::message::Kind;
 use crate::test_seeds::random_seeds;
-use crate::world::{NONE, TraceEventKind};
+use crate::world::TraceEventKind;
+use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 use happens_before::explore::random_text_of;
 use happens_before::run::Run;
 
 /// For each event the events that happened before it, as bits: by program order at a node and
-/// from send to receive, nothing else (Lamport 1978).
+/// from send to receive, nothing else (Lamport 1978). Only the algorithm's own messages count, and one
+/// that overtakes another is received after it, because the channels are FIFO.
 fn pasts(events: &[TraceEvent], nodes: usize) -> Vec<Vec<u64>> {
     let words = events.len().div_ceil(64);
     let mut last: Vec<Option<usize>> = alloc::vec![None; nodes];
     let mut pasts: Vec<Vec<u64>> = Vec::new();
+    // For each channel, the sends that it has not delivered, and whether each has arrived.
+    let mut channels: BTreeMap<_, VecDeque<(usize, bool)>> = BTreeMap::new();
     for (id, event) in events.iter().enumerate() {
         let mut past = alloc::vec![0u64; words];
         let at_node = last.get(event.node.index()).copied().flatten();
-        let sent =
-            (event.what == TraceEventKind::Receive && event.cause != NONE).then_some(event.cause);
-        for before in at_node.into_iter().chain(sent.map(|send| send as usize)) {
+        let is_own = event.sub < Kind::Ask.index();
+        let mut delivered = Vec::new();
+        if is_own && event.what == TraceEventKind::Send {
+            channels.entry((event.node, event.peer)).or_default().push_back((id, false));
+        } else if is_own && event.what == TraceEventKind::Receive {
+            let channel = channels.entry((event.peer, event.node)).or_default();
+            channel.iter_mut().for_each(|it| it.1 |= it.0 == event.cause as usize);
+            while let Some((send, _)) = channel.pop_front_if(|(_, has_arrived)| *has_arrived) {
+                delivered.push(send);
+            }
+        }
+        for before in at_node.into_iter().chain(delivered) {
             for (word, known) in past.iter_mut().zip(&pasts[before]) {
                 *word |= known;
             }
@@ -66,7 +80,8 @@ fn random_runs_break_nothing_and_let_everybody_in() {
 #[test]
 fn what_happened_before_is_granted_before() {
     let mut pairs = 0;
-    for seed in random_seeds(0..12) {
+    // With the last seed, a request overtakes a release.
+    for seed in random_seeds(0..12).chain([987_654_327]) {
         let run = play(&random_text_of("mutex", seed, &[]));
         let few = &run.events()[..run.events().len().min(4_000)];
         let pasts = pasts(few, run.names().len());

@@ -102,7 +102,7 @@ fn a_cut_is_consistent_exactly_if_it_is_closed() {
 #[test]
 fn the_recorded_cut_is_one_of_all_consistent_ones() {
     let mut all = 0;
-    for seed in random_seeds(0..20).step_by(2) {
+    for seed in random_seeds(0..20).filter(|seed| seed % 2 == 0) {
         let run = play(&small(seed, ""));
         let events: Vec<(u32, TraceEvent)> = computation(&run).into_iter().take(40).collect();
         let pasts = pasts(&events);
