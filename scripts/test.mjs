@@ -27,7 +27,7 @@ const { values, positionals } = commandLine(USAGE, () => {
 
 if (values.all) {
   process.env["HAPPENS_BEFORE_ALL"] = "1";
-  // The long tests play enough runs to repay an optimised build.
+  // The long tests play enough runs to repay optimising every crate.
   process.env["CARGO_PROFILE_DEV_OPT_LEVEL"] = "1";
 }
 const firstSeed = values["new-seeds"] ? String(randomInt(FIRST_SEED_MAX)) : values["first-seed"];

@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         parts:
-          - rust long-rust go units
+          - rust long-rust go units command
           - scripts package browser firefox
           - webkit
           - sweeps

@@ -15,7 +15,7 @@ jobs:
       matrix:
         parts:
           - rust
-          - scripts package units
+          - scripts package units command
           - browser
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -83,8 +83,8 @@ export function inBackground(name, work) {
 }
 
 /**
- * Starts a script that works beside the next stages, with what these leave of the processor. The
- * result waits for its end, shows what it has printed, and returns what it passed to `process.send`.
+ * Starts a script that works beside the next stages. The result waits for its end, shows what it has
+ * printed, and returns what it passed to `process.send`.
  * @template Message
  * @param {string[]} args @param {Record<string, string>} env
  * @returns {() => Promise<Message | undefined>}
@@ -99,7 +99,6 @@ export function beside(args, env) {
     stdio: ["ignore", file, file, "ipc"],
   });
   closeSync(file);
-  lowerPriority(child);
   const stop = () => void child.kill();
   process.once("exit", stop);
   /** @type {Message | undefined} */

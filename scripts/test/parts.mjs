@@ -1,7 +1,9 @@
 // The parts of the tests, with their checks. docs/testing.md describes them.
 import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { buildCommand, COMMAND } from "../build/command.mjs";
 import { GENERATE, LIBRARY, QUICKJS, SITE, SIZE } from "../build/steps.mjs";
+import { TARGET_DIR } from "../build/wasm-build.mjs";
 import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN, WEBKIT_SETUP } from "../lib/setup.mjs";
 import { Failure, run, runNode } from "../lib/stages.mjs";
@@ -21,6 +23,7 @@ const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) })
 /** What the formatter looks at; `npm run format` formats it. */
 const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
 const TSC = "node_modules/typescript/bin/tsc";
+const VITEST = "node_modules/vitest/vitest.mjs";
 const DENY = "-- --deny warnings";
 
 /** Leaves out what needs other projects' implementations, and the further copies of the engine. */
@@ -48,6 +51,13 @@ const ofEachProtocol = (name) =>
   allProtocols()
     .map(({ folder }) => `${PROTOCOLS}/${folder}/${name}`)
     .filter((file) => existsSync(file));
+
+/** Builds the command as the Rust tests do, and returns its path. `cargo run` would compile part of it
+ * again, because the tests' dependencies switch on more features. */
+function testCommand() {
+  run("cargo", ["test", "--quiet", "--no-run", "--tests"]);
+  return join(TARGET_DIR, "debug", "happens-before");
+}
 
 /** Runs a check for every protocol, and names all that fail. @param {(protocol: Protocol) => void} check */
 function forEachProtocol(check) {
@@ -113,10 +123,11 @@ export const SHORT_PARTS = [
       },
       cargo("Rust tests", "test --no-fail-fast --tests"),
       cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
-      cargo(
-        "scenarios of the documentation",
-        `run --quiet --bin happens-before -- test docs README.md ${ofEachProtocol("README.md").join(" ")}`,
-      ),
+      {
+        name: "scenarios of the documentation",
+        run: () =>
+          run(testCommand(), ["test", "docs", "README.md", ...ofEachProtocol("README.md")]),
+      },
       cargo("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${DENY}`),
       node("manifests that select protocols, and released ones", "tests/selection/manifests.mjs"),
     ],
@@ -148,11 +159,24 @@ export const SHORT_PARTS = [
     checks: [{ name: "browser tests", run: browserTests }],
   },
   {
-    // Some of these run the command, so they would wait for cargo's lock beside the Rust tests.
     name: "units",
     needs: GENERATE,
+    checks: [node("unit tests", VITEST, "run", "--project", "!command")],
+  },
+  {
+    name: "command",
+    needs: GENERATE,
+    // Beside the Rust tests it would wait for cargo's lock.
     waits: true,
-    checks: [node("unit tests", "node_modules/vitest/vitest.mjs", "run")],
+    checks: [
+      {
+        name: "the engines agree with the command",
+        run: () => {
+          testCommand();
+          runNode(VITEST, ["run", "--project", "command"]);
+        },
+      },
+    ],
   },
 ];
 

@@ -1,9 +1,10 @@
 // A tag with `load="play"`, as the plug-ins write it for a block of documentation, and the player's own
 // folder, which has no playground.
-import { AxeBuilder } from "@axe-core/playwright";
-import { expect, type Page, type Route, test } from "@playwright/test";
+import type { Page, Route } from "@playwright/test";
 import { addresses } from "../../scripts/lib/addresses.mjs";
+import { axeViolations } from "./accessibility.js";
 import { digestOf, FALLBACK, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
+import { expect, test } from "./test.js";
 
 const ENGINE = /happens_before_bg.*\.wasm$/;
 const LAB = '<a href="https://example.org/lab/#1=AA&amp;t=0">Open this run</a>';
@@ -48,8 +49,7 @@ for (const controls of ["minimal", "full"])
       RAFT,
       false,
     ]);
-    const axe = new AxeBuilder({ page }).setLegacyMode(true).include("happens-before");
-    expect((await axe.analyze()).violations).toEqual([]);
+    expect(await axeViolations(page, "happens-before")).toEqual([]);
     expect(fetched).toEqual([]);
 
     await page.keyboard.press("Tab");
