@@ -192,5 +192,6 @@ fn small_histories_are_judged_as_by_all_orders() {
         assert_eq!(report.verdict, expected, "{model:?} {is_fine}: {}\n{text}", report.reason);
         violated += usize::from(!is_fine);
     }
-    assert!((300..2_000).contains(&violated), "{violated}");
+    // About one history in ten is violated.
+    assert!((200..2_000).contains(&violated), "{violated}");
 }

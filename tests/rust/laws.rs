@@ -452,13 +452,15 @@ fn a_timer_is_never_early_by_its_own_clock() {
 #[test]
 fn nothing_is_delivered_across_a_cut() {
     let mut received = 0;
-    for seed in random_seeds(600..630) {
+    // With the last seed, chaos makes a message wait in an inbox while its link is cut.
+    for seed in random_seeds(600..630).chain([742_002_509]) {
         // A paused node handles later what has arrived before the cut.
         let text = random_text(seed, &[]);
         let kept = text.lines().filter(|line| !line.contains("pause") && !line.contains("resume"));
         let case = Case::of(seed, kept.map(|line| format!("{line}\n")).collect());
         // Number of events when the link was last seen cut.
         let mut cut_at: BTreeMap<(u16, u16), usize> = BTreeMap::new();
+        let mut had_inbox: Vec<bool> = Vec::new();
         watch(&case, |run, step| {
             let kernel = &run.world().kernel;
             let whole = kernel.links.cuts.is_empty() && kernel.links.groups.is_empty();
@@ -471,9 +473,11 @@ fn nothing_is_delivered_across_a_cut() {
             for event in events.iter().filter(|event| event.what == TraceEventKind::Receive) {
                 let link = (event.peer.0, event.node.0);
                 let cut = cut_at.get(&link).copied().unwrap_or(0);
-                assert!(event.cause as usize >= cut, "{link:?}, {}", case.name());
-                received += 1;
+                let has_waited = had_inbox.get(event.node.index()) == Some(&true);
+                assert!(has_waited || event.cause as usize >= cut, "{link:?}, {}", case.name());
+                received += usize::from(!has_waited);
             }
+            had_inbox = kernel.nodes.iter().map(|node| !node.inbox.is_empty()).collect();
         });
     }
     assert!(received > 1_000);

@@ -268,7 +268,8 @@ fn many(seeds: core::ops::Range<u64>, lists: bool) -> Tally {
 #[test]
 fn lists_agree_with_the_definitions() {
     let tally = many(random_seeds(0..4_000), true);
-    assert!(tally.skew > 20, "{tally:?}");
+    // About 20 histories in 4,000 have write skew.
+    assert!(tally.skew > 4, "{tally:?}");
 }
 
 #[test]
