@@ -8,6 +8,9 @@ import { commandLine, Failure, output, run, runStages } from "./lib/stages.mjs";
 function testProtocol({ folder }, options) {
   const cargo = ["test", "--package", "happens-before-protocols", "--lib", "--no-default-features"];
   cargo.push("--features", `select,catalogue,${folder}`);
+  // One protocol's tests are too short to repay optimising it after every edit.
+  for (const crate of ["protocols", "render"])
+    cargo.push("--config", `profile.dev.package.happens-before-${crate}.opt-level=0`);
   run("cargo", [...cargo, "--no-run"]);
   // A filter matches any part of a test's name, so the tests are named exactly.
   const listed = output("cargo", [...cargo, "--quiet", "--", "--list", "--format", "terse"]) ?? "";
