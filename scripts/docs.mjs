@@ -13,7 +13,7 @@ const TOOLS = "docs/.vitepress";
 const OUT = "dist/docs";
 /** Crates whose documentation is part of the site, with the names of their folders. */
 const CRATES = Object.fromEntries(
-  ["", "-primitives", "-consistency", "-sim", "-render", "-protocols", "-test"]
+  ["", "-primitives", "-consistency", "-directives", "-sim", "-render", "-protocols", "-test"]
     .map((suffix) => `happens-before${suffix}`)
     .map((name) => [name, name.replaceAll("-", "_")]),
 );

@@ -5,9 +5,9 @@
 // builds the other engines only if the page asks for them.
 import { parseArgs } from "node:util";
 import { FIRST_SCREEN, firstScreen } from "./build/steps.mjs";
-import { protocolOf } from "./lib/builds.mjs";
 import { protocolNamed } from "./lib/protocols.mjs";
 import { commandLine, Failure, runStages } from "./lib/stages.mjs";
+import { protocolIn } from "../web/shared/scenario-source.js";
 
 const USAGE = "npm start [-- --port PORT], or npm run start:protocol -- NAME [--port PORT]";
 
@@ -38,7 +38,7 @@ const { readCatalogue } = await import("./lib/engine.mjs");
 
 const background = new Background();
 // The small engine may also have a protocol that this one is built on.
-const scenario = readCatalogue().find(({ text }) => protocolOf(text) === protocol?.name);
+const scenario = readCatalogue().find(({ text }) => protocolIn(text) === protocol?.name);
 const address = scenario ? `#${scenario.name}` : "";
 const hasScreen =
   process.platform === "darwin" ||

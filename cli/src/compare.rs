@@ -8,11 +8,11 @@ use crate::partition;
 use crate::play::{self, print_json};
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
-use happens_before::answers::Source;
+use happens_before::design::answers::Source;
 use happens_before::explore::{Column, side_by_side};
+use happens_before::language::set_seed;
 use happens_before::protocols::{Registered, find};
 use happens_before::run::{Counts, Run};
-use happens_before::scenario::set_seed;
 use happens_before::world::Limit;
 use serde::Serialize;
 use std::fmt::Write;
@@ -111,10 +111,10 @@ pub fn run(arguments: &Arguments) -> Status {
 /// are played again.
 fn first_limit(text: &str, protocol: &str, seeds: &[u64]) -> Option<Limit> {
     let own = Run::new(text).ok()?;
-    let own_seed = [own.scenario().seed()];
+    let own_seed = [own.parsed().seed()];
     let seeds = if seeds.is_empty() { &own_seed } else { seeds };
     seeds.iter().find_map(|&seed| {
-        let seeded = Run::new(&set_seed(text, own.scenario(), seed)).ok()?;
+        let seeded = Run::new(&set_seed(text, own.parsed(), seed)).ok()?;
         let mut run = Run::new(&seeded.switched(protocol).ok()?.text).ok()?;
         run.finish();
         play::limit(&run)

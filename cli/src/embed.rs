@@ -10,7 +10,7 @@ use crate::output::{out, out_line};
 use crate::play;
 use crate::status::Status;
 use happens_before::export::{BlockError, block_among, block_scenario_among};
-use happens_before::scenario::{Diagnostic, span_us};
+use happens_before::language::{Diagnostic, span_us};
 use std::path::{Path, PathBuf};
 
 /// How many errors of one block are printed.

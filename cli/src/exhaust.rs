@@ -7,9 +7,9 @@ use crate::status::Status;
 use happens_before::explore::exhaust::{
     Bounds, Count, Outcome, Search, SearchError, Unsupported, begin, counterexample_text,
 };
-use happens_before::protocols::DECLARATIONS;
+use happens_before::language::parse;
+use happens_before::protocols::{DECLARATIONS, VOCABULARIES};
 use happens_before::run::former_check_name;
-use happens_before::scenario::parse;
 use serde::Serialize;
 use std::path::Path;
 
@@ -132,7 +132,7 @@ impl Limits {
     fn start_us(&self) -> Option<u64> {
         let Some(time) = &self.from else { return Some(0) };
         let protocol = DECLARATIONS.first()?.name;
-        parse(&format!("protocol {protocol}\nend {time}\n"), DECLARATIONS).ok()?.end_us()
+        parse(&format!("protocol {protocol}\nend {time}\n"), VOCABULARIES).ok()?.end_us()
     }
 }
 

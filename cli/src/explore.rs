@@ -13,8 +13,8 @@ use crate::shrink::shrink;
 use crate::status::Status;
 use crate::sweep::check_of;
 use happens_before::explore::{CrossChecks, Shrink, judge_among};
-use happens_before::run::{Run, Verdict, why_unjudged};
-use happens_before::scenario::check_called;
+use happens_before::language::check_called;
+use happens_before::run::{Run, Verdict, why_switched_off};
 use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -135,7 +135,7 @@ fn left_out(source: &Source, check: &str) -> Option<String> {
     let Source::Text(text) = source else { return None };
     let run = guests::run(text).ok()?;
     let place = check_called(run.declaration(), check)?;
-    why_unjudged(run.scenario(), run.declaration(), place)
+    why_switched_off(run.parsed(), run.declaration(), place)
 }
 
 fn range(arguments: &Arguments) -> Seeds {
@@ -170,7 +170,7 @@ fn find(
     if let Source::Text(text) = source
         && let Some(cause) = cause(text)
     {
-        let own = guests::run(text).map_or(0, |run| run.scenario().seed());
+        let own = guests::run(text).map_or(0, |run| run.parsed().seed());
         return Some((own, text.clone(), cause));
     }
     let Seeds { from, to } = range(arguments);

@@ -4,8 +4,8 @@ use crate::file::{Limit, is_standard};
 use crate::input;
 use crate::output::{out, out_line};
 use crate::status::Status;
-use happens_before::scenario::parse;
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before::language::parse;
+use happens_before_maelstrom::VOCABULARIES;
 use std::path::{Path, PathBuf};
 
 /// What to format, and where to.
@@ -32,7 +32,7 @@ pub fn run(arguments: &Arguments) -> Status {
 fn format(file: &Path, arguments: &Arguments) -> Status {
     let Some(source) = input::open(file, Limit::SCENARIO) else { return Status::Unreadable };
     let text = source.text();
-    let canonical = match parse(&text, DECLARATIONS) {
+    let canonical = match parse(&text, VOCABULARIES) {
         Ok(scenario) => scenario.to_string(),
         Err(wrong) => {
             input::complain(&wrong, &text, &file.display().to_string());

@@ -3,10 +3,12 @@
 use crate::file::{Limit, is_standard};
 use crate::input;
 use crate::status::Status;
-use happens_before::protocols::{PROTOCOLS, Registered};
+use happens_before::language::{
+    Diagnostic, Kind, ModuleLine, Scenario, Value, parse, written_protocol,
+};
+use happens_before::protocols::{PROFILES, Profile};
 use happens_before::run::Run;
-use happens_before::scenario::{Diagnostic, Kind, ModuleLine, Scenario, Value, parse};
-use happens_before_maelstrom::{self as maelstrom, DECLARATIONS, ProgramKind, share_sandbox};
+use happens_before_maelstrom::{self as maelstrom, ProgramKind, VOCABULARIES, share_sandbox};
 use happens_before_sandbox::{javascript, wasi};
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -24,22 +26,17 @@ pub enum Unrunnable {
 
 /// Whether a scenario names a protocol for users' own nodes. It need not be valid.
 pub fn are_in(text: &str) -> bool {
-    let names_it = |line: &str| {
-        let words = line.trim_start_matches('\u{feff}').split([' ', '\t', '#']);
-        let mut words = words.filter(|word| !word.is_empty());
-        words.next() == Some("protocol") && words.next().is_some_and(is_protocol)
-    };
-    text.lines().any(names_it)
+    written_protocol(text).is_some_and(is_protocol)
 }
 
 /// Whether this is the name of such a protocol.
 pub fn is_protocol(name: &str) -> bool {
-    maelstrom::PROTOCOLS.iter().any(|it| it.declaration.name.eq_ignore_ascii_case(name))
+    maelstrom::PROFILES.iter().any(|it| it.declaration.name.eq_ignore_ascii_case(name))
 }
 
 /// Whether it is an exercise whose program the reader has yet to write.
 pub fn is_exercise(text: &str) -> bool {
-    parse(text, DECLARATIONS).is_ok_and(|it| {
+    parse(text, VOCABULARIES).is_ok_and(|it| {
         let has_goal = it.lines().any(|(_, kind)| matches!(kind, Kind::Goal(_)));
         has_goal && it.module().is_none() && it.program().next().is_none()
     })
@@ -47,12 +44,12 @@ pub fn is_exercise(text: &str) -> bool {
 
 /// A valid scenario's `module` line, with its number.
 pub fn module_in(text: &str) -> Option<(u32, ModuleLine)> {
-    are_in(text).then(|| parse(text, DECLARATIONS))?.ok()?.module()
+    are_in(text).then(|| parse(text, VOCABULARIES))?.ok()?.module()
 }
 
 /// How long the clients make requests. None for a built-in protocol.
 pub fn time_limit_us(scenario: &Scenario) -> Option<u64> {
-    let mut declarations = maelstrom::PROTOCOLS.iter().map(|it| it.declaration);
+    let mut declarations = maelstrom::PROFILES.iter().map(|it| it.declaration);
     let declaration = declarations.find(|it| it.name == scenario.protocol())?;
     let parameter = declaration.parameters.iter().find(|it| it.name == "time-limit")?;
     match scenario.parameter(parameter.name) {
@@ -62,8 +59,8 @@ pub fn time_limit_us(scenario: &Scenario) -> Option<u64> {
 }
 
 /// The protocols among which to look for this scenario's.
-pub fn protocols_for(text: &str) -> &'static [Registered] {
-    if are_in(text) { maelstrom::PROTOCOLS } else { PROTOCOLS }
+pub fn protocols_for(text: &str) -> &'static [Profile] {
+    if are_in(text) { maelstrom::PROFILES } else { PROFILES }
 }
 
 /// A run of any scenario. If it has a program, call [`prepare`] first.
@@ -76,7 +73,7 @@ pub fn prepare(text: &str, file: &Path) -> Result<(), Unrunnable> {
     if !are_in(text) {
         return Ok(());
     }
-    let scenario = parse(text, DECLARATIONS).map_err(Unrunnable::Invalid)?;
+    let scenario = parse(text, VOCABULARIES).map_err(Unrunnable::Invalid)?;
     if let Some((line, module)) = scenario.module() {
         let path = locate(&module, file);
         return load_module(&path, module.arguments).map_err(|message| {

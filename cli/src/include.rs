@@ -2,7 +2,7 @@
 //! line came from. Knows mdBook's `{{#include}}`, MkDocs' `--8<--` and VitePress' `<!--@include:-->`.
 
 use crate::file::{Limit, TextFile};
-use happens_before::scenario::SCENARIO_LINES_MAX;
+use happens_before::language::SCENARIO_LINES_MAX;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 

@@ -3,12 +3,14 @@
 use crate::file::{Limit, TextFile};
 use crate::guests;
 use crate::status::Status;
-use happens_before::declare::Declaration;
+use happens_before::declare::{Declaration, Mode};
+use happens_before::language::{
+    Diagnostic, check_words, parse, resolve_protocol, suggest, suggest_protocol,
+};
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::FORMAT;
 use happens_before::run::Run;
-use happens_before::scenario::{Diagnostic, Mode, check_words, parse, suggest, suggest_protocol};
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
 use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
@@ -75,7 +77,7 @@ pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
 
 /// What the protocol of a text declares; none if the text cannot be read.
 pub fn declaration_of(text: &str) -> Option<&'static Declaration> {
-    let scenario = parse(text, DECLARATIONS).ok()?;
+    let scenario = parse(text, VOCABULARIES).ok()?;
     DECLARATIONS.iter().find(|known| known.name == scenario.protocol()).copied()
 }
 
@@ -92,13 +94,15 @@ pub fn protocol(name: &str) -> Option<&'static Registered> {
 pub fn complain_of_protocol(name: &str) {
     if guests::is_protocol(name) {
         eprintln!("error: {name} needs a program, so it has no random scenarios.");
-    } else if let Some(Mode { protocol, parameter, value, .. }) = Mode::named(name) {
+    } else if let Some((_, Some(Mode { protocol, parameter, value, .. }))) =
+        resolve_protocol(name, VOCABULARIES)
+    {
         eprintln!(
             "error: {name} is the protocol {protocol} with “set {parameter} {value}”. Name \
              {protocol} here, or write “protocol {name}” in a scenario file."
         );
     } else {
-        eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, DECLARATIONS));
+        eprintln!("error: unknown protocol “{name}”. {}", suggest_protocol(name, VOCABULARIES));
     }
 }
 

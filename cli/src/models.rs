@@ -7,7 +7,7 @@ use crate::play::print_json;
 use crate::seeds::{Seeds, seeds};
 use crate::status::Status;
 use happens_before::explore::{PromiseResult, Row, SYSTEMS, Survey, SystemModel, system_text};
-use happens_before::scenario::Diagnostic;
+use happens_before::language::Diagnostic;
 use serde::Serialize;
 use std::fmt::Write;
 

@@ -127,9 +127,11 @@ fn read(path: &Path) -> Option<(String, String)> {
         return recorded(&text, &path).map(|recording| (RECORDING.to_string(), recording));
     }
     // The page knows a scenario by its ending.
-    let names_protocol = |line: &str| line.trim_start().starts_with("protocol ");
     let is_page = name.ends_with(".html") || name.ends_with(".htm");
-    if !name.ends_with(".hb") && !is_page && text.lines().any(names_protocol) {
+    if !name.ends_with(".hb")
+        && !is_page
+        && happens_before::language::written_protocol(&text).is_some()
+    {
         name += ".hb";
     }
     Some((name, text))

@@ -5,10 +5,8 @@
 
 use crate::file::lines;
 use happens_before::declare::Declaration;
+use happens_before::language::{Keyword, directives_in};
 use happens_before::world;
-
-/// What a comment begins with that is a pin.
-const BEGINS: &str = "digest:";
 
 /// A pin as it stands in a text.
 pub struct Pin<'a> {
@@ -36,12 +34,10 @@ pub enum Held {
 /// All pins of a text; one is enough.
 pub fn pins(text: &str) -> impl Iterator<Item = Pin<'_>> {
     (1u32..).zip(text.lines()).filter_map(|(line, source)| {
-        let said = |&(at, _): &(usize, &str)| {
-            let is_quoted = source[..at].matches(['"', '“', '”']).count() % 2 == 1;
-            !is_quoted && source[at + 1..].trim_start().starts_with(BEGINS)
-        };
-        let comment = &source[source.match_indices('#').find(said)?.0..];
-        let said = comment.split_once(BEGINS)?.1.trim_start();
+        let pin = directives_in(source).find(|it| it.keyword == Keyword::Digest)?;
+        // After `//` it is an ordinary comment.
+        let before = source[..source.rfind(pin.source)?].trim_end().strip_suffix('#')?;
+        let (comment, said) = (source[before.len()..].trim_end(), pin.text);
         let (digest, rest) = said.split_at(said.find(char::is_whitespace).unwrap_or(said.len()));
         let enclosed = rest.trim_start().strip_prefix('(').and_then(|rest| rest.split_once(')'));
         let (versions, rest) = enclosed.unwrap_or(("", rest));
@@ -62,7 +58,7 @@ fn versions(declaration: &Declaration) -> String {
 
 /// The line that pins a run, from its `#` on.
 pub fn line(digest: &str, declaration: &Declaration) -> String {
-    format!("# {BEGINS} {digest} ({})", versions(declaration))
+    format!("# digest: {digest} ({})", versions(declaration))
 }
 
 impl Pin<'_> {

@@ -59,10 +59,10 @@ pub fn finish(run: &mut Run) -> Report {
     let verdicts = run.finish();
     let idle = |(line, why)| IdleLine { line, why };
     Report {
-        title: run.scenario().title().to_string(),
+        title: run.parsed().title().to_string(),
         protocol: run.declaration().name,
-        nodes: run.scenario().nodes(),
-        seed: run.scenario().seed().to_string(),
+        nodes: run.parsed().nodes(),
+        seed: run.parsed().seed().to_string(),
         status: status(run, &verdicts),
         cut_short: limit(run).is_some(),
         limit: limit(run).map(|limit| limit.to_string()),

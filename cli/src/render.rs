@@ -6,9 +6,9 @@ use crate::output::{out, warn_ignored};
 use crate::play;
 use crate::status::Status;
 use happens_before::export::{self, Still, describe, key_instant, still_in};
+use happens_before::language::span_us;
 use happens_before::picture::{self, Size};
 use happens_before::run::{Run, seconds};
-use happens_before::scenario::span_us;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 

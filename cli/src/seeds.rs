@@ -4,12 +4,10 @@ use crate::output::warn_ignored;
 use crate::status::Status;
 use crate::{guests, input};
 use happens_before::declare::Declaration;
-use happens_before::explore::{
-    chaos_text, demand_progress, random_bugs, random_scenario_of, random_text_of,
-};
+use happens_before::explore::{chaos_text, liveness_test, random_bugs, random_run, random_text_of};
+use happens_before::language::{Scenario, Span, parse, set_chaos, set_seed, suggest};
 use happens_before::protocols::{self, find};
-use happens_before::scenario::{Scenario, Span, parse, set_chaos, set_seed, suggest};
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before_maelstrom::VOCABULARIES;
 use std::path::PathBuf;
 
 /// Seeds are handed out, and noted as done, so many at a time.
@@ -182,7 +180,7 @@ fn quoted(word: &str) -> String {
 }
 
 fn readable(text: &str, name: &str) -> Option<Scenario> {
-    match parse(text, DECLARATIONS) {
+    match parse(text, VOCABULARIES) {
         Ok(scenario) => Some(scenario),
         Err(wrong) => {
             input::complain(&wrong, text, name);
@@ -197,12 +195,12 @@ impl Source {
         match self {
             Source::Random { protocol, bugs, live: false } => random_text_of(protocol, seed, bugs),
             Source::Random { protocol, bugs, live: true } => {
-                demand_progress(random_scenario_of(protocol, seed, bugs)).to_string()
+                liveness_test(random_run(protocol, seed, bugs)).to_string()
             }
             Source::Catalogue { any_rules: true } => chaos_text(seed, &random_bugs(seed)),
             Source::Catalogue { any_rules: false } => chaos_text(seed, &[]),
             // A text that has been parsed once can be parsed again.
-            Source::Text(text) => match parse(text, DECLARATIONS) {
+            Source::Text(text) => match parse(text, VOCABULARIES) {
                 Ok(scenario) => set_seed(text, &scenario, seed),
                 Err(_) => text.clone(),
             },

@@ -1,8 +1,8 @@
 //! Tests the answers in the comments under a `goal` line, so that an exercise is known to be
 //! solvable, and to be ticked for the right reason.
 
+use happens_before::language::{Diagnostic, Directive, Draft, Keyword};
 use happens_before::run::{Assessment, Run};
-use happens_before::scenario::{Diagnostic, Draft, Kind};
 
 /// The solution of a goal that the scenario reaches by itself.
 const WATCH: &str = "watch";
@@ -11,7 +11,7 @@ const WATCH: &str = "watch";
 struct Answer<'a> {
     line: u32,
     goal: &'a str,
-    keyword: &'a str,
+    keyword: Keyword<'a>,
     edits: &'a str,
 }
 
@@ -20,25 +20,19 @@ pub fn problems(text: &str, run: &Run) -> Vec<(u32, String)> {
     let answers = answers_in(run);
     // Under a goal without a solution, "also" and "wrong" are ordinary comments.
     let has_solution =
-        |goal: &str| answers.iter().any(|it| it.goal == goal && it.keyword == "solution");
+        |goal: &str| answers.iter().any(|it| it.goal == goal && it.keyword == Keyword::Solution);
     let tested = answers.iter().filter(|answer| has_solution(answer.goal));
     let failed = tested.filter_map(|answer| Some((answer.line, test(text, run, answer).err()?)));
     run.task_mistakes().into_iter().chain(failed).collect()
 }
 
 fn answers_in(run: &Run) -> Vec<Answer<'_>> {
-    let mut goal = None;
     let mut answers = Vec::new();
-    for (line, statement) in (1..).zip(&run.scenario().statements) {
-        match &statement.kind {
-            Kind::Goal(stated) => goal = Some(&*stated.text),
-            Kind::Blank => {}
-            _ => goal = None,
-        }
-        let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
-        if let (Some(goal), Some((keyword @ ("solution" | "also" | "wrong"), edits))) = (goal, note)
-        {
-            answers.push(Answer { line, goal, keyword, edits: edits.trim() });
+    for (goal, notes) in run.parsed().goals_with_notes() {
+        for (line, Directive { keyword, text, .. }) in notes {
+            if matches!(keyword, Keyword::Solution | Keyword::Also | Keyword::Wrong) {
+                answers.push(Answer { line, goal: &goal.text, keyword, edits: text });
+            }
         }
     }
     answers
@@ -46,7 +40,7 @@ fn answers_in(run: &Run) -> Vec<Answer<'_>> {
 
 fn test(text: &str, unedited: &Run, answer: &Answer) -> Result<(), String> {
     let Answer { goal, keyword, edits, .. } = *answer;
-    if keyword == "solution" {
+    if keyword == Keyword::Solution {
         match (edits == WATCH, assessment(unedited, text, goal)?.reached.is_some()) {
             (true, true) => return Ok(()),
             (true, false) => return Err("the scenario does not reach this goal by itself".into()),
@@ -58,7 +52,7 @@ fn test(text: &str, unedited: &Run, answer: &Answer) -> Result<(), String> {
     let mut run = played(&draft)?;
     let has_effect = run.changes(text).map_err(invalid)?.iter().any(|it| it.time_us.is_some());
     // The page lets a reader's answer play on past the end, but a solution is shown as it is.
-    if keyword != "solution" && assessment(&run, text, goal)?.reached.is_none() {
+    if keyword != Keyword::Solution && assessment(&run, text, goal)?.reached.is_none() {
         let limit_us = run.end_us().map(|end_us| end_us + unedited.end_us().unwrap_or(end_us));
         while let Some(end_us) = run.end_needed(text).map_err(invalid)? {
             draft.put(format!("end {end_us}us"));
@@ -70,9 +64,13 @@ fn test(text: &str, unedited: &Run, answer: &Answer) -> Result<(), String> {
     }
     let Assessment { reached, objection, .. } = assessment(&run, text, goal)?;
     match (keyword, reached) {
-        ("wrong", Some(_)) => Err("this wrong answer counts; add a rule that excludes it".into()),
-        ("wrong", None) if !has_effect => Err("this wrong answer has no effect on the run".into()),
-        ("wrong", None) | (_, Some(_)) => Ok(()),
+        (Keyword::Wrong, Some(_)) => {
+            Err("this wrong answer counts; add a rule that excludes it".into())
+        }
+        (Keyword::Wrong, None) if !has_effect => {
+            Err("this wrong answer has no effect on the run".into())
+        }
+        (Keyword::Wrong, None) | (_, Some(_)) => Ok(()),
         _ if objection.is_empty() => Err("this solution does not reach the goal".into()),
         _ => Err(format!("this solution breaks a rule: {objection}")),
     }

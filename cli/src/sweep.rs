@@ -12,10 +12,10 @@ use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
 use crate::shrink::shrink;
 use crate::status::Status;
 use happens_before::explore::{
-    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, ignored_expectations, judge_among,
+    CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, count_ignored_expectations, judge_among,
 };
-use happens_before::scenario::{Span, check_called, parse};
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before::language::{Span, check_called, parse};
+use happens_before_maelstrom::VOCABULARIES;
 use happens_before_test::{link, link_note, parallel};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -195,7 +195,7 @@ fn judges_expectations(source: &Source, arguments: &Arguments) -> bool {
 fn warn_of_expectations(source: &Source, arguments: &Arguments) {
     match source {
         Source::Text(text) if !arguments.expect => {
-            let ignored = parse(text, DECLARATIONS).map_or(0, |it| ignored_expectations(&it));
+            let ignored = parse(text, VOCABULARIES).map_or(0, |it| count_ignored_expectations(&it));
             if ignored > 0 {
                 let lines = counted(ignored as u64, "`expect` line");
                 eprintln!(

@@ -14,10 +14,10 @@ use crate::sources::{self, Found, collect};
 use crate::status::Status;
 use happens_before::declare::Declaration;
 use happens_before::export::{BlockError, block_scenario_among};
+use happens_before::language::{Diagnostic, parse};
 use happens_before::run::VerdictStatus;
 use happens_before::run::{Outcome, Run, Verdict};
-use happens_before::scenario::{Diagnostic, RunNote, parse};
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before_maelstrom::VOCABULARIES;
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -187,7 +187,7 @@ fn test(found: &Found, skips_programs: bool) -> Result {
         false => guests::prepare(&text, scenario.module_source(&found.file)).map_err(Some),
     };
     if let Err(why) = prepared {
-        match (why, parse(&text, DECLARATIONS)) {
+        match (why, parse(&text, VOCABULARIES)) {
             (Some(Unrunnable::Invalid(wrong)), _) | (_, Err(wrong)) => {
                 result.problems = wrong.iter().map(|it| unreadable(it, scenario)).collect();
             }
@@ -270,8 +270,8 @@ fn pinned(result: &mut Result, scenario: &Expanded, digest: &str, declaration: &
 fn pinned_captions(result: &mut Result, scenario: &Expanded, run: &Run) {
     for (number, note) in run.renewed_run_notes() {
         let Origin { line, included: None } = scenario.origin(number) else { continue };
-        let statement = &run.scenario().statements[number as usize - 1];
-        let Some(old) = RunNote::written(statement) else { continue };
+        let statement = &run.parsed().statements[number as usize - 1];
+        let Some(old) = statement.written_run_note() else { continue };
         let what =
             "this caption is not pinned to its run; check that it is true, then use --update";
         result.notes.push(Problem { line, what: what.to_string() });

@@ -69,7 +69,7 @@ fn a_wrong_guess_gets_a_hint() {
         ("protocol shards\nat 1s add n5", "tell NODE join"),
         ("protocol transactions\nset control read committed", "Did you mean read-committed?"),
         ("protocol balancer\nset workers 50%", "workers takes a plain number"),
-        ("protocol leader-election", "Did you mean bully or ring or raft?"),
+        ("protocol leader-election", "Did you mean raft or bully or ring?"),
         ("protocol saga\nnodes 3", "nodes 4"),
         ("protocol circuit-breaker\nclient c1 every 10ms get x", "set rate 100/s"),
     ] {

@@ -9,7 +9,7 @@
 //! |---|---|---|---|
 //! | Data types | [`clocks`], [`quorum`], [`fencing`], [`detect`], [`crdt`], [`merkle`], [`machine`] | Plain values that need no simulator | `happens-before-primitives` |
 //! | History checkers | [`check::linear`], [`check::causal`], [`check::transactions`] | Consistency verdicts for any history | `happens-before-consistency` |
-//! | Simulator | [`process`], [`host`], [`declare`], [`scenario`], [`world`], [`faults`], [`check`], [`measure`] | Network, disks and clocks, driven by a seed, and checks during a run | `happens-before-sim` |
+//! | Simulator | [`process`], [`host`], [`declare`], [`language`], [`world`], [`faults`], [`check`], [`measure`] | Network, disks and clocks, driven by a seed, and checks during a run | `happens-before-sim` |
 //! | Pictures | [`picture`] | SVG of one instant, and space-time diagrams | `happens-before-render` |
 //! | Protocols | [`kit`], [`protocols`] | Raft, Paxos, Dynamo and others, each with bugs to switch on, and the kit to write more | `happens-before-protocols` |
 //! | Runs | [`run`], [`catalogue`], [`explore`], [`answers`], [`export`], [`recorded`] | A scenario becomes a run that can be stepped, rewound, judged, searched and exported | this one |
@@ -94,12 +94,16 @@
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;
+#[cfg(test)]
+extern crate self as happens_before;
 
-pub mod answers;
 pub mod catalogue;
-pub mod design_edit;
+pub mod design;
 pub mod explore;
 pub mod export;
+#[cfg(test)]
+#[path = "../../tests/rust/play.rs"]
+mod play;
 pub mod protocols;
 pub mod recorded;
 mod released;
@@ -107,6 +111,9 @@ pub mod run;
 #[cfg(test)]
 #[path = "../../tests/rust/test_seeds.rs"]
 mod test_seeds;
+
+#[doc(hidden)]
+pub use design::{answers, edit as design_edit};
 
 #[doc(inline)]
 pub use happens_before_primitives::{
@@ -119,5 +126,6 @@ pub use happens_before_protocols::kit;
 pub use happens_before_render as picture;
 #[doc(inline)]
 pub use happens_before_sim::{
-    check, declare, design, diagram, faults, host, measure, process, scenario, stamps, view, world,
+    check, declare, diagram, faults, host, language, measure, process, scenario, stamps, view,
+    world,
 };

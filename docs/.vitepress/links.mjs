@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { BASE } from "./relative.mjs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 const { repository } = addresses();
 const RUNS = new Set(CATALOGUE.map(({ name }) => name));
@@ -17,7 +18,7 @@ function referencePage(href) {
   // The folder's name may differ from the protocol's, which every scenario states.
   const scenarios = new URL(`../../${folder}/scenarios/`, import.meta.url);
   const text = readFileSync(new URL(readdirSync(scenarios)[0] ?? "", scenarios), "utf8");
-  return `protocols/${/^protocol (\S+)/m.exec(text)?.[1]}.md${anchor}`;
+  return `protocols/${protocolIn(text)}.md${anchor}`;
 }
 
 /** Where a piece of code leads. @param {string} code @param {string} before */

@@ -6,6 +6,7 @@ import {
   solutionFileOf,
   starterFileOf,
 } from "../../scripts/build/course/programs.mjs";
+import { noteIn } from "../../web/shared/scenario-source.js";
 
 /** @param {import("markdown-it").default} markdown */
 export function programs(markdown) {
@@ -21,7 +22,7 @@ export function programs(markdown) {
       const lines = token.content.split("\n").flatMap((line) => {
         const starter = starterFileOf(line);
         if (starter !== undefined) return programLines(read(starter));
-        const solution = solutionFileOf(/^# solution: (.*)/.exec(line)?.[1] ?? "");
+        const solution = solutionFileOf(noteIn(line, "solution") ?? "");
         if (solution === undefined) return [line];
         tokens.push(
           block("html_block", '<details class="details custom-block"><summary>Solution</summary>'),

@@ -2,12 +2,14 @@
 //! location. Every other panic, including the harness's own, goes to the program's panic hook.
 
 use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, set_hook, take_hook};
 use std::sync::Once;
 
 thread_local! {
     static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
     static LAST_PANIC: RefCell<String> = const { RefCell::new(String::new()) };
+    static LOCATIONS: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
 }
 
 /// The simulator calls processes and checkers through this function.
@@ -32,19 +34,22 @@ pub fn caught<T>(call: impl FnOnce() -> T) -> Result<T, String> {
     outcome.map_err(|_| LAST_PANIC.take())
 }
 
-/// How the description of a panic begins.
-const PANICKED: &str = "it panicked";
+/// The source location of the panic with this description, if it was caught since [`forget_panics`].
+pub fn panic_location(description: &str) -> Option<String> {
+    LOCATIONS.with_borrow(|locations| locations.get(description).cloned())
+}
 
-/// The source location in a violation's statement, if that describes a panic.
-pub fn panic_location(statement: &str) -> Option<&str> {
-    let (_, location) = statement.split_once(PANICKED)?;
-    location.split(": ").next()
+/// Call this before each run.
+pub fn forget_panics() {
+    LOCATIONS.with_borrow_mut(BTreeMap::clear);
 }
 
 fn remember(info: &PanicHookInfo<'_>) {
     let message = info.payload_as_str().unwrap_or("without a message");
     let location = info.location().map_or(String::new(), |at| format!(" at {at}"));
-    LAST_PANIC.set(format!("{PANICKED}{location}: {message}"));
+    let description = format!("it panicked{location}: {message}");
+    LOCATIONS.with_borrow_mut(|locations| locations.insert(description.clone(), location));
+    LAST_PANIC.set(description);
 }
 
 #[cfg(test)]

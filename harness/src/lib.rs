@@ -128,11 +128,11 @@ pub use happens_before::explore::{CheckCounts, Tally};
 use guard::caught;
 use happens_before::declare::{Argument, CheckInfo, CheckKind, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
+use happens_before::language::{Kind, ProtocolLine, Span, parse, set_seed};
 use happens_before::process::NodeId;
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::{ExternalViolation, record};
 use happens_before::run::{PLAY_US, Run};
-use happens_before::scenario::{Kind, Span, parse, set_seed};
 use happens_before::world::{Processes, Protocol, World};
 use play::{Detector, Finding};
 use shrink::Failing;
@@ -396,6 +396,7 @@ impl<P: Protocol> Harness<P> {
                 statement: statement.to_string(),
                 time_us: 0,
                 detector: Detector::Run,
+                location: None,
             };
             return Err(self.failure(seeds.start, tally.runs, Failing { text, found }, on_failure));
         }
@@ -430,7 +431,9 @@ impl<P: Protocol> Harness<P> {
         match parse(&text, &[P::DECLARATION]) {
             Ok(mut scenario) if !self.bugs.is_empty() => {
                 for statement in &mut scenario.statements {
-                    let Kind::Protocol { bugs, .. } = &mut statement.kind else { continue };
+                    let Kind::Protocol(ProtocolLine { bugs, .. }) = &mut statement.kind else {
+                        continue;
+                    };
                     for bug in &self.bugs {
                         if !bugs.contains(bug) {
                             bugs.push(bug.clone());
@@ -505,7 +508,7 @@ impl<P: Protocol> Harness<P> {
 
     /// Records the shrunk run up to its failure, and returns the file's path.
     fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
-        let Finding { check, statement, time_us, detector } = failing.found.clone();
+        let Finding { check, statement, time_us, detector, .. } = failing.found.clone();
         if check == play::ENDS {
             return Err("the run reached a limit".to_string());
         }

@@ -1,13 +1,13 @@
 //! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
 //! and the test. It also runs a scenario twice in lockstep, to check determinism.
 
-use crate::guard::{caught, panic_location};
+use crate::guard::{caught, forget_panics, panic_location};
 use crate::{Harness, Invariant};
 use happens_before::check;
 use happens_before::declare::CheckKind;
 use happens_before::explore::{Counter, Tally};
+use happens_before::language::Diagnostic;
 use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
-use happens_before::scenario::Diagnostic;
 use happens_before::world::jobs::Checks;
 use happens_before::world::{Limit, Protocol};
 
@@ -30,6 +30,8 @@ pub struct Finding {
     /// The virtual time of the failure.
     pub time_us: u64,
     pub detector: Detector,
+    /// The place in the source, if it is a panic.
+    pub location: Option<String>,
 }
 
 impl Finding {
@@ -39,15 +41,13 @@ impl Finding {
         let shares_name =
             matches!(self.detector, Detector::Assumption | Detector::Test | Detector::Panic);
         (self.detector, &self.check) == (other.detector, &other.check)
-            && (!shares_name || signature(&self.statement) == signature(&other.statement))
+            && (!shares_name || self.signature() == other.signature())
     }
-}
 
-/// What identifies a statement across runs: a panic's location, or else the words without digits.
-fn signature(statement: &str) -> String {
-    match panic_location(statement) {
-        Some(location) => location.to_string(),
-        None => statement.chars().filter(|c| !c.is_ascii_digit()).collect(),
+    /// What identifies it across runs: a panic's location, or else the words without digits.
+    fn signature(&self) -> String {
+        let words = || self.statement.chars().filter(|c| !c.is_ascii_digit()).collect();
+        self.location.clone().unwrap_or_else(words)
     }
 }
 
@@ -106,6 +106,7 @@ impl<P: Protocol> Harness<P> {
             let found = Some(panicked::<P>(time_us, message));
             Played { found, ..Played::default() }
         };
+        forget_panics();
         let mut run = match caught(|| Run::among(text, Self::KNOWN)) {
             Ok(run) => run?,
             Err(message) => return Ok(failed(0, &message)),
@@ -173,6 +174,11 @@ impl<P: Protocol> Harness<P> {
                     statement: violation.statement.clone(),
                     time_us: violation.time_us,
                     detector: if is_assertion { Detector::Assumption } else { Detector::Check },
+                    location: run
+                        .evidence(violation)
+                        .values
+                        .iter()
+                        .find_map(|it| panic_location(it)),
                 });
             }
         }
@@ -183,6 +189,7 @@ impl<P: Protocol> Harness<P> {
             let message = panicked.err().or(message)?;
             Some(Finding {
                 detector: Detector::Test,
+                location: panic_location(&message),
                 ..run_failure(run, &invariant.name, &message)
             })
         };
@@ -217,7 +224,7 @@ impl<P: Protocol> Harness<P> {
 fn tally(run: &Run) -> Tally {
     let mut counter = Counter::new(run.declaration());
     (0..).map_while(|id| run.event(id)).for_each(|event| counter.take(&event));
-    counter.finish(run.scenario(), run.world(), false)
+    counter.tally(run.parsed(), run.world(), false)
 }
 
 /// The failure for a panic outside of any handler, such as in the state machine or in `status`.
@@ -228,6 +235,7 @@ fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
         statement: format!("An assumption of the protocol is broken: {message}."),
         time_us,
         detector: Detector::Panic,
+        location: panic_location(message),
     }
 }
 
@@ -262,6 +270,7 @@ fn run_failure(run: &Run, check: &str, statement: &str) -> Finding {
         statement: statement.to_string(),
         time_us: run.time_us(),
         detector: Detector::Run,
+        location: None,
     }
 }
 
@@ -297,5 +306,6 @@ fn difference(one: &Run, two: &Run) -> Finding {
         ),
         time_us,
         detector: Detector::Run,
+        location: None,
     }
 }

@@ -8,7 +8,7 @@ use crate::Harness;
 use crate::guard::caught;
 use crate::play::{Detector, Finding};
 use happens_before::explore::{Hit, Proposal, Shrink};
-use happens_before::scenario::{
+use happens_before::language::{
     Action, Expectation, Kind, Scenario, check_words, freeze_chaos, parse,
 };
 use happens_before::world::Protocol;
@@ -107,13 +107,13 @@ impl<P: Protocol> Harness<P> {
         found: &Finding,
         spent: &mut Spent,
     ) -> (Option<Hit>, Option<Failing>) {
-        if !self.is_acceptable(original, proposal.scenario()) {
+        if !self.is_acceptable(original, proposal.candidate()) {
             return (None, None);
         }
         let (hit, steps) = caught(|| proposal.play()).unwrap_or((None, 0));
         spent.add(steps);
         let Some(hit) = hit else { return (None, None) };
-        let text = with_expected(proposal.scenario(), original);
+        let text = with_expected(proposal.candidate(), original);
         let found = self.fails_alike(&text, found, hit.time_us, spent);
         (found.is_some().then_some(hit), found.map(|found| Failing { text, found }))
     }
@@ -183,7 +183,7 @@ fn must_keep(kind: &Kind) -> bool {
     matches!(
         kind,
         Kind::Title(_)
-            | Kind::Protocol { .. }
+            | Kind::Protocol(_)
             | Kind::Nodes(_)
             | Kind::Seed(_)
             | Kind::Set { .. }

@@ -5,7 +5,7 @@ use crate::play::Finding;
 use crate::shrink::Failing;
 use crate::{EXPENSIVE_CHECK_INTERVAL, Harness, parallel};
 use happens_before::explore::Tally;
-use happens_before::scenario::Diagnostic;
+use happens_before::language::Diagnostic;
 use happens_before::world::Protocol;
 use std::ops::Range;
 

@@ -22,9 +22,11 @@ mod value;
 pub use files::Files;
 pub use formats::{Format, Unreadable};
 pub use inquiry::{Inquiry, Progress};
-pub use models::{Consistency, Model, Workload};
+pub use models::{Consistency, Example, Model, Workload};
 pub use picture::{Columns, Look, Picture};
-pub use report::{Options, Report, Rules, check, check_files, check_files_with};
+pub use report::{
+    Options, Report, Rules, check, check_files, check_files_with, check_with_example,
+};
 pub use text::{decode, one_line};
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use crate::files::{Files, Part};
 use crate::formats::{Format, Order, Unreadable};
 use crate::inquiry::Inquiry;
-use crate::models::{Consistency, Cycle, Found, Judgement, Model, Verdict, Workload};
+use crate::models::{Consistency, Cycle, Example, Found, Judgement, Model, Verdict, Workload};
 use crate::question::{Asked, BALANCES_IGNORED, EVERY_KEY_IGNORED, INIT_IGNORED, Source};
 use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
@@ -146,6 +146,17 @@ pub fn check(text: &str, options: &Options) -> Result<Report, Unreadable> {
     judge(&Source { parts: &Part::whole(text), ..Source::default() }, options)
 }
 
+/// The same as [`check`], with the first anomaly of transactions as data.
+///
+/// # Errors
+/// As [`check`].
+pub fn check_with_example(
+    text: &str,
+    options: &Options,
+) -> Result<(Report, Option<Example>), Unreadable> {
+    judge_with_example(&Source { parts: &Part::whole(text), ..Source::default() }, options)
+}
+
 /// Reads a history from one file, or from several that are merged by time, and judges it. A
 /// `workload` takes the place of a model if `options` name none.
 ///
@@ -176,7 +187,15 @@ pub fn check_files_with(
 /// Judges a history in the order of its files. If time runs backwards in one, and the order of time
 /// gives the opposite verdict, nobody can tell which is meant, so the history is refused.
 pub fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
+    Ok(judge_with_example(source, options)?.0)
+}
+
+fn judge_with_example(
+    source: &Source,
+    options: &Options,
+) -> Result<(Report, Option<Example>), Unreadable> {
     let inquiry = finish(source, options)?;
+    let example = inquiry.judgement().example;
     let (report, inversion) = (inquiry.report(), inquiry.asked.origin.inversion);
     drop(inquiry);
     if let Some(inversion) = inversion.filter(|_| report.verdict != "unknown") {
@@ -188,7 +207,7 @@ pub fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
             return Err(inversion.refusal(&report.heading(), &other.heading()));
         }
     }
-    Ok(report)
+    Ok((report, example))
 }
 
 fn finish(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {

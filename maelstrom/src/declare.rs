@@ -4,8 +4,8 @@ use crate::advice::Style;
 use crate::live::Transcript;
 use crate::tape::Tape;
 use happens_before::declare::{
-    Argument, CheckInfo, Declaration, Family, FaultModel, Field, NodeKind, Operation, Parameter,
-    StateKind, Symbol, Unit, choice, event, message, parameter,
+    Argument, CheckInfo, Declaration, Family, FaultModel, Field, Names, NodeKind, Operation,
+    Parameter, StateKind, Suffix, Symbol, Unit, Vocabulary, choice, event, message, parameter,
 };
 use happens_before::process::NodeId;
 use happens_before::world::Setup;
@@ -160,6 +160,13 @@ const PARAMETERS: &[Parameter] = &[
     time("max-latency", 0, "A target: the highest stable latency must be lower. 0s sets none."),
     parameter("rate-period", Unit::Duration, (SECOND, SECOND), (SECOND, 1_000 * SECOND), "The time that rate refers to, for less than one request per second."),
 ];
+
+pub const VOCABULARY: Vocabulary = Vocabulary::new(&DECLARATION, Names::NONE, |it| match it.name {
+    "rate" => Some(Suffix::PerSecond),
+    "availability" => Some(Suffix::Percent),
+    "availability-ppm" => Some(Suffix::PartsPerMillion),
+    _ => None,
+});
 
 /// The places of the checks in the declaration.
 pub mod check {

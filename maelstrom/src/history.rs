@@ -8,7 +8,7 @@ use happens_before::chunks::Chunked;
 use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::world::EventId;
-use happens_before_histories::{Format, Model, Options, Report, check};
+use happens_before_histories::{Example, Format, Model, Options, Report, check_with_example};
 use std::cell::RefCell;
 use std::fmt::Write;
 use std::rc::Rc;
@@ -77,7 +77,7 @@ pub fn json(history: &History) -> String {
     text
 }
 
-type Checked = Result<Rc<Report>, String>;
+type Checked = Result<(Rc<Report>, Option<Rc<Example>>), String>;
 
 thread_local! {
     /// The latest verdict, by the hash of its question. Every seek past the end asks it again.
@@ -107,7 +107,10 @@ pub fn judge(history: &History, config: &Config, may_be_in_page: bool) -> Checke
     let key = hash(&(&text, config.workload.word(), config.consistency, options.steps));
     LATEST.with_borrow_mut(|latest| {
         latest.take_if(|(known, _)| *known != key);
-        let run = || check(&text, &options).map(Rc::new).map_err(|wrong| wrong.reason);
+        let run = || match check_with_example(&text, &options) {
+            Ok((report, example)) => Ok((Rc::new(report), example.map(Rc::new))),
+            Err(wrong) => Err(wrong.reason),
+        };
         latest.get_or_insert_with(|| (key, run())).1.clone()
     })
 }

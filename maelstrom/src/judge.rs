@@ -12,7 +12,7 @@ use crate::service::Service;
 use crate::sets::SetResults;
 use crate::summary::{self, Summary};
 use crate::targets::{self, Miss};
-use happens_before::check::{Checker, Judgement, Violation};
+use happens_before::check::{Checker, Citation, Finding, Findings, Judgement, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::process::{Effect, EffectOf, NodeId};
 use happens_before::run::seconds;
@@ -59,13 +59,13 @@ impl Checker<Member> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         id: NodeId,
         member: &Member,
         effects: &[EffectOf<Member>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(config) = self.config.clone() else { return };
         for effect in effects {
@@ -197,21 +197,20 @@ impl Invariants {
 
     /// A node's mistake in one sentence, followed by its last log lines. The violation's index is
     /// the scenario's line, if the program threw an exception.
-    fn diagnosis(&self, node: NodeId, mistake: &Mistake, config: &Config) -> Violation {
+    fn diagnosis(&self, node: NodeId, mistake: &Mistake, config: &Config) -> Finding {
         let lines = &config.program_lines;
         let line = mistake.line.and_then(|line| lines.get((line as usize).checked_sub(1)?));
         let place = line.map_or(String::new(), |line| format!("At line {line}, "));
         let what = mistake.what.trim_end_matches('.');
-        let mut statement = format!("{place}{} {what}.", config.name(node));
-        if let Some(log) = self.logs.get(&node).filter(|log| !log.is_empty()) {
-            let quoted: Vec<String> = log.iter().map(|line| format!("“{line}”")).collect();
-            statement += &format!(" Its log ends with {}.", quoted.join(", "));
-        }
+        let statement = format!("{place}{} {what}.", config.name(node));
         let index = line.map_or(0, |line| u64::from(*line));
-        Violation { index, ..Violation::at_node(check::BEHAVIOUR, node, statement) }
+        let finding = Finding::new(check::BEHAVIOUR, node, statement).index(index);
+        let Some(log) = self.logs.get(&node).filter(|log| !log.is_empty()) else { return finding };
+        let quoted: Vec<String> = log.iter().map(|line| format!("“{line}”")).collect();
+        finding.postscript(format_args!("Its log ends with {}.", quoted.join(", ")))
     }
 
-    pub fn finish(&mut self, config: &Config, found: &mut Vec<Violation>) {
+    pub fn finish(&mut self, config: &Config, found: &mut Findings) {
         self.is_finished = true;
         if self.history.is_empty() {
             let why = "the clients made no requests";
@@ -243,23 +242,29 @@ impl Invariants {
             match outcome {
                 Ok(judgement) => drop(self.judgements.insert(check, judgement)),
                 Err(Miss(statement)) => {
-                    let violation = Violation::at_node(check, NodeId(0), statement);
-                    found.push(Violation { nodes: Vec::new(), ..violation });
+                    found.push(Finding::new(check, NodeId(0), statement).nodes([]));
                 }
             }
         }
     }
 
     /// A violation's index is 1 more than the event at which the blamed operation ended.
-    pub fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Violation> {
-        let report = match history::judge(&self.history, config, config.is_javascript()) {
-            Ok(report) => self.report.insert(report).clone(),
+    pub fn judge_results(&mut self, config: &Config, lag: &Lag) -> Result<Judgement, Finding> {
+        let (report, example) = match history::judge(&self.history, config, config.is_javascript())
+        {
+            Ok((report, example)) => (self.report.insert(report).clone(), example),
             Err(why) => {
                 let why = format!("the history cannot be checked: {}", short(&why, 300));
                 return Ok(Judgement::Unknown(why));
             }
         };
-        match results::verdict(&self.history, &report, config, self.disturbance(config, lag)) {
+        match results::verdict(
+            &self.history,
+            &report,
+            example.as_deref(),
+            config,
+            self.disturbance(config, lag),
+        ) {
             Verdict::Valid => {
                 Ok(Judgement::of(report.operations as u64, "operation", "operations"))
             }
@@ -268,12 +273,13 @@ impl Invariants {
                 if let Some(advice) = advice::for_result(line, &self.history, &self.clues, config) {
                     statement += &format!(" {advice}");
                 }
-                let nodes = line.iter().flat_map(|it| [it.client, it.entry.node]);
-                Err(Violation {
-                    nodes: nodes.collect(),
-                    index: line.map_or(0, |line| u64::from(line.event) + 1),
-                    ..Violation::at_node(check::RESULTS, NodeId(0), statement)
-                })
+                let finding = Finding::new(check::RESULTS, NodeId(0), statement);
+                let Some(line) = line else { return Err(finding.nodes([])) };
+                Err(finding
+                    .nodes([line.client, line.entry.node])
+                    .index(u64::from(line.event) + 1)
+                    .cite(Citation::moment(line.client, line.called_us))
+                    .cite(Citation::moment(line.client, line.time_us)))
             }
         }
     }

@@ -11,10 +11,10 @@ use crate::lag::Lag;
 use crate::message::{Mistake, Output};
 use crate::process::Member;
 use crate::tape::Input;
-use crate::{DECLARATIONS, PROTOCOLS, judge_of, lab, processes};
+use crate::{PROFILES, VOCABULARIES, judge_of, lab, processes};
+use happens_before::language::{Diagnostic, parse};
 use happens_before::process::NodeId;
 use happens_before::run::{self, Run, world_among};
-use happens_before::scenario::{Diagnostic, parse};
 use happens_before::view::Status;
 use happens_before::world::jobs::{Checks, Guests};
 use happens_before::world::{Loss, TraceEvent, TraceEventKind, World};
@@ -160,10 +160,10 @@ impl Live {
     pub fn new(text: &str, names: &[String]) -> Result<Live, Vec<Diagnostic>> {
         let transcript = Transcript { names: names.to_vec(), ..Transcript::default() };
         let transcript = Rc::new(RefCell::new(transcript));
-        let world = with_transcript(&transcript, || world_among(text, PROTOCOLS))?;
+        let world = with_transcript(&transcript, || world_among(text, PROFILES))?;
         let mut live = Live {
             text: text.to_string(),
-            is_simulated: parse(text, DECLARATIONS)?.module().is_some(),
+            is_simulated: parse(text, VOCABULARIES)?.module().is_some(),
             world,
             transcript,
             now_us: 0,
@@ -302,7 +302,7 @@ impl Live {
     pub fn replay<T>(self, body: impl FnOnce(&mut Run) -> T) -> T {
         self.transcript.borrow_mut().is_replay = true;
         with_transcript(&self.transcript, || {
-            body(&mut Run::among(&self.text, PROTOCOLS).expect("the scenario has been read before"))
+            body(&mut Run::among(&self.text, PROFILES).expect("the scenario has been read before"))
         })
     }
 

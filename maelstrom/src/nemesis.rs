@@ -1,8 +1,8 @@
 //! Maelstrom's faults, drawn from a seed and written as lines of a scenario.
 
 use happens_before::draw::Purpose;
+use happens_before::language::Span;
 use happens_before::rng::Rng;
-use happens_before::scenario::Span;
 
 /// The nodes' setup takes some microseconds of the test's time, and no partition may disturb it.
 const FIRST_PARTITION_US: u64 = 10_000;

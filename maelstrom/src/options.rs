@@ -3,7 +3,7 @@
 use crate::client::FINAL_POLLS_US;
 use crate::declare::{Targets, Topology, Workload, usual_timeout_us};
 use crate::nemesis::Nemesis;
-use happens_before::scenario::Span;
+use happens_before::language::Span;
 
 /// How latencies are distributed around their mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -14,12 +14,12 @@ use crate::{live, picture};
 use happens_before::check::{Judgement, Violation};
 use happens_before::declare::Declaration;
 use happens_before::diagram::{Chip, Diagram, Past};
+use happens_before::language::{OperationCall, Scenario};
 use happens_before::machine::Machine;
 use happens_before::process::{
     BootError, Cells, Context, DiskEvent, Inspection, NodeId, NodeStatus, Process, RequestId, Role,
     Stored, WriteId,
 };
-use happens_before::scenario::{OperationCall, Scenario};
 use happens_before::world::{Activity, Cause, Kernel, Protocol, Setup, TraceEvent, WorldView};
 use std::rc::Rc;
 
@@ -208,7 +208,12 @@ impl Protocol for Maelstrom {
         Config::new(setup)
     }
 
-    fn load(config: &mut Config, scenario: &Scenario, kernel: &mut Kernel) {
+    fn load(
+        config: &mut Config,
+        scenario: &happens_before::scenario::Scenario,
+        kernel: &mut Kernel,
+    ) {
+        let scenario = Scenario::from(scenario);
         config.names = kernel.nodes.iter().map(|node| node.name.to_string()).collect();
         let (lines, code): (Vec<u32>, Vec<&str>) = scenario.program().unzip();
         config.program_lines = lines;

@@ -2,7 +2,7 @@
 
 use crate::declare::Workload;
 use crate::message::{Body, quoted, short, value};
-use happens_before::scenario::OperationCall;
+use happens_before::language::OperationCall;
 use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -5,12 +5,14 @@ use crate::history::{History, Line, describe, without_line_numbers};
 use crate::message::short;
 use crate::request::{Ending, Request};
 use crate::sets::values_of;
-use happens_before_histories::Report;
+use happens_before_histories::{Example, Report};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// The most characters of the checker's words that a verdict repeats.
 const WORDS_MAX: usize = 700;
+/// How many of an anomaly's transactions a statement describes.
+const TRANSACTIONS_MAX: usize = 4;
 
 pub enum Verdict<'a> {
     Valid,
@@ -23,6 +25,7 @@ pub enum Verdict<'a> {
 pub fn verdict<'a>(
     history: &'a History,
     report: &Report,
+    example: Option<&Example>,
     config: &Config,
     disturbance: Option<String>,
 ) -> Verdict<'a> {
@@ -47,7 +50,7 @@ pub fn verdict<'a>(
     }
     match report.verdict {
         "violated" if let Some(duplicate) = duplicate_id(history, config) => duplicate,
-        "violated" if config.workload.has_transactions() => anomaly(history, report, config),
+        "violated" if let Some(example) = example => anomaly(history, example, config),
         "violated" => {
             let blamed = report.first_unexplained.or(report.shrunk.iter().copied().max());
             let line = blamed.and_then(|number| history.get((number as usize).checked_sub(1)?));
@@ -125,18 +128,12 @@ fn duplicate_id<'a>(history: &'a History, config: &Config) -> Option<Verdict<'a>
 }
 
 /// The first anomaly that the checker explains, with the transactions that it names.
-fn anomaly<'a>(history: &'a History, report: &Report, config: &Config) -> Verdict<'a> {
-    let mut lines = report.explanation.iter().map(|line| line.trim());
-    let heading = lines.next().unwrap_or_default();
-    let steps = lines.take_while(|line| !line.ends_with(':') && transaction(line).is_none());
-    let example = format!("{heading} {}", steps.collect::<Vec<_>>().join(" "));
+fn anomaly<'a>(history: &'a History, example: &Example, config: &Config) -> Verdict<'a> {
+    let named = example.transactions.iter().take(TRANSACTIONS_MAX);
+    let named: Vec<(&String, &Line)> =
+        named.filter_map(|(name, line)| Some((name, history.get(line.checked_sub(1)?)?))).collect();
+    let example = format!("{} {}", example.heading, example.sentences.join(" "));
     let example = short(example.trim_end_matches(['.', ' ']), WORDS_MAX);
-    let is_named = |name: &str| example.split(|c: char| !c.is_alphanumeric()).any(|it| it == name);
-    let named = report.explanation.iter().filter_map(|line| transaction(line.trim()));
-    let named: Vec<(&str, &Line)> = named
-        .filter(|(name, _)| is_named(name))
-        .filter_map(|(name, number)| Some((name, history.get(number.checked_sub(1)?)?)))
-        .collect();
     let level = config.consistency.replace('-', " ");
     let mut statement = format!(
         "The transactions do not meet the isolation level {level}. One anomaly is {example}."
@@ -146,10 +143,4 @@ fn anomaly<'a>(history: &'a History, report: &Report, config: &Config) -> Verdic
     }
     let latest = named.into_iter().map(|(_, line)| line).max_by_key(|line| line.time_us);
     Verdict::Invalid(statement, latest)
-}
-
-/// The name and the line in "T3 is the transaction of process 1 at line 8: ...".
-fn transaction(sentence: &str) -> Option<(&str, usize)> {
-    let (name, rest) = sentence.split_once(" is the transaction of process ")?;
-    Some((name, rest.split_once(" at line ")?.1.split_once(':')?.0.parse().ok()?))
 }

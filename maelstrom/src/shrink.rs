@@ -4,11 +4,11 @@
 //! because programs are slow, and it rejects candidates that a correct program could fail too.
 
 use crate::declare::check;
-use crate::{DECLARATION, DECLARATIONS, PROTOCOLS, host, lab};
+use crate::{DECLARATION, PROFILES, VOCABULARIES, host, lab};
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
+use happens_before::language::{Action, Kind, LinkSetting, Range, Scenario, Value};
+use happens_before::language::{check_called, parse};
 use happens_before::run::Run;
-use happens_before::scenario::ast::{Action, Kind, LinkSetting, Range, Scenario, Value};
-use happens_before::scenario::{check_called, parse};
 
 /// The candidates may take about this many steps in all.
 const STEPS_MAX: u64 = 300_000;
@@ -36,9 +36,9 @@ impl Shrinker {
     /// # Errors
     /// The scenario is invalid, the check is unknown, or the run does not violate it.
     pub fn new(text: &str, check: Option<&str>) -> Result<Shrinker, ShrinkError> {
-        let shrink = Shrink::among(text, check, PROTOCOLS)?;
+        let shrink = Shrink::among(text, check, PROFILES)?;
         let (start, place) = (shrink.progress(), place_of(&shrink));
-        let first = parse(text, DECLARATIONS).map_err(ShrinkError::Wrong)?;
+        let first = parse(text, VOCABULARIES).map_err(ShrinkError::Wrong)?;
         let (first, shrink) = shortened(&first, &shrink).unwrap_or((first, shrink));
         let affordable = STEPS_MAX / shrink.progress().now.steps.max(1);
         let is_loop = place == check::BEHAVIOUR && host::costliest_step() >= LOOP_WORK;
@@ -79,7 +79,7 @@ impl Shrinker {
 
     /// See [`Proposal::play`].
     pub fn play(&self, proposal: &Proposal) -> (Option<Hit>, u64) {
-        if self.is_fair(proposal.scenario()) { proposal.play() } else { (None, 0) }
+        if self.is_fair(proposal.candidate()) { proposal.play() } else { (None, 0) }
     }
 
     /// See [`Shrink::tell`].
@@ -98,7 +98,7 @@ impl Shrinker {
     /// The smallest failing scenario so far, for its [`text`](Shrink::text), size and
     /// [time](Shrink::time_us). This plays a few more runs.
     pub fn result(&self) -> Shrink {
-        let best = parse(&self.shrink.text(), DECLARATIONS).ok();
+        let best = parse(&self.shrink.text(), VOCABULARIES).ok();
         let shorter = best.and_then(|best| shortened(&best, &self.shrink));
         let shrink = shorter.map_or_else(|| self.shrink.clone(), |(_, shrink)| shrink);
         without_idle_lines(&shrink).unwrap_or(shrink)
@@ -113,7 +113,7 @@ impl Shrinker {
     fn is_fair(&self, candidate: &Scenario) -> bool {
         let is_in = |scenario: &Scenario, kind: &Kind| scenario.lines().any(|it| it.1 == kind);
         let must_stay = |kind: &Kind| match kind {
-            Kind::Network { law: LinkSetting::Latency(..) | LinkSetting::Fifo(_), .. }
+            Kind::Network { setting: LinkSetting::Latency(..) | LinkSetting::Fifo(_), .. }
             | Kind::Disk(_) => true,
             Kind::At { action, .. } | Kind::When { then: action, .. } => {
                 self.is_liveness && !is_removable(action)
@@ -139,14 +139,16 @@ fn place_of(shrink: &Shrink) -> u8 {
 
 /// A shrinker for another scenario, if that violates the same check.
 fn failing(scenario: &Scenario, like: &Shrink) -> Option<Shrink> {
-    Shrink::among(&scenario.to_string(), Some(like.check()), PROTOCOLS).ok()
+    Shrink::among(&scenario.to_string(), Some(like.check()), PROFILES).ok()
 }
 
 /// Invalid results are found only when the clients finish, so this lets them finish earlier. It
 /// doubles the time limit until the test fails, and then bisects.
 fn shortened(scenario: &Scenario, shrink: &Shrink) -> Option<(Scenario, Shrink)> {
     let limit_us = scenario.lines().find_map(|(_, kind)| match kind {
-        Kind::Set { name, value: Value::Duration(it) } if name == "time-limit" => Some(it.low),
+        Kind::Set { node: None, name, value: Value::Duration(it) } if name == "time-limit" => {
+            Some(it.low)
+        }
         _ => None,
     });
     let limit_us = limit_us.filter(|_| place_of(shrink) == check::RESULTS)?;
@@ -168,7 +170,7 @@ fn with_time_limit(scenario: &Scenario, old_us: u64, new_us: u64) -> Scenario {
     let mut shorter = scenario.clone();
     shorter.statements.retain_mut(|statement| {
         match &mut statement.kind {
-            Kind::Set { name, value } if name == "time-limit" => {
+            Kind::Set { node: None, name, value } if name == "time-limit" => {
                 *value = Value::Duration(Range { low: new_us, high: new_us });
             }
             Kind::At { time_us, action }
@@ -189,10 +191,10 @@ fn with_time_limit(scenario: &Scenario, old_us: u64, new_us: u64) -> Scenario {
 
 /// Removes what has no effect, such as the repairs of faults that are gone.
 fn without_idle_lines(shrink: &Shrink) -> Option<Shrink> {
-    let mut run = Run::among(&shrink.text(), PROTOCOLS).ok()?;
+    let mut run = Run::among(&shrink.text(), PROFILES).ok()?;
     run.keep_no_checkpoints();
     run.finish();
-    let (idle, mut scenario, mut line) = (run.without_effect(), run.scenario().clone(), 0);
+    let (idle, mut scenario, mut line) = (run.without_effect(), run.parsed().clone(), 0);
     scenario.statements.retain(|_| {
         line += 1;
         idle.iter().all(|(number, _)| *number != line)

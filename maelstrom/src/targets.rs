@@ -9,7 +9,7 @@ use crate::lag::Lag;
 use crate::request::Request;
 use crate::summary::Summary;
 use happens_before::check::Judgement;
-use happens_before::scenario::Span;
+use happens_before::language::Span;
 
 /// About one `cas` in seven should succeed, so this many refusals without a success are no accident.
 const REFUSALS_MAX: u64 = 75;

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { SITE } from "../lib/site-url.mjs";
 import { launchChromium } from "../lib/chromium.mjs";
 import { quantile, report, Tracer } from "./tracing.mjs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 const SECONDS = Number(process.argv[2] ?? 2);
 const FRAME_MS = 1000 / 60;
@@ -16,7 +17,7 @@ const catalogue = JSON.parse(readFileSync("web/generated/catalogue.json", "utf8"
 /** The first scenario of each protocol. @type {Map<string, string>} */
 const scenarios = new Map();
 for (const { name, text } of catalogue) {
-  const protocol = /^protocol (\S+)/m.exec(text)?.[1] ?? "raft";
+  const protocol = protocolIn(text) || "raft";
   if (!scenarios.has(protocol)) scenarios.set(protocol, name);
 }
 

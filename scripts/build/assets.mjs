@@ -2,12 +2,13 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadBuild, protocolOf } from "../lib/builds.mjs";
+import { loadBuild } from "../lib/builds.mjs";
 import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
 import { Failure, ROOT, runAsync } from "../lib/stages.mjs";
 import { unlessFresh } from "../lib/stamp.mjs";
 import { languageReference } from "./playground.mjs";
 import { compiled, FIRST, FULL, OUT, shipped, XTASK } from "./wasm-build.mjs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {import("./wasm-build.mjs").Module} Module */
 
@@ -36,7 +37,7 @@ function scenarioFiles() {
  */
 export async function writeCatalogue({ isAlone = false } = {}) {
   const protocols = await firstProtocols();
-  const isInFirst = (/** @type {{ text: string }} */ it) => protocols.includes(protocolOf(it.text));
+  const isInFirst = (/** @type {{ text: string }} */ it) => protocols.includes(protocolIn(it.text));
   const files = scenarioFiles().filter((file) => !isAlone || isInFirst(file));
   const first = files.find(isInFirst);
   if (first === undefined)

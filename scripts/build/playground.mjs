@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../lib/stages.mjs";
 import { starter } from "./starters.mjs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {import("../../web/engine/interface.js").CatalogueEntry} CatalogueEntry */
 /** @typedef {import("../../web/engine/interface.js").Declaration} Declaration */
@@ -47,7 +48,7 @@ export function protocolList(Engine, declarations, catalogue) {
     const summary = summaryOf.get(title);
     if (summary === undefined)
       throw new Error(`No README.md in ${PROTOCOLS} begins with the line "# ${title}".`);
-    const own = catalogue.filter(({ text }) => /^protocol (\S+)/m.exec(text)?.[1] === name);
+    const own = catalogue.filter(({ text }) => protocolIn(text) === name);
     const keywords = new Set(own.flatMap((entry) => entry.keywords.split(/\s*,\s*/)));
     const scenarios = own.map(({ text }) => text);
     return {

@@ -10,6 +10,7 @@ const PACKAGE = join(ROOT, "package");
 export const CRATES = [
   "-primitives",
   "-consistency",
+  "-directives",
   "-sim",
   "-render",
   "-protocols",

@@ -3,6 +3,7 @@
 // protocol's declaration and all its scenarios, and the first one that passes a trial run is taken.
 
 import { readFileSync } from "node:fs";
+import { protocolLineIn, statementIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {import("../../web/engine/interface.js").Declaration} Declaration */
 /** @typedef {import("../../web/engine/interface.js").EngineClass} EngineClass */
@@ -28,7 +29,7 @@ const SETUP = /^(?:nodes|seed|set|client) /;
 const DRIVER = /^(?:at \S+|when [^:"]+:) (?:c\d+|timeout|tell(?!.* traitor-)) /;
 
 /** A scenario's lines without comments. @param {string} text */
-const statements = (text) => text.split("\n").map((line) => line.replace(/(^|\s)#\s.*/, "").trim());
+const statements = (text) => text.split("\n").map((line) => statementIn(line).trim());
 
 /** The distinct values, the most frequent first. @param {string[]} values */
 function byFrequency(values) {
@@ -103,7 +104,7 @@ const isKept = (line) => [SETUP, SYSTEM, SPEED, DRIVER].some((kind) => kind.test
 /** How far a scenario is from the normal case. @param {string[]} lines */
 const oddity = (lines) =>
   (nodesOf(lines) > MOST_NODES ? 100 : 0) +
-  (lines.some((line) => /^protocol .* with bug/.test(line)) ? 10 : 0) +
+  (protocolLineIn(lines.join("\n"))?.bugs.length ? 10 : 0) +
   lines.filter((line) => line.startsWith("set ")).length;
 
 /** Scenarios without their faults, captions and expectations, the simplest first.

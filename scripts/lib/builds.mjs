@@ -1,5 +1,6 @@
 // The builds of the engine under Node, from web/generated/.
 import { readFileSync, statSync } from "node:fs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {typeof import("../../web/generated/happens_before.js")} Bindings */
 
@@ -16,9 +17,6 @@ export async function loadBuild(name) {
   return bindings;
 }
 
-/** The protocol that a scenario names. @param {string} text */
-export const protocolOf = (text) => /^\s*protocol\s+([\w/-]+)/m.exec(text)?.[1] ?? "";
-
 /** All builds behind one class, which picks by the scenario's protocol as the page does. */
 export async function loadBuilds() {
   const { Engine: first } = await loadBuild("happens_before");
@@ -27,7 +25,7 @@ export async function loadBuilds() {
   const { Engine: nodes } = await loadBuild("nodes_engine");
   /** @param {string} text */
   const classFor = (text) =>
-    [first, nodes].find((build) => build.own_protocols().includes(protocolOf(text))) ?? full;
+    [first, nodes].find((build) => build.own_protocols().includes(protocolIn(text))) ?? full;
   const Engine = new Proxy(full, { construct: (_, [text]) => new (classFor(text))(text) });
   return { Engine, classFor };
 }

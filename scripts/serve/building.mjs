@@ -5,8 +5,9 @@ import { dirname, resolve } from "node:path";
 import { normalizePath } from "vite";
 import { thumbnail } from "../build/thumbnails.mjs";
 import { FIRST, FULL } from "../build/wasm-build.mjs";
-import { loadBuild, protocolOf } from "../lib/builds.mjs";
+import { loadBuild } from "../lib/builds.mjs";
 import { readCatalogue } from "../lib/engine.mjs";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 /** @typedef {import("./background.mjs").Background} Background */
 
@@ -18,7 +19,7 @@ const PLACEHOLDER =
  * @param {Background} background @param {string} text */
 async function still(background, text) {
   const { Engine } = await loadBuild(FIRST.name);
-  if (Engine.own_protocols().includes(protocolOf(text))) return thumbnail(Engine, text);
+  if (Engine.own_protocols().includes(protocolIn(text))) return thumbnail(Engine, text);
   if (background.state !== "built") return PLACEHOLDER;
   return thumbnail((await loadBuild(FULL.name)).Engine, text);
 }

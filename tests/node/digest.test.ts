@@ -2,7 +2,7 @@
 // digests are pinned in the files, to which the Rust tests hold the native build. Its captions
 // are all seen, and what it expects is met.
 import { expect, test } from "vitest";
-import { loadBuild, protocolOf } from "../../scripts/lib/builds.mjs";
+import { loadBuild } from "../../scripts/lib/builds.mjs";
 import {
   CATALOGUE,
   digest,
@@ -12,6 +12,7 @@ import {
 } from "../../scripts/lib/engine.mjs";
 import type { CheckView } from "../../web/engine/interface.js";
 import { sample } from "../sample.js";
+import { protocolIn } from "../../web/shared/scenario-source.js";
 
 test("every scenario of the catalogue has a native digest", () => {
   expect(CATALOGUE.length).toBeGreaterThan(0);
@@ -71,7 +72,7 @@ test("the full engine gives the small engine's scenarios their digests too", asy
   const { Engine: full } = await loadBuild("full_engine");
   const { Engine: small } = await loadBuild("happens_before");
   expect(small.own_protocols()).toEqual(["raft"]);
-  for (const { name, text } of sample(CATALOGUE.filter((it) => protocolOf(it.text) === "raft"))) {
+  for (const { name, text } of sample(CATALOGUE.filter((it) => protocolIn(it.text) === "raft"))) {
     const engine = new full(text);
     engine.seek(engine.end() ?? HORIZON_US);
     expect(engine.digest(), name).toBe(PINNED_DIGESTS.get(name));

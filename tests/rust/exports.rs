@@ -145,7 +145,7 @@ fn a_mermaid_diagram_is_one_and_is_bounded() {
 
 #[test]
 fn exports_say_which_fault_it_was() {
-    let run = crate::language::play(
+    let run = crate::play::play(
         "protocol raft\nat 100ms loss 10%\nat 110ms latency n1->n2 5ms..9ms heavy\n\
          at 120ms disk n1 lies for 10ms\nat 140ms slow n2 by 5ms\nat 150ms drift n3 -50ppm\n\
          at 160ms cut n1->n3 append\nat 170ms bandwidth 5000MB/s\nend 200ms",

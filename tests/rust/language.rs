@@ -1,6 +1,8 @@
 //! The scenario language in real runs: comparisons, spellings, per-node parameters, warnings, and
 //! actions that cannot be done.
 
+use crate::play::play_unjudged;
+use crate::play::{passes, play};
 use crate::test_seeds::random_seeds;
 use happens_before::declare::{Bug, Declaration, Unit};
 use happens_before::explore::{is_promised, random_scenario_of};
@@ -8,24 +10,10 @@ use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Kind, Range, Statement, Value, parse, set_time};
 
-pub fn play(text: &str) -> Run {
-    let mut run =
-        Run::new(text).unwrap_or_else(|wrong| panic!("{}", wrong[0].render(text, "test")));
-    run.finish();
-    run
-}
-
 /// The details of the verdicts that fail.
 fn failures(run: &Run) -> Vec<String> {
     let failed = run.verdicts().into_iter().filter(|verdict| verdict.fails);
     failed.map(|verdict| format!("{}: {}", verdict.plain, verdict.detail)).collect()
-}
-
-/// Plays a scenario that must pass.
-pub fn holds(text: &str) -> Run {
-    let run = play(text);
-    assert_eq!(failures(&run), [""; 0], "{text}");
-    run
 }
 
 #[test]
@@ -52,7 +40,7 @@ fn comparisons_are_evaluated() {
         ("never n1 term > 3ms", "cannot be compared"),
         ("always n1 trem < 3", "no field called trem"),
     ] {
-        let failed = failures(&play(&format!("{cluster}{line}"))).join("; ");
+        let failed = failures(&play_unjudged(&format!("{cluster}{line}"))).join("; ");
         assert!(
             failed.contains(failure) && failed.is_empty() == failure.is_empty(),
             "{line}: {failed}"
@@ -120,7 +108,7 @@ fn what_is_not_accepted_gets_the_right_hint() {
 
 #[test]
 fn a_cut_for_one_kind_lasts_until_its_link_is_healed() {
-    let mut run = holds(
+    let mut run = crate::play::holds(
         "protocol raft\nclient c1 at n1\nat 10ms timeout n1\nat 500ms cut n1->n2 append\n\
          at 600ms c1 put x 1\nat 1s heal n1--n3\nat 2s heal n1--n2\nend 3s\n\
          expect n3 x 1 at 2s\nexpect n2 commit 0 at 2s\nexpect n2 x 1\nalways n2 term <= 1",
@@ -131,7 +119,7 @@ fn a_cut_for_one_kind_lasts_until_its_link_is_healed() {
 
 #[test]
 fn a_node_keeps_its_own_parameters_across_a_restart() {
-    holds(
+    passes(
         "protocol raft\nset election-timeout 5s\nset n2 election-timeout 100ms\n\
          at 50ms kill n2\nat 1s restart n2\nend 2s\nexpect leader n2",
     );

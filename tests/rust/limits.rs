@@ -1,6 +1,6 @@
 //! Oversized input is refused quickly and briefly, and long runs stay within their memory.
 
-use crate::language::{holds, play};
+use crate::play::{passes, play};
 use happens_before::export::{jepsen, shiviz, shiviz_within};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::scenario::{LINE_BYTES_MAX, TEXT_BYTES_MAX, parse};
@@ -29,7 +29,7 @@ fn errors_stay_short_and_printable() {
 #[test]
 fn long_answers_take_bounded_memory_and_are_not_exported_as_real_ones() {
     let value = "v".repeat(20_000);
-    let run = holds(&format!(
+    let run = passes(&format!(
         "protocol raft\nnodes 1\nlatency 1ms\nclient c1 every 10ms append x {value} or get x\n\
          end 2s\nexpect answered 150"
     ));

@@ -1,6 +1,6 @@
 //! Corner cases in which Raft, Kafka, causal broadcast and NTP must behave as their sources say.
 
-use crate::language::holds;
+use crate::play::passes;
 use crate::test_seeds::{fixed_seeds, random_seeds};
 use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
@@ -24,7 +24,7 @@ fn raft_adds_only_a_server_that_answers() {
         ("at 100ms tell n1 learner n2", 0),
         ("at 100ms tell n1 learner n2\nat 700ms crash n2", 1),
     ] {
-        let run = holds(&format!("{cluster}{lines}"));
+        let run = passes(&format!("{cluster}{lines}"));
         assert_eq!(count_events(&run, "give-up-change"), aborts, "{lines}");
     }
 }
@@ -43,7 +43,7 @@ fn kafka_does_not_elect_a_broker_that_lost_power() {
         (4, "at 402ms kill n1 n2\nat 460ms restart n1"),
     ] {
         for seed in random_seeds(1..6) {
-            holds(&format!("protocol kafka\nnodes {nodes}\nseed {seed}\n{outage}{lines}"));
+            passes(&format!("protocol kafka\nnodes {nodes}\nseed {seed}\n{outage}{lines}"));
         }
     }
 }
@@ -51,7 +51,7 @@ fn kafka_does_not_elect_a_broker_that_lost_power() {
 #[test]
 fn kafka_takes_a_restarted_broker_out_of_the_isr_until_it_has_caught_up() {
     for (broker, rest) in [("n2", "n3 n4"), ("n3", "n2 n4")] {
-        holds(&format!(
+        passes(&format!(
             "protocol kafka\nnodes 4\nlatency 5ms\nclient c1 every 50ms put x\n\
              at 400ms kill {broker}\nat 410ms restart {broker}\nend 1s\n\
              expect n1 isr {rest} at 416ms\nexpect n1 isr n2 n3 n4"
@@ -68,14 +68,14 @@ fn causal_broadcast_relays_what_a_dead_sender_left_behind() {
     for lines in
         ["", "at 600ms crash n2", "at 600ms kill all\nat 700ms restart n3 n4", "at 1s loss 30%"]
     {
-        holds(&format!("{group}{lines}"));
+        passes(&format!("{group}{lines}"));
     }
 }
 
 #[test]
 fn ntp_samples_age_so_that_drift_does_not_split_correct_sources() {
     for seed in fixed_seeds(1..6) {
-        let run = holds(&format!(
+        let run = passes(&format!(
             "protocol ntp\nnodes 4\nseed {seed}\nlatency 1ms..3ms\nset sources 3\nset poll 64s\n\
              at 0s drift n4 50ppm\nend 3600s\nalways n4 offset > -10ms"
         ));
@@ -87,7 +87,7 @@ fn ntp_samples_age_so_that_drift_does_not_split_correct_sources() {
 
 #[test]
 fn ntp_sources_lose_their_vote_while_they_are_unreachable() {
-    holds(
+    passes(
         "protocol ntp\nnodes 4\nlatency 2ms\nset sources 3\nat 0s step n3 by 5s\n\
          at 10500ms crash n1 n2\nat 30500ms restart n1 n2\nend 40s\n\
          expect n4 offset 5s at 17500ms\nexpect n4 offset 0s at 25500ms\n\

@@ -2,6 +2,8 @@
 //! each rule switched off is caught and its mended twin is not; what a clock promises is kept in
 //! random runs, and what it does not promise is lost in some.
 
+use crate::play::play;
+use crate::play::play_unjudged;
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
@@ -10,12 +12,6 @@ use happens_before::run::Run;
 use happens_before::scenario::{parse, remove_bug};
 use happens_before::stamps::StampKind;
 use std::collections::BTreeSet;
-
-fn play(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?} in\n{text}"));
-    run.finish();
-    run
-}
 
 fn violated(run: &Run) -> Vec<&'static str> {
     let checks = run.declaration().checks;
@@ -64,7 +60,7 @@ fn each_mistake_has_a_story_that_its_mending_survives() {
             assert!(!violated(&play(entry.text)).is_empty(), "{}", entry.name);
             told.extend(scenario.bugs().to_vec());
             let mended = remove_bug(entry.text, &scenario, &scenario.bugs()[0]);
-            assert_eq!(violated(&play(&mended)), [""; 0], "{}, mended", entry.name);
+            assert_eq!(violated(&play_unjudged(&mended)), [""; 0], "{}, mended", entry.name);
         }
         let all: BTreeSet<String> = declared.bugs.iter().map(|bug| bug.name.to_string()).collect();
         assert_eq!(told, all);

@@ -3,7 +3,7 @@
 
 use crate::design::{HAS_DESIGNS, if_built};
 use crate::diagnostics;
-use happens_before::answers::{self, Source};
+use happens_before::design::answers::{self, Source};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 const NO_DESIGNS: &str = "This engine was built without the protocol system.";

@@ -2,7 +2,7 @@
 
 use super::Engine;
 use crate::objects::object;
-use happens_before::design_edit::{IS_BUILT, Outline, PartState, PartView, apply};
+use happens_before::design::edit::{IS_BUILT, Outline, PartState, PartView, apply};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
@@ -28,7 +28,7 @@ impl Engine {
         if_built(|| {
             let run = &self.run;
             let design =
-                if at_cursor { (*run.design()?).clone() } else { run.scenario().design()? };
+                if at_cursor { (*run.design()?).clone() } else { run.parsed().design()? };
             PartView::of(design, name)
         })
     }

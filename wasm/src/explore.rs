@@ -3,11 +3,11 @@
 
 use super::{diagnostics, micros};
 use crate::objects::object;
-use crate::protocols::{DECLARATIONS, KNOWN};
+use crate::protocols::{KNOWN, VOCABULARIES};
 #[cfg(not(feature = "nodes"))]
 use happens_before::explore::Shrink;
-use happens_before::explore::violates_with;
-use happens_before::scenario::{Scenario, parse, set_seed};
+use happens_before::explore::violates_any;
+use happens_before::language::{Scenario, parse, set_seed};
 #[cfg(feature = "nodes")]
 use happens_before_maelstrom::Shrinker as Shrink;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -28,7 +28,7 @@ impl Explorer {
     /// What is wrong with the text, as a list of diagnostics.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Explorer, JsValue> {
-        let scenario = parse(text, DECLARATIONS).map_err(|wrong| diagnostics(&wrong))?;
+        let scenario = parse(text, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
         Ok(Explorer { text: text.to_string(), scenario, shrink: None })
     }
 
@@ -38,8 +38,9 @@ impl Explorer {
         let from = micros(from);
         let mut seeds = from..from.saturating_add(u64::from(count));
         let protocol = KNOWN.iter().find(|it| it.declaration.name == self.scenario.protocol());
-        let violates =
-            |seed: &u64| protocol.is_some_and(|it| violates_with(&self.scenario, it, *seed));
+        let violates = |seed: &u64| {
+            protocol.is_some_and(|it| violates_any(&self.scenario, &it.registered, *seed))
+        };
         seeds.find(violates).map_or(f64::NAN, |seed| seed as f64)
     }
 

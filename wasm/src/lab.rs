@@ -2,7 +2,7 @@
 
 use crate::objects::object;
 use crate::protocols::run;
-use happens_before::scenario::set_program;
+use happens_before::language::set_program;
 use happens_before_maelstrom::Shrinker;
 use happens_before_maelstrom::lab::{STAGES, Stage, Verdict, judge};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};

@@ -23,9 +23,9 @@ mod tasks;
 mod tools;
 
 use happens_before::declare::{Declaration, Family};
+use happens_before::language::Diagnostic;
 use happens_before::picture::{Shape, Size};
 use happens_before::run::{Run, Stop};
-use happens_before::scenario::Diagnostic;
 use happens_before::view::{MovedNode, StageView, Status};
 use happens_before::world::TraceEvent;
 use happens_before::world::jobs::Operations;

@@ -1,8 +1,8 @@
 //! Objects that cross to the page: names as TypeScript knows them.
 
 use happens_before::declare::{AdminCommand, Declaration};
+use happens_before::language::check_words;
 use happens_before::run::{Beat, Outcome, Run, Verdict, former_check_name};
-use happens_before::scenario::check_words;
 #[cfg(feature = "nodes")]
 use happens_before_maelstrom::Blame;
 use serde::Serialize;
@@ -41,7 +41,7 @@ pub struct Description<'a> {
 impl Description<'_> {
     /// Of a run.
     pub fn of(run: &Run) -> Description<'_> {
-        let scenario = run.scenario();
+        let scenario = run.parsed();
         let &Declaration { name, title, rack, .. } = run.declaration();
         Description {
             title: scenario.title(),
@@ -131,6 +131,10 @@ pub struct ViolationView {
     #[serde(skip_serializing_if = "Option::is_none")]
     former_name: Option<&'static str>,
     statement: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    summary: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hint: Option<String>,
     cause: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     cause_time: Option<f64>,
@@ -146,9 +150,10 @@ impl ViolationView {
     /// Of a run.
     pub fn of(run: &Run) -> Option<ViolationView> {
         let (violation, cause) = run.violation()?;
+        let evidence = run.evidence(violation);
         let declaration = run.declaration();
         let check = declaration.checks[usize::from(violation.check)];
-        let bug = run.scenario().bugs().first();
+        let bug = run.parsed().bugs().first();
         let repair = bug.and_then(|name| {
             let declared = declaration.bugs.iter().find(|bug| bug.name == name)?;
             Some(Repair { bug: name.clone(), label: declared.repair })
@@ -165,6 +170,8 @@ impl ViolationView {
             failure: run.failure_of(check.plain),
             former_name: former_check_name(check.plain),
             statement: violation.statement.clone(),
+            summary: evidence.summary.clone(),
+            hint: evidence.hint.clone(),
             cause: cause.sentence,
             cause_time: cause.time_us.map(|time_us| time_us as f64),
             repair,

@@ -3,17 +3,17 @@
 use super::{Engine, diagnostics, micros};
 use crate::cited;
 use crate::objects::object;
-use crate::protocols::{self, DECLARATIONS, KNOWN};
+use crate::protocols::{self, KNOWN, VOCABULARIES};
 use happens_before::export::{self, BlockError, Still, View};
-use happens_before::faults::{self, FAULTS, Fault};
+use happens_before::faults::{FAULTS, Fault};
+use happens_before::language::ChaosKind;
+use happens_before::language::{
+    CHAOS, NEVER_DRAWN, completions, freeze_chaos, parse, remove_line, set_chaos, set_seed, switch,
+};
 use happens_before::picture::spacetime::{self, Window};
 use happens_before::picture::{Shape, Size, Stage, Theme};
 use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
-use happens_before::scenario::ast::ChaosKind;
-use happens_before::scenario::{
-    CHAOS, NEVER_DRAWN, completions, freeze_chaos, parse, remove_line, set_chaos, set_seed, switch,
-};
 use happens_before::stamps::StampKind;
 use happens_before::view::{MovedNode, StageView};
 use js_sys::{Float64Array, Uint32Array};
@@ -50,7 +50,7 @@ impl ChaosKindView {
         let of_kind =
             FAULTS.iter().filter(|fault| fault.kind == *kind && !NEVER_DRAWN.contains(&fault.word));
         let (faults, beyond): (Vec<&Fault>, Vec<&Fault>) =
-            of_kind.partition(|fault| faults::tolerated(fault, run.declaration(), run.scenario()));
+            of_kind.partition(|fault| fault.is_tolerated(run.declaration(), run.parsed()));
         // "disk full" of the kind "disk" is "full".
         let short = |fault: &&Fault| fault.word.split(' ').next_back().unwrap_or(fault.word);
         let words = |faults: Vec<&Fault>| faults.iter().map(short).collect();
@@ -201,10 +201,10 @@ impl Engine {
     }
 
     /// What could stand at the end of `prefix`, the beginning of a line of this text: see
-    /// `happens_before::scenario::completions`.
+    /// `happens_before::language::completions`.
     #[must_use]
     pub fn completions(text: &str, prefix: &str) -> JsValue {
-        object(&completions(text, prefix, DECLARATIONS))
+        object(&completions(text, prefix, VOCABULARIES))
     }
 
     /// The text with another time for its `at` line; undefined for any other line.
@@ -259,7 +259,7 @@ impl Engine {
     #[must_use]
     pub fn with_seed(&self, seed: &str) -> Option<String> {
         let seed = seed.parse().ok()?;
-        Some(set_seed(&self.run.text_with_run_notes(), self.run.scenario(), seed))
+        Some(set_seed(&self.run.text_with_run_notes(), self.run.parsed(), seed))
     }
 
     /// The text without a bug.
@@ -286,8 +286,10 @@ impl Engine {
     /// # Errors
     /// What keeps it from running there.
     pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
-        let find = |name: &str| DECLARATIONS.iter().find(|it| it.name == name).ok_or(Vec::new());
-        let switched = parse(text, DECLARATIONS)
+        let find = |name: &str| {
+            VOCABULARIES.iter().copied().find(|it| it.declaration.name == name).ok_or(Vec::new())
+        };
+        let switched = parse(text, VOCABULARIES)
             .and_then(|scenario| switch(text, find(scenario.protocol())?, find(protocol)?));
         switched.map(|other| object(&other)).map_err(|wrong| diagnostics(&wrong))
     }
@@ -343,13 +345,13 @@ impl Engine {
     /// The text with this `chaos` line, or without any.
     #[must_use]
     pub fn with_chaos(&self, line: Option<String>) -> String {
-        set_chaos(&self.run.text_with_run_notes(), self.run.scenario(), line.as_deref()).0
+        set_chaos(&self.run.text_with_run_notes(), self.run.parsed(), line.as_deref()).0
     }
 
     /// The text with its `chaos` line written out.
     #[must_use]
     pub fn with_chaos_frozen(&self) -> Option<String> {
-        freeze_chaos(self.run.text(), self.run.scenario(), self.run.declaration())
+        freeze_chaos(self.run.text(), self.run.parsed(), self.run.declaration())
     }
 
     /// The kinds of fault that `chaos` draws from.
@@ -463,7 +465,7 @@ impl Engine {
     /// A scenario with another program for its nodes.
     #[must_use]
     pub fn with_program(text: &str, source: &str) -> String {
-        happens_before::scenario::set_program(text, source)
+        happens_before::language::set_program(text, source)
     }
 
     /// Why an event happened: see `happens_before::run::Account`.

@@ -1,4 +1,4 @@
-// The engine's interface for answers about a design. `wasm/src/answers.rs` documents the methods.
+// The engine's interface for answers about a design. `wasm/src/design/answers.rs` documents the methods.
 
 export type Question = "why" | "failures" | "capacity" | "compare";
 

@@ -6,6 +6,7 @@ import * as firstExports from "../generated/happens_before.js";
 import type { InquiryClass, TrialClass } from "./answers.js";
 import type { Engine, EngineClass, ExplorerClass, RecordingClass, Summary } from "./interface.js";
 import type { LabTest } from "./lab.js";
+import { protocolIn } from "../shared/scenario-source.js";
 
 export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
 
@@ -62,9 +63,9 @@ export async function startBuild(name: BuildName, module: WebAssembly.Module): P
 
 /** The build for a scenario. The full one also reports an unknown protocol, as it knows them all. */
 export function buildFor(text: string): BuildName {
-  const protocol = /^\s*protocol\s+([\w/-]+)/m.exec(text)?.[1];
-  const isInFirst = firstProtocols && (protocol === undefined || firstProtocols.includes(protocol));
-  const name = GUEST_PROTOCOLS.includes(protocol ?? "") ? "nodes_engine" : "full_engine";
+  const protocol = protocolIn(text);
+  const isInFirst = firstProtocols && (protocol === "" || firstProtocols.includes(protocol));
+  const name = GUEST_PROTOCOLS.includes(protocol) ? "nodes_engine" : "full_engine";
   return !isInFirst && name in BUILD_BYTES ? name : "happens_before";
 }
 

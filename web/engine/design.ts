@@ -1,4 +1,4 @@
-// The engine's interface for the design editor: the shapes of `core/src/design_edit`.
+// The engine's interface for the design editor: the shapes of `core/src/design/edit`.
 
 export interface Designing {
   design_outline(): Outline | undefined;

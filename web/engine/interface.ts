@@ -626,6 +626,10 @@ export interface Violation {
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   statement: string /* "Two leaders in term 2: n1 and n4." */;
+  /** The statement without the hint or the quotation from a log that it ends with. */
+  summary?: string | undefined;
+  /** Which rule of the protocol to look at. Recordings have it only in the statement. */
+  hint?: string | undefined;
   cause: string;
   cause_time?: number | undefined;
   repair?: { bug: string; label: string } | undefined;

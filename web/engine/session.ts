@@ -10,6 +10,7 @@ import { edited, Engine as Simulator, guarded, Refused } from "./engine.js";
 import { Narrator } from "./narrator.js";
 import type { Headline } from "./narrator.js";
 import { defaultPace, REAL_TIME } from "../shared/format.js";
+import { protocolIn } from "../shared/scenario-source.js";
 
 /** What a session tells its owner. */
 export interface SessionListener {
@@ -81,7 +82,7 @@ export class Session {
       seek: (time) => this.read((engine) => engine.seek(time)),
       beats: () => this.read((engine) => engine.beats().spoken) ?? [],
       violation: () => this.read((engine) => engine.violation()),
-      isDesign: () => /^\s*protocol\s+system\b/m.test(this.lastText),
+      isDesign: () => protocolIn(this.lastText) === "system",
       hasRandomFaults: () => /^\s*chaos\b/m.test(this.lastText),
     });
     this.clock = new Clock(

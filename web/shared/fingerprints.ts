@@ -2,14 +2,11 @@
 // the `# digest:` line. They mean nothing to a reader, but an edit must keep them, because the notes
 // hide the captions that the edit has made untrue.
 
+import { directiveIn, directivesIn, noteIn } from "./scenario-source.js";
+
 /** A note that lacks its pins has just been typed by an author, and stays visible. "any" needs none. */
-const PINNED_NOTE = /[ \t]*#\s*run:\s*(?:any|[a-z]+(?:[ \t]+[0-9a-f]{10})+)[ \t]*(?=\r?$)/;
-const ANY_NOTE = /#\s*run:[^"]*$/;
+const PINNED = /^(?:any|[a-z]+(?:[ \t]+[0-9a-f]{10})+)$/;
 const CAPTION = /^\s*(?:at|when)\s.*\bsay\s+"/;
-const DIGEST = String.raw`[ \t]*# digest: [0-9a-f]{16}\b.*`;
-const DIGEST_LINE = new RegExp(`^${DIGEST}\r?$`);
-/** The editor hides a digest only at the end, where that changes no line's number. */
-const FINAL_DIGEST = new RegExp(String.raw`(?<=\n)${DIGEST}(?:\r?\n)*$`);
 /** A changed line that shares fewer characters than this with its old self is a new line. */
 const LEAST_SHARED = 8;
 
@@ -19,18 +16,28 @@ interface Line {
   readonly note: string;
 }
 
+export const isCaption = (line: string): boolean => CAPTION.test(line);
+
 function split(line: string): Line {
-  const note = CAPTION.test(line) ? (PINNED_NOTE.exec(line)?.[0] ?? "") : "";
-  return { shown: note === "" ? line : line.replace(PINNED_NOTE, ""), note };
+  const run = isCaption(line) ? directivesIn(line).at(-1) : undefined;
+  if (run?.keyword !== "run" || !PINNED.test(run.text)) return { shown: line, note: "" };
+  const [start, ending] = [line.slice(0, run.start).trimEnd(), line.endsWith("\r") ? "\r" : ""];
+  return { shown: start + ending, note: line.slice(start.length, line.length - ending.length) };
 }
 
 function join({ shown, note }: Line): string {
-  if (note === "" || !CAPTION.test(shown) || ANY_NOTE.test(shown)) return shown;
+  if (note === "" || !isCaption(shown) || directiveIn(shown, "run")) return shown;
   return shown.endsWith("\r") ? `${shown.slice(0, -1)}${note}\r` : shown + note;
 }
 
 export function isDigestLine(line: string): boolean {
-  return DIGEST_LINE.test(line);
+  return /^[0-9a-f]{16}\b/.test(noteIn(line, "digest") ?? "");
+}
+
+/** The editor hides a digest only at the end, where that changes no line's number. */
+function finalDigest(scenario: string): string {
+  const start = scenario.trimEnd().lastIndexOf("\n") + 1;
+  return start > 0 && isDigestLine(scenario.slice(start).trimEnd()) ? scenario.slice(start) : "";
 }
 
 export function withoutRunNote(line: string): string {
@@ -63,7 +70,7 @@ export class Fingerprints {
   #lines: readonly Line[];
 
   constructor(scenario: string) {
-    this.#digest = FINAL_DIGEST.exec(scenario)?.[0] ?? "";
+    this.#digest = finalDigest(scenario);
     const body = scenario.slice(0, scenario.length - this.#digest.length);
     this.#lines = body.split("\n").map(split);
   }
@@ -84,7 +91,7 @@ export class Fingerprints {
     const removed = old.slice(start, old.length - end);
     const added = now.slice(start, now.length - end);
     for (const line of removed)
-      if (line.note !== "" && CAPTION.test(line.shown)) this.#known.set(line.shown, line.note);
+      if (line.note !== "" && isCaption(line.shown)) this.#known.set(line.shown, line.note);
     this.#lines = [
       ...old.slice(0, start),
       ...this.#inherit(removed, added),

@@ -2,6 +2,7 @@
 
 import { titleIn } from "../shared/scenario-title.js";
 import * as texts from "../texts/site.js";
+import { protocolLineIn } from "../shared/scenario-source.js";
 
 export function titleOf(scenario: string): string {
   return titleIn(scenario) ?? texts.untitledScenario;
@@ -9,7 +10,8 @@ export function titleOf(scenario: string): string {
 
 /** The protocol and its bugs, such as "raft with bug forget-vote". */
 export function protocolOf(scenario: string): string {
-  return /^\s*protocol\s+([^#\n]+)/m.exec(scenario)?.[1]?.trim() ?? "";
+  const { name = "", bugs = [] } = protocolLineIn(scenario) ?? {};
+  return bugs.length === 0 ? name : `${name} with bug ${bugs.join(", ")}`;
 }
 
 /** Both lines of every caption. */

@@ -2,6 +2,7 @@
 // not guessed. Only texts in, plain data out.
 
 import * as texts from "#texts";
+import { protocolLineIn } from "../shared/scenario-source.js";
 
 /** What is shown of the run. */
 export type View = "stage" | "spacetime" | "history" | "script" | "story";
@@ -137,5 +138,6 @@ export function withSeed(text: string, seed: string | undefined): string {
   if (seed === undefined) return text;
   const own = /^([ \t]*seed[ \t\u00a0]+)\S+/m;
   if (own.test(text)) return text.replace(own, `$1${seed}`);
-  return text.replace(/^[ \t]*protocol[ \t\u00a0].*$/m, `$&\nseed ${seed}`);
+  const end = protocolLineIn(text)?.lineEnd;
+  return end === undefined ? text : `${text.slice(0, end)}\nseed ${seed}${text.slice(end)}`;
 }

@@ -6,11 +6,11 @@
 use happens_before::check::{Checker, Violation};
 use happens_before::declare::{self, Declaration, MessageKind, Symbol};
 use happens_before::explore::exhaust::{Ends, Explored};
+use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
     BootError, Context, EffectOf, NodeId, Process, RequestId, Stored, Wire, WriteId,
 };
-use happens_before::scenario::OperationCall;
 use happens_before::world::{Kernel, Protocol, Setup};
 use std::rc::Rc;
 

@@ -3,13 +3,13 @@
 use crate::Done;
 use crate::load::{Load, ROUND_US, listeners};
 use happens_before::declare::{Declaration, MessageKind, Parameter, Symbol, Unit};
+use happens_before::language::OperationCall;
 use happens_before::machine::{Answer, Command, KeyValue};
 use happens_before::process::{
     BootError, Context, NodeId, Process, RequestId, Role, Stored, Wire, WriteId,
 };
 use happens_before::protocols::Registered;
 use happens_before::run::world_among;
-use happens_before::scenario::OperationCall;
 use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 

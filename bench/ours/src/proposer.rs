@@ -6,12 +6,12 @@ use crate::events::COMMAND_US;
 use happens_before::check::{Checker, Violation};
 use happens_before::chunks::Chunked;
 use happens_before::declare::Declaration;
+use happens_before::language::OperationCall;
 use happens_before::process::{
     BootError, Context, DiskEvent, Effect, EffectOf, NodeId, NodeStatus, Process, RequestId, Stored,
 };
 use happens_before::protocols::client::Said;
 use happens_before::protocols::raft::{self, Config, Raft, Timer};
-use happens_before::scenario::OperationCall;
 use happens_before::world::{Kernel, Protocol, Setup};
 use std::marker::PhantomData;
 use std::rc::Rc;

@@ -3,10 +3,10 @@
 use super::How;
 use crate::measure::{Contest, Line, US, rate};
 use crate::memory::megabytes;
+use happens_before::language::Draft;
 use happens_before::measure::Measure;
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::{Run, world_among};
-use happens_before::scenario::Draft;
 use happens_before::world::World;
 use happens_before::world::jobs::Pictures;
 use happens_before_workloads::Done;

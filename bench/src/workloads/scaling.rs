@@ -3,9 +3,9 @@
 use super::How;
 use crate::measure::{Line, US, cpu_millis};
 use crate::memory::megabytes;
+use happens_before::language::{Draft, Span};
 use happens_before::protocols::{FOLDERS, Folder};
 use happens_before::run::Run;
-use happens_before::scenario::{Draft, Span};
 use std::path::Path;
 
 const FACTOR: u64 = 10;

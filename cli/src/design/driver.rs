@@ -1,7 +1,7 @@
 //! Plays an inquiry's runs on several threads, shows progress, and stops early on Ctrl-C.
 
 use crate::output::counted;
-use happens_before::answers::{Inquiry, Job, RunId, Trial};
+use happens_before::design::answers::{Inquiry, Job, RunId, Trial};
 use happens_before_test::parallel::on_threads;
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag;

@@ -4,7 +4,7 @@ use super::driver::watch_for_stop;
 use crate::output::out;
 use crate::play;
 use crate::status::Status;
-use happens_before::answers::{Measured, measure_all};
+use happens_before::design::answers::{Measured, measure_all};
 use happens_before::design::{Metric, Period, Unit};
 use happens_before::measure::SAMPLE_US;
 use happens_before::run::{Run, seconds};

@@ -11,9 +11,9 @@ use crate::play::print_json;
 use crate::render::time_of;
 use crate::status::Status;
 use crate::{explore, input};
-use happens_before::answers::{Conclusion, Inquiry, Report, Source};
+use happens_before::design::answers::{Conclusion, Inquiry, Report, Source};
+use happens_before::language::Span;
 use happens_before::measure::SAMPLE_US;
-use happens_before::scenario::Span;
 use std::io;
 use std::path::{Path, PathBuf};
 

@@ -1,7 +1,7 @@
 //! Sets a report out for a terminal.
 
 use crate::output::plain;
-use happens_before::answers::Report;
+use happens_before::design::answers::Report;
 
 pub fn report(report: &Report) -> String {
     let mut out = String::new();

@@ -6,8 +6,8 @@ use crate::play::{self, print_json};
 use crate::render::time_of;
 use crate::status::Status;
 use happens_before::diagram::{RequestTrace, TraceSpan, duration_text, offset_text};
+use happens_before::language::Span;
 use happens_before::run::{Run, Stop, seconds};
-use happens_before::scenario::Span;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 
@@ -61,8 +61,9 @@ pub fn run(arguments: &Arguments) -> Result<Status, Status> {
     }
 
     let violation = run.violations().first().filter(|_| is_at_violation);
-    let is_blamed =
-        |trace: &RequestTrace| violation.is_some_and(|it| mentions(&it.statement, &trace.name));
+    let is_blamed = |trace: &RequestTrace| {
+        violation.is_some_and(|it| run.evidence(it).keys.contains(&trace.name))
+    };
     let chosen = match &arguments.request {
         Some(name) => traces.iter().find(|trace| trace.name == *name),
         None => traces.iter().max_by_key(|trace| (is_blamed(trace), trace.duration_us)),
@@ -85,11 +86,6 @@ pub fn run(arguments: &Arguments) -> Result<Status, Status> {
     }
     out!("{}\n\n{}", summary(trace), waterfall(&trace.actual.spans));
     Ok(status)
-}
-
-/// Whether a sentence names this request, and not just one whose number begins alike.
-fn mentions(sentence: &str, request: &str) -> bool {
-    sentence.split(request).skip(1).any(|rest| !rest.starts_with(|it: char| it.is_ascii_digit()))
 }
 
 fn summary(trace: &RequestTrace) -> String {

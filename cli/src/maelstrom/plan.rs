@@ -3,7 +3,7 @@
 use super::faults::{self, Fault};
 use super::flags::Flags;
 use super::values::Preset;
-use happens_before::scenario::ModuleLine;
+use happens_before::language::ModuleLine;
 use happens_before_maelstrom::lab::Stage;
 use happens_before_maelstrom::{Challenge, Options};
 use std::fs::File;

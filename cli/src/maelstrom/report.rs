@@ -14,8 +14,6 @@ use serde_json::{Value, json};
 
 /// The place of the check that a node fails by exiting, hanging or printing something wrong.
 const BEHAVIOUR: u8 = 0;
-/// The end of a diagnosis, which the report replaces by more of the log.
-const QUOTED_LOG: &str = " Its log ends with “";
 
 /// How many kinds of error the report lists.
 const ERRORS_MAX: usize = 4;
@@ -26,6 +24,8 @@ pub struct Verdict {
     pub status: VerdictStatus,
     /// What it has examined, what is wrong, or why it has no result.
     pub detail: String,
+    /// The same without the quotation from a log, of which the text has more.
+    brief: String,
 }
 
 pub struct Report {
@@ -63,7 +63,11 @@ impl Verdict {
             (_, Judgement::Unknown(why)) if live.is_finished() => (VerdictStatus::Unknown, why),
             _ => (VerdictStatus::Unknown, "the test stopped early".to_string()),
         };
+        let summary = violation
+            .filter(|_| check == BEHAVIOUR)
+            .and_then(|it| world.evidence(it).summary.clone());
         Verdict {
+            brief: summary.unwrap_or_else(|| detail.clone()),
             name: world.members.declaration().checks[usize::from(check)].plain,
             status,
             detail,
@@ -107,10 +111,9 @@ impl Report {
     pub fn text(&self, ended: &Ended, names: &[String], store: &Store) -> String {
         let rows = self.figures.iter().map(|(name, value)| format!("{name:<16}{value}"));
         let mut lines: Vec<String> = rows.chain([String::new()]).collect();
-        for Verdict { name, status, detail } in &self.verdicts {
+        for Verdict { name, status, brief, .. } in &self.verdicts {
             let word = if *status == VerdictStatus::Violated { "VIOLATED" } else { status.word() };
-            let detail = detail.split(QUOTED_LOG).next().unwrap_or_default();
-            lines.push(format!("{word:>10}  {name}: {detail}"));
+            lines.push(format!("{word:>10}  {name}: {brief}"));
         }
         let mistake = ended.live.world().violations().iter().find(|it| it.check == BEHAVIOUR);
         if let Some(name) = mistake.and_then(|it| names.get(it.nodes.first()?.index())) {

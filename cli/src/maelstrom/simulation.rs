@@ -9,9 +9,9 @@ use super::store::{SCENARIO, SHRUNK, SHRUNK_RECORDING, Store};
 use crate::output::{counted, plain};
 use crate::shrink::shrink;
 use crate::status::Status;
+use happens_before::language::{Span, parse, span_us};
 use happens_before::run::PLAY_US;
-use happens_before::scenario::{Span, parse, span_us};
-use happens_before_maelstrom::{DECLARATIONS, Live, Options};
+use happens_before_maelstrom::{Live, Options, VOCABULARIES};
 use happens_before_test::parallel;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -163,5 +163,5 @@ fn as_test(shrunk: &str, test: &Test) -> String {
 }
 
 fn end_of(scenario: &str) -> u64 {
-    parse(scenario, DECLARATIONS).ok().and_then(|it| it.end_us()).unwrap_or(PLAY_US)
+    parse(scenario, VOCABULARIES).ok().and_then(|it| it.end_us()).unwrap_or(PLAY_US)
 }

@@ -3,10 +3,10 @@
 use super::table::{code, plain, table};
 use happens_before::declare::{EventKind, WORLD_EVENTS};
 use happens_before::faults::{FAULTS, Fault};
-use happens_before::scenario::reference::{
+use happens_before::language::reference::{
     ACTIONS, Limit, Meaning, PICTURE_NOTES, PROPERTIES, SELECTORS, STATEMENTS, limits,
 };
-use happens_before::scenario::{CHAOS, NEVER_DRAWN, RUN_WORDS};
+use happens_before::language::{CHAOS, NEVER_DRAWN, RUN_WORDS};
 use serde::Serialize;
 
 /// Names of the tables with their headings, in the order of the terminal.

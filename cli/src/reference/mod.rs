@@ -14,9 +14,9 @@ use crate::output::{out, out_line, warn_ignored};
 use crate::play;
 use crate::status::Status;
 use happens_before::declare::Declaration;
+use happens_before::language::resolve_protocol;
 use happens_before::run::former_check_name;
-use happens_before::scenario::{Mode, protocol_of_alias};
-use happens_before_maelstrom::DECLARATIONS;
+use happens_before_maelstrom::{DECLARATIONS, VOCABULARIES};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -80,8 +80,8 @@ pub fn run(arguments: &Arguments) -> Status {
         out!("{}", language::page());
         return Status::Holds;
     };
-    let own = protocol_of_alias(name).or(Mode::named(name).map(|mode| mode.protocol));
-    let Some(declaration) = DECLARATIONS.iter().find(|it| it.name == own.unwrap_or(name)) else {
+    let Some(declaration) = resolve_protocol(name, VOCABULARIES).map(|(it, _)| it.declaration)
+    else {
         input::complain_of_protocol(name);
         return Status::Unreadable;
     };

@@ -9,13 +9,14 @@ use happens_before::declare::{
     Argument, Bug, CommandArgument, Conditional, Declaration, Parameter, Promise, Symbol, Unit,
     UntoleratedFault,
 };
+use happens_before::declare::{Mode, Names};
 use happens_before::export::key_instant;
 use happens_before::faults::FAULTS;
-use happens_before::protocols::DECLARATIONS;
+use happens_before::language::resolve_protocol;
+use happens_before::language::{Range, Scenario};
+use happens_before::language::{check_words, parse};
+use happens_before::protocols::VOCABULARIES;
 use happens_before::run::{Run, cite};
-use happens_before::scenario::ast::{Range, Scenario};
-use happens_before::scenario::{Mode, other_names};
-use happens_before::scenario::{check_words, parse};
 
 /// A run of the catalogue, read.
 struct Shown {
@@ -32,7 +33,7 @@ impl Shown {
 /// Everything about a protocol, in Markdown. With `fenced`, runs are blocks that a site plays.
 pub fn page(declaration: &Declaration, fenced: bool) -> String {
     let read = |entry: &'static Entry| {
-        let scenario = parse(entry.text, DECLARATIONS).ok()?;
+        let scenario = parse(entry.text, VOCABULARIES).ok()?;
         (scenario.protocol() == declaration.name).then_some(Shown { entry, scenario })
     };
     let runs: Vec<Shown> = CATALOGUE.iter().filter_map(read).collect();
@@ -82,11 +83,12 @@ fn head(declaration: &Declaration) -> String {
         format!("\n\nBased on {}.", plain(source).trim_end_matches('.'))
     };
     let most = if least == most { String::new() } else { format!(" to {most}") };
-    let other = |name: &str| match Mode::named(name) {
+    let names = resolve_protocol(name, VOCABULARIES).map_or(Names::NONE, |(it, _)| it.names);
+    let other = |name: &str| match names.mode(name) {
         Some(Mode { parameter, value, .. }) => format!("`{name}` (with `set {parameter} {value}`)"),
         None => code(name),
     };
-    let others = other_names(name).map(other).collect::<Vec<_>>().join(", ");
+    let others = names.all().map(other).collect::<Vec<_>>().join(", ");
     let others = if others.is_empty() { others } else { format!(" Its other names are {others}.") };
     format!(
         "# {title}\n\n{about}{source}\n\nA scenario selects it with `protocol {name}`, with {least}{most} nodes.{colour}{others}\n"
@@ -321,6 +323,7 @@ fn others(runs: &[Shown], fenced: bool) -> String {
 mod tests {
     use super::*;
     use crate::markdown::blocks;
+    use happens_before::protocols::DECLARATIONS;
 
     #[test]
     #[ignore = "long"]

@@ -1,14 +1,11 @@
 //! Tests that captions stay true after a bug is fixed, and after any other edit.
 
 use super::*;
+use crate::language::{Runs, completions, set_seed};
+use crate::play::play;
+use crate::play::play_unjudged;
+use crate::protocols::VOCABULARIES;
 use crate::run::{Beat, compare};
-use crate::scenario::{RunNote, Runs, completions, is_caption, set_seed};
-
-fn played(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
-    run.finish();
-    run
-}
 
 fn with_a_bug() -> impl Iterator<Item = &'static Entry> {
     CATALOGUE.iter().filter(|entry| entry.text.contains(" with bug "))
@@ -17,7 +14,7 @@ fn with_a_bug() -> impl Iterator<Item = &'static Entry> {
 /// The scenario after "Fix it".
 pub(super) fn fixed(text: &str) -> String {
     let run = Run::new(text).expect("parses");
-    run.scenario().bugs().first().map_or(text.into(), |bug| fixed(&run.without_bug(bug)))
+    run.parsed().bugs().first().map_or(text.into(), |bug| fixed(&run.without_bug(bug)))
 }
 
 /// The scenario as release 0.1.0 had it: no notes, and no captions for the fixed run.
@@ -27,8 +24,8 @@ fn without_notes(text: &str) -> String {
 }
 
 fn runs_of(run: &Run, caption: &Beat) -> Option<Runs> {
-    let statement = run.scenario().statements.get((caption.line as usize).checked_sub(1)?)?;
-    RunNote::of(statement).map(|note| note.runs)
+    let statement = run.parsed().statements.get((caption.line as usize).checked_sub(1)?)?;
+    statement.run_note().map(|note| note.runs)
 }
 
 fn headlines(run: &Run) -> Vec<String> {
@@ -39,8 +36,8 @@ fn headlines(run: &Run) -> Vec<String> {
 fn every_caption_is_pinned_to_its_run() {
     for Entry { name, text, .. } in CATALOGUE {
         let run = Run::new(text).expect(name);
-        for caption in run.scenario().statements.iter().filter(|it| is_caption(&it.kind)) {
-            let note = RunNote::of(caption).unwrap_or_else(|| panic!("{name}: no note: {caption}"));
+        for caption in run.parsed().statements.iter().filter(|it| it.kind.is_caption()) {
+            let note = caption.run_note().unwrap_or_else(|| panic!("{name}: no note: {caption}"));
             let pins = match note.runs {
                 Runs::Any => 0,
                 Runs::Both => 2,
@@ -55,7 +52,7 @@ fn every_caption_is_pinned_to_its_run() {
 #[test]
 fn the_buggy_and_the_fixed_run_each_have_their_own_captions() {
     for Entry { name, text, .. } in with_a_bug() {
-        let (buggy, fixed) = (played(text), played(&fixed(text)));
+        let (buggy, fixed) = (play(text), play(&fixed(text)));
         for (run, other) in [(&buggy, Runs::Fixed), (&fixed, Runs::Buggy)] {
             let (captions, total) = run.beats();
             assert!(captions.iter().all(|caption| runs_of(run, caption) != Some(other)), "{name}");
@@ -73,18 +70,18 @@ fn the_buggy_and_the_fixed_run_each_have_their_own_captions() {
 #[test]
 fn a_scenario_without_notes_is_silent_after_the_fix() {
     for Entry { name, text, .. } in with_a_bug() {
-        assert_eq!(headlines(&played(&fixed(&without_notes(text)))), [""; 0], "{name}");
+        assert_eq!(headlines(&play(&fixed(&without_notes(text)))), [""; 0], "{name}");
     }
 }
 
 /// How many captions are shown after the events of an edited run have left those of the original,
 /// for a new seed, duplicated messages, a crash half-way, and a removed action.
 fn doubtful_captions(text: &str) -> usize {
-    let original = played(text);
+    let original = play(text);
     let half_us = original.end_us().expect("an end") / 2;
     let last_action = text.lines().rfind(|line| line.starts_with("at ") && !line.contains(" say "));
     let edits = [
-        set_seed(text, original.scenario(), 987),
+        set_seed(text, original.parsed(), 987),
         format!("{text}duplicate 50%\n"),
         format!("{text}at {half_us}us crash n1\n"),
         last_action.map_or(text.into(), |line| text.replacen(line, "", 1)),
@@ -98,7 +95,7 @@ fn doubtful_captions(text: &str) -> usize {
         };
         edited.beats().0.iter().filter(is_doubtful).count()
     };
-    edits.iter().map(|text| played(text)).map(doubtful).sum()
+    edits.iter().map(|text| play_unjudged(text)).map(doubtful).sum()
 }
 
 #[test]
@@ -124,7 +121,7 @@ fn an_action_keeps_the_captions_before_it_and_replaces_the_last_with_a_notice() 
         assert_eq!(headlines(&run), expected);
         assert_eq!(run.beats().1, expected.len() - 1);
         // A share link carries only the scenario.
-        assert_eq!(played(run.text()).beats(), run.beats());
+        assert_eq!(play_unjudged(run.text()).beats(), run.beats());
     }
 }
 
@@ -132,7 +129,7 @@ fn an_action_keeps_the_captions_before_it_and_replaces_the_last_with_a_notice() 
 fn rewording_and_new_captions_do_not_hide_anything() {
     let text = find("two-holders").expect("exists").text;
     let edited = format!("{}at 1900ms say \"Mine.\"\n", text.replace("doesn't", "does not"));
-    assert_eq!(played(&edited).beats().0.len(), played(text).beats().0.len() + 1);
+    assert_eq!(play(&edited).beats().0.len(), play(text).beats().0.len() + 1);
 }
 
 #[test]
@@ -157,8 +154,8 @@ fn the_opening_scenario_describes_what_the_user_does() {
 #[test]
 fn notes_are_completed_and_a_misspelt_one_is_reported() {
     let line = "at 1ms say \"Hello.\" # run: fi";
-    let offered = completions("protocol raft\n", line, DECLARATIONS);
+    let offered = completions("protocol raft\n", line, VOCABULARIES);
     assert_eq!(offered.from as usize, line.len() - 2);
     assert!(offered.words.iter().any(|it| it.word == "fixed"));
-    assert_eq!(played(&format!("protocol raft\nend 2ms\n{line}\n")).warnings().len(), 1);
+    assert_eq!(play(&format!("protocol raft\nend 2ms\n{line}\n")).warnings().len(), 1);
 }

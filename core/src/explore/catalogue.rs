@@ -6,20 +6,20 @@ use super::generate::CHAOS_KINDS;
 use crate::catalogue::CATALOGUE;
 use crate::declare::{Argument, Operation};
 use crate::draw::Purpose;
-use crate::faults;
-use crate::protocols::DECLARATIONS;
+use crate::faults::Fault;
+use crate::language::*;
+use crate::language::{TRAITOR, parse};
+use crate::protocols::{DECLARATIONS, VOCABULARIES};
 use crate::rng::Rng;
-use crate::scenario::ast::*;
-use crate::scenario::{TRAITOR, parse};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 /// The length of each run.
 const END_US: u64 = 32_000_000;
 
-/// [`chaos_scenario`] as text.
+/// [`chaos_run`] as text.
 pub fn chaos_text(seed: u64, bugs: &[String]) -> String {
-    chaos_scenario(seed, bugs).to_string()
+    chaos_run(seed, bugs).to_string()
 }
 
 /// Scenarios with more nodes are skipped. One with a thousand nodes would take as long as all the
@@ -31,19 +31,19 @@ const NODES_MAX: u16 = 100;
 ///
 /// `bugs` are switched on in Raft's scenarios. If there are any, every other protocol gets a random
 /// set of its own bugs.
-pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
+pub fn chaos_run(seed: u64, bugs: &[String]) -> Scenario {
     // The features may leave the catalogue empty.
     let entry_count = CATALOGUE.len().max(1) as u64;
     let mut rng = Rng::new(seed, Purpose::Generate, 100);
     let first = (seed % entry_count) as usize;
     let entries = CATALOGUE.iter().cycle().skip(first).take(CATALOGUE.len());
-    let mut scenarios = entries.map(|entry| parse(entry.text, DECLARATIONS).unwrap_or_default());
+    let mut scenarios = entries.map(|entry| parse(entry.text, VOCABULARIES).unwrap_or_default());
     let is_small = |scenario: &Scenario| scenario.nodes() <= NODES_MAX;
     let mut scenario = scenarios.find(is_small).unwrap_or_default();
     let protocol = DECLARATIONS.iter().find(|it| it.name == scenario.protocol());
     let original = scenario.clone();
     let tolerated =
-        |fault| protocol.is_some_and(|protocol| faults::tolerated(fault, protocol, &original));
+        |fault: &Fault| protocol.is_some_and(|protocol| fault.is_tolerated(protocol, &original));
     let keep = |statement: &Statement| {
         let is_kept = match &statement.kind {
             Kind::Expect(_)
@@ -61,10 +61,9 @@ pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
                 false
             }
             Kind::At { action, .. } | Kind::When { then: action, .. } => {
-                !matches!(action, Action::Say(..))
-                    && faults::of_action(action).is_none_or(tolerated)
+                !matches!(action, Action::Say(..)) && action.fault().is_none_or(tolerated)
             }
-            fate @ Kind::Fate { .. } => faults::of_line(fate).is_none_or(tolerated),
+            fate @ Kind::Fate { .. } => fate.fault().is_none_or(tolerated),
             _ => true,
         };
         is_kept && statement.kind != Kind::Blank
@@ -72,8 +71,8 @@ pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
     scenario.statements.retain(keep);
     for statement in &mut scenario.statements {
         statement.comment = None;
-        if let Kind::Protocol { name, bugs: enabled } = &mut statement.kind {
-            *enabled = match name.as_str() {
+        if let Kind::Protocol(line) = &mut statement.kind {
+            line.bugs = match line.name.as_str() {
                 "raft" => bugs.to_vec(),
                 _ if bugs.is_empty() => Vec::new(),
                 other => random_bugs_of(other, seed),
@@ -82,7 +81,7 @@ pub fn chaos_scenario(seed: u64, bugs: &[String]) -> Scenario {
     }
     let number = scenario.clients().count() as u16 + 1;
     let operations = protocol.map_or(&[][..], |protocol| protocol.operations);
-    let line = |kind| Statement { kind, comment: None };
+    let line = Statement::new;
     let busy = busy_client(&mut rng, number, operations);
     if !operations.is_empty() {
         scenario.statements.push(line(busy));
@@ -147,7 +146,7 @@ mod tests {
     fn every_scenario_can_be_read_with_its_chaos() {
         for seed in random_seeds(0..CATALOGUE.len() as u64) {
             let text = chaos_text(seed, &[]);
-            assert_eq!(parse(&text, DECLARATIONS).err(), None, "seed {seed}:\n{text}");
+            assert_eq!(parse(&text, VOCABULARIES).err(), None, "seed {seed}:\n{text}");
         }
     }
 }

@@ -3,8 +3,8 @@
 
 use crate::check::Judgement;
 use crate::declare::CheckKind;
-use crate::run::why_unjudged;
-use crate::scenario::ast::Scenario;
+use crate::language::Scenario;
+use crate::run::why_switched_off;
 use crate::world::World;
 use crate::world::jobs::Configuration;
 use alloc::string::{String, ToString};
@@ -73,7 +73,7 @@ pub(super) fn of_run(
             CheckCounts { violated: 1, ..CheckCounts::default() }
         } else {
             let reason =
-                why_unjudged(scenario, declaration, index.into()).map(Judgement::NotJudged);
+                why_switched_off(scenario, declaration, index.into()).map(Judgement::NotJudged);
             CheckCounts::of(reason.unwrap_or_else(|| world.last_judgement(index)))
         };
         (check.plain, counts)

@@ -1,9 +1,9 @@
 //! Runs one scenario under several protocols, with the same seeds, network, faults and clients, and
 //! reports what each costs. It does not rank them.
 
+use crate::language::{Diagnostic, set_seed};
 use crate::protocols::Registered;
 use crate::run::{Counts, Outcome, PLAY_US, Run};
-use crate::scenario::{Diagnostic, set_seed};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
@@ -38,7 +38,7 @@ pub fn side_by_side(
     seeds: &[u64],
 ) -> Result<Vec<Column>, Vec<Diagnostic>> {
     let original = Run::new(text)?;
-    let original_seed = [original.scenario().seed()];
+    let original_seed = [original.parsed().seed()];
     let seeds = if seeds.is_empty() { &original_seed } else { seeds };
     let column = |protocol: &&Registered| {
         let declaration = protocol.declaration;
@@ -51,7 +51,7 @@ pub fn side_by_side(
         };
         let mut counts = Vec::new();
         for &seed in seeds {
-            counts.push(play(&set_seed(original.text(), original.scenario(), seed), &mut column)?);
+            counts.push(play(&set_seed(original.text(), original.parsed(), seed), &mut column)?);
         }
         column.counts = Counts::median_of(&counts);
         Ok(column)

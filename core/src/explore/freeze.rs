@@ -5,13 +5,15 @@
 use super::recording::{Recording, affected_nodes, record};
 use crate::declare::Declaration;
 use crate::draw::StableHasher;
+use crate::language::*;
+use crate::language::{Diagnostic, expand, parse};
 use crate::process::NodeId;
-use crate::protocols::{DECLARATIONS, find};
+use crate::protocols::{VOCABULARIES, find};
 use crate::run::PLAY_US;
-use crate::scenario::ast::*;
-use crate::scenario::{Diagnostic, expand, parse};
 use crate::world::jobs::{Configuration, Operations};
-use crate::world::{EventId, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code};
+use crate::world::{
+    EventId, Kernel, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code,
+};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -34,7 +36,7 @@ pub struct Frozen {
 /// # Errors
 /// The scenario is invalid.
 pub fn freeze(text: &str) -> Result<Frozen, Vec<Diagnostic>> {
-    let scenario = parse(text, DECLARATIONS)?;
+    let scenario = parse(text, VOCABULARIES)?;
     let Some(protocol) = find(scenario.protocol()) else { return Err(Vec::new()) };
     let until_us = scenario.end_us().unwrap_or(PLAY_US);
     let scenario = expand_chaos(&scenario, protocol.declaration);
@@ -86,8 +88,7 @@ pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
 pub(super) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
     let Some((line, _)) = scenario.chaos() else { return scenario.clone() };
     let drawn = expand(scenario, declaration).into_iter();
-    let lines = drawn
-        .map(|(time_us, action)| Statement { kind: Kind::At { time_us, action }, comment: None });
+    let lines = drawn.map(|(time_us, action)| Statement::new(Kind::At { time_us, action }));
     let mut frozen = scenario.clone();
     let index = line as usize - 1;
     frozen.statements.splice(index..=index, lines);
@@ -117,11 +118,12 @@ pub(super) fn resolve_selectors(scenario: &Scenario, recording: &Recording) -> S
 
 /// Whether a line sets the rate of loss, duplication or reordering.
 pub(super) fn is_rate(kind: &Kind) -> bool {
-    let (Kind::Network { law, .. } | Kind::At { action: Action::Network(_, law), .. }) = kind
+    let (Kind::Network { setting, .. } | Kind::At { action: Action::Network(_, setting), .. }) =
+        kind
     else {
         return false;
     };
-    matches!(law, LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_))
+    matches!(setting, LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_))
 }
 
 /// Replaces the `loss`, `duplicate` and `reorder` lines with one line for each message that they
@@ -133,7 +135,7 @@ pub(super) fn expand_rates(scenario: &Scenario, recording: &Recording) -> Scenar
     }
     frozen.statements.retain(|statement| !is_rate(&statement.kind));
     let fates = drawn_fates(recording);
-    let fates = fates.into_iter().map(|kind| Statement { kind, comment: None });
+    let fates = fates.into_iter().map(Statement::new);
     let at = timed_lines_index(&frozen);
     frozen.statements.splice(at..at, fates);
     frozen
@@ -141,13 +143,13 @@ pub(super) fn expand_rates(scenario: &Scenario, recording: &Recording) -> Scenar
 
 /// A line for each message that was randomly lost, duplicated or reordered.
 fn drawn_fates(recording: &Recording) -> Vec<Kind> {
-    let (trace, names) = (&recording.trace, recording.world.names());
+    let (trace, kernel) = (&recording.trace, &recording.world.kernel);
     let kinds = recording.world.members.declaration().messages;
     let fate_line = |send: EventId, fate: Fate| {
         let sent = trace[send as usize];
-        let link = Link { from: names[sent.node.index()], to: names[sent.peer.index()] };
-        let kind = kinds[usize::from(sent.sub)].name.to_string();
-        Kind::Fate { fate, message: MessageName { link, kind, count: sent.c } }
+        let link = Link::new(kernel.node_name(sent.node), kernel.node_name(sent.peer));
+        let kind = kinds[usize::from(sent.sub)].name;
+        Kind::Fate { fate, message: MessageName::new(link, kind, sent.c) }
     };
     let mut fates = Vec::new();
     let mut lost = Vec::new();
@@ -194,14 +196,12 @@ pub(super) fn with_timed_lines(scenario: &Scenario, added: Vec<(u64, Action)>) -
         }
         _ => true,
     });
-    let new = |(time_us, action)| {
-        (time_us, Statement { kind: Kind::At { time_us, action }, comment: None })
-    };
+    let new = |(time_us, action)| (time_us, Statement::new(Kind::At { time_us, action }));
     timed.extend(added.into_iter().map(new));
     timed.order_by_key(|&(time_us, _)| time_us);
     let at = at.min(rest.len());
     rest.splice(at..at, timed.into_iter().map(|(_, statement)| statement));
-    Scenario { statements: rest }
+    Scenario::new(rest)
 }
 
 // ---- triggers ----
@@ -223,7 +223,7 @@ struct Firing {
 }
 
 fn firings(recording: &Recording, line: u32) -> Vec<Firing> {
-    let script = &recording.world.script().when;
+    let script = &recording.world.plan().when;
     let Some(rank) = script.iter().position(|when| when.line == line) else { return Vec::new() };
     let trace = &recording.trace;
     let is_this_trigger = |e: &TraceEvent| e.sub == LineClass::When as u8 && e.a == rank as u32;
@@ -245,12 +245,12 @@ fn firings(recording: &Recording, line: u32) -> Vec<Firing> {
 }
 
 /// The action with these nodes in place of its selector.
-fn with_targets(action: &Action, nodes: &[NodeId], names: &[Name]) -> Action {
+fn with_targets(action: &Action, nodes: &[NodeId], kernel: &Kernel) -> Action {
     let mut action = action.clone();
-    if let Some(selector) = super::rename::selector_mut(&mut action)
+    if let Some(selector) = action.selector_mut()
         && !nodes.is_empty()
     {
-        *selector = Selector::Names(nodes.iter().map(|id| names[id.index()]).collect());
+        *selector = Selector::of(nodes.iter().map(|id| kernel.node_name(*id)));
     }
     action
 }
@@ -266,10 +266,9 @@ fn trigger_action(scenario: &Scenario, line: u32) -> Option<&Action> {
 /// between a handler and the release of its effects.
 pub(super) fn expand_trigger(scenario: &Scenario, recording: &Recording, line: u32) -> Scenario {
     let Some(then) = trigger_action(scenario, line) else { return scenario.clone() };
-    let names = recording.world.names();
     let timed = firings(recording, line)
         .iter()
-        .map(|firing| (firing.time_us, with_targets(then, &firing.nodes, names)))
+        .map(|firing| (firing.time_us, with_targets(then, &firing.nodes, &recording.world.kernel)))
         .collect();
     let mut rest = scenario.clone();
     rest.statements.remove(line as usize - 1);
@@ -292,7 +291,7 @@ pub(super) fn name_trigger_targets(
     if let Kind::When { then, .. } = &mut named.statements[line as usize - 1].kind
         && all.iter().all(|firing| firing.nodes == first.nodes)
     {
-        *then = with_targets(then, &first.nodes, recording.world.names());
+        *then = with_targets(then, &first.nodes, &recording.world.kernel);
     }
     named
 }
@@ -312,7 +311,7 @@ pub(super) fn name_trigger_nodes(
         && event.of.is_none()
         && all.iter().all(|firing| firing.at == Some(at))
     {
-        event.of = Some(recording.world.names()[at.index()]);
+        event.of = Some(recording.world.kernel.node_name(at));
     }
     named
 }
@@ -322,20 +321,19 @@ pub(super) fn name_trigger_nodes(
 /// Replaces the clients' periodic workloads with one line for each request.
 pub(super) fn expand_workloads(scenario: &Scenario, recording: &Recording) -> Scenario {
     let world = &recording.world;
-    let names = world.names();
     let mut requests = Vec::new();
     for event in &recording.trace {
         // Skip scripted requests, which have their line as their cause.
         if event.what != TraceEventKind::Request || event.cause != NONE {
             continue;
         }
-        let mut workloads = world.script().workloads.iter();
+        let mut workloads = world.plan().workloads.iter();
         let Some(workload) = workloads.find(|it| it.client == event.node) else { continue };
         // Prefer the operation as it ran. The workload may omit a value, and the generated value
         // would change once other operations are removed.
         let regular = || workload.drawn(&world.kernel, event.time_us).clone();
         let call = world.members.call_of(event.a).unwrap_or_else(regular);
-        requests.push((event.time_us, Action::Request(names[event.node.index()], call)));
+        requests.push((event.time_us, Action::Request(world.kernel.node(event.node).name, call)));
     }
     let mut idle = scenario.clone();
     for statement in &mut idle.statements {
@@ -354,14 +352,14 @@ mod tests {
 
     /// The hash of a scenario's trace.
     fn trace_hash_of(text: &str) -> u64 {
-        let scenario = parse(text, DECLARATIONS).expect("parses");
+        let scenario = parse(text, VOCABULARIES).expect("parses");
         let protocol = find(scenario.protocol()).expect("is known");
         trace_hash(&record(&scenario, protocol, scenario.end_us().unwrap_or(PLAY_US)).trace)
     }
 
     fn frozen(text: &str) -> (Scenario, bool) {
         let frozen = freeze(text).expect("parses");
-        (parse(&frozen.text, DECLARATIONS).expect("the frozen scenario parses"), frozen.exact)
+        (parse(&frozen.text, VOCABULARIES).expect("the frozen scenario parses"), frozen.exact)
     }
 
     #[test]
@@ -421,7 +419,7 @@ mod tests {
         };
         let (mut seen, mut drawn) = (Vec::<String>::new(), 0);
         for entry in crate::catalogue::CATALOGUE {
-            let scenario = parse(entry.text, DECLARATIONS).expect("parses");
+            let scenario = parse(entry.text, VOCABULARIES).expect("parses");
             let protocol = find(scenario.protocol()).expect("is known");
             let is_seen = seen.iter().any(|name| name == scenario.protocol());
             if is_seen || !entry.text.contains(" every ") {
@@ -429,7 +427,7 @@ mod tests {
             }
             let regular = record(&scenario, protocol, 1_000_000);
             let written = expand_workloads(&scenario, &regular).to_string();
-            let again = parse(&written, DECLARATIONS).expect("the rewritten scenario parses");
+            let again = parse(&written, VOCABULARIES).expect("the rewritten scenario parses");
             assert_eq!(
                 requests_of(&regular),
                 requests_of(&record(&again, protocol, 1_000_000)),
@@ -439,7 +437,7 @@ mod tests {
             // drew.
             let world = &regular.world;
             for (index, operation) in (0..).zip(world.members.history().iter()) {
-                let mut workloads = world.script().workloads.iter();
+                let mut workloads = world.plan().workloads.iter();
                 let workload = workloads.find(|workload| workload.client == operation.id.client);
                 let Some(spelled) = world.members.call_of(index) else { continue };
                 if let Some(workload) =

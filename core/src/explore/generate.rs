@@ -20,9 +20,9 @@ pub use hanging_disk::HANGING_DISK;
 pub use trial::{System, Trial};
 
 use crate::declare::Declaration;
+use crate::language::*;
 use crate::protocols::profile;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use crate::world::RandomRuns;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -92,24 +92,19 @@ struct Shape {
     end_us: u64,
 }
 
-/// [`random_scenario`] as text.
+/// [`random_text_of`] for Raft.
 pub fn random_text(seed: u64, bugs: &[String]) -> String {
-    random_scenario(seed, bugs).to_string()
+    random_text_of("raft", seed, bugs)
 }
 
-/// The random Raft scenario for this seed, with these bugs switched on.
-pub fn random_scenario(seed: u64, bugs: &[String]) -> Scenario {
-    random_scenario_of("raft", seed, bugs)
-}
-
-/// [`random_scenario_of`] as text.
+/// [`random_run`] as text.
 pub fn random_text_of(protocol: &str, seed: u64, bugs: &[String]) -> String {
-    random_scenario_of(protocol, seed, bugs).to_string()
+    random_run(protocol, seed, bugs).to_string()
 }
 
 /// The random scenario for this protocol and seed, with these bugs switched on. A protocol without
 /// [`RandomRuns`] hints gets a [`Trial`] with random values for its parameters.
-pub fn random_scenario_of(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
+pub fn random_run(protocol: &str, seed: u64, bugs: &[String]) -> Scenario {
     let mut scenario = match HintedProtocol::of(protocol) {
         Some(protocol) => hinted_scenario(protocol, seed, bugs),
         None => generic_scenario(protocol, seed, bugs),
@@ -124,7 +119,7 @@ pub fn random_scenario_of(protocol: &str, seed: u64, bugs: &[String]) -> Scenari
 fn hinted_scenario(protocol: HintedProtocol, seed: u64, bugs: &[String]) -> Scenario {
     let mut kinds = vec![
         Kind::Title(format!("Random run {seed}")),
-        Kind::Protocol { name: protocol.declaration.name.to_string(), bugs: bugs.to_vec() },
+        Kind::Protocol(ProtocolLine::new(protocol.declaration.name, bugs)),
         Kind::Seed(seed),
     ];
     let shape = add_cluster(protocol, seed, &mut kinds);
@@ -144,8 +139,8 @@ fn hinted_scenario(protocol: HintedProtocol, seed: u64, bugs: &[String]) -> Scen
     timed.order_by_key(|&(time_us, _)| time_us);
     kinds.extend(timed.into_iter().map(|(time_us, action)| Kind::At { time_us, action }));
     kinds.push(Kind::End(shape.end_us));
-    let statements = kinds.into_iter().map(|kind| Statement { kind, comment: None }).collect();
-    Scenario { statements }
+    let statements = kinds.into_iter().map(Statement::new).collect();
+    Scenario::new(statements)
 }
 
 /// Whether the protocol tolerates clock drift under none of its settings, and the scenario does not
@@ -166,7 +161,7 @@ fn client(number: u64) -> Name {
 }
 
 fn only(name: Name) -> Selector {
-    Selector::Names(vec![name])
+    Selector::of([name])
 }
 
 /// Two different numbers from `1..=max`, where `max` is at least 2.
@@ -179,17 +174,17 @@ fn distinct_pair(rng: &mut Rng, max: u64) -> (u64, u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::DECLARATIONS;
-    use crate::scenario::parse;
+    use crate::language::parse;
+    use crate::protocols::{DECLARATIONS, VOCABULARIES};
 
     #[test]
     fn every_random_scenario_survives_printing_and_parsing() {
         let names = DECLARATIONS.iter().map(|it| it.name);
         for protocol in names.filter(|name| HintedProtocol::of(name).is_some()) {
             for seed in crate::test_seeds::test_seeds(500) {
-                let scenario = random_scenario_of(protocol, seed, &[]);
+                let scenario = random_run(protocol, seed, &[]);
                 let text = scenario.to_string();
-                match parse(&text, DECLARATIONS) {
+                match parse(&text, VOCABULARIES) {
                     Ok(parsed) => assert_eq!(parsed, scenario, "{protocol}, seed {seed}"),
                     Err(errors) => panic!("seed {seed}: {}", errors[0].render(&text, "random.hb")),
                 }

@@ -9,9 +9,9 @@ pub(super) use hanging_disk::STILL_HANGS;
 
 use crate::declare::{Parameter, Unit};
 use crate::design::Setting;
-use crate::protocols::{DECLARATIONS, profile};
-use crate::scenario::ast::*;
-use crate::scenario::{Draft, parse};
+use crate::language::*;
+use crate::language::{Draft, parse};
+use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -28,8 +28,8 @@ const DESIGN_RECOVERY_US: u64 = 15_000_000;
 ///
 /// For a protocol that promises progress while a server's disk hangs, one seed in four gets that
 /// fault in place of its own.
-pub fn demand_progress(scenario: Scenario) -> Scenario {
-    if let Some(scenario) = hanging_disk::demand_progress(&scenario) {
+pub fn liveness_test(scenario: Scenario) -> Scenario {
+    if let Some(scenario) = hanging_disk::liveness_test(&scenario) {
         return scenario;
     }
     demand_progress_under(scenario, |bound_us, gst_us| Timing::Partial { bound_us, gst_us })
@@ -62,7 +62,7 @@ fn relax_timeouts(scenario: &mut Scenario) -> Deadlines {
     }
 }
 
-/// Like [`demand_progress`], but under any timing model and without the hanging disk. `timing`
+/// Like [`liveness_test`], but under any timing model and without the hanging disk. `timing`
 /// receives the bound on message delay and the global stabilisation time, in microseconds.
 pub(super) fn demand_progress_under(
     mut scenario: Scenario,
@@ -77,8 +77,8 @@ pub(super) fn demand_progress_under(
     for statement in &mut scenario.statements {
         match &mut statement.kind {
             // A design's nodes follow from these lines, and its faults may name those nodes.
-            Kind::At { action, .. }
-                if matches!(action.design_setting(), Some((_, Setting::Instances, _))) => {}
+            Kind::At { action: Action::ChangeDesign(it), .. }
+                if it.setting == Setting::Instances => {}
             Kind::At { time_us, action }
                 if *time_us > faults_end_us && !matches!(action, Action::Request(..)) =>
             {
@@ -90,7 +90,7 @@ pub(super) fn demand_progress_under(
             {
                 statement.kind = Kind::Blank;
             }
-            Kind::Set { name, .. } if name == "members" => statement.kind = Kind::Blank,
+            Kind::Set { node: None, name, .. } if name == "members" => statement.kind = Kind::Blank,
             Kind::When { by_us, .. } => {
                 *by_us = Some(by_us.map_or(faults_end_us, |us| us.min(faults_end_us)))
             }
@@ -108,12 +108,12 @@ pub(super) fn demand_progress_under(
     scenario.statements.extend(promises);
     let latency_us = scenario.latency().high;
     end_own_faults(&mut scenario, latency_us, core_us);
-    let clients: Vec<Name> = match scenario.roster() {
-        Some(roster) => roster.names().split_off(roster.servers().into()),
-        None => scenario.clients().map(|client| client.name).collect(),
+    let clients: Vec<NodeName> = match scenario.roster() {
+        Some(roster) => roster.node_names().split_off(roster.servers().into()),
+        None => scenario.clients().map(|client| client.name.into()).collect(),
     };
     let at = |action| Kind::At { time_us: core_us, action };
-    let core = EventName { name: "core".to_string(), of: None };
+    let core = EventName::new("core", None);
     let mut added = vec![
         Kind::Timing(timing(bound_us, core_us - 1)),
         at(Action::HealCore),
@@ -124,7 +124,7 @@ pub(super) fn demand_progress_under(
     added.retain(|kind| !clients.is_empty() || !matches!(kind, Kind::Expect(_)));
     added.extend(clients.into_iter().map(|name| at(Action::Restart(Selector::Names(vec![name])))));
     scenario.statements.retain(|statement| statement.kind != Kind::Blank);
-    scenario.statements.extend(added.into_iter().map(|kind| Statement { kind, comment: None }));
+    scenario.statements.extend(added.into_iter().map(Statement::new));
     scenario
 }
 
@@ -136,7 +136,7 @@ fn end_own_faults(scenario: &mut Scenario, latency_us: u64, core_us: u64) {
     (profile.adjust_live)(&mut draft, latency_us, core_us);
     let after = draft.to_string();
     if after != before
-        && let Ok(adjusted) = parse(&after, DECLARATIONS)
+        && let Ok(adjusted) = parse(&after, VOCABULARIES)
     {
         *scenario = adjusted;
     }
@@ -151,7 +151,7 @@ fn raise_timeout(scenario: &mut Scenario, parameter: &str, min_us: u64) -> u64 {
         it.parameters.iter().any(range)
     });
     for statement in &mut scenario.statements {
-        if let Kind::Set { name, value: Value::Duration(range) } = &mut statement.kind
+        if let Kind::Set { node: None, name, value: Value::Duration(range) } = &mut statement.kind
             && name == parameter
         {
             range.low = range.low.max(min_us);
@@ -166,7 +166,7 @@ fn raise_timeout(scenario: &mut Scenario, parameter: &str, min_us: u64) -> u64 {
 /// Raises the upper bound of a range to at least `high_us`, if the scenario sets it.
 fn widen_range(scenario: &mut Scenario, parameter: &str, high_us: u64) {
     for statement in &mut scenario.statements {
-        if let Kind::Set { name, value: Value::Duration(range) } = &mut statement.kind
+        if let Kind::Set { node: None, name, value: Value::Duration(range) } = &mut statement.kind
             && name == parameter
         {
             range.high = range.high.max(high_us);
@@ -177,14 +177,14 @@ fn widen_range(scenario: &mut Scenario, parameter: &str, high_us: u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::explore::{CrossChecks, judge_run, random_scenario};
+    use crate::explore::{CrossChecks, judge_run, random_run};
     use crate::test_seeds::random_seeds;
 
     #[test]
     #[ignore = "long"]
     fn a_core_makes_progress() {
         for seed in random_seeds(0..12) {
-            let text = demand_progress(random_scenario(seed, &[])).to_string();
+            let text = liveness_test(random_run("raft", seed, &[])).to_string();
             let report = judge_run(&text, CrossChecks::default()).expect("parses");
             assert!(
                 report.holds(),

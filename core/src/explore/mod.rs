@@ -2,8 +2,8 @@
 //!
 //! | Task | Start with |
 //! |---|---|
-//! | Generate a random scenario from a seed | [`random_scenario_of`], [`chaos_scenario`] |
-//! | Turn it into a liveness test | [`demand_progress`] |
+//! | Generate a random scenario from a seed | [`random_run`], [`chaos_run`] |
+//! | Turn it into a liveness test | [`liveness_test`] |
 //! | Run it, and count what it exercised | [`judge_run`], [`Tally`] |
 //! | Reduce a failing scenario to a small one | [`Shrink`], [`freeze()`] |
 //! | Check every interleaving within bounds | [`exhaust`] |
@@ -29,7 +29,6 @@ mod live;
 mod promises;
 mod recording;
 mod reference_checker;
-mod rename;
 mod shrink;
 mod survey;
 mod sweep;
@@ -37,27 +36,23 @@ mod tally;
 
 #[doc(hidden)]
 pub use crate::released::explore::*;
-pub use catalogue::{chaos_scenario, chaos_text, random_bugs};
+pub use catalogue::{chaos_run, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
 pub use compare::{Column, side_by_side};
 pub use freeze::{Frozen, freeze};
 #[doc(hidden)]
 pub use generate::HANGING_DISK;
-pub use generate::{
-    System, Trial, random_scenario, random_scenario_of, random_text, random_text_of,
-};
-pub use live::demand_progress;
-pub use promises::{is_promised, promised_under};
+pub use generate::{System, Trial, random_run, random_text, random_text_of};
+pub use live::liveness_test;
+pub use promises::{promises, promises_under};
 pub use reference_checker::ReferenceChecker;
-pub use shrink::{
-    Hit, Progress, Proposal, Shrink, ShrinkError, Size, violates_under, violates_with,
-};
+pub use shrink::{Hit, Progress, Proposal, Shrink, ShrinkError, Size, violates_any};
 pub use survey::{
     PROGRESS, PromiseResult, Row, SYSTEMS, Survey, SystemModel, survey, survey_with_unknown,
     system_text,
 };
 pub use sweep::{
-    CrossChecks, Report, STEPS_MAX, ignored_expectations, judge_among, judge_expectations,
+    CrossChecks, Report, STEPS_MAX, count_ignored_expectations, judge_among, judge_expectations,
     judge_run,
 };
 pub use tally::{Count, Counter, HEADINGS, Tally};

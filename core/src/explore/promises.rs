@@ -1,26 +1,26 @@
 //! Decides whether a protocol promises a check for a given scenario.
 
 use crate::declare::{Declaration, Unit};
+use crate::language::{Scenario, Timing};
 use crate::run::{parameters_at, parameters_of};
-use crate::scenario::ast::{Scenario, Timing};
 use alloc::string::ToString;
 
 /// Whether the protocol promises the check at this index under the scenario's parameters, timing
 /// and failure model. Only then does a violation count as a failure. A scenario without a `timing`
 /// line counts as synchronous, because its faults stay within the protocol's fault model.
-pub fn is_promised(scenario: &Scenario, declaration: &Declaration, check: usize) -> bool {
+pub fn promises(scenario: &Scenario, declaration: &Declaration, check: usize) -> bool {
     let timing = match scenario.timing() {
         Some(Timing::Asynchronous) => "asynchronous",
         Some(Timing::Partial { .. }) => "partial",
         Some(Timing::Synchronous { .. }) | None => "synchronous",
     };
     let failures = scenario.failures().to_string();
-    promised_under(scenario, declaration, check, timing, &failures)
+    promises_under(scenario, declaration, check, timing, &failures)
 }
 
 /// Like [`is_promised`], but for the given timing and failure model. They are named as in a
 /// `Promise`, such as `"partial"` and `"crash-stop"`.
-pub fn promised_under(
+pub fn promises_under(
     scenario: &Scenario,
     declaration: &Declaration,
     check: usize,

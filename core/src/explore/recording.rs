@@ -1,11 +1,10 @@
 //! Runs a scenario and records what its lines and random draws did, so that it can be frozen.
 
-use super::rename::selector_mut;
+use crate::language::{Action, NodeName, Scenario, Selector};
 use crate::process::NodeId;
 use crate::protocols::Registered;
 use crate::run::{EVENTS_MAX, world_of};
-use crate::scenario::ast::{Action, Name, Scenario, Selector};
-use crate::world::{EventId, LineClass, TraceEvent, TraceEventKind, World};
+use crate::world::{EventId, Kernel, LineClass, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 
 /// Everything that happened in a run.
@@ -40,7 +39,7 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
         }
         // A line runs before every other event at the same time.
         let rank = lines.len();
-        let line = world.script().at.get(rank).filter(|line| line.time_us == next_us).cloned();
+        let line = world.plan().at.get(rank).filter(|line| line.time_us == next_us).cloned();
         // A selector is resolved at the time of its line.
         world.kernel.now_us = next_us;
         let resolved = line.map(|line| (line.line, resolve(&world, &line.action, rank as u32)));
@@ -57,7 +56,7 @@ pub(super) fn record(scenario: &Scenario, protocol: &Registered, until_us: u64) 
         } else if world.kernel.roster().is_some() {
             Some(action)
         } else {
-            Some(narrow_to_affected(action, &trace, first as EventId, world.names()))
+            Some(narrow_to_affected(action, &trace, first as EventId, &world.kernel))
         };
         lines.push(LineEffect { line: number, action });
     }
@@ -91,22 +90,24 @@ fn reordered_since(first: usize, trace: &[TraceEvent], world: &World) -> Vec<(Ev
 /// Replaces an action's selectors with the nodes that they select now.
 fn resolve(world: &World, action: &Action, rank: u32) -> Action {
     let line = (LineClass::At, rank);
-    let names = |selector: &Selector| -> Vec<Name> {
+    let names = |selector: &Selector| -> Vec<NodeName> {
         // The name of a part or region is as explicit as a list of its nodes.
         if let (Selector::Names(names), Some(_)) = (selector, world.kernel.roster()) {
             return names.clone();
         }
-        world.select(selector, line).iter().map(|id| world.names()[id.index()]).collect()
+        world.selected(selector, line).into_iter().map(|id| world.kernel.node_name(id)).collect()
     };
     let mut action = action.clone();
-    if let Some(selector) = selector_mut(&mut action) {
+    if let Some(selector) = action.selector_mut() {
+        *selector = Selector::Names(names(selector));
+    } else if let Action::Isolate(selector) = &mut action {
         *selector = Selector::Names(names(selector));
     } else if let Action::Partition(groups) = &mut action {
-        let mut seen: Vec<Name> = Vec::new();
+        let mut seen: Vec<NodeName> = Vec::new();
         for group in groups.iter_mut() {
             let mut members = names(group);
             members.retain(|name| !seen.contains(name));
-            seen.extend(&members);
+            seen.extend_from_slice(&members);
             *group = Selector::Names(members);
         }
         groups.retain(|group| *group != Selector::Names(Vec::new()));
@@ -119,13 +120,13 @@ fn narrow_to_affected(
     mut action: Action,
     trace: &[TraceEvent],
     line: EventId,
-    names: &[Name],
+    kernel: &Kernel,
 ) -> Action {
     let is_timeout = matches!(action, Action::Timeout(_));
-    if let (Some(Selector::Names(selected)), false) = (selector_mut(&mut action), is_timeout) {
+    if let (Some(Selector::Names(selected)), false) = (action.selector_mut(), is_timeout) {
         let affected = affected_nodes(trace, line);
         if !affected.is_empty() {
-            selected.retain(|name| affected.iter().any(|id| names[id.index()] == *name));
+            selected.retain(|name| affected.iter().any(|id| kernel.node_name(*id) == *name));
         }
     }
     action

@@ -9,11 +9,11 @@ mod reproduce;
 
 pub use reproduce::Hit;
 
-use super::promises::is_promised;
-use crate::protocols::{PROTOCOLS, Registered, find};
-use crate::run::{PLAY_US, world_of};
-use crate::scenario::ast::*;
-use crate::scenario::{Diagnostic, check_called, check_words, parse};
+use super::promises::promises;
+use crate::language::*;
+use crate::language::{Diagnostic, check_called, check_words, parse};
+use crate::protocols::{PROFILES, Profile, Registered};
+use crate::run::{PLAY_US, profiles, read, world_of};
 use crate::world::World;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -42,7 +42,7 @@ pub enum ShrinkError {
 /// [`text`](Shrink::text) gives the result.
 #[derive(Clone)]
 pub struct Shrink {
-    protocol: &'static Registered,
+    protocol: Profile,
     failure: Failure,
     original: Best,
     /// The smallest failing scenario of this attempt.
@@ -101,27 +101,29 @@ pub struct Progress {
 #[derive(Clone)]
 pub struct Proposal {
     scenario: Scenario,
+    pub(crate) released: crate::scenario::Scenario,
     cursor: Cursor,
     limit: Limit,
     failure: Failure,
-    protocol: &'static Registered,
+    protocol: Profile,
 }
 
 impl Proposal {
     /// The candidate scenario, for callers that require more of it than the same violation.
-    pub fn scenario(&self) -> &Scenario {
+    pub fn candidate(&self) -> &Scenario {
         &self.scenario
     }
 
     /// Runs the candidate. Returns where it reproduces the failure, if it does, and the number of
     /// steps taken.
     pub fn play(&self) -> (Option<Hit>, u64) {
-        let is_valid = || parse(&self.scenario.to_string(), &[self.protocol.declaration]).is_ok();
+        let is_valid = || parse(&self.scenario.to_string(), &[self.protocol]).is_ok();
         // A design that has lost a line may be unfit to run at all.
         if self.protocol.declaration.runs_designs() && !is_valid() {
             return (None, 0);
         }
-        let (hit, steps) = reproduce(&self.scenario, self.protocol, &self.failure, self.limit);
+        let (hit, steps) =
+            reproduce(&self.scenario, &self.protocol.registered, &self.failure, self.limit);
         // Accept only a scenario that still parses when it is printed.
         (hit.filter(|_| is_valid()), steps)
     }
@@ -134,7 +136,7 @@ impl Shrink {
     /// # Errors
     /// The scenario is invalid, the check is unknown, or the run does not violate it.
     pub fn new(text: &str, check: Option<&str>) -> Result<Shrink, ShrinkError> {
-        Shrink::among(text, check, PROTOCOLS)
+        Shrink::among(text, check, PROFILES)
     }
 
     /// Like [`Shrink::new`], but looks up the scenario's protocol in `protocols`, which may come
@@ -145,12 +147,9 @@ impl Shrink {
     pub fn among(
         text: &str,
         check: Option<&str>,
-        protocols: &'static [Registered],
+        protocols: &[impl Copy + Into<Profile>],
     ) -> Result<Shrink, ShrinkError> {
-        let declarations: Vec<_> = protocols.iter().map(|protocol| protocol.declaration).collect();
-        let scenario = parse(text, &declarations).map_err(ShrinkError::Wrong)?;
-        let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
-        let protocol = protocols.iter().find(named).ok_or(ShrinkError::NoCheck)?;
+        let (scenario, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
         let wanted = match check {
             Some(name) => {
                 Some(check_called(protocol.declaration, name).ok_or(ShrinkError::NoCheck)?)
@@ -159,8 +158,8 @@ impl Shrink {
         };
         let before = scenario.clone();
         let scenario = without_annotations(&scenario);
-        let promised = |check: u8| is_promised(&scenario, protocol.declaration, usize::from(check));
-        let world = play_until(&scenario, protocol, |world| match wanted {
+        let promised = |check: u8| promises(&scenario, protocol.declaration, usize::from(check));
+        let world = play_until(&scenario, &protocol.registered, |world| match wanted {
             Some(check) => violates(world, check as u8),
             None => world.violations().iter().any(|violation| promised(violation.check)),
         });
@@ -217,11 +216,14 @@ impl Shrink {
         let mut proposals = Vec::new();
         let mut cursor = self.cursor;
         while !self.is_finished && proposals.len() < count_max {
-            let Some((at, scenario)) = next_candidate(&self.best, self.protocol, cursor) else {
+            let Some((at, scenario)) =
+                next_candidate(&self.best, &self.protocol.registered, cursor)
+            else {
                 break;
             };
             proposals.push(Proposal {
                 limit: self.limit(at),
+                released: (&scenario).into(),
                 scenario,
                 cursor: at,
                 failure: self.failure.clone(),
@@ -306,7 +308,7 @@ impl Shrink {
     /// violation, so it passes when it is run.
     pub fn text(&self) -> String {
         let mut scenario = self.smallest().scenario.clone();
-        let world = play_until(&scenario, self.protocol, |_| false);
+        let world = play_until(&scenario, &self.protocol.registered, |_| false);
         let checks = self.protocol.declaration.checks;
         // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();
@@ -315,12 +317,12 @@ impl Shrink {
         // These lines replace a design's promises of the same checks.
         scenario
             .statements
-            .retain(|it| violated.iter().all(|&check| it.kind.check_name() != Some(words(check))));
+            .retain(|it| violated.iter().all(|&check| it.kind.check_name() != Some(&words(check))));
         let end = scenario.statements.iter().position(|s| matches!(s.kind, Kind::End(_)));
         let at = end.unwrap_or(scenario.statements.len());
         for check in violated.into_iter().rev() {
             let kind = Kind::Expect(Expectation::Violated(words(check), None));
-            scenario.statements.insert(at, Statement { kind, comment: None });
+            scenario.statements.insert(at, Statement::new(kind));
         }
         scenario.to_string()
     }
@@ -337,17 +339,12 @@ fn without_annotations(scenario: &Scenario) -> Scenario {
         _ => true,
     };
     let kept = scenario.statements.iter().filter(affects_run);
-    let bare = kept.map(|statement| Statement { kind: statement.kind.clone(), comment: None });
-    Scenario { statements: bare.chain(scenario.promise_lines()).collect() }
+    let bare = kept.map(|statement| Statement::new(statement.kind.clone()));
+    Scenario::new(bare.chain(scenario.promise_lines()).collect())
 }
 
 /// Whether the scenario violates any check when it runs with this seed.
-pub fn violates_under(scenario: &Scenario, seed: u64) -> bool {
-    find(scenario.protocol()).is_some_and(|protocol| violates_with(scenario, protocol, seed))
-}
-
-/// Like [`violates_under`], but takes the scenario's protocol, which need not be a built-in one.
-pub fn violates_with(scenario: &Scenario, protocol: &Registered, seed: u64) -> bool {
+pub fn violates_any(scenario: &Scenario, protocol: &Registered, seed: u64) -> bool {
     let scenario = with_seed(scenario, seed);
     let world = play_until(&scenario, protocol, |world| !world.violations().is_empty());
     !world.violations().is_empty()

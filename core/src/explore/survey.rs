@@ -3,18 +3,18 @@
 //! (crash-stop, crash-recovery), with the worst faults that the model allows, and counts the
 //! violations of each check. Every run ends with a healed core that must make progress.
 
-use super::generate::{System, Trial, random_scenario_of};
+use super::generate::{System, Trial, random_run};
 use super::live::demand_progress_under;
-use super::promises::promised_under;
+use super::promises::promises_under;
 use super::sweep::{CrossChecks, judge_run};
 use super::tally::Tally;
 use crate::declare::Declaration;
 use crate::draw::Purpose;
-use crate::protocols::{DECLARATIONS, profile};
+use crate::language::*;
+use crate::language::{Diagnostic, parse};
+use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
 use crate::rng::Rng;
-use crate::run::why_unjudged;
-use crate::scenario::ast::*;
-use crate::scenario::{Diagnostic, parse};
+use crate::run::why_switched_off;
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -159,11 +159,11 @@ fn play_survey(
         }
         limits.extend(tally.limits().map(ToString::to_string));
         let text = system_text(protocol, settings, seeds.start, system)?;
-        let scenario = parse(&text, DECLARATIONS).unwrap_or_default();
+        let scenario = parse(&text, VOCABULARIES).unwrap_or_default();
         for (index, (row, (broken, seed))) in rows.iter_mut().zip(failures).enumerate() {
             let promised = is_promised_in(&scenario, declared, index, system);
             let has_no_requests = row.promise == PROGRESS && declared.operations.is_empty();
-            if !has_no_requests && why_unjudged(&scenario, declared, index).is_none() {
+            if !has_no_requests && why_switched_off(&scenario, declared, index).is_none() {
                 row.kept.push(PromiseResult { system, promised, broken, seed });
                 let is_unjudged = match &*row.promise {
                     PROGRESS => broken == 0 && tally.times("faults", "heal core") == 0,
@@ -189,7 +189,7 @@ fn is_promised_in(
     if row == declared.checks.len() {
         return system.timing != "asynchronous";
     }
-    promised_under(scenario, declared, row, system.timing, system.failures)
+    promises_under(scenario, declared, row, system.timing, system.failures)
 }
 
 /// The scenario that a survey runs for this seed and system model, as text. Its faults stop, and
@@ -228,7 +228,7 @@ pub fn system_text(
     }
     if is_crash_stop {
         let kind = Kind::Failures(Failures::CrashStop);
-        scenario.statements.push(Statement { kind, comment: None });
+        scenario.statements.push(Statement::new(kind));
     }
     let timing = |bound_us: u64, gst_us: u64| match system.timing {
         "synchronous" => Timing::Synchronous { bound_us },
@@ -245,7 +245,7 @@ fn relies_on_wall_clocks(protocol: &str) -> bool {
     untolerated.iter().any(|fault| fault.fault == "step" && fault.given.is_empty())
 }
 
-fn names_a_client(selector: &Selector, clients: &[Name]) -> bool {
+fn names_a_client(selector: &Selector, clients: &[NodeName]) -> bool {
     matches!(selector, Selector::Names(names) if names.iter().any(|name| clients.contains(name)))
 }
 
@@ -259,10 +259,8 @@ fn parse_settings(protocol: &str, settings: &str) -> Result<Vec<Statement>, Vec<
     };
     // The settings come first, so that errors have the right line numbers.
     let text = alloc::format!("{settings}\nprotocol {protocol}\n{cluster}\n");
-    let mut statements = parse(&text, DECLARATIONS)?.statements;
-    statements.retain(|statement| {
-        matches!(statement.kind, Kind::Set { .. }) && statement.kind.design_line().is_none()
-    });
+    let mut statements = parse(&text, VOCABULARIES)?.statements;
+    statements.retain(|statement| matches!(statement.kind, Kind::Set { .. }));
     Ok(statements)
 }
 
@@ -274,20 +272,20 @@ fn base_scenario(protocol: &str, settings: &str, seed: u64) -> Result<Scenario, 
     if rng.percent(50) || profile(protocol).is_none_or(|it| it.random_runs.is_none()) {
         let system = System::Wild;
         let trial = Trial { protocol, lines: settings, bugs: &[], system, nodes: (2, 5) };
-        if let Ok(scenario) = parse(&trial.text(seed), DECLARATIONS) {
+        if let Ok(scenario) = parse(&trial.text(seed), VOCABULARIES) {
             return Ok(scenario);
         }
     }
-    let mut scenario = random_scenario_of(protocol, seed, &[]);
+    let mut scenario = random_run(protocol, seed, &[]);
     let name = |statement: &Statement| match &statement.kind {
-        Kind::Set { name, .. } => Some(name.clone()),
+        Kind::Set { node, name, .. } => Some((*node, name.clone())),
         _ => None,
     };
     // The settings replace any drawn values. `reads` is never drawn: it comes from the settings or
     // has its default.
     scenario.statements.retain(|statement| {
         name(statement).is_none_or(|parameter| {
-            parameter != "reads"
+            parameter != (None, "reads".into())
                 && !given.iter().any(|line| name(line).as_ref() == Some(&parameter))
         })
     });

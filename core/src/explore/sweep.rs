@@ -3,15 +3,15 @@
 //! history, a second run, or the brute-force reference checker.
 
 use super::live::STILL_HANGS;
-use super::promises::is_promised;
+use super::promises::promises;
 use super::reference_checker::ReferenceChecker;
 use super::tally::{Counter, Tally};
 use crate::check::{Judgement, Verdict, Violation};
 use crate::declare::CheckKind;
-use crate::protocols::{PROTOCOLS, Registered, profile};
-use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, world_of};
-use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
-use crate::scenario::{Diagnostic, parse};
+use crate::language::Diagnostic;
+use crate::language::{Expectation, Kind, Property, Scenario};
+use crate::protocols::{PROFILES, Profile, Registered, profile};
+use crate::run::{Judge, Outcome, PLAY_US, VerdictStatus, profiles, read, world_of};
 use crate::view::Status;
 use crate::world::jobs::{Checks, Configuration};
 use crate::world::{LineClass, TraceEvent, TraceEventKind, World};
@@ -87,7 +87,7 @@ impl Report {
 /// # Errors
 /// The scenario is invalid.
 pub fn judge_run(text: &str, cross_checks: CrossChecks) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, false, PROTOCOLS)
+    judge_among(text, cross_checks, false, PROFILES)
 }
 
 /// Like [`judge_run`], but the scenario's `expect` lines must be met too. A violation that the
@@ -99,7 +99,7 @@ pub fn judge_expectations(
     text: &str,
     cross_checks: CrossChecks,
 ) -> Result<Report, Vec<Diagnostic>> {
-    judge_among(text, cross_checks, true, PROTOCOLS)
+    judge_among(text, cross_checks, true, PROFILES)
 }
 
 /// [`judge_expectations`] if `expects` is true, or else [`judge_run`], for a scenario that names one
@@ -111,13 +111,10 @@ pub fn judge_among(
     text: &str,
     cross_checks: CrossChecks,
     expects: bool,
-    protocols: &[Registered],
+    protocols: &[impl Copy + Into<Profile>],
 ) -> Result<Report, Vec<Diagnostic>> {
-    let declarations: Vec<_> = protocols.iter().map(|protocol| protocol.declaration).collect();
-    let scenario = parse(text, &declarations)?;
-    let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
-    let Some(protocol) = protocols.iter().find(named) else { return Err(Vec::new()) };
-    let play = |cross_checks| play(&scenario, protocol, cross_checks, expects);
+    let (scenario, protocol) = read(text, &profiles(protocols))?;
+    let play = |cross_checks| play(&scenario, &protocol.registered, cross_checks, expects);
     let mut report = play(cross_checks);
     if cross_checks.twice {
         let again = play(CrossChecks { twin: false, search: false, ..cross_checks });
@@ -148,7 +145,7 @@ fn play(
     let has_reference = cross_checks.twin && hints.is_some_and(|hints| hints.reference_checker);
     let mut reference = has_reference.then(|| ReferenceChecker::new(world.kernel.servers));
     let counted: Vec<bool> = (0..protocol.declaration.checks.len())
-        .map(|check| is_promised(scenario, protocol.declaration, check) && !judge.expects(check))
+        .map(|check| promises(scenario, protocol.declaration, check) && !judge.expects(check))
         .collect();
     // The search is needed only if linearizability is promised.
     let promises_linearizability = protocol.declaration.checks.iter().zip(&counted);
@@ -206,15 +203,17 @@ fn play(
         is_counted(check) && matches!(world.last_judgement(check), Judgement::Unknown(_))
     };
     let has_unknown_check = (0..protocol.declaration.checks.len() as u8).any(is_unknown);
-    let is_excused = |verdict: &crate::run::Verdict| {
-        !expects && verdict.plain.ends_with(" of core") && has_lost_a_service(&world)
+    let is_excused = |line: u32| {
+        let kind = scenario.statements.get(line as usize - 1).map(|it| &it.kind);
+        let is_of_core = matches!(kind, Some(Kind::Expect(Expectation::Within(.., event))) if event.name == "core");
+        !expects && is_of_core && has_lost_a_service(&world)
     };
-    let unmet =
-        verdicts.into_iter().filter(|v| v.line > 0 && v.fails && !is_excused(v)).map(|verdict| {
-            // For a line that demands progress, the detail gives the reason after a colon.
-            let why = verdict.detail.split_once(": ").map(|(_, why)| why);
+    let unmet = verdicts.into_iter().filter(|v| v.line > 0 && v.fails && !is_excused(v.line)).map(
+        |verdict| {
+            let why = judge.reason_at(verdict.line);
             why.map_or(verdict.plain.clone(), |why| format!("{}: {why}", verdict.plain))
-        });
+        },
+    );
     Report {
         digest: format!("{:016x}", world.kernel.digest_value()),
         violations: world.violations().iter().filter(counts).cloned().collect(),
@@ -222,7 +221,7 @@ fn play(
         broken: unmet.collect(),
         disagreements,
         unknown: hit_limit || has_unknown_check || has_open_line,
-        tally: counter.finish(scenario, &world, cross_checks.random),
+        tally: counter.tally(scenario, &world, cross_checks.random),
     }
 }
 
@@ -235,7 +234,7 @@ fn has_lost_a_service(world: &World) -> bool {
 }
 
 /// How many `expect` lines of a scenario [`judge_run`] ignores.
-pub fn ignored_expectations(scenario: &Scenario) -> usize {
+pub fn count_ignored_expectations(scenario: &Scenario) -> usize {
     let is_ignored = is_ignored_in(scenario);
     scenario.lines().filter(|(_, kind)| is_ignored(kind)).count()
 }

@@ -4,9 +4,9 @@
 
 use super::describe::describe;
 use super::still::{Still, View, key_instant, still};
-use crate::protocols::{PROTOCOLS, Registered};
+use crate::language::{Diagnostic, set_seed, span_us};
+use crate::protocols::{PROFILES, Profile};
 use crate::run::Run;
-use crate::scenario::{Diagnostic, set_seed, span_us};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -111,7 +111,7 @@ impl BlockError {
 /// # Errors
 /// What is wrong with the options or with the scenario.
 pub fn block(text: &str, options: &str, site_url: &str) -> Result<String, BlockError> {
-    block_among(text, options, site_url, PROTOCOLS)
+    block_among(text, options, site_url, PROFILES)
 }
 
 /// The same for a scenario that names one of these protocols.
@@ -122,7 +122,7 @@ pub fn block_among(
     text: &str,
     options: &str,
     site_url: &str,
-    protocols: &'static [Registered],
+    protocols: &[impl Copy + Into<Profile>],
 ) -> Result<String, BlockError> {
     let mut values = parse_options(options).map_err(BlockError::Options)?;
     // A block has a picture to show, so its reader needs no engine until it plays.
@@ -172,7 +172,7 @@ pub fn block_among(
 /// # Errors
 /// What is wrong with the options. The scenario is checked only if they give a seed.
 pub fn block_scenario(text: &str, options: &str) -> Result<String, BlockError> {
-    block_scenario_among(text, options, PROTOCOLS)
+    block_scenario_among(text, options, PROFILES)
 }
 
 /// Like [`block_scenario`], for a scenario that names one of these protocols.
@@ -182,7 +182,7 @@ pub fn block_scenario(text: &str, options: &str) -> Result<String, BlockError> {
 pub fn block_scenario_among(
     text: &str,
     options: &str,
-    protocols: &'static [Registered],
+    protocols: &[impl Copy + Into<Profile>],
 ) -> Result<String, BlockError> {
     with_seed(text, &parse_options(options).map_err(BlockError::Options)?, protocols)
 }
@@ -190,13 +190,13 @@ pub fn block_scenario_among(
 fn with_seed(
     text: &str,
     values: &OptionValues,
-    protocols: &'static [Registered],
+    protocols: &[impl Copy + Into<Profile>],
 ) -> Result<String, BlockError> {
     let Some(seed) = values[SEED].and_then(|seed| seed.parse().ok()) else {
         return Ok(text.into());
     };
     let run = Run::among(text, protocols).map_err(BlockError::Text)?;
-    Ok(set_seed(text, run.scenario(), seed))
+    Ok(set_seed(text, run.parsed(), seed))
 }
 
 /// Parses `name=value` pairs and bare names. Values may be quoted.

@@ -5,6 +5,7 @@
 use super::still::title;
 use crate::declare::Family;
 use crate::diagram::{Diagram, Look};
+use crate::language::listed;
 use crate::picture::{Shape, Stage};
 use crate::process::NodeId;
 use crate::run::{Run, VerdictStatus, seconds};
@@ -81,7 +82,7 @@ fn roles(run: &Run, stage: &StageView) -> String {
         if names.len() > NAMED_NODES_MAX {
             return format!("{}: {} nodes.", capitalize(state), names.len());
         }
-        format!("{}: {}.", capitalize(state), join_names(names))
+        format!("{}: {}.", capitalize(state), listed(names))
     });
     sentences.collect::<Vec<String>>().join(" ")
 }
@@ -131,7 +132,7 @@ fn network(stage: &StageView) -> String {
     let mut sentences = Vec::new();
     if stage.groups.len() > 1 {
         let groups = stage.groups.iter();
-        let sides = groups.map(|group| join_names(&group.iter().map(name).collect::<Vec<&str>>()));
+        let sides = groups.map(|group| listed(group.iter().map(name)));
         let sides = sides.collect::<Vec<String>>().join(" | ");
         sentences.push(format!("The network is partitioned: {sides}."));
     }
@@ -140,7 +141,7 @@ fn network(stage: &StageView) -> String {
             links.iter().map(|(from, to)| format!("{} to {}", name(from), name(to))).collect();
         if !links.is_empty() {
             let links: Vec<&str> = links.iter().map(String::as_str).collect();
-            sentences.push(format!("Links that are {fault}: {}.", join_names(&links)));
+            sentences.push(format!("Links that are {fault}: {}.", listed(&links)));
         }
     }
     sentences.join(" ")
@@ -183,13 +184,4 @@ fn verdicts(run: &Run) -> String {
         sentences.push(format!("{holds} {phrase} so far."));
     }
     sentences.iter().map(|sentence| sentence.trim()).collect::<Vec<&str>>().join(" ")
-}
-
-/// Joins names as in a sentence: "n1, n2 and n4".
-fn join_names(names: &[&str]) -> String {
-    match names {
-        [] => String::new(),
-        [only] => (*only).to_string(),
-        [first @ .., last] => format!("{} and {last}", first.join(", ")),
-    }
 }

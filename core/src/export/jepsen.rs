@@ -28,7 +28,7 @@ pub fn jepsen(run: &Run) -> String {
     let mut events: Vec<TraceEvent> =
         run.notable_events().map(|(_, it)| it).filter(is_exported).collect();
     events.order_by_key(|event| (event.time_us, is_completion(event.what)));
-    let servers = usize::from(run.scenario().nodes());
+    let servers = usize::from(run.parsed().nodes());
     let mut processes = Processes::new(run.names().len().saturating_sub(servers).max(1));
     let flags = run.flags();
     let mut out = String::new();

@@ -7,7 +7,6 @@ use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
 use crate::picture::{Shape, Size, Stage, Theme, Words};
 use crate::run::{Beat, PLAY_US, Run, seconds};
-use crate::scenario::is_caption;
 use crate::view::{Flight, MovedNode, StageView, Status};
 use crate::world::TraceEventKind;
 use crate::world::jobs::Operations;
@@ -90,7 +89,7 @@ pub fn still_in(run: &Run, still: &Still, room: Option<Size>) -> String {
 
 /// The scenario's title, or else the protocol's.
 pub(super) fn title(run: &Run) -> &str {
-    match run.scenario().title() {
+    match run.parsed().title() {
         "" => run.declaration().title,
         title => title,
     }
@@ -112,7 +111,7 @@ fn caption(run: &Run) -> String {
 }
 
 fn has_captions(run: &Run) -> bool {
-    run.scenario().lines().any(|(_, kind)| is_caption(kind))
+    run.parsed().lines().any(|(_, kind)| kind.is_caption())
 }
 
 /// Moves the cursor to the instant that best represents a run, and returns it in virtual µs. In

@@ -86,7 +86,7 @@ pub fn record_sampled(
     run.seek(0);
     let names = run.names().to_vec();
     let scenario = run.text().to_string();
-    let title = run.scenario().title().to_string();
+    let title = run.parsed().title().to_string();
     out(&Line::Header(Header {
         format: FORMAT,
         version: VERSION,
@@ -94,8 +94,8 @@ pub fn record_sampled(
         protocol: run.declaration(),
         scenario: &scenario,
         title: &title,
-        seed: run.scenario().seed().to_string(),
-        servers: run.scenario().nodes(),
+        seed: run.parsed().seed().to_string(),
+        servers: run.parsed().nodes(),
         nodes: &names,
         median_flight: run.median_flight_us(),
         rack_note: run.stage().rack_note,

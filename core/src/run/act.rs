@@ -2,9 +2,9 @@
 //! another protocol.
 
 use super::Run;
-use crate::scenario::ast::Action;
-use crate::scenario::{
-    Diagnostic, Switched, insert_action, parse_action, protocol_of_alias, set_time, switch,
+use crate::language::Action;
+use crate::language::{
+    Diagnostic, Switched, insert_action, parse_action, resolve_protocol, set_time, switch,
 };
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -56,7 +56,7 @@ impl Run {
     }
 
     fn plan_action(&self, action: &str) -> Result<(Edit, Action), Vec<Diagnostic>> {
-        let parsed = parse_action(action, &self.scenario, self.protocol.declaration)?;
+        let parsed = parse_action(action, &self.scenario, self.protocol)?;
         let at = self.now_us + 1;
         let (replaced, line) = insert_action(&self.text, &self.scenario, at, &parsed);
         let text = replaced.lines().nth(line as usize - 1).unwrap_or("").to_string();
@@ -77,8 +77,8 @@ impl Run {
     /// Returns the reasons why the scenario cannot run with that protocol. The list is empty if the
     /// protocol is unknown.
     pub fn switched(&self, protocol: &str) -> Result<Switched, Vec<Diagnostic>> {
-        let called = |name: &str| self.known.iter().find(|it| it.declaration.name == name);
-        let other = called(protocol).or_else(|| called(protocol_of_alias(protocol)?));
-        switch(&self.text, self.declaration(), other.ok_or(Vec::new())?.declaration)
+        // The name of a mode would need a `set` line as well.
+        let other = resolve_protocol(protocol, &self.known).filter(|(_, mode)| mode.is_none());
+        switch(&self.text, self.protocol.vocabulary, other.ok_or(Vec::new())?.0)
     }
 }

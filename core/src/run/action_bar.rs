@@ -3,8 +3,8 @@
 
 use super::Run;
 use crate::declare::{Argument, Family, Operation, StateKind};
+use crate::language::{Action, Kind, OperationCall, Selector};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Kind, OperationCall, Selector};
 use crate::view::Status;
 use crate::world::LineClass;
 use crate::world::jobs::{Operations, Pictures};
@@ -38,7 +38,7 @@ pub(super) fn action(label: impl Into<String>, writes: impl Into<String>, key: &
 
 impl Run {
     fn selected(&self, selector: &Selector) -> Option<NodeId> {
-        self.world.select(selector, (LineClass::At, 0)).first().copied()
+        self.world.selected(selector, (LineClass::At, 0)).first().copied()
     }
 
     pub(super) fn is_cut(&self) -> bool {
@@ -82,7 +82,7 @@ impl Run {
         let down = servers().find(|&id| kernel.node(id).effective_status() == Status::Down);
         let paused = servers().find(|&id| kernel.node(id).status == Status::Paused);
         // The scenario's timing and failure models rule out some actions.
-        let is_permitted = |action: Action| self.world.permitted(&action).is_ok();
+        let is_permitted = |action: Action| self.world.model_allows(&action).is_ok();
         let mut bar = Vec::new();
         if let Some(id) = down.filter(|_| is_permitted(Action::Restart(Selector::All))) {
             bar.push(action(format!("Restart {}", name(id)), format!("restart {}", name(id)), "R"));

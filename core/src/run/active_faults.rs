@@ -1,9 +1,9 @@
 //! Describes the faults that are in effect on nodes and links.
 
 use super::Run;
-use crate::faults::{self, FAULTS};
-use crate::scenario::ast::{Action, DiskFault, LinkSetting};
-use crate::scenario::{Shift, Span};
+use crate::faults::FAULTS;
+use crate::language::{Action, DiskFault, LinkSetting};
+use crate::language::{Shift, Span};
 use crate::view::{LinkOverride, NodeFault, Status};
 use crate::world::{Links, Node, WALL_START_US};
 use alloc::collections::BTreeMap;
@@ -131,7 +131,7 @@ impl Run {
         let note = |NodeFault { fault, words }: NodeFault| {
             let known = FAULTS.iter().find(|known| known.word == fault);
             let beyond = known.map_or("", |known| {
-                faults::why_untolerated(known, self.declaration(), &self.scenario)
+                known.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default()
             });
             FaultNote { words, models: known.map_or("", |known| known.models), beyond }
         };
@@ -141,9 +141,9 @@ impl Run {
     /// Describes the fault that an action, such as `disk n1 full`, would inject. Returns `None` if
     /// the action is invalid or is not a fault.
     pub fn fault_note(&self, action: &str) -> Option<FaultNote> {
-        let parsed = crate::scenario::parse_action(action, &self.scenario, self.declaration());
-        let fault = faults::of_action(&parsed.ok()?)?;
-        let beyond = faults::why_untolerated(fault, self.declaration(), &self.scenario);
+        let parsed = crate::language::parse_action(action, &self.scenario, self.protocol);
+        let fault = parsed.ok()?.fault()?;
+        let beyond = fault.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default();
         Some(FaultNote { words: action.to_string(), models: fault.models, beyond })
     }
 }

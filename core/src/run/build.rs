@@ -1,28 +1,27 @@
 //! Builds the world at time 0 from a scenario that has already been validated.
 
 use crate::declare::{Declaration, Parameter};
+use crate::language::{Diagnostic, parse};
+use crate::language::{Name, Scenario};
 use crate::process::{NodeId, Role};
-use crate::protocols::Registered;
-use crate::scenario::ast::{Name, Scenario};
-use crate::scenario::{Diagnostic, parse};
+use crate::protocols::{Profile, Registered};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Designs, Guests};
 use crate::world::{
-    Clock, DiskState, Kernel, Links, Model, Node, Script, Setup, WallClock, World, find, role_at,
+    Clock, DiskState, Kernel, Links, Model, Node, Plan, Setup, WallClock, World, role_at,
 };
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-/// The names of a scenario's nodes, indexed by node ID: servers, then services, then clients in the
-/// order of their lines.
-pub fn names_of(scenario: &Scenario, declaration: &Declaration) -> Vec<Name> {
-    if let Some(roster) = scenario.roster() {
-        return roster.names();
-    }
-    let servers =
-        (0..scenario.nodes()).map(|index| Name { prefix: 'n', ..declaration.server(index) });
-    let services = scenario.services(declaration);
-    servers.chain(services).chain(scenario.client_names(declaration)).collect()
+pub(crate) fn profiles(known: &[impl Copy + Into<Profile>]) -> Vec<Profile> {
+    known.iter().map(|&it| it.into()).collect()
+}
+
+/// Parses a scenario, and finds its protocol.
+pub(crate) fn read(text: &str, known: &[Profile]) -> Result<(Scenario, Profile), Vec<Diagnostic>> {
+    let scenario = parse(text, known)?;
+    let protocol = known.iter().find(|it| it.declaration.name == scenario.protocol());
+    Ok((scenario, *protocol.ok_or_else(Vec::new)?))
 }
 
 /// Builds the booted world of a scenario that names one of the `known` protocols. Use it if you
@@ -31,12 +30,12 @@ pub fn names_of(scenario: &Scenario, declaration: &Declaration) -> Vec<Name> {
 ///
 /// # Errors
 /// Returns a diagnostic for each mistake in the scenario.
-pub fn world_among(text: &str, known: &[Registered]) -> Result<World, Vec<Diagnostic>> {
-    let declarations: Vec<_> = known.iter().map(|protocol| protocol.declaration).collect();
-    let scenario = parse(text, &declarations)?;
-    let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
-    let Some(protocol) = known.iter().find(named) else { return Err(Vec::new()) };
-    Ok(world_of(&scenario, protocol))
+pub fn world_among(
+    text: &str,
+    known: &[impl Copy + Into<Profile>],
+) -> Result<World, Vec<Diagnostic>> {
+    let (scenario, protocol) = read(text, &profiles(known))?;
+    Ok(world_of(&scenario, &protocol.registered))
 }
 
 /// Explains an unknown protocol in a build whose features select only some.
@@ -55,9 +54,11 @@ pub(super) fn mention_selection(mut errors: Vec<Diagnostic>) -> Vec<Diagnostic> 
 pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
     let roster = scenario.roster();
     let (names, servers) = match &roster {
-        Some(roster) => (roster.names(), roster.servers()),
-        None => (names_of(scenario, protocol.declaration), scenario.nodes()),
+        Some(roster) => (roster.node_names(), roster.servers()),
+        None => (scenario.node_names(protocol.declaration), scenario.nodes()),
     };
+    let find =
+        |name: Name| names.iter().position(|it| *it == name.into()).map(|id| NodeId(id as u16));
     let services = scenario.services(protocol.declaration).len() as u16;
     let setup = Setup {
         servers,
@@ -65,25 +66,22 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
         clients: names.len() as u16 - servers - services,
         parameters: parameters_of(scenario, protocol.declaration),
         rules_off: rules_off(scenario, protocol.declaration),
-        first_servers: scenario
-            .clients()
-            .map(|client| client.at.and_then(|name| find(&names, name)))
-            .collect(),
+        first_servers: scenario.clients().map(|client| client.at.and_then(find)).collect(),
     };
-    let nodes = names.iter().enumerate().map(|(index, &name)| {
+    let nodes = names.iter().enumerate().map(|(index, name)| {
         let role = role_at(index, servers, services);
-        fresh_node(name, role)
+        fresh_node(name.into(), role)
     });
     let links = Links::new(scenario.latency());
     let mut kernel = Kernel::new(scenario.seed(), nodes.collect(), servers, links, scenario.disk());
     kernel.services = services;
     kernel.set_model(Model { timing: scenario.timing(), failures: scenario.failures() });
-    let script = Script::new(scenario, protocol.declaration, &names);
+    let plan = Plan::new(scenario, protocol.declaration, &names);
     let mut logs = Vec::new();
-    for index in 0..servers {
-        let terms = scenario.starting_log(names[usize::from(index)]);
+    for id in (0..servers).map(NodeId) {
+        let terms = scenario.starting_log(kernel.node(id).name);
         if !terms.is_empty() {
-            logs.push((NodeId(index), terms.to_vec()));
+            logs.push((id, terms.to_vec()));
         }
     }
     let mut members = (protocol.cast)(&setup);
@@ -92,18 +90,18 @@ pub fn world_of(scenario: &Scenario, protocol: &Registered) -> World {
         kernel.set_roster(roster.into());
     }
     set_up_links(scenario, &mut kernel);
-    members.load(scenario, &mut kernel);
+    members.load(&scenario.into(), &mut kernel);
     for name in scenario.nodes_with_parameters() {
-        let Some(id) = find(&names, name) else { continue };
+        let Some(id) = find(name) else { continue };
         let parameters = parameters_at(scenario, protocol.declaration, Some(name));
         members.configure(id, &Setup { parameters, ..setup.clone() });
     }
-    let mut world = World::new(kernel, members, script, names.into(), &logs);
+    let mut world = World::boot(kernel, members, plan, &logs);
     world.set_end(final_judgement_us(scenario, protocol.declaration));
     world
 }
 
-/// When the checks make their final judgement. Guest nodes can get input from outside the script,
+/// When the checks make their final judgement. Guest nodes can get input from outside the plan,
 /// so their world cannot know which step is the last.
 pub(super) fn final_judgement_us(scenario: &Scenario, declaration: &Declaration) -> u64 {
     if declaration.has_guests() { u64::MAX } else { scenario.end_us().unwrap_or(super::PLAY_US) }
@@ -161,7 +159,7 @@ fn set_up_links(scenario: &Scenario, kernel: &mut Kernel) {
             kernel.links.set(None, setting);
             continue;
         };
-        for ends in kernel.links_named(link.from, link.to) {
+        for ends in kernel.links_between(&link.from, &link.to) {
             kernel.links.set(Some(ends), setting);
         }
     }

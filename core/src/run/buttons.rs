@@ -2,14 +2,12 @@
 //! scenario that results from pressing one.
 
 use super::{ActionView, Run};
+use crate::language::{Action, CommandCall, CommandValue, Kind, MessageName, Scenario, Selector};
+use crate::language::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
 use crate::process::NodeId;
-use crate::scenario::ast::{
-    Action, CommandCall, CommandValue, Kind, MessageName, Scenario, Selector,
-};
-use crate::scenario::{Button, ButtonEffect, Diagnostic, ScenarioChange, parse_action};
 use crate::view::Status;
+use crate::world::LineClass;
 use crate::world::jobs::{Explanations, Stepping};
-use crate::world::{LineClass, find};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -35,7 +33,7 @@ impl ScenarioButton {
     pub fn new(run: &Run, button: &Button) -> Result<ScenarioButton, String> {
         let press = match &button.effect {
             ButtonEffect::Act(action) => {
-                let parsed = parse_action(action, &run.scenario, run.declaration());
+                let parsed = parse_action(action, &run.scenario, run.protocol);
                 Press::Act(parsed.map_err(|errors| first_error(&errors))?)
             }
             ButtonEffect::Edit(changes) => {
@@ -43,7 +41,8 @@ impl ScenarioButton {
                     run.parse_scenario(&applied(changes, &run.text)).map_err(|errors| {
                         format!("it would make the scenario invalid: {}", first_error(&errors))
                     })?;
-                let restates = |it: &ScenarioChange| it.restates(&run.scenario, run.declaration());
+                let restates =
+                    |it: &ScenarioChange| it.is_redundant(&run.scenario, run.declaration());
                 let is_same = |it: &ScenarioChange| it.applied_to(&run.text) == run.text;
                 let changes_nothing = statements(&changed).eq(statements(&run.scenario))
                     || changes.iter().all(|change| restates(change) || is_same(change));
@@ -85,7 +84,7 @@ impl Run {
     pub(super) fn scenario_buttons(&self) -> Vec<ActionView> {
         let offered = |(number, button): (usize, &ScenarioButton)| {
             let action = match &button.press {
-                Press::Act(action) if self.applies(action) => self.world.kernel.spell(action),
+                Press::Act(action) if self.applies(action) => action.to_string(),
                 Press::Edit(_) => format!("!edit {number}"),
                 _ => return None,
             };
@@ -100,10 +99,10 @@ impl Run {
     fn applies(&self, action: &Action) -> bool {
         let status = |id: NodeId| self.world.kernel.node(id).effective_status();
         let any = |selector: &Selector, wanted: fn(Status) -> bool| {
-            self.world.select(selector, (LineClass::At, 0)).into_iter().map(status).any(wanted)
+            self.world.selected(selector, (LineClass::At, 0)).into_iter().map(status).any(wanted)
         };
         let is_up: fn(Status) -> bool = |status| status != Status::Down;
-        self.world.permitted(action).is_ok()
+        self.world.model_allows(action).is_ok()
             && match action {
                 Action::Restart(nodes) => any(nodes, |status| status == Status::Down),
                 Action::Resume(nodes) => any(nodes, |status| status == Status::Paused),
@@ -112,35 +111,34 @@ impl Run {
                 }
                 Action::Crash(nodes) | Action::Kill(nodes) => any(nodes, is_up),
                 Action::Tell(nodes, call) => {
-                    let mut nodes = self.world.select(nodes, (LineClass::At, 0)).into_iter();
+                    let mut nodes = self.world.selected(nodes, (LineClass::At, 0)).into_iter();
                     nodes.any(|id| is_up(status(id)) && !self.would_ignore(id, call))
                 }
+                Action::Set { node: Some(node), .. } => any(&Selector::of([*node]), is_up),
+                Action::Set { .. } | Action::ChangeDesign(_) => any(&Selector::All, is_up),
                 Action::Timeout(nodes) => {
-                    let mut nodes = self.world.select(nodes, (LineClass::At, 0)).into_iter();
+                    let mut nodes = self.world.selected(nodes, (LineClass::At, 0)).into_iter();
                     nodes.any(|id| is_up(status(id)) && self.has_election_timer(id))
                 }
                 Action::Request(client, _) => {
-                    find(self.world.names(), *client).map(status).is_some_and(is_up)
+                    self.world.kernel.find(&(*client).into()).map(status).is_some_and(is_up)
                 }
                 Action::Heal(_) => self.is_cut() || !self.world.kernel.links.clogs.is_empty(),
-                Action::Partition(_) => !self.is_cut(),
+                Action::Partition(_) | Action::Isolate(_) => !self.is_cut(),
                 Action::Cut { a, b, both } => {
                     let kernel = &self.world.kernel;
                     let is_open = |a: NodeId, b: NodeId| !kernel.links.cuts.contains(&(a.0, b.0));
-                    let mut links = kernel.links_named(*a, *b).into_iter();
+                    let mut links = kernel.links_between(a, b).into_iter();
                     links.any(|(a, b)| is_open(a, b) || *both && is_open(b, a))
                 }
-                Action::Fate(_, message) if !message.is_whole_kind() => {
-                    self.is_in_flight(message) || self.is_unsent(message)
-                }
+                Action::Fate(_, message) => self.is_in_flight(message) || self.is_unsent(message),
                 Action::Deliver(message) => self.is_in_flight(message),
                 Action::Adversary(adversary) => self.world.kernel.adversary != *adversary,
                 _ => true,
             }
     }
 
-    /// Whether a node would ignore a command now. A `set` action is not a declared command, and is
-    /// never ignored.
+    /// Whether a node would ignore a command now.
     fn would_ignore(&self, id: NodeId, call: &CommandCall) -> bool {
         let mut declared = (0..).zip(self.declaration().orders);
         let Some((command, _)) = declared.find(|(_, it)| it.name == call.name) else {
@@ -148,20 +146,22 @@ impl Run {
         };
         let value = |argument: &CommandValue| match *argument {
             CommandValue::Number(number) => Some(number),
-            CommandValue::Node(name) => find(self.world.names(), name).map(|id| u64::from(id.0)),
+            CommandValue::Node(name) => {
+                self.world.kernel.find(&name.into()).map(|id| u64::from(id.0))
+            }
         };
         let arguments: Option<Vec<u64>> = call.arguments.iter().map(value).collect();
         arguments.is_none_or(|it| self.world.members.ignores_command(id, command, &it).is_some())
     }
 
     fn is_in_flight(&self, message: &MessageName) -> bool {
-        let key = self.world.message_key(message);
+        let key = self.world.key_of_message(message);
         let mut flights = self.world.kernel.flights();
         flights.any(|it| Some((it.from.0, it.to.0, it.face.kind, it.face.count)) == key)
     }
 
     fn is_unsent(&self, message: &MessageName) -> bool {
-        let key = self.world.message_key(message);
+        let key = self.world.key_of_message(message);
         key.is_some_and(|(from, to, kind, count)| self.world.kernel.sent(from, to, kind) < count)
     }
 

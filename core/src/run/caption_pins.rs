@@ -5,9 +5,10 @@
 
 use super::{PLAY_US, Run, Stop};
 use crate::draw::StableHasher;
-use crate::scenario::ast::{Kind, Scenario, Statement};
-use crate::scenario::{RunNote, Runs, is_caption, remove_bug};
-use crate::world::Script;
+use crate::language::{Kind, Scenario, Statement};
+use crate::language::{RunNote, Runs, remove_bug};
+use crate::scenario as released;
+use crate::world::Plan;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::hash::Hasher;
@@ -44,17 +45,18 @@ pub(super) struct Checksums {
 }
 
 impl Checksums {
-    pub(super) fn new(scenario: &Scenario, script: &Script) -> Checksums {
+    pub(super) fn new(scenario: &Scenario, plan: &Plan) -> Checksums {
+        // Files store these sums, so they are taken of the lines as the released tree prints them.
         let mut hasher = StableHasher::default();
         for (_, kind) in scenario.lines().filter(|(_, kind)| is_setting(kind)) {
-            hasher.write(kind.to_string().as_bytes());
+            hasher.write(released::Kind::from(kind).to_string().as_bytes());
         }
         let similar = hasher.finish() >> (u64::BITS - 2 * HALF_BITS);
         hasher.write_u64(scenario.seed());
         let mut prefixes = alloc::vec![(0, hasher.finish() & HALF_MASK)];
-        for at in &script.at {
+        for at in &plan.at {
             hasher.write_u64(at.time_us);
-            hasher.write(at.action.to_string().as_bytes());
+            hasher.write(released::Action::from(&at.action).to_string().as_bytes());
             prefixes.push((at.time_us, hasher.finish() & HALF_MASK));
         }
         Checksums { has_bug: !scenario.bugs().is_empty(), similar, prefixes }
@@ -81,7 +83,7 @@ impl Checksums {
     }
 
     pub(super) fn validity(&self, caption: &Statement) -> Validity {
-        let Some(RunNote { runs, pins, .. }) = RunNote::of(caption) else {
+        let Some(RunNote { runs, pins, .. }) = caption.run_note() else {
             return Validity::During(ALWAYS);
         };
         match runs {
@@ -117,7 +119,7 @@ fn is_setting(kind: &Kind) -> bool {
             | Kind::Never(_)
             | Kind::End(_)
     );
-    !is_other && !is_caption(kind)
+    !is_other && !kind.is_caption()
 }
 
 /// A scenario that has been played to see when its captions fall due.
@@ -138,7 +140,7 @@ impl Run {
     /// The `# run:` notes whose pins are missing or out of date, as (line, the note as it should
     /// be). Writing them declares that the captions are true of the scenario as it is now.
     pub fn renewed_run_notes(&self) -> Vec<(u32, RunNote)> {
-        let noted = |(line, statement)| Some((line, RunNote::of(statement)?));
+        let noted = |(line, statement): (u32, &Statement)| Some((line, statement.run_note()?));
         let notes: Vec<_> = (1..).zip(&self.scenario.statements).filter_map(noted).collect();
         let Some(written) = notes.first().and_then(|_| self.played(&self.text)) else {
             return Vec::new();
@@ -164,7 +166,7 @@ impl Run {
     /// The scenario with a `# run:` note on each caption that has none. Start from it to change
     /// the run on a reader's behalf: captions that the change makes doubtful are then hidden.
     pub fn text_with_run_notes(&self) -> String {
-        let bare = |(_, it): &(u32, &Statement)| is_caption(&it.kind) && RunNote::of(it).is_none();
+        let bare = |(_, it): &(u32, &Statement)| it.kind.is_caption() && it.run_note().is_none();
         let bare: Vec<_> = (1..).zip(&self.scenario.statements).filter(bare).collect();
         let Some(written) = bare.first().and_then(|_| self.played(&self.text)) else {
             return self.text.clone();
@@ -193,7 +195,7 @@ impl Run {
     /// Plays a scenario until all its captions have fallen due, or as far as `finish` would.
     fn played(&self, text: &str) -> Option<Played> {
         const SLICE_US: u64 = 100_000;
-        let mut run = Run::among(text, self.known).ok()?;
+        let mut run = Run::among(text, &self.known).ok()?;
         run.keep_no_checkpoints();
         let end_us = run.end_us().unwrap_or(PLAY_US);
         while run.index.captions.awaits_an_event() && run.now_us < end_us {
@@ -201,7 +203,7 @@ impl Run {
                 break;
             }
         }
-        let checksums = Checksums::new(&run.scenario, run.world.script());
+        let checksums = Checksums::new(&run.scenario, run.world.plan());
         Some(Played { checksums, due: run.index.captions.first_times().collect() })
     }
 }

@@ -4,9 +4,9 @@ use super::Run;
 use super::caption_pins::{Checksums, Validity};
 use super::event_fields::{fill_placeholders, raised_of};
 use crate::declare::Declaration;
+use crate::language::{Action, Caption, Kind, Scenario};
+use crate::language::{CAPTIONS_MAX, Runs};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Caption, Kind, Scenario};
-use crate::scenario::{CAPTIONS_MAX, RunNote, Runs};
 use crate::world::{Raised, TraceEvent, TraceEventKind, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -141,14 +141,13 @@ impl Captions {
                 Kind::At { time_us, action } => (Trigger::At(*time_us), false, None, action),
                 Kind::When { event, again, by_us, then } => {
                     let Some(raised) = raised_by(&event.name, declaration) else { continue };
-                    let of = event.of.and_then(|name| world.kernel.source_named(name));
+                    let of = event.of.as_ref().and_then(|name| world.kernel.source_of(name));
                     (Trigger::On(raised, of), *again, *by_us, then)
                 }
                 _ => continue,
             };
             let Action::Say(caption) = action else { continue };
-            let checksums =
-                checksums.get_or_insert_with(|| Checksums::new(scenario, world.script()));
+            let checksums = checksums.get_or_insert_with(|| Checksums::new(scenario, world.plan()));
             scripted.push(ScriptedCaption {
                 line,
                 trigger,
@@ -156,7 +155,7 @@ impl Captions {
                 by_us: by_us.unwrap_or(u64::MAX),
                 caption: caption.clone(),
                 validity: checksums.validity(statement),
-                pinned: RunNote::of(statement).filter(|it| !it.pins.is_empty()).map(|it| it.runs),
+                pinned: statement.run_note().filter(|it| !it.pins.is_empty()).map(|it| it.runs),
                 first: None,
                 times_due: 0,
             });

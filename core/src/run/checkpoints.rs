@@ -167,7 +167,7 @@ impl Checkpoints {
         }
     }
 
-    /// The worlds of all checkpoints, so that an edit can replace their script.
+    /// The worlds of all checkpoints, so that an edit can replace their plan.
     pub fn worlds(&mut self) -> impl Iterator<Item = &mut World> {
         self.kept.iter_mut().map(|checkpoint| &mut checkpoint.world)
     }

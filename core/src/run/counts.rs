@@ -205,7 +205,7 @@ impl Run {
 
     /// How long a client waits before it retries.
     fn client_timeout_us(&self) -> u64 {
-        let parameters = super::build::parameters_of(self.scenario(), self.declaration());
+        let parameters = super::build::parameters_of(self.parsed(), self.declaration());
         let declared = self.declaration().parameters.iter().zip(parameters);
         let mut timeouts = declared.filter(|(parameter, _)| parameter.name == CLIENT_TIMEOUT);
         timeouts.next().map_or(DEFAULT_CLIENT_TIMEOUT_US, |(_, (_, high))| high)
@@ -340,14 +340,14 @@ impl Availability {
 mod tests {
     use super::*;
 
-    use crate::run::tests::played;
+    use crate::play::play;
 
     const FAULT_FREE: &str = "protocol raft\nnodes 3\nlatency 10ms..10ms\ndisk 2ms\n\
                         client c1 every 100ms put x\nend 3s\n";
 
     #[test]
     fn counts_match_the_sends_syncs_and_answers_in_the_trace() {
-        let run = played(FAULT_FREE);
+        let run = play(FAULT_FREE);
         let counts = run.counts();
         let of = |what| run.events().iter().filter(|event| event.what == what).count() as u64;
         assert_eq!(counts.messages + counts.client_messages, of(TraceEventKind::Send));
@@ -365,7 +365,7 @@ mod tests {
 
     #[test]
     fn counts_stop_at_the_cursor() {
-        let mut run = played(FAULT_FREE);
+        let mut run = play(FAULT_FREE);
         let all = run.counts();
         run.seek(1_000_000);
         let early = run.counts();
@@ -379,7 +379,7 @@ mod tests {
     fn an_outage_counts_as_time_without_service() {
         let text = "protocol raft\nnodes 3\nlatency 10ms..10ms\ndisk 0us\nseed 7\n\
                     client c1 every 50ms put x\nat 1s crash n1 n2\nat 2s restart all\nend 3s\n";
-        let mut run = played(text);
+        let mut run = play(text);
         let counts = run.counts();
         assert_eq!(counts.unavailable, counts.unavailable_longest + first_election(&run));
         // From the request that no server received to the first answer after the restart.

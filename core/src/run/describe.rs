@@ -2,9 +2,9 @@
 
 use super::Run;
 use crate::declare::Declaration;
+use crate::language::Action;
+use crate::language::{Shift, Span};
 use crate::process::NodeId;
-use crate::scenario::ast::Action;
-use crate::scenario::{Shift, Span};
 use crate::world::jobs::Guests;
 use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;

@@ -3,8 +3,8 @@
 use super::action_bar::action;
 use super::{ActionView, Run};
 use crate::design::{Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject};
+use crate::language::{Action, Selector};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Selector};
 use crate::view::Status;
 use crate::world::jobs::Designs;
 use alloc::format;
@@ -35,7 +35,7 @@ impl Run {
             let has_it = |id: NodeId| kernel.node(id).effective_status() == status;
             kernel.ids().find(|id| has_it(*id)).map(|id| roster.widest_name(id, has_it).0)
         };
-        let may_restart = self.world.permitted(&Action::Restart(Selector::All)).is_ok();
+        let may_restart = self.world.model_allows(&Action::Restart(Selector::All)).is_ok();
         let running = |kind| {
             let nodes = kernel.ids().zip(roster.instances());
             let mut up = nodes.filter(|(id, _)| kernel.node(*id).ready()).map(|(_, it)| it);

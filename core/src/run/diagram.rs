@@ -8,7 +8,7 @@ use super::outages::Outages;
 use super::properties::threshold;
 use crate::design::{Metric, Subject};
 use crate::diagram::{Diagram, History, Panel, Past, RequestTrace, duration_text};
-use crate::scenario::ast::{Expectation, Goal, Kind, Reached};
+use crate::language::{Expectation, Goal, Kind, Reached};
 use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEventKind, World};
 use alloc::collections::BTreeMap;

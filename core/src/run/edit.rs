@@ -3,16 +3,15 @@
 //! is replayed from the start.
 
 use super::Run;
-use super::build::final_judgement_us;
+use super::build::{final_judgement_us, read};
 use super::captions::Captions;
 use super::checkpoints::Checkpoint;
 use super::judge::Judge;
 use super::trace::Trace;
 use super::trace_index::TraceIndex;
-use crate::protocols::Registered;
-use crate::scenario::ast::{Kind, Scenario};
-use crate::scenario::{Diagnostic, comment_out, remove_bug};
-use crate::world::{LineClass, Script, TraceEvent, TraceEventKind};
+use crate::language::{Diagnostic, comment_out, remove_bug};
+use crate::language::{Kind, Scenario};
+use crate::world::{LineClass, Plan, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -43,19 +42,19 @@ fn first_difference<T>(a: &[T], b: &[T], same: impl Fn(&T, &T) -> bool) -> Optio
     (common < a.len().max(b.len())).then_some(common)
 }
 
-fn when_at_lines_differ(old: &Script, new: &Script) -> u64 {
+fn when_at_lines_differ(old: &Plan, new: &Plan) -> u64 {
     let same =
         first_difference(&old.at, &new.at, |a, b| a.time_us == b.time_us && a.action == b.action);
     let Some(index) = same else { return u64::MAX };
-    let next = [old, new].map(|script| script.at.get(index).map(|line| line.time_us));
+    let next = [old, new].map(|plan| plan.at.get(index).map(|line| line.time_us));
     next.into_iter().flatten().min().unwrap_or(u64::MAX)
 }
 
 /// A removed trigger matters from the time that it first fired. A new one matters from the start:
 /// the trace need not contain every event that a handler raised, so it cannot tell when the trigger
 /// would have fired.
-fn when_triggers_differ(old: &Script, new: &Script, run: &Run) -> u64 {
-    let same = |a: &crate::world::WhenLine, b: &crate::world::WhenLine| {
+fn when_triggers_differ(old: &Plan, new: &Plan, run: &Run) -> u64 {
+    let same = |a: &crate::world::Trigger, b: &crate::world::Trigger| {
         (a.event, a.of, a.again, a.by_us) == (b.event, b.of, b.again, b.by_us)
             && a.action == b.action
     };
@@ -74,13 +73,13 @@ fn when_triggers_differ(old: &Script, new: &Script, run: &Run) -> u64 {
 }
 
 /// A line such as `drop` or `delay` matters from the time that its message is sent.
-fn when_fates_differ(old: &Script, new: &Script, run: &Run) -> u64 {
+fn when_fates_differ(old: &Plan, new: &Plan, run: &Run) -> u64 {
     let same =
         first_difference(&old.fates, &new.fates, |a, b| a.message == b.message && a.fate == b.fate);
     let Some(index) = same else { return u64::MAX };
-    let changed = [old, new].into_iter().flat_map(|script| &script.fates[index..]);
+    let changed = [old, new].into_iter().flat_map(|plan| &plan.fates[index..]);
     let messages: Vec<_> =
-        changed.filter_map(|line| run.world.message_key(&line.message)).collect();
+        changed.filter_map(|line| run.world.key_of_message(&line.message)).collect();
     if run.trace.is_long() {
         // The trace no longer has every send, but each checkpoint has counted them.
         let none_sent = |checkpoint: &Checkpoint| {
@@ -104,7 +103,7 @@ impl Run {
 
     /// The earliest time, in virtual µs, at which a run of another scenario may differ from what
     /// this one has computed.
-    fn differs_from(&self, scenario: &Scenario, script: &Script) -> u64 {
+    fn differs_from(&self, scenario: &Scenario, plan: &Plan) -> u64 {
         // A program's errors name the scenario's lines, so it also matters where the program is.
         if !header_lines(&self.scenario).eq(header_lines(scenario))
             || !self.scenario.program().eq(scenario.program())
@@ -112,11 +111,11 @@ impl Run {
         {
             return 0;
         }
-        let old = self.world.script();
+        let old = self.world.plan();
         let beyond_end = scenario.end_us().map_or(u64::MAX, |end_us| end_us + 1);
-        when_at_lines_differ(old, script)
-            .min(when_triggers_differ(old, script, self))
-            .min(when_fates_differ(old, script, self))
+        when_at_lines_differ(old, plan)
+            .min(when_triggers_differ(old, plan, self))
+            .min(when_fates_differ(old, plan, self))
             .min(beyond_end)
             .min(self.when_final_judgements_differ(scenario))
     }
@@ -151,6 +150,13 @@ impl Run {
         self.trace.segments()[self.trace.segment_at(from_us - 1)].is_windowed && !asks_the_same()
     }
 
+    /// The plan of another scenario, for this run's nodes.
+    pub(super) fn plan_of(&self, scenario: &Scenario) -> Plan {
+        let kernel = &self.world.kernel;
+        let names: Vec<_> = kernel.ids().map(|id| kernel.node_name(id)).collect();
+        Plan::new(scenario, self.protocol.declaration, &names)
+    }
+
     /// Replaces the scenario, and puts the cursor back at the same time, or at the new end if that
     /// is earlier. Events that the change cannot affect are kept.
     ///
@@ -158,15 +164,12 @@ impl Run {
     /// Returns a diagnostic for each mistake in the new scenario. The run is then unchanged.
     pub fn edit(&mut self, text: &str) -> Result<(), Vec<Diagnostic>> {
         let now_us = self.now_us;
-        let scenario = self.parse_scenario(text)?;
-        let names = self.world.names();
-        let script = Script::new(&scenario, self.protocol.declaration, names);
-        let from_us = self.differs_from(&scenario, &script);
+        let (scenario, protocol) = read(text, &self.known)?;
+        let plan = self.plan_of(&scenario);
+        let from_us = self.differs_from(&scenario, &plan);
         if from_us == 0 || self.needs_dropped_events(&scenario, from_us) {
-            let named = |it: &&Registered| it.declaration.name == scenario.protocol();
-            let Some(protocol) = self.known.iter().find(named) else { return Err(Vec::new()) };
             let trace = Trace::new(self.trace.opening_events());
-            let run = Run::start(text.into(), scenario, self.known, protocol, trace);
+            let run = Run::start(text.into(), scenario, self.known.clone(), protocol, trace);
             *self = Run { yielding: self.yielding, ..run };
         } else {
             if self.trace.is_long() {
@@ -175,8 +178,9 @@ impl Run {
             }
             self.text = text.into();
             self.scenario = scenario;
+            self.released.take();
             self.picture_notes.take();
-            self.forget_from(from_us, Rc::new(script));
+            self.forget_from(from_us, Rc::new(plan));
         }
         self.seek(now_us);
         Ok(())
@@ -200,13 +204,13 @@ impl Run {
             return text;
         }
         let verdicts =
-            Run::among(&text, self.known).map(|mut run| run.finish()).unwrap_or_default();
+            Run::among(&text, &self.known).map(|mut run| run.finish()).unwrap_or_default();
         let unmet = verdicts.iter().filter(|verdict| verdict.fails && verdict.formal.is_empty());
         unmet.fold(text, |text, verdict| comment_out(&text, verdict.line, why))
     }
 
-    /// Discards everything from `from_us` on, so that it can be played with the new script.
-    fn forget_from(&mut self, from_us: u64, script: Rc<Script>) {
+    /// Discards everything from `from_us` on, so that it can be played with the new plan.
+    fn forget_from(&mut self, from_us: u64, plan: Rc<Plan>) {
         let kept = self.all_events().partition_point(|event| event.time_us < from_us);
         let events = self.first_event() + kept as u32;
         self.trace.truncate(events);
@@ -217,7 +221,7 @@ impl Run {
         self.checkpoints.forget_from(from_us);
         let end_us = final_judgement_us(&self.scenario, self.protocol.declaration);
         for world in self.checkpoints.worlds().chain([&mut self.world]) {
-            world.set_script(script.clone());
+            world.set_plan(plan.clone());
             world.set_end(end_us);
         }
         self.head_us = self.head_us.min(from_us - 1);

@@ -2,8 +2,8 @@
 //! quote.
 
 use crate::declare::Field;
+use crate::language::shorten;
 use crate::process::NodeId;
-use crate::scenario::shorten;
 use crate::world::jobs::Operations;
 use crate::world::{self, Raised, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};

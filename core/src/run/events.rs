@@ -64,7 +64,7 @@ impl Run {
     /// of [`EVENTS_MAX`](super::EVENTS_MAX), which saves memory. The run starts again at time 0.
     pub fn set_long_run_events(&mut self, events: usize) {
         let (scenario, text) = (self.scenario.clone(), core::mem::take(&mut self.text));
-        let run = Run::start(text, scenario, self.known, self.protocol, Trace::new(events));
+        let run = Run::start(text, scenario, self.known.clone(), self.protocol, Trace::new(events));
         *self = Run { yielding: self.yielding, ..run };
     }
 

@@ -2,9 +2,9 @@
 //! is exactly what would happen to its line.
 
 use super::{Edit, Run, STEPS_PER_CALL, line_effects};
-use crate::scenario::ast::Action;
-use crate::scenario::{Diagnostic, shorten};
-use crate::world::{LineClass, Script, Skip, TraceEvent, TraceEventKind};
+use crate::language::Action;
+use crate::language::{Diagnostic, shorten};
+use crate::world::{LineClass, Skip, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -59,12 +59,12 @@ impl Run {
             // The line asks for instances that this world has no nodes for.
             return Ok(None);
         }
-        let script = Script::new(&scenario, self.declaration(), self.world.names());
-        let Some(rank) = script.at.iter().position(|at| at.line == edit.line) else {
+        let plan = self.plan_of(&scenario);
+        let Some(rank) = plan.at.iter().position(|at| at.line == edit.line) else {
             return Ok(None);
         };
         let mut world = self.world.copy().unwrap_or_else(|| self.world_from(None));
-        world.set_script(Rc::new(script));
+        world.set_plan(Rc::new(plan));
         let is_of_line = |event: &&TraceEvent| {
             matches!(event.what, TraceEventKind::Line | TraceEventKind::Skipped)
                 && (event.sub, event.a as usize) == (LineClass::At as u8, rank)

@@ -2,7 +2,7 @@
 
 use super::event_fields::fill_placeholders;
 use super::{Beat, PLAY_US, Run};
-use crate::scenario::ast::Kind;
+use crate::language::Kind;
 use alloc::string::String;
 use alloc::vec::Vec;
 

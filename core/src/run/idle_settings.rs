@@ -1,8 +1,8 @@
 //! Warns about a design's `set` lines that do nothing without another setting.
 
 use super::Run;
-use crate::design::{Design, PartId, Setting};
-use crate::scenario::ast::Kind;
+use crate::design::{Design, DesignLine, PartId, Setting, Word};
+use crate::language::{Action, Kind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,20 +11,19 @@ impl Run {
     pub(super) fn idle_settings(&self) -> Vec<(u32, String)> {
         let Some(design) = self.design() else { return Vec::new() };
         let changed = self.scenario.lines().filter_map(|(_, kind)| match kind {
-            Kind::At { action, .. } | Kind::When { then: action, .. } => {
-                Some(action.design_setting()?.1)
-            }
+            Kind::At { action: Action::ChangeDesign(it), .. }
+            | Kind::When { then: Action::ChangeDesign(it), .. } => Some(it.setting),
             _ => None,
         });
         let changed: Vec<Setting> = changed.collect();
         let warning = |(line, kind): (u32, &Kind)| {
-            let (target, word) = kind.design_line()?.0.strip_prefix("set ")?.split_once(' ')?;
-            let (caller, callee) = target.split_once("->").unwrap_or((target, ""));
-            let ends = (design.part_named(caller)?, design.part_named(callee));
-            let (other, needed) = unmet(&design, ends, Setting::named(word)?)?;
+            let Kind::Design(DesignLine::Set(it)) = kind else { return None };
+            let part = |word: &Word| design.part_named(&word.text);
+            let ends = (part(&it.target.part)?, it.target.callee.as_ref().and_then(part));
+            let (other, needed) = unmet(&design, ends, it.setting)?;
             // An action may switch the other setting on.
             (!changed.contains(&other))
-                .then(|| (line, format!("{word} does nothing without {needed}")))
+                .then(|| (line, format!("{} does nothing without {needed}", it.setting.word())))
         };
         self.scenario.lines().filter_map(warning).collect()
     }

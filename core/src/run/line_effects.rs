@@ -4,9 +4,8 @@
 use super::Run;
 use super::caption_pins::Validity;
 use super::trace_index::TraceIndex;
-use crate::faults;
+use crate::language::{Action, Kind, Scenario};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Kind, Scenario};
 use crate::world::jobs::Configuration;
 use crate::world::{LineClass, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, World};
 use alloc::string::{String, ToString};
@@ -77,13 +76,13 @@ pub struct AppliedAction {
 impl Run {
     /// The lines that had no effect by the head, as (line number, reason).
     pub fn without_effect(&self) -> Vec<(u32, String)> {
-        let script = self.world.script();
+        let plan = self.world.plan();
         let line = |class: u8, rank: u32| {
             let rank = rank as usize;
             match class {
-                0 => script.at.get(rank).map(|at| at.line),
-                1 => script.when.get(rank).map(|when| when.line),
-                _ => script.fates.get(rank).map(|fate| fate.line),
+                0 => plan.at.get(rank).map(|at| at.line),
+                1 => plan.when.get(rank).map(|when| when.line),
+                _ => plan.fates.get(rank).map(|fate| fate.line),
             }
         };
         // The faults that a `chaos` line draws need not have an effect.
@@ -138,7 +137,7 @@ impl Run {
         let TraceIndex { captions, lines, .. } = &self.index;
         let (events, now_us) = (world.kernel.events, *now_us);
         let shown: Vec<u32> = captions.shown(events, now_us).iter().map(|beat| beat.line).collect();
-        let view = |(index, statement): (usize, &crate::scenario::ast::Statement)| {
+        let view = |(index, statement): (usize, &crate::language::Statement)| {
             let line = index as u32 + 1;
             let mut view = LineView {
                 state: LineState::Header,
@@ -149,9 +148,11 @@ impl Run {
                 models: "",
                 beyond: "",
             };
-            if let Some(fault) = faults::of_line(&statement.kind) {
+            if let Some(fault) = statement.kind.fault() {
                 view.models = fault.models;
-                view.beyond = faults::why_untolerated(fault, world.members.declaration(), scenario);
+                view.beyond = fault
+                    .why_untolerated(world.members.declaration(), scenario)
+                    .unwrap_or_default();
             }
             let execution = match rank_of(world, line) {
                 Some((class, rank)) => lines.first_execution(class, rank, events),
@@ -209,7 +210,7 @@ impl Run {
 struct Execution {
     /// The line's `LineClass`.
     class: u8,
-    /// Its index among the script's lines of that class.
+    /// Its index among the plan's lines of that class.
     rank: u32,
     event: u32,
     time_us: u64,
@@ -256,17 +257,15 @@ impl LineEffects {
 
     /// When lines have injected faults, in order.
     pub fn fault_times(&self, world: &World) -> impl Iterator<Item = u64> {
-        let script = world.script();
+        let plan = world.plan();
         let is_fault = |execution: &&Execution| {
             let rank = execution.rank as usize;
             let action = match execution.class {
-                class if class == LineClass::At as u8 => script.at.get(rank).map(|it| &it.action),
-                class if class == LineClass::When as u8 => {
-                    script.when.get(rank).map(|it| &it.action)
-                }
+                class if class == LineClass::At as u8 => plan.at.get(rank).map(|it| &it.action),
+                class if class == LineClass::When as u8 => plan.when.get(rank).map(|it| &it.action),
                 _ => return true,
             };
-            execution.skip.is_none() && action.and_then(faults::of_action).is_some()
+            execution.skip.is_none() && action.and_then(Action::fault).is_some()
         };
         self.executions.iter().filter(is_fault).map(|execution| execution.time_us)
     }
@@ -281,10 +280,10 @@ impl LineEffects {
     /// The lines whose time has not come by `end_us`, or whose event never happened, with the
     /// reason.
     fn never_executed(&self, end_us: u64, world: &World) -> Vec<(u32, &'static str)> {
-        let script = world.script();
-        let late = script.at.iter().filter(|at| at.time_us > end_us);
+        let plan = world.plan();
+        let late = plan.at.iter().filter(|at| at.time_us > end_us);
         let late = late.map(|at| (at.line, "the run ends before its time comes"));
-        let waits = (0..).zip(&script.when);
+        let waits = (0..).zip(&plan.when);
         let waits =
             waits.filter(|(rank, _)| self.first_execution(LineClass::When, *rank, NONE).is_none());
         late.chain(waits.map(|(_, when)| (when.line, "its event never happens"))).collect()
@@ -300,15 +299,15 @@ impl LineEffects {
 
     /// The actions applied within the first `events` events, in order.
     fn applied_actions(&self, events: u32, world: &World, names: &[String]) -> Vec<AppliedAction> {
-        let script = world.script();
+        let plan = world.plan();
         let applied = |execution: &Execution| {
             let rank = execution.rank as usize;
             let action = match execution.class {
-                class if class == LineClass::At as u8 => &script.at.get(rank)?.action,
-                class if class == LineClass::When as u8 => &script.when.get(rank)?.action,
+                class if class == LineClass::At as u8 => &plan.at.get(rank)?.action,
+                class if class == LineClass::When as u8 => &plan.when.get(rank)?.action,
                 _ => return None,
             };
-            let action = world.kernel.spell(action);
+            let action = action.to_string();
             let note = match execution.skip {
                 Some((why, node)) => alloc::format!("no effect: {}", skip_reason(why, node, names)),
                 None => {
@@ -331,7 +330,7 @@ impl LineEffects {
                 Kind::At { action: Action::Say(..), .. } => {}
                 Kind::At { time_us, action } => flags.push(FlagView {
                     time: *time_us,
-                    label: world.kernel.spell(action),
+                    label: action.to_string(),
                     line,
                     played: *time_us <= now_us,
                 }),
@@ -341,7 +340,7 @@ impl LineEffects {
                         if execution.class == class as u8 && execution.rank == rank {
                             flags.push(FlagView {
                                 time: execution.time_us,
-                                label: world.kernel.spell(then),
+                                label: then.to_string(),
                                 line,
                                 played: execution.time_us <= now_us,
                             });
@@ -349,10 +348,10 @@ impl LineEffects {
                     }
                 }
                 Kind::Chaos(_) => {
-                    let drawn = world.script().at.iter().filter(|at| at.line == line);
+                    let drawn = world.plan().at.iter().filter(|at| at.line == line);
                     flags.extend(drawn.map(|at| FlagView {
                         time: at.time_us,
-                        label: world.kernel.spell(&at.action),
+                        label: at.action.to_string(),
                         line,
                         played: at.time_us <= now_us,
                     }));
@@ -365,12 +364,12 @@ impl LineEffects {
     }
 }
 
-/// A line's class and its index within that class, if it is part of the world's script.
+/// A line's class and its index within that class, if it is part of the world's plan.
 fn rank_of(world: &World, line: u32) -> Option<(LineClass, u32)> {
-    let script = world.script();
-    let at = script.at.iter().position(|at| at.line == line);
-    let when = script.when.iter().position(|when| when.line == line);
-    let fate = script.fates.iter().position(|fate| fate.line == line);
+    let plan = world.plan();
+    let at = plan.at.iter().position(|at| at.line == line);
+    let when = plan.when.iter().position(|when| when.line == line);
+    let fate = plan.fates.iter().position(|fate| fate.line == line);
     at.map(|rank| (LineClass::At, rank as u32))
         .or(when.map(|rank| (LineClass::When, rank as u32)))
         .or(fate.map(|rank| (LineClass::Fate, rank as u32)))

@@ -5,10 +5,9 @@
 use super::Run;
 use crate::declare::{CommandArgument, Family};
 use crate::design::{PartKind, Roster};
-use crate::faults;
+use crate::language::{Action, Link, NodeName};
+use crate::language::{Span, parse_action};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Link, Name};
-use crate::scenario::{Span, parse_action};
 use crate::view::Status;
 use crate::world::jobs::{Explanations, Pictures};
 use crate::world::{Held, LinkSettings};
@@ -152,8 +151,7 @@ impl Run {
     }
 
     fn choice(&self, menu: &mut Vec<Choice>, group: &str, label: String, action: String) {
-        let [group, label, action] =
-            [group.to_string(), label, action].map(|it| self.world.kernel.spell(it));
+        let group = group.to_string();
         if action.starts_with('!') {
             if self.is_useful(&action) {
                 menu.push(Choice { group, label, action, models: "", beyond: "" });
@@ -161,18 +159,19 @@ impl Run {
             return;
         }
         let Some(parsed) = self.allowed(&action) else { return };
-        let fault = faults::of_action(&parsed);
+        let fault = parsed.fault();
         let models = fault.map_or("", |fault| fault.models);
-        let beyond = fault
-            .map_or("", |fault| faults::why_untolerated(fault, self.declaration(), &self.scenario));
+        let beyond = fault.map_or("", |fault| {
+            fault.why_untolerated(self.declaration(), &self.scenario).unwrap_or_default()
+        });
         menu.push(Choice { group, label, action, models, beyond });
     }
 
     /// Parses an action. Returns `None` if it is invalid in this scenario, or if the timing or
     /// failure model forbids it.
     fn allowed(&self, line: &str) -> Option<Action> {
-        let parsed = parse_action(line, &self.scenario, self.declaration()).ok()?;
-        self.world.permitted(&parsed).is_ok().then_some(parsed)
+        let parsed = parse_action(line, &self.scenario, self.protocol).ok()?;
+        self.world.model_allows(&parsed).is_ok().then_some(parsed)
     }
 
     /// Whether a command for the player can have an effect in this scenario. `!partition` asks the
@@ -190,10 +189,10 @@ impl Run {
     }
 
     /// What a name refers to: a node, or a design's part or region.
-    fn target_named(&self, name: &str) -> Option<Name> {
+    fn target_named(&self, name: &str) -> Option<NodeName> {
         match self.world.kernel.roster() {
-            Some(_) => Some(Name::in_design(name)),
-            None => self.node_named(name).map(|id| self.world.names()[id.index()]),
+            Some(_) => Some(NodeName::part(name)),
+            None => self.node_named(name).map(|id| self.world.kernel.node_name(id)),
         }
     }
 
@@ -204,7 +203,7 @@ impl Run {
             let has_disk = matches!(kind, PartKind::Database | PartKind::Queue);
             self.conditions_of(id) & !(HAS_PEERS | if has_disk { 0 } else { SERVER })
         };
-        let all = roster.nodes(Name::in_design(name)).into_iter().map(conditions_of);
+        let all = roster.nodes_of(name).into_iter().map(conditions_of);
         let mut menu = Vec::new();
         if let Some(conditions) = all.reduce(|any, conditions| any | conditions) {
             self.offer(&mut menu, NODE, conditions | DESIGN, "", &[("{n}", name)]);
@@ -296,7 +295,7 @@ impl Run {
             return menu;
         };
         // The first of several links stands for them all.
-        let Some(&(first, second)) = self.world.kernel.links_named(from, to).first() else {
+        let Some(&(first, second)) = self.world.kernel.links_between(&from, &to).first() else {
             return menu;
         };
         let links = &self.world.kernel.links;
@@ -308,8 +307,12 @@ impl Run {
         conditions |= if backward { 0 } else { BACKWARD_OPEN };
         let rows = if forward && backward { &LINK[3..] } else { LINK };
         self.offer(&mut menu, rows, conditions, "", &[("{a}", a), ("{b}", b)]);
-        self.add_link_settings(&mut menu, Some((first, second)), Some(Link { from, to }));
-        self.add_link_settings(&mut menu, Some((second, first)), Some(Link { from: to, to: from }));
+        self.add_link_settings(
+            &mut menu,
+            Some((first, second)),
+            Some(Link::new(from.clone(), to.clone())),
+        );
+        self.add_link_settings(&mut menu, Some((second, first)), Some(Link::new(to, from)));
         menu
     }
 
@@ -334,16 +337,16 @@ impl Run {
         let links = &self.world.kernel.links;
         let now: LinkSettings = ends.map_or(links.laws, |(from, to)| links.settings_of(from, to));
         let range = self.scenario.latency();
-        let (group, link_suffix) = match link {
+        let (group, link_suffix) = match &link {
             None => ("All links".to_string(), String::new()),
             Some(link) => (format!("{} → {}", link.from, link.to), format!(" {link}")),
         };
         for setting in now.each() {
-            let normal = self.scenario.initial_link_setting(link, setting);
+            let normal = self.scenario.initial_link_setting(link.as_ref(), setting);
             if normal != setting {
-                let action = Action::Network(link, normal).to_string();
+                let action = Action::Network(link.clone(), normal).to_string();
                 let mut word = action.split(' ').next().unwrap_or("").to_string();
-                if let Some(Link { from, to }) = link {
+                if let Some(Link { from, to, .. }) = &link {
                     word = format!("{word} from {from} to {to}");
                 }
                 self.choice(menu, "", format!("Reset {word}"), action);
@@ -361,7 +364,7 @@ impl Run {
         let mut menu = Vec::new();
         let mut flights = self.world.kernel.flights();
         let Some(flight) = flights.find(|flight| flight.face.send == id) else { return menu };
-        let name = |id: NodeId| -> Name { self.world.names()[id.index()] };
+        let name = |id: NodeId| self.world.kernel.node_name(id);
         let kind = self.declaration().messages[usize::from(flight.face.kind)].name;
         let (from, to) = (name(flight.from), name(flight.to));
         let message = format!("{from}->{to} {kind} #{}", flight.face.count);

@@ -93,6 +93,7 @@ mod diagram;
 mod edit;
 mod event_fields;
 mod events;
+mod evidence;
 mod explain_event;
 mod feasible;
 mod former_names;
@@ -137,7 +138,7 @@ pub use crate::released::run::*;
 pub use act::Edit;
 pub use action_bar::ActionView;
 pub use active_faults::FaultNote;
-pub use build::{names_of, world_among};
+pub use build::world_among;
 pub use captions::Beat;
 pub use checkpoints::BYTES_MAX;
 pub use chronicle::{Chronicle, Link, Order};
@@ -162,22 +163,23 @@ pub use tasks::{Assessment, Change};
 pub use trace::LONG_RUN_EVENTS_MAX;
 #[cfg(feature = "serde")]
 pub(crate) use trace::is_routine;
-pub use unjudged::why_unjudged;
+pub use unjudged::why_switched_off;
 pub use verdict::{Outcome, Verdict, VerdictStatus};
 pub use yielding::StepGuard;
 
 use crate::check::Violation;
 use crate::declare::Declaration;
-use crate::protocols::{PROTOCOLS, Registered};
-use crate::scenario::ast::Scenario;
-use crate::scenario::{Diagnostic, parse};
+use crate::language::Scenario;
+use crate::language::{Diagnostic, parse};
+use crate::protocols::{PROFILES, Profile};
 use crate::stamps::Stamps;
 use crate::world::World;
 #[cfg(doc)]
 use crate::world::{Limit, TraceEvent};
+use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-pub(crate) use build::{parameters_at, parameters_of, world_of};
+pub(crate) use build::{parameters_at, parameters_of, profiles, read, world_of};
 use checkpoints::Checkpoints;
 use core::cell::{OnceCell, RefCell};
 pub(crate) use judge::Judge;
@@ -218,7 +220,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
 /// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
 /// | Read the trace | [`events`](Self::events), [`event`](Self::event), [`notable_events`](Self::notable_events), [`digest`](Self::digest), [`words_of`], [`compare`] |
-/// | Explain | [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
+/// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
 /// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
@@ -311,9 +313,10 @@ pub const EVENTS_MAX: usize = 2_000_000;
 pub struct Run {
     text: String,
     scenario: Scenario,
+    pub(crate) released: OnceCell<crate::scenario::Scenario>,
     /// The protocols that the scenario may name.
-    known: &'static [Registered],
-    protocol: &'static Registered,
+    known: Rc<[Profile]>,
+    protocol: Profile,
     names: Vec<String>,
     /// The world at the cursor. It always equals that of a fresh run at the same time.
     world: World,
@@ -339,35 +342,35 @@ impl Run {
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
-        Run::among(text, PROTOCOLS).map_err(build::mention_selection)
+        Run::among(text, PROFILES).map_err(build::mention_selection)
     }
 
     /// Like [`new`](Run::new), but the scenario must name one of the `known` protocols. They may
-    /// come from any crate.
+    /// come from any crate, and are listed by their [`Profile`] or as `Registered`.
     ///
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
-    pub fn among(text: &str, known: &'static [Registered]) -> Result<Run, Vec<Diagnostic>> {
-        let scenario = parse(text, &declarations(known))?;
-        let named = |protocol: &&Registered| protocol.declaration.name == scenario.protocol();
-        let Some(protocol) = known.iter().find(named) else { return Err(Vec::new()) };
-        Ok(Run::start(text.to_string(), scenario, known, protocol, Trace::new(EVENTS_MAX)))
+    pub fn among(text: &str, known: &[impl Copy + Into<Profile>]) -> Result<Run, Vec<Diagnostic>> {
+        let known = profiles(known);
+        let (scenario, protocol) = read(text, &known)?;
+        Ok(Run::start(text.to_string(), scenario, known.into(), protocol, Trace::new(EVENTS_MAX)))
     }
 
     fn start(
         text: String,
         scenario: Scenario,
-        known: &'static [Registered],
-        protocol: &'static Registered,
+        known: Rc<[Profile]>,
+        protocol: Profile,
         trace: Trace,
     ) -> Run {
-        let world = build::world_of(&scenario, protocol);
+        let world = build::world_of(&scenario, &protocol.registered);
         let names = world.kernel.ids().map(|id| world.kernel.name_of(id)).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);
         let mut run = Run {
             text,
             scenario,
+            released: OnceCell::new(),
             known,
             protocol,
             names,
@@ -403,7 +406,7 @@ impl Run {
     }
 
     /// The parsed scenario.
-    pub fn scenario(&self) -> &Scenario {
+    pub fn parsed(&self) -> &Scenario {
         &self.scenario
     }
 
@@ -464,7 +467,7 @@ impl Run {
     }
 
     fn parse_scenario(&self, text: &str) -> Result<Scenario, Vec<Diagnostic>> {
-        parse(text, &declarations(self.known))
+        parse(text, &self.known)
     }
 
     /// The number of checkpoints, and the bytes that they own.
@@ -488,8 +491,4 @@ impl Run {
     pub fn goals(&self) -> Vec<GoalView> {
         self.judge.goals(self.now_us)
     }
-}
-
-fn declarations(known: &[Registered]) -> Vec<&'static Declaration> {
-    known.iter().map(|protocol| protocol.declaration).collect()
 }

@@ -164,7 +164,7 @@ impl Run {
         for client in self.scenario.clients() {
             text += &format!("\nat {time_us}us pause {}", client.name);
         }
-        Run::among(&text, self.known).ok()
+        Run::among(&text, &self.known).ok()
     }
 
     /// Plays from the healing to `until_us`. Returns how long the replicas took to agree, if they

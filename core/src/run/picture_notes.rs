@@ -3,8 +3,7 @@
 
 use super::Run;
 use super::buttons::ScenarioButton;
-use crate::scenario::{PictureNote, set_figure, shorten};
-use crate::world::find;
+use crate::language::{PictureNote, set_figure, shorten};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -27,7 +26,7 @@ impl PictureNotes {
     fn of(run: &Run) -> PictureNotes {
         let mut notes = PictureNotes::default();
         for (line, statement) in (1..).zip(&run.scenario.statements) {
-            let Some(note) = PictureNote::of(statement) else { continue };
+            let Some(note) = statement.picture_note() else { continue };
             let added =
                 note.and_then(|note| notes.add(run, line, &note).map_err(|why| note.ignored(&why)));
             notes.warnings.extend(added.err().map(|warning| (line, warning)));
@@ -44,7 +43,8 @@ impl PictureNotes {
                 self.figure = Some((line, name.clone()));
             }
             PictureNote::Name(node, name) => {
-                let id = find(run.world.names(), *node).ok_or(format!("there is no {node}"))?;
+                let id =
+                    run.world.kernel.find(&(*node).into()).ok_or(format!("there is no {node}"))?;
                 if self.names.iter().any(|(named, _)| *named == id.0) {
                     return Err(format!("{node} already has a name"));
                 }

@@ -3,9 +3,9 @@
 use super::Run;
 use crate::diagram::figure::{Figure, Part};
 use crate::diagram::{Diagram, Past};
+use crate::language::OperationCall;
 use crate::protocols::Registered;
 use crate::protocols::echo::Echo;
-use crate::scenario::ast::OperationCall;
 use crate::world::{Protocol, Setup, WorldView};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -88,7 +88,7 @@ fn notes_change_neither_the_run_nor_its_pins() {
     let (plain, run) = (at(&pinned, 2_000_000), at(&noted, 2_000_000));
     assert_eq!((run.digest(), run.beats()), (plain.digest(), plain.beats()));
     assert_eq!((run.renewed_run_notes(), run.warnings()), (Vec::new(), Vec::new()));
-    assert!(run.scenario().to_string().ends_with(&noted[RAFT.len()..]));
+    assert!(run.parsed().to_string().ends_with(&noted[RAFT.len()..]));
 }
 
 #[test]

@@ -4,14 +4,11 @@ use super::inspect::status_word;
 use crate::check::Judgement;
 use crate::declare::Family;
 use crate::design::{Period, Threshold};
+use crate::language::{FieldValue, NodeName, Property, Span, Total, check_index, shorten};
 use crate::process::NodeId;
-use crate::scenario::ast::{Name, Property};
-use crate::scenario::{
-    Comparison, MessageCount, Span, Total, check_index, is_same_time, is_value, shorten,
-};
 use crate::view::Status;
+use crate::world::World;
 use crate::world::jobs::{Checks, Configuration, Designs, Operations, Pictures};
-use crate::world::{World, find};
 use alloc::string::{String, ToString};
 
 /// Whether a property holds now. `progress` counts only what has happened from `since_us` on.
@@ -23,27 +20,34 @@ pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &Wor
     };
     let mut servers = (0..world.kernel.servers).map(NodeId);
     match property {
-        _ if let Some(it) = threshold(property, world) => is_met(&it, now_us, world) == Some(true),
+        Property::Threshold(_) => {
+            threshold(property, world).and_then(|it| is_met(&it, now_us, world)) == Some(true)
+        }
+        Property::Total(..) | Property::Messages(..) | Property::Field { .. } => {
+            compared(property, now_us, world) == Some(true)
+        }
         Property::Check(name) => {
-            if let Some((compared, comparison)) = Total::compared_in(name) {
-                return total(compared, now_us, world).and_then(|it| comparison.holds_of(&it))
-                    == Some(true);
-            }
-            if let Some((count, comparison)) = MessageCount::compared_in(name) {
-                return comparison.holds_of(&sent(count, world).to_string()) == Some(true);
-            }
             let check = check_index(world.members.declaration(), name);
             !world.violations().iter().any(|v| Some(usize::from(v.check)) == check)
         }
         Property::Leader(None) => servers.any(leads),
-        Property::Leader(Some(name)) => find(world.names(), *name).is_some_and(leads),
+        Property::Leader(Some(name)) => world.kernel.find(name).is_some_and(leads),
         Property::NoLeader => !servers.any(leads),
         Property::Committed(index) => world.members.committed() >= *index,
         Property::Progress => world.progressed(since_us),
         Property::Answered(minimum) => answered(world) >= *minimum,
-        Property::Field { node, field, value } => {
-            field_text(*node, field, world).and_then(|text| matches(&text, value)) == Some(true)
-        }
+        _ => false,
+    }
+}
+
+/// Whether a total, a count of messages or a field has the value that a property asks for. `None` if
+/// there is no value, or if the two cannot be compared.
+pub(super) fn compared(property: &Property, now_us: u64, world: &World) -> Option<bool> {
+    match property {
+        Property::Total(it, comparison) => comparison.holds_of(&total(*it, now_us, world)?),
+        Property::Messages(kind, comparison) => comparison.holds_of(&sent(kind, world).to_string()),
+        Property::Field { node, field, value } => value.holds_of(&field_text(node, field, world)?),
+        _ => None,
     }
 }
 
@@ -51,11 +55,8 @@ pub(super) fn holds(property: &Property, since_us: u64, now_us: u64, world: &Wor
 /// nothing while there is no value to compare, for example while the node is down.
 pub(super) fn breaks(property: &Property, wanted: bool, now_us: u64, world: &World) -> bool {
     match property {
-        Property::Check(name) if let Some((compared, comparison)) = Total::compared_in(name) => {
-            total(compared, now_us, world).and_then(|it| comparison.holds_of(&it)) == Some(!wanted)
-        }
-        Property::Field { node, field, value } if is_comparison(property) => {
-            field_text(*node, field, world).and_then(|text| matches(&text, value)) == Some(!wanted)
+        Property::Total(..) | Property::Field { value: FieldValue::Compared(_), .. } => {
+            compared(property, now_us, world) == Some(!wanted)
         }
         _ => holds(property, 0, now_us, world) != wanted,
     }
@@ -63,7 +64,7 @@ pub(super) fn breaks(property: &Property, wanted: bool, now_us: u64, world: &Wor
 
 /// What a property asks of a design's measurement, if it is about one.
 pub(super) fn threshold(property: &Property, world: &World) -> Option<Threshold> {
-    world.kernel.roster()?.design().threshold(property)
+    property.threshold(world.kernel.roster()?.design())
 }
 
 /// The value that a threshold is about, or why there is none.
@@ -84,33 +85,25 @@ pub(super) fn is_met(threshold: &Threshold, now_us: u64, world: &World) -> Optio
 }
 
 pub(super) fn is_comparison(property: &Property) -> bool {
-    match property {
-        Property::Field { value, .. } => Comparison::parse(value).is_some(),
-        Property::Check(name) => name.contains(['<', '>', '=']),
-        _ => false,
-    }
-}
-
-/// Whether a field's text matches what a line asks for. `None` if the two cannot be compared.
-pub(super) fn matches(text: &str, wanted: &str) -> Option<bool> {
-    match Comparison::parse(wanted) {
-        Some(comparison) => comparison.holds_of(text),
-        None => Some(is_value(text, wanted) || is_same_time(text, wanted)),
-    }
+    use Property::{Field, Messages, Threshold, Total};
+    matches!(
+        property,
+        Total(..) | Messages(..) | Threshold(_) | Field { value: FieldValue::Compared(_), .. }
+    )
 }
 
 fn answered(world: &World) -> u64 {
     world.members.history_status().answers - world.members.refused()
 }
 
-fn sent(count: MessageCount, world: &World) -> u64 {
+fn sent(kind: &Option<String>, world: &World) -> u64 {
     let kinds = world.members.declaration().messages;
-    let kind = count.kind.and_then(|name| kinds.iter().position(|kind| kind.name == name));
+    let kind = kind.as_ref().and_then(|name| kinds.iter().position(|kind| kind.name == name));
     world.kernel.sent_in_all(kind.map(|index| index as u8))
 }
 
 /// A total, formatted as in a scenario. `None` for a measurement that has no value now.
-pub(super) fn total(total: Total, now_us: u64, world: &World) -> Option<String> {
+fn total(total: Total, now_us: u64, world: &World) -> Option<String> {
     Some(match total {
         Total::Committed => world.members.committed().to_string(),
         Total::Answered => answered(world).to_string(),
@@ -119,8 +112,8 @@ pub(super) fn total(total: Total, now_us: u64, world: &World) -> Option<String> 
     })
 }
 
-pub(super) fn field_text(node: Name, field: &str, world: &World) -> Option<String> {
-    field_of(find(world.names(), node)?, field, world)
+pub(super) fn field_text(node: &NodeName, field: &str, world: &World) -> Option<String> {
+    field_of(world.kernel.find(node)?, field, world)
 }
 
 /// Describes the actual value, for a failed line about a field, total or message count. It is empty
@@ -130,25 +123,20 @@ pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> S
         let text = |value| alloc::format!("the value is {}", threshold.metric.unit().text(value));
         return measured(&threshold, now_us, world).map_or_else(|why| why, text);
     }
-    if let Property::Check(name) = property
-        && let Some((compared, _)) = Total::compared_in(name)
-    {
-        return match (total(compared, now_us, world), world.members.meter()) {
+    if let Property::Total(compared, _) = property {
+        return match (total(*compared, now_us, world), world.members.meter()) {
             (Some(value), _) => alloc::format!("the value is {value}"),
             (None, Some(_)) => "there is nothing to measure at that time".to_string(),
             (None, None) => "this run has not measured any load".to_string(),
         };
     }
-    if let Property::Check(name) = property
-        && let Some((count, _)) = MessageCount::compared_in(name)
-    {
-        return alloc::format!("the value is {}", sent(count, world));
+    if let Property::Messages(kind, _) = property {
+        return alloc::format!("the value is {}", sent(kind, world));
     }
     let Property::Field { node, field, value } = property else { return String::new() };
-    let Some(id) = find(world.names(), *node) else { return String::new() };
-    let node = world.kernel.name_of(id);
+    let Some(id) = world.kernel.find(node) else { return String::new() };
     match field_of(id, field, world) {
-        Some(text) if matches(&text, value).is_none() => {
+        Some(text) if value.holds_of(&text).is_none() => {
             alloc::format!(
                 "the value is {}, which cannot be compared using “{value}”",
                 shorten(&text, 1_000)

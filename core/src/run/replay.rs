@@ -9,7 +9,7 @@ impl Run {
     /// Processes that cannot be cloned have none, so they always replay from the start.
     pub(super) fn world_from(&self, checkpoint: Option<&Checkpoint>) -> World {
         checkpoint.and_then(|checkpoint| checkpoint.world.copy()).unwrap_or_else(|| {
-            let mut world = build::world_of(&self.scenario, self.protocol);
+            let mut world = build::world_of(&self.scenario, &self.protocol.registered);
             world.kernel.out.clear();
             world
         })

@@ -67,8 +67,7 @@ impl Run {
     pub(super) fn counts_epochs(&self) -> bool {
         let declaration = self.declaration();
         let counted = declaration.counted;
-        !declaration.epoch.is_empty()
-            && crate::faults::is_given(counted, declaration, &self.scenario)
+        !declaration.epoch.is_empty() && self.scenario.meets(counted, declaration)
     }
 
     fn node_view(&self, id: NodeId) -> NodeView {

@@ -1,11 +1,11 @@
 //! Tests that switching a scenario to another protocol keeps its faults and can be undone.
 
 use super::Run;
-use super::tests::played;
 use crate::catalogue::CATALOGUE;
+use crate::language::switch;
+use crate::play::play;
 use crate::process::NodeId;
 use crate::protocols::PROTOCOLS;
-use crate::scenario::switch;
 use crate::test_seeds::random_seeds;
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::format;
@@ -46,7 +46,7 @@ fn there_and_back(stride: usize) {
             // The text changes only if `chaos` would draw other faults in the other protocol.
             if back != entry.text {
                 assert!(back.contains("# chaos "), "{name}: {back}");
-                assert_eq!(played(&back).digest(), played(entry.text).digest(), "{name}");
+                assert_eq!(play(&back).digest(), play(entry.text).digest(), "{name}");
             }
             there.seek(300_000);
             there.counts();
@@ -118,7 +118,7 @@ fn the_faults_are_the_same_at_the_same_times() {
         for protocol in PROTOCOLS.iter().map(|known| known.declaration) {
             if LOGS.contains(&protocol.name) {
                 let switched = own.switched(protocol.name).expect("it can be switched").text;
-                all.push((protocol.name, faults(&played(&switched))));
+                all.push((protocol.name, faults(&play(&switched))));
             }
         }
         assert!(all[0].1.len() > 10);

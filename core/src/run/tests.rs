@@ -9,13 +9,6 @@ const SCENARIO: &str = "scenario \"smoke\"\nprotocol raft\nnodes 5\nseed 7\n\
                         client c1 every 100ms put x\nat 900ms crash leader\n\
                         at 1600ms restart all\nend 4s\nexpect linearizable\n";
 
-/// Plays a scenario to its end.
-pub(super) fn played(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
-    run.finish();
-    run
-}
-
 #[test]
 fn a_leader_is_elected_dies_and_is_replaced() {
     let mut run = Run::new(SCENARIO).expect("parses");
@@ -59,8 +52,8 @@ fn a_run_of_frozen_chaos_is_the_same_run() {
         );
         let mut drawn = Run::new(&text).expect("parses");
         drawn.finish();
-        let scenario = drawn.scenario();
-        let frozen = crate::scenario::freeze_chaos(&text, scenario, drawn.declaration());
+        let scenario = drawn.parsed();
+        let frozen = crate::language::freeze_chaos(&text, scenario, drawn.declaration());
         let mut written = Run::new(&frozen.expect("there is chaos")).expect("parses");
         written.finish();
         assert_eq!(written.digest(), drawn.digest(), "seed {seed}");
@@ -263,7 +256,7 @@ fn the_number_of_captions_is_limited() {
     let mut run = Run::new(text).expect("parses");
     run.finish();
     assert!(run.world().kernel.events > 5_000);
-    assert_eq!(run.beats().0.len(), crate::scenario::CAPTIONS_MAX);
+    assert_eq!(run.beats().0.len(), crate::language::CAPTIONS_MAX);
 }
 
 #[test]

@@ -4,7 +4,7 @@
 use super::captions::Captions;
 use super::line_effects::LineEffects;
 use crate::declare::Declaration;
-use crate::scenario::ast::Scenario;
+use crate::language::Scenario;
 use crate::world::{EventId, TraceEvent, TraceEventKind, World};
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -1,8 +1,7 @@
 //! Finds the checks that a scenario's settings switch off. They neither hold nor are violated.
 
 use crate::declare::{Conditional, Declaration};
-use crate::faults::chosen;
-use crate::scenario::ast::{Name, Scenario, Value};
+use crate::language::{Name, Scenario, Value};
 use alloc::string::String;
 
 /// The checks that no node's settings ask for.
@@ -19,7 +18,7 @@ pub fn unjudged(
         let mut servers = (0..scenario.nodes()).map(|index| declaration.server(index));
         let is_shared = own.is_empty() || servers.any(|server| word_at(server).is_none());
         let by_shared = is_shared
-            && condition.words.contains(&chosen(condition.parameter, declaration, scenario));
+            && condition.words.contains(&scenario.choice(condition.parameter, declaration));
         let mut own_words = own.iter().filter_map(|&node| word_at(node));
         !by_shared && !own_words.any(|word| condition.words.contains(&&*word))
     };
@@ -28,7 +27,7 @@ pub fn unjudged(
 
 /// Why a scenario's settings switch off the check with this index in the protocol's declaration.
 /// Returns `None` if they do not.
-pub fn why_unjudged(
+pub fn why_switched_off(
     scenario: &Scenario,
     declaration: &'static Declaration,
     check: usize,
@@ -186,7 +185,7 @@ mod tests {
             run.finish();
             for violation in run.violations() {
                 let index = usize::from(violation.check);
-                let why = why_unjudged(run.scenario(), declaration, index);
+                let why = why_switched_off(run.parsed(), declaration, index);
                 assert_eq!(why, None, "{protocol}, {lines}: {}", violation.statement);
             }
         }

@@ -4,18 +4,29 @@
 
 use super::Run;
 use crate::declare::Unit;
-use crate::faults::{self, FAULTS};
-use crate::scenario::ast::{Action, Chaos, ChaosKind, Kind, Name, OperationCall, Property, Value};
-use crate::scenario::{
-    CAPTIONS_MAX, CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS, RunNote, split_parameter,
+use crate::faults::FAULTS;
+use crate::language::{
+    Action, Chaos, ChaosKind, FieldValue, Kind, Name, NodeName, OperationCall, Property, Value,
 };
+use crate::language::{CAPTIONS_MAX, CHAOS, CHAOS_ACTIONS_MAX, RUN_WORDS};
 use crate::world::jobs::{Configuration, Operations};
-use crate::world::{Command, LineClass, find};
+use crate::world::{Command, LineClass};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use litemap::LiteMap;
+
+/// The node and the value, if a line or its action sets a rate or a number of users.
+fn load_set_by(kind: &Kind) -> Option<(Option<Name>, &Value)> {
+    let (Kind::Set { node, name, value }
+    | Kind::At { action: Action::Set { node, name, value }, .. }
+    | Kind::When { then: Action::Set { node, name, value }, .. }) = kind
+    else {
+        return None;
+    };
+    matches!(name.as_str(), "rate" | "users").then_some((*node, value))
+}
 
 impl Run {
     /// Lines that do not do what they say, as (line, why), in order of lines and as far as is known
@@ -25,11 +36,9 @@ impl Run {
         let mut warnings = self.ignored_commands();
         for (line, kind) in self.scenario.lines() {
             let why = match kind {
-                Kind::Set { name, value } if kind.design_line().is_none() => {
-                    self.unused_value(name, value)
-                }
-                Kind::Never(Property::Field { node, field, value }) => {
-                    self.comparison_in_words(*node, field, value)
+                Kind::Set { node, name, value } => self.unused_value(*node, name, value),
+                Kind::Never(Property::Field { node, field, value: FieldValue::Is(value) }) => {
+                    self.comparison_in_words(node, field, &value.to_string())
                 }
                 Kind::Chaos(chaos) => self.idle_chaos(line, chaos),
                 Kind::Client { operations, .. } => {
@@ -52,7 +61,7 @@ impl Run {
         let hidden = self.index.captions.hidden(self.world.kernel.events, self.now_us);
         warnings.extend(hidden.map(|line| (line, "written for another run".to_string())));
         for (line, statement) in (1..).zip(&self.scenario.statements) {
-            if RunNote::written(statement).is_some() && RunNote::of(statement).is_none() {
+            if statement.written_run_note().is_some() && statement.run_note().is_none() {
                 let words = RUN_WORDS.map(|(word, ..)| word).join(", ");
                 warnings.push((line, format!("“run:” is ignored here; it needs one of {words}")));
             }
@@ -64,12 +73,12 @@ impl Run {
 
     /// `tell` lines that every node ignored, every time.
     fn ignored_commands(&self) -> Vec<(u32, String)> {
-        let script = self.world.script();
+        let plan = self.world.plan();
         let mut lines: LiteMap<u32, &Command> = LiteMap::new();
         for command in self.world.commands() {
             let line = match command.line {
-                (LineClass::At, rank) => script.at.get(rank as usize).map(|at| at.line),
-                (_, rank) => script.when.get(rank as usize).map(|when| when.line),
+                (LineClass::At, rank) => plan.at.get(rank as usize).map(|at| at.line),
+                (_, rank) => plan.when.get(rank as usize).map(|when| when.line),
             };
             if let Some(line) = line
                 && (command.ignored.is_none() || !lines.contains_key(&line))
@@ -92,37 +101,19 @@ impl Run {
         if declaration.roles.len() < 2 || !self.scenario.client_names(declaration).is_empty() {
             return None;
         }
-        let is_load = |name: &str, value: &Value| {
-            matches!(split_parameter(name).1, "rate" | "users") && *value != Value::Count(0)
-        };
-        let asks = self.scenario.lines().find(|(_, kind)| match kind {
-            Kind::Set { name, value } => is_load(name, value),
-            Kind::At { action, .. } | Kind::When { then: action, .. } => {
-                action.setting().is_some_and(|(_, name, value)| is_load(&name, &value))
-            }
-            _ => false,
+        let asks = self.scenario.lines().find(|(_, kind)| {
+            load_set_by(kind).is_some_and(|(_, value)| *value != Value::Count(0))
         });
         let has_default = rate.default.0 > 0 && self.scenario.parameter(rate.name).is_none();
-        let protocol = self.scenario.lines().find(|(_, it)| matches!(it, Kind::Protocol { .. }));
-        let (line, _) = asks.or(protocol.filter(|_| has_default))?;
+        let protocol = self.scenario.protocol_line().filter(|_| has_default);
+        let line = asks.map(|(line, _)| line).or(protocol.map(|(line, _)| line))?;
         Some((line, "there is no client to generate the load; add the line “client c1”".into()))
     }
 
     /// A rate or a number of users that is set on a node that is not a client.
     fn load_on_server(&self, kind: &Kind) -> Option<String> {
-        let (node, name) = match kind {
-            Kind::Set { name, .. } => {
-                let (node, name) = split_parameter(name);
-                (node?, name.to_string())
-            }
-            Kind::At { action, .. } | Kind::When { then: action, .. } => {
-                let (node, name, _) = action.setting()?;
-                (node?, name)
-            }
-            _ => return None,
-        };
-        let is_load = matches!(&*name, "rate" | "users") && self.declaration().roles.len() >= 2;
-        (is_load && !self.world.kernel.is_client(find(self.world.names(), node)?))
+        let node = load_set_by(kind)?.0.filter(|_| self.declaration().roles.len() >= 2)?;
+        (!self.world.kernel.is_client(self.world.kernel.find(&node.into())?))
             .then(|| format!("only clients generate load, and {node} is not a client"))
     }
 
@@ -135,9 +126,8 @@ impl Run {
         })
     }
 
-    fn unused_value(&self, name: &str, value: &Value) -> Option<String> {
-        let (node, name) = split_parameter(name);
-        let id = node.and_then(|node| find(self.world.names(), node));
+    fn unused_value(&self, node: Option<Name>, name: &str, value: &Value) -> Option<String> {
+        let id = node.and_then(|node| self.world.kernel.find(&node.into()));
         if let Some((node, id)) = node.zip(id)
             && name.starts_with("client-")
             && !self.world.kernel.is_client(id)
@@ -149,7 +139,7 @@ impl Run {
         let used = match parameter.unit {
             Unit::Choice(words) => Value::Word(words.get(used as usize)?.to_string()),
             Unit::Count => Value::Count(used),
-            _ => Value::Duration(crate::scenario::Range { low: used, high: used }),
+            _ => Value::Duration(crate::language::Range { low: used, high: used }),
         };
         (used != *value).then(|| format!("{name} is {used}, not {value}, because {why}"))
     }
@@ -159,7 +149,7 @@ impl Run {
             let mut faults = FAULTS.iter().filter(|fault| fault.kind == *kind);
             !chaos.beyond_model
                 && chaos.kinds.contains(kind)
-                && !faults.any(|fault| faults::tolerated(fault, self.declaration(), &self.scenario))
+                && !faults.any(|fault| fault.is_tolerated(self.declaration(), &self.scenario))
         };
         let excluded = CHAOS.iter().filter(|(_, kind)| is_excluded(kind));
         let excluded: Vec<&str> = excluded.map(|(word, _)| *word).collect();
@@ -171,7 +161,7 @@ impl Run {
                 self.declaration().title
             ));
         }
-        let mut drawn = self.world.script().at.iter().filter(|at| at.line == line);
+        let mut drawn = self.world.plan().at.iter().filter(|at| at.line == line);
         if let Some(last) = drawn.clone().skip(CHAOS_ACTIONS_MAX - 1).last() {
             return Some(format!(
                 "chaos reaches its limit of {CHAOS_ACTIONS_MAX} actions, and injects no faults \
@@ -179,20 +169,20 @@ impl Run {
                 super::seconds(last.time_us)
             ));
         }
-        (!drawn.any(|at| faults::of_action(&at.action).is_some())).then(|| {
+        (!drawn.any(|at| at.action.fault().is_some())).then(|| {
             "chaos injects no fault in this run; raise the intensity or give it more time"
                 .to_string()
         })
     }
 
     /// `never n1 term above 3` can never fail, because the term is never the text "above 3".
-    fn comparison_in_words(&self, node: Name, field: &str, value: &str) -> Option<String> {
+    fn comparison_in_words(&self, node: &NodeName, field: &str, value: &str) -> Option<String> {
         let (words, number) = value.rsplit_once(' ')?;
         let is_number = |text: &str| text.parse::<i64>().is_ok();
         if !words.starts_with(char::is_alphabetic) || !is_number(number) {
             return None;
         }
-        let fields = self.inspect(&self.world.kernel.spell(node))?;
+        let fields = self.inspect(&node.to_string())?;
         fields.iter().any(|(name, text)| name == field && is_number(text)).then(|| {
             format!("{field} is a number, so it is never “{value}”; compare with <, <=, > or >=")
         })

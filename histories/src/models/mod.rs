@@ -22,7 +22,7 @@ pub use calls::{Call, Ending};
 pub use consistency::Consistency;
 pub use objects::words;
 pub use subject::Subject;
-pub use transactions::{Cycle, keyed_steps, request_of};
+pub use transactions::{Cycle, Example, keyed_steps, request_of};
 pub use workloads::Workload;
 
 use crate::case::{Case, Settled};
@@ -205,6 +205,8 @@ pub struct Judgement {
     pub explanation: Vec<String>,
     /// Cycles of transactions.
     pub cycles: Vec<Cycle>,
+    /// The first anomaly of transactions.
+    pub example: Option<Example>,
     /// What nobody said and was taken for true, a phrase each.
     pub assumed: Vec<String>,
 }

@@ -95,6 +95,7 @@ pub fn judge(
         ruled_out: report.ruled_out.iter().map(|it| Consistency::Isolation(*it).name()).collect(),
         explanation: explain(&report, calls),
         cycles: cycles(&report, calls),
+        example: examples(&report, calls).next(),
         ..Judgement::default()
     };
     judgement.verdict = verdict(&report, wanted);
@@ -265,23 +266,43 @@ fn broken(rule: &Broken, history: &History, calls: &[Call]) -> Unreadable {
     Unreadable::new(second.line, reason)
 }
 
-/// An example of each anomaly, and which transactions those are.
-fn explain(report: &Report, calls: &[Call]) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut named: BTreeSet<u32> = BTreeSet::new();
-    for (anomaly, count) in &report.counts {
-        let Some(Finding { transactions, lines: sentences, .. }) = report.finding(*anomaly) else {
-            continue;
-        };
-        lines.push(match anomaly {
+/// One instance of an anomaly of transactions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Example {
+    /// The anomaly's name, and how often it was found: "G1a (2 found):".
+    pub heading: String,
+    /// Why it is one.
+    pub sentences: Vec<String>,
+    /// The transactions that the sentences name, each with its line or the index of its record.
+    pub transactions: Vec<(String, usize)>,
+}
+
+/// An example of each anomaly.
+fn examples(report: &Report, calls: &[Call]) -> impl Iterator<Item = Example> {
+    report.counts.iter().filter_map(|(anomaly, count)| {
+        let Finding { transactions, lines, .. } = report.finding(*anomaly)?;
+        let heading = match anomaly {
             Anomaly::Cycle(..) | Anomaly::NoSerialOrder(_) | Anomaly::NoSnapshotOrder(_) => {
                 format!("{}:", anomaly.name())
             }
             _ => format!("{} ({count} found):", anomaly.name()),
-        });
+        };
+        let named = |it: &u32| (format!("T{}", it + 1), calls[*it as usize].place().index);
+        let transactions = BTreeSet::from_iter(transactions).into_iter().map(named).collect();
+        Some(Example { heading, sentences: lines.clone(), transactions })
+    })
+}
+
+/// The examples as lines, and which transactions those are.
+fn explain(report: &Report, calls: &[Call]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for Example { heading, sentences, .. } in examples(report, calls) {
+        lines.push(heading);
         lines.extend(sentences.iter().map(|sentence| format!("  {sentence}")));
-        named.extend(transactions);
     }
+    let found = report.counts.iter().filter_map(|(anomaly, _)| report.finding(*anomaly));
+    let named: BTreeSet<u32> = found.flat_map(|it| it.transactions.iter().copied()).collect();
     for it in named {
         let call = &calls[it as usize];
         let (process, place) = (call.event.who(), call.place());

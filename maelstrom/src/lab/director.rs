@@ -11,9 +11,9 @@ use crate::client::Call;
 use crate::declare::Config;
 use crate::history::Line;
 use happens_before::draw::Purpose;
+use happens_before::language::{Action, Fate, Link, MessageName};
 use happens_before::process::NodeId;
 use happens_before::rng::Rng;
-use happens_before::scenario::ast::{Action, Fate, Link, MessageName};
 use happens_before::world::Kernel;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -170,7 +170,7 @@ impl Director {
         let until = |us: u64| if now_us < us { Flow::WaitUntil(us) } else { Flow::Next };
         let sent = |from, to| self.observer.sent_since(from, to, self.began_after);
         match step {
-            Step::Inject(action) => kernel.inject(action.clone()),
+            Step::Inject(action) => kernel.schedule_action(action.clone()),
             Step::SleepMs(ms) => return until(began_us + 1_000 * ms),
             Step::AwaitSends(links) => {
                 if links.iter().any(|(from, to)| sent(*from, *to).is_none()) {
@@ -188,7 +188,7 @@ impl Director {
             Step::Hold(from, to) => self.hold(*from, *to, kernel),
             Step::Release => {
                 if let Some(message) = self.held.take() {
-                    kernel.inject(Action::Deliver(message));
+                    kernel.schedule_action(Action::Deliver(message));
                 }
             }
             Step::Serve(probe) => {
@@ -266,12 +266,12 @@ impl Director {
 
     fn hold(&mut self, from: NodeId, to: NodeId, kernel: &mut Kernel) {
         let Some(kind) = self.observer.last_sent(from, to).map(|it| it.kind) else { return };
-        let message = MessageName {
-            link: Link { from: name(from), to: name(to) },
-            kind: DECLARATION.messages[kind as usize].name.to_string(),
-            count: kernel.sent(from.0, to.0, kind as u8),
-        };
-        kernel.inject(Action::Fate(Fate::Hold, self.held.insert(message).clone()));
+        let message = MessageName::new(
+            Link::new(name(from), name(to)),
+            DECLARATION.messages[kind as usize].name.to_string(),
+            kernel.sent(from.0, to.0, kind as u8),
+        );
+        kernel.schedule_action(Action::Fate(Fate::Hold, self.held.insert(message).clone()));
     }
 
     fn hand_over(&mut self, heir: NodeId, kernel: &Kernel) {

@@ -6,9 +6,9 @@
 use super::hints::Rule;
 use super::script::{CATCH_UP_MS, DELIVERY_MS, Probe, Script, Step, name};
 use happens_before::declare::AdminCommand;
+use happens_before::language::{Action, LinkSetting};
 use happens_before::process::NodeId;
 use happens_before::rng::Rng;
-use happens_before::scenario::ast::{Action, LinkSetting};
 use happens_before::world::LinkSettings;
 
 /// The timeout of a request that a node cannot commit, and of one that it might.

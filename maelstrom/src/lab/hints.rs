@@ -25,12 +25,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// A violation's statement, followed by the hint.
-    pub fn after(self, statement: &str) -> String {
-        format!("{statement} Hint: {}", self.text())
-    }
-
-    fn text(self) -> &'static str {
+    pub fn hint(self) -> &'static str {
         match self {
             Rule::Store => {
                 "A read returns the key's latest value, and a cas changes it exactly if it equals \

@@ -8,7 +8,7 @@ use super::safety::Safety;
 use crate::declare::{Backend, Config};
 use crate::judge::Invariants;
 use crate::process::Member;
-use happens_before::check::{Checker, Judgement, Violation};
+use happens_before::check::{Checker, Finding, Findings, Judgement};
 use happens_before::chunks::Chunked;
 use happens_before::process::{Effect, EffectOf, NodeId};
 use happens_before::world::Kernel;
@@ -24,7 +24,7 @@ pub struct Judge {
     /// How many lines of the history the director has seen.
     lines_seen: usize,
     /// What the present handler has violated.
-    violation: Option<Violation>,
+    violation: Option<Finding>,
     has_failed: bool,
     /// Why progress cannot be judged.
     excuse: Option<String>,
@@ -48,20 +48,20 @@ impl Checker<Member> for Judge {
         self.base.booted(id, member, records);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         id: NodeId,
         member: &Member,
         effects: &[EffectOf<Member>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.has_failed |= self.violation.is_some();
         found.extend(self.violation.take());
         let Some(config) = self.base.config.clone() else { return };
         // After the test, a program can still fail, but the history is complete.
         if !self.base.is_finished() || id.0 < kernel.servers {
-            self.base.handled(id, member, effects, kernel, found);
+            self.base.after_handler(id, member, effects, kernel, found);
         }
         if self.base.is_finished() {
             return;
@@ -81,7 +81,7 @@ impl Checker<Member> for Judge {
         self.lines_seen = self.base.history.len();
         if !found.is_empty() {
             self.has_failed = true;
-            let is_known = |it: &Violation| found.iter().any(|known| known.check == it.check);
+            let is_known = |it: &Finding| found.iter().any(|known| known.check == it.check);
             let invalid = self.finish().filter(|it| it.check == check::RESULTS && !is_known(it));
             found.extend(invalid);
         }
@@ -121,7 +121,7 @@ impl Judge {
         }
     }
 
-    /// Runs after each handler, before [`handled`](Checker::handled) sees its effects.
+    /// Runs after each handler, before [`after_handler`](Checker::after_handler) sees its effects.
     pub fn coordinate(&mut self, id: NodeId, member: &mut Member, kernel: &mut Kernel) {
         let Some(config) = self.base.config.clone() else { return };
         let is_over = self.base.is_finished() || matches!(config.backend, Backend::Missing(_));
@@ -182,18 +182,18 @@ impl Judge {
         }
     }
 
-    fn invalid_result(&mut self, config: &Config) -> Option<Violation> {
+    fn invalid_result(&mut self, config: &Config) -> Option<Finding> {
         let violation = self.base.judge_results(config, &Default::default()).err()?;
         Some(self.with_hint(violation, config))
     }
 
-    fn finish(&mut self) -> Option<Violation> {
-        let (config, mut found) = (self.base.config.clone()?, Vec::new());
+    fn finish(&mut self) -> Option<Finding> {
+        let (config, mut found) = (self.base.config.clone()?, Findings::default());
         self.base.finish(&config, &mut found);
         found.into_iter().next().map(|violation| self.with_hint(violation, &config))
     }
 
-    fn explain_stall(&self, mut stall: Violation, mut rule: Rule, config: &Config) -> Violation {
+    fn explain_stall(&self, mut stall: Finding, mut rule: Rule, config: &Config) -> Finding {
         if let (Some((node, index)), Rule::Replicate | Rule::EndRetries) =
             (self.safety.needless_removal(), rule)
         {
@@ -201,15 +201,14 @@ impl Judge {
             stall.statement += &format!(" {name} removed its entry {index} without a conflict.");
             rule = Rule::TruncateOnConflict;
         }
-        Violation { statement: rule.after(&stall.statement), ..stall }
+        stall.hint(rule.hint())
     }
 
-    fn with_hint(&self, mut violation: Violation, config: &Config) -> Violation {
-        if violation.check == check::RESULTS {
-            let blamed = (violation.index as u32).checked_sub(1);
-            violation.statement =
-                self.director.observer.explain(&violation.statement, blamed, config);
+    fn with_hint(&self, finding: Finding, config: &Config) -> Finding {
+        if finding.check != check::RESULTS {
+            return finding;
         }
-        violation
+        let blamed = (finding.index as u32).checked_sub(1);
+        self.director.observer.explain(finding, blamed, config)
     }
 }

@@ -37,7 +37,7 @@ pub const README: &str = include_str!("README.md");
 pub enum Verdict {
     /// The test has finished, and no check is violated or unknown.
     Passed,
-    /// The first violation. Its statement may end with " Hint: " and the rule to look at.
+    /// The first violation. Its statement may end with a hint, which is also in its evidence.
     Failed(Violation),
     /// Why the test has no result.
     Unknown(String),

@@ -7,6 +7,7 @@ use crate::declare::Config;
 use crate::history::Line;
 use crate::message::Message;
 use crate::request::{Ending, Request};
+use happens_before::check::Finding;
 use happens_before::process::NodeId;
 use happens_before::world::{EventId, Kernel};
 use std::collections::{BTreeMap, BTreeSet};
@@ -106,7 +107,12 @@ impl Observer {
 
     /// Adds the evidence and the hint to the statement about an invalid result, which ended at the
     /// event `blamed`.
-    pub fn explain(&self, statement: &str, blamed: Option<EventId>, config: &Config) -> String {
+    pub fn explain(
+        &self,
+        mut finding: Finding,
+        blamed: Option<EventId>,
+        config: &Config,
+    ) -> Finding {
         let (evidence, rule) = if config.nodes == 1 && self.suspicion.is_none() {
             (String::new(), Rule::Store)
         } else if !config.needs_replication || config.nodes > 1 && self.sent.is_empty() {
@@ -129,6 +135,7 @@ impl Observer {
         } else {
             (String::new(), Rule::Unknown)
         };
-        rule.after(&format!("{statement}{evidence}"))
+        finding.statement += &evidence;
+        finding.hint(rule.hint())
     }
 }

@@ -7,7 +7,7 @@ use crate::advice::{self, Clues};
 use crate::declare::{Backend, Config};
 use crate::history::Line;
 use crate::request::{Ending, Request};
-use happens_before::check::Violation;
+use happens_before::check::Finding;
 use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
@@ -41,7 +41,7 @@ pub fn majority(kernel: &Kernel) -> Vec<NodeId> {
 #[derive(Clone)]
 pub enum Stall {
     /// The statement does not have its hint yet.
-    Violated(Violation, Rule),
+    Violated(Finding, Rule),
     Unknown(String),
 }
 
@@ -71,7 +71,7 @@ impl Demand {
             {
                 let statement = format!("“{}” got error {code}, although {why}.", self.request);
                 Err(Stall::Violated(
-                    Violation::at_node(check::ANSWERS, line.entry.node, statement),
+                    Finding::new(check::ANSWERS, line.entry.node, statement),
                     Rule::Store,
                 ))
             }
@@ -141,8 +141,8 @@ impl Demand {
             3.. if config.needs_replication => Rule::Replicate,
             _ => Rule::Elect,
         };
-        let violation = Violation::at_node(check::PROGRESS, NodeId(0), statement);
-        Err(Stall::Violated(Violation { nodes: self.nodes.clone(), ..violation }, rule))
+        let violation = Finding::new(check::PROGRESS, NodeId(0), statement);
+        Err(Stall::Violated(violation.nodes(self.nodes.clone()), rule))
     }
 }
 
@@ -152,13 +152,13 @@ pub struct Rates(BTreeMap<[NodeId; 2], (u64, u32)>);
 
 impl Rates {
     /// Counts a message. The violation does not have its hint yet.
-    pub fn count(&mut self, link: [NodeId; 2], now_us: u64, config: &Config) -> Option<Violation> {
+    pub fn count(&mut self, link: [NodeId; 2], now_us: u64, config: &Config) -> Option<Finding> {
         let (rate, second) = (self.0.entry(link).or_default(), now_us / 1_000_000);
         *rate = (second, if rate.0 == second { rate.1 + 1 } else { 1 });
         (rate.1 == MESSAGES_PER_SECOND_MAX).then(|| {
             let [from, to] = link.map(|it| config.name(it));
             let statement = format!("{from} sent {} messages to {to} within a second.", rate.1);
-            Violation::at_node(check::PROGRESS, link[0], statement)
+            Finding::new(check::PROGRESS, link[0], statement)
         })
     }
 }

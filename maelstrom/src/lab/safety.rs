@@ -6,7 +6,7 @@ use super::declare::check;
 use super::hints::Rule;
 use super::report::{Change, Entry, Role, State};
 use crate::declare::Config;
-use happens_before::check::{Examined, Judgement, Violation};
+use happens_before::check::{Examined, Finding, Judgement};
 use happens_before::chunks::Chunked;
 use happens_before::process::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,14 +47,17 @@ pub struct Safety {
     examined: Examined,
 }
 
-type Checked = Result<(), Violation>;
+type Checked = Result<(), Finding>;
 
-fn violation(check: u8, nodes: &[NodeId], index: usize, statement: String) -> Checked {
+fn violation(check: u8, nodes: &[NodeId], index: usize, statement: String, rule: Rule) -> Checked {
     let (mut nodes, index) = (nodes.to_vec(), index as u64);
     nodes.dedup();
-    let cells = nodes.iter().filter(|_| index > 0).map(|node| (*node, index)).collect();
-    let first = nodes[0];
-    Err(Violation { nodes, cells, index, ..Violation::at_node(check, first, statement) })
+    let cells: Vec<_> = nodes.iter().filter(|_| index > 0).map(|node| (*node, index)).collect();
+    Err(Finding::new(check, nodes[0], statement)
+        .nodes(nodes)
+        .cells(cells)
+        .index(index)
+        .hint(rule.hint()))
 }
 
 impl Safety {
@@ -151,7 +154,7 @@ impl Safety {
             statement += &format!(" {} was restarted in term {term}.", config.name(*node));
         }
         let rule = if restart.is_some() { Rule::StoreVote } else { Rule::OneVote };
-        violation(check::ELECTION_SAFETY, &[node, first], 0, rule.after(&statement))
+        violation(check::ELECTION_SAFETY, &[node, first], 0, statement, rule)
     }
 
     fn append_only(&mut self, node: NodeId, old: &State, kept: usize, config: &Config) -> Checked {
@@ -163,7 +166,7 @@ impl Safety {
         let statement = format!(
             "{name} removed or changed its entry at index {index} while it led term {term}."
         );
-        violation(check::APPEND_ONLY, &[node], index, Rule::AppendOnly.after(&statement))
+        violation(check::APPEND_ONLY, &[node], index, statement, Rule::AppendOnly)
     }
 
     /// If all copies of an entry are equal and follow the same term, the logs match by induction.
@@ -209,7 +212,7 @@ impl Safety {
         let statement = format!(
             "{one} has an entry of term {term} at index {index}, as {other} had, but {difference}."
         );
-        violation(check::LOG_MATCHING, &nodes, index, rule.after(&statement))
+        violation(check::LOG_MATCHING, &nodes, index, statement, rule)
     }
 
     fn completeness(&self, node: NodeId, index: usize, config: &Config) -> Checked {
@@ -229,7 +232,7 @@ impl Safety {
              term {}.{evidence}",
             state.term, commit.term
         );
-        violation(check::COMPLETENESS, &[node, commit.node], index, rule.after(&statement))
+        violation(check::COMPLETENESS, &[node, commit.node], index, statement, rule)
     }
 
     fn state_machine_safety(
@@ -263,7 +266,7 @@ impl Safety {
         );
         let leads = state.role == Role::Leader;
         let rule = if leads { Rule::CommitOnMajority } else { Rule::ConsistencyCheck };
-        violation(check::STATE_MACHINE, &[node, first.node], index, rule.after(&statement))
+        violation(check::STATE_MACHINE, &[node, first.node], index, statement, rule)
     }
 
     /// Why even a correct election could lose this entry: a sentence after a space, and the rule.

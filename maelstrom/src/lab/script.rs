@@ -4,8 +4,8 @@ use super::declare::DECLARATION;
 use super::faults::Fault;
 use super::hints::Rule;
 use crate::request::Request;
+use happens_before::language::{Action, NodeName, Selector};
 use happens_before::process::NodeId;
-use happens_before::scenario::ast::{Action, Name, Selector};
 
 /// The longest election timeout that the faults allow for.
 pub const ELECTION_TIMEOUT_MAX_MS: u64 = 1_000;
@@ -62,8 +62,8 @@ pub enum Step {
     Finish,
 }
 
-pub fn name(node: NodeId) -> Name {
-    DECLARATION.server(node.0)
+pub fn name(node: NodeId) -> NodeName {
+    DECLARATION.server(node.0).into()
 }
 
 pub fn only(nodes: &[NodeId]) -> Selector {

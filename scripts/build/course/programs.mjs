@@ -1,7 +1,9 @@
 // The JavaScript files that a lesson's scenario names as its starter code and as its solution.
 
+import { noteIn } from "../../../web/shared/scenario-source.js";
+
 /** The file of a `# program: FILE` line. @param {string} line */
-export const starterFileOf = (line) => /^\s*#\s*program:\s*(\S+)\s*$/.exec(line)?.[1];
+export const starterFileOf = (line) => /^\S+$/.exec(noteIn(line, "program") ?? "")?.[0];
 
 /** The file of the solution `program FILE`. @param {string} solution */
 export const solutionFileOf = (solution) => /^program\s+(\S+)$/.exec(solution)?.[1];

@@ -17,6 +17,7 @@ import { programLines, solutionFileOf, starterFileOf } from "./programs.mjs";
 import type { Prose } from "./prose.js";
 import { sectionsOf } from "./source.js";
 import type { Block, Section, Source } from "./source.js";
+import { isAboutPicture, isCommentOrBlank } from "../../../web/shared/scenario-source.js";
 
 const INCLUDE = /^\s*<!--\s*@include:\s*(.*?)\s*-->\s*$/;
 const CHALLENGE_HINTS = 2;
@@ -181,11 +182,9 @@ function expand(
     included.add(path);
     if (basename(dirname(path)) === "scenarios") scenarios.push(basename(path, ".hb"));
     const content = readFileSync(path, "utf8").trimEnd().split(/\r?\n/);
-    const start = content.findIndex((own) => !/^\s*(?:#|$)/.test(own));
+    const start = content.findIndex((own) => !isCommentOrBlank(own));
     // The file's header is dropped, except for comments about the picture.
-    const notes = content
-      .slice(0, start)
-      .filter((own) => /^# (?:figure|name|button|compare):/.test(own));
+    const notes = content.slice(0, start).filter(isAboutPicture);
     lines.push(...[...content.slice(start), ...notes].map((own) => ({ text: own, origin })));
   }
   return { lines, scenarios };

@@ -1,6 +1,7 @@
 //! Expectations, goals and tasks about a design's measurements.
 
-use super::{SHOP, played, shop_with, started};
+use super::{SHOP, play, shop_with, started};
+use crate::play::play_unjudged;
 use happens_before::design::DATA_CHECKS;
 
 const OUTAGE: &str = "at 1s kill app; at 2s restart app";
@@ -38,7 +39,7 @@ fn a_verdict_gives_the_measured_value() {
         ("expect app-2 \"size\" 1", "not met at 4.000 s: app-2 has no field called size"),
     ];
     let lines = cases.map(|(line, _)| line).join("; ");
-    let verdicts = played(&shop_with(&format!("{OUTAGE}; {lines}"))).verdicts();
+    let verdicts = play_unjudged(&shop_with(&format!("{OUTAGE}; {lines}"))).verdicts();
     for (line, detail) in cases {
         let verdict = verdicts.iter().find(|verdict| verdict.plain == line).expect(line);
         assert!(verdict.detail.starts_with(detail), "{line}: {}", verdict.detail);
@@ -55,7 +56,7 @@ fn a_good_beginning_does_not_reach_a_goal_for_the_whole_run() {
         ("recent errors > 0", Some(1_250_000)),
         ("errors = 0 from 0s to 750ms", Some(750_000)),
     ] {
-        let run = played(&shop_with(&format!("{OUTAGE}; goal \"It\" {goal}")));
+        let run = play(&shop_with(&format!("{OUTAGE}; goal \"It\" {goal}")));
         assert_eq!(run.goals()[0].reached, reached, "{goal}");
     }
 }
@@ -77,7 +78,7 @@ fn a_task_sees_changes_to_the_design() {
         ("end 4s", "end 900ms", "4s"),
         ("expect no", "# expect no", "acknowledged write is lost"),
     ] {
-        let answer = played(&solved.replace(from, to)).assess(&task).expect("valid").remove(0);
+        let answer = play(&solved.replace(from, to)).assess(&task).expect("valid").remove(0);
         assert_eq!(answer.reached.is_some(), objection.is_empty(), "{to}: {answer:?}");
         assert!(answer.objection.contains(objection), "{to}: {answer:?}");
     }

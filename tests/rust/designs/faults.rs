@@ -1,13 +1,13 @@
 //! Faults and settings that name parts and regions.
 
-use super::{SHOP, played, shop_with, started};
+use super::{SHOP, play, shop_with, started};
 use happens_before::design::{Metric, Period, Subject};
 use happens_before::process::NodeId;
 use happens_before::run::Run;
 use happens_before::view::Status;
 
 fn down(lines: &str) -> Vec<String> {
-    let nodes = played(&shop_with(lines)).stage().nodes.into_iter();
+    let nodes = play(&shop_with(lines)).stage().nodes.into_iter();
     nodes.filter(|node| node.status == Status::Down).map(|node| node.name).collect()
 }
 
@@ -62,7 +62,7 @@ fn isolation_adds_up_and_includes_the_users() {
 #[test]
 fn link_faults_and_regions_show_in_the_measurements() {
     let run = |lines: &str| {
-        played(&format!(
+        play(&format!(
             "protocol system\nlatency 0ms\npart u users\npart app service\nrequest u view -> app\n\
              set app instances 3\nset app time 0\npart eu region\npart us region\n\
              set us latency 70ms\nset u region eu\nend 3s\n{lines}"
@@ -84,7 +84,7 @@ fn link_faults_and_regions_show_in_the_measurements() {
 #[test]
 fn a_setting_reaches_running_nodes_and_those_that_restart() {
     for outage in ["", "at 500ms kill app; at 1500ms restart app"] {
-        let mut run = played(&shop_with(&format!("at 1s set app errors 100%; {outage}")));
+        let mut run = play(&shop_with(&format!("at 1s set app errors 100%; {outage}")));
         assert_eq!(during(&run, Metric::Availability, 3), 0);
         assert_eq!(run.world().kernel.design_at(1_000_000), run.design());
         let before = run.world().kernel.design_at(999_999);
@@ -96,7 +96,7 @@ fn a_setting_reaches_running_nodes_and_those_that_restart() {
 
 #[test]
 fn an_edited_run_equals_a_fresh_one() {
-    let (mut run, mut text) = (played(SHOP), SHOP.to_string());
+    let (mut run, mut text) = (play(SHOP), SHOP.to_string());
     for line in [
         "at 3s isolate cache",
         "at 2s set shoppers rate 80",
@@ -109,7 +109,7 @@ fn an_edited_run_equals_a_fresh_one() {
     ] {
         text += &format!("{line}\n");
         run.edit(&text).expect("a valid design");
-        let fresh = played(&text);
+        let fresh = crate::play::play_unjudged(&text);
         assert_eq!((run.names(), run.digest()), (fresh.names(), fresh.digest()), "{line}");
         assert_eq!((run.finish(), run.goals()), (fresh.verdicts(), fresh.goals()), "{line}");
     }

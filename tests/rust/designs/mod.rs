@@ -5,6 +5,7 @@ mod expectations;
 mod faults;
 mod tools;
 
+use crate::play::play;
 use happens_before::run::Run;
 
 const SHOP: &str = "\
@@ -34,10 +35,4 @@ fn shop_with(lines: &str) -> String {
 
 fn started(text: &str) -> Run {
     Run::new(text).unwrap_or_else(|errors| panic!("{}", errors[0].render(text, "design")))
-}
-
-fn played(text: &str) -> Run {
-    let mut run = started(text);
-    run.finish();
-    run
 }

@@ -1,6 +1,6 @@
 //! Reports, exports, recordings, freezing, shrinking and random runs of designs.
 
-use super::{played, shop_with, started};
+use super::{play, shop_with, started};
 use crate::test_seeds::random_seeds;
 use happens_before::explore::{
     CrossChecks, Shrink, demand_progress, freeze, judge_expectations, judge_run, random_scenario_of,
@@ -28,7 +28,7 @@ fn assert_has_only_own_names(text: &str) {
 
 #[test]
 fn every_report_has_the_authors_names() {
-    let run = played(&shop_with(FAULTS));
+    let run = play(&shop_with(FAULTS));
     let events: Vec<String> = (0..run.events().len() as u32).map(|id| words_of(&run, id)).collect();
     let fields: Vec<_> = run.names().iter().map(|name| (name, run.inspect(name))).collect();
     for report in [
@@ -63,7 +63,7 @@ fn a_frozen_design_runs_the_same() {
     let frozen = freeze(&text).expect("a valid design");
     assert_has_only_own_names(&frozen.text);
     assert!(frozen.text.contains("at 500ms crash app\n") && !frozen.text.contains("chaos"));
-    assert_eq!(played(&frozen.text).digest(), played(&text).digest());
+    assert_eq!(play(&frozen.text).digest(), play(&text).digest());
 }
 
 #[test]

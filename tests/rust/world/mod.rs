@@ -7,17 +7,11 @@ mod faults;
 mod ledger;
 mod model;
 
+use crate::play::play;
 use happens_before::process::NodeId;
 use happens_before::run::Run;
 use happens_before::world::TraceEventKind;
 use std::vec::Vec;
-
-fn play(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
-    let failed: Vec<_> = run.finish().into_iter().filter(|verdict| verdict.fails).collect();
-    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
-    run
-}
 
 /// Times of all events of a kind at a node, µs.
 fn times(run: &Run, what: TraceEventKind, node: u16) -> Vec<u64> {

@@ -198,20 +198,21 @@ impl Checker<Node> for Invariants {
         Invariants::default()
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         _: &Node,
         effects: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
-            if let Effect::Reply { response: id, .. } = effect
+            if let Effect::Reply { request, response: id, .. } = effect
                 && !self.0.insert(*id)
             {
                 let statement = alloc::format!("ID {id} was handed out twice.");
-                found.push(Invariant::Unique.violated_at(node, statement));
+                found
+                    .push(Invariant::Unique.finding(node, statement).value(id).operation(*request));
             }
         }
     }

@@ -6,6 +6,7 @@ import type { TemplateResult } from "lit";
 import { loadCatalogue } from "../../engine/catalogue.js";
 import type { CatalogueEntry } from "../../engine/interface.js";
 import { recall, remember } from "../../shared/theme-choice.js";
+import { protocolIn } from "../../shared/scenario-source.js";
 
 export interface NamedDesign {
   readonly name: string;
@@ -29,7 +30,7 @@ export class OtherDesign {
   }
 
   async loadReadyDesigns(): Promise<void> {
-    this.#ready = (await loadCatalogue()).filter(({ text }) => /^protocol system\b/m.test(text));
+    this.#ready = (await loadCatalogue()).filter(({ text }) => protocolIn(text) === "system");
   }
 
   template(design: string, compare: (other: NamedDesign) => void): TemplateResult {

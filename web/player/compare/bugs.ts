@@ -3,15 +3,15 @@
 import * as texts from "#texts";
 import type { Other } from "./fork.js";
 import type { CurrentRun } from "../current-run.js";
-
-const PROTOCOL = /^(\s*protocol\s+[\w/-]+)(\s+with\s+bugs?\s+[\w-]+(?:\s*,\s*[\w-]+)*)?/m;
+import { protocolLineIn } from "../../shared/scenario-source.js";
 
 /** Adds a bug to the scenario's `protocol` line. A scenario without that line is returned
  * unchanged. */
 export function withBug(text: string, bug: string): string {
-  return text.replace(PROTOCOL, (_all, protocol: string, bugs?: string) =>
-    bugs === undefined ? `${protocol} with bug ${bug}` : `${protocol}${bugs}, ${bug}`,
-  );
+  const line = protocolLineIn(text);
+  if (line === undefined) return text;
+  const added = line.bugs.length === 0 ? ` with bug ${bug}` : `, ${bug}`;
+  return text.slice(0, line.end) + added + text.slice(line.end);
 }
 
 /** The current scenario with this bug toggled, as a run to compare with. */

@@ -1,6 +1,7 @@
 // Which protocols are worth comparing, judged only by what they declare.
 
 import type { ProtocolEntry } from "../../engine/interface.js";
+import { noteIn } from "../../shared/scenario-source.js";
 
 type Declared = Pick<ProtocolEntry, "operations" | "checks"> & { readonly name?: string };
 
@@ -42,7 +43,11 @@ export function comparable<P extends Declared>(own: P, all: readonly P[], used: 
 
 /** The protocols that a scenario's `# compare:` comment names, in its order. */
 export function featuredIn(scenario: string): string[] {
-  const names = /^[ \t]*(?:#|\/\/)[ \t]*compare:(.*)$/m.exec(scenario)?.[1] ?? "";
+  const names =
+    scenario
+      .split("\n")
+      .map((line) => noteIn(line, "compare"))
+      .find(Boolean) ?? "";
   return [...new Set(names.toLowerCase().split(/[\s,]+/))].filter(Boolean);
 }
 

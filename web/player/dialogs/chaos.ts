@@ -11,6 +11,7 @@ import type { Edits } from "../input/edits.js";
 import type { Shell } from "../shell.js";
 import type { Dialogs } from "./dialogs.js";
 import type { Toast } from "./toast.js";
+import { statementIn } from "../../shared/scenario-source.js";
 
 export interface ChaosDeps {
   readonly shell: Shell;
@@ -40,7 +41,7 @@ export class ChaosForm {
     this.#deps = deps;
     const text = deps.run.view?.text ?? "";
     const nowUs = deps.run.session?.time ?? 0;
-    const line = LINE.exec(text)?.[0].replace(/#.*/, "") ?? "";
+    const line = statementIn(LINE.exec(text)?.[0] ?? "");
     this.#hasLine = line !== "";
     const words = line.trim().split(/\s+/).slice(1);
     const number = (name: string): string =>

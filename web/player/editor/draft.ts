@@ -20,6 +20,7 @@ import type { CurrentRun } from "../current-run.js";
 import type { Toast } from "../dialogs/toast.js";
 import type { Edits } from "../input/edits.js";
 import type { Shell } from "../shell.js";
+import { protocolLineIn } from "../../shared/scenario-source.js";
 
 export interface DraftDeps {
   readonly shell: Shell;
@@ -234,7 +235,10 @@ export class Draft {
 async function completions(text: string, prefix: string): Promise<Completions | undefined> {
   try {
     // The small engine knows only its own protocols.
-    if (/^\s*protocol\s+[\w-]*$/.test(prefix)) await loadAllProtocols().catch(() => undefined);
+    const typed = `${prefix}x`;
+    const line = protocolLineIn(typed);
+    if (line?.end === typed.length && line.bugs.length === 0)
+      await loadAllProtocols().catch(() => undefined);
     return isAnyEngineLoaded() ? guarded(() => Engine.completions(text, prefix)) : undefined;
   } catch (error: unknown) {
     console.error("happens-before: completion failed", error);

@@ -41,7 +41,13 @@ test("only the minimal player shows the title in place of the narration's openin
 });
 
 test("a violation's hint is the second line", () => {
-  const violation = { time: 600, statement: "n1 and n2 lead. Hint: Vote once.", cause: "" };
+  const violation = {
+    time: 600,
+    statement: "n1 and n2 lead. Hint: Vote once.",
+    summary: "n1 and n2 lead.",
+    hint: "Vote once.",
+    cause: "",
+  };
   expect(captionOf({ ...view(true), violation })).toMatchObject({
     caption: "n1 and n2 lead.",
     under: "Hint: Vote once.",

@@ -5,7 +5,8 @@ import type { Beat, Description, Violation } from "../../engine/interface.js";
 /** The parts of a view that the caption depends on. */
 export interface Captioned {
   readonly beats: { readonly spoken: readonly Beat[] };
-  readonly violation: Pick<Violation, "time" | "statement" | "cause"> | undefined;
+  readonly violation:
+    Pick<Violation, "time" | "statement" | "summary" | "hint" | "cause"> | undefined;
   /** Whether the headline is the statement of the violation. */
   readonly showsViolation: boolean;
   readonly description: Pick<Description, "title" | "subtitle">;
@@ -23,10 +24,9 @@ export interface CaptionText {
 export function captionOf(view: Captioned | undefined, toTheGuess = ""): CaptionText {
   const beat = view?.beats.spoken.at(-1);
   if (view?.violation && view.showsViolation) {
-    const { statement, cause, time } = view.violation;
-    // The Raft lab ends a statement with a hint.
-    const [caption = "", ...hint] = statement.split(/ (?=Hint: )/);
-    const below = hint.join(" ") || cause || (beat?.time === time ? beat.text : "");
+    const { statement, summary = statement, hint, cause, time } = view.violation;
+    const caption = hint ? summary : statement;
+    const below = hint ? `Hint: ${hint}` : cause || (beat?.time === time ? beat.text : "");
     return { caption, under: `${toTheGuess} ${below}`.trim(), violated: true };
   }
   const { title = "", subtitle = "" } = view?.description ?? {};

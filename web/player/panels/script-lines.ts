@@ -2,17 +2,16 @@
 // parse.
 
 import type { LineView } from "../../engine/interface.js";
-import { withoutFingerprints, withoutRunNote } from "../../shared/fingerprints.js";
+import { isCaption, withoutFingerprints, withoutRunNote } from "../../shared/fingerprints.js";
 import { withoutTaskNote } from "./tasks.js";
+import { directiveIn, isCommentOrBlank } from "../../shared/scenario-source.js";
 
 const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
 export const BEARS_OUT = /"\s+bears out\s+"(?:[^"\\]|\\.)*"/;
-/** A caption with any other comment, and then its `# point:` comment. */
-const POINTS = /^(\s*(?:at|when)\s[^"#]*(?:"(?:[^"\\]|\\.)*"[^"#]*?)+(?:#.*?)??)\s*#\s*point:.*/;
 
 /** The range of a line's keyword. In "at 900ms crash n1", the keyword is "at 900ms". */
 export function keywordOf(line: string): { start: number; end: number } {
-  if (/^\s*(?:#|\/\/)/.test(line)) return { start: 0, end: 0 };
+  if (isCommentOrBlank(line)) return { start: 0, end: 0 };
   const [, indent = "", keyword = ""] = HEAD.exec(line) ?? [];
   return { start: indent.length, end: indent.length + keyword.length };
 }
@@ -20,7 +19,9 @@ export function keywordOf(line: string): { start: number; end: number } {
 /** A line as it is displayed: without a quiz's answer, a caption's pins and highlights, or a goal's
  * solution. */
 export function withoutSpoilers(line: string): string {
-  return withoutRunNote(withoutTaskNote(line)).replace(POINTS, "$1").replace(BEARS_OUT, '"');
+  const shown = withoutRunNote(withoutTaskNote(line));
+  const point = isCaption(shown) ? directiveIn(shown, "point") : undefined;
+  return (point ? shown.slice(0, point.start).trimEnd() : shown).replace(BEARS_OUT, '"');
 }
 
 /** A scenario to paste elsewhere. Without their pins, the captions that are not true of this run would

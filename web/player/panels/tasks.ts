@@ -2,6 +2,12 @@
 // `happens-before test` reads it by the same rules.
 
 import { timeOf } from "./hints.js";
+import {
+  type Directive,
+  directivesIn,
+  isCommentOrBlank,
+  noteIn,
+} from "../../shared/scenario-source.js";
 
 export interface Task {
   /** The words of the `goal` line. */
@@ -33,24 +39,25 @@ export interface Note {
 /** The solution of a goal that the scenario reaches by itself. */
 export const WATCH = "watch";
 
-const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"(.*)$/;
-const NOTE =
-  /(?:#|\/\/)\s*(hint|start|solution|also|wrong|was|challenge|requires|forbids|allows|at most \d+|explanation(?: if [^:]+)?):(.*)$/;
+const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"/;
 const RULE = /^(?:challenge|requires|forbids|allows|at most |explanation if )/;
-const COMMENT_OR_BLANK = /^\s*(?:#|\/\/|$)/;
+const OTHER_NOTES = new Set(["hint", "start", "solution", "also", "wrong", "was", "explanation"]);
+
+const taskNoteIn = (line: string): Directive | undefined =>
+  directivesIn(line).find(({ keyword }) => OTHER_NOTES.has(keyword) || RULE.test(keyword));
 
 /** Each goal with the notes under it. */
 export function notesIn(text: string): { goal: string; line: number; notes: Note[] }[] {
   const goals: ReturnType<typeof notesIn> = [];
   let notes: Note[] | undefined;
   for (const [index, line] of text.split(/\r?\n/).entries()) {
-    const [, words, rest = line] = GOAL.exec(line) ?? [];
+    const words = GOAL.exec(line)?.[1];
     if (words !== undefined) {
       notes = [];
       goals.push({ goal: words.replaceAll(/\\(["\\])/g, "$1"), line: index + 1, notes });
-    } else if (!COMMENT_OR_BLANK.test(line)) notes = undefined;
-    const [, kind, note = ""] = NOTE.exec(rest) ?? [];
-    if (kind) notes?.push({ kind, text: note.trim(), line: index + 1 });
+    } else if (!isCommentOrBlank(line)) notes = undefined;
+    const note = taskNoteIn(line);
+    if (note) notes?.push({ kind: note.keyword, text: note.text, line: index + 1 });
   }
   return goals;
 }
@@ -107,18 +114,17 @@ export function exerciseSource(exercise: {
 
 /** Whether a line is nothing but a task's note. */
 export function isTaskNote(line: string): boolean {
-  return COMMENT_OR_BLANK.test(line) && NOTE.test(line);
+  return isCommentOrBlank(line) && taskNoteIn(line) !== undefined;
 }
 
 /** Whether a line defines one of the scenario's buttons, which may be the answer to a task. */
 export function isButtonNote(line: string): boolean {
-  return /^\s*(?:#|\/\/)\s*button:\s*["“]/.test(line);
+  return /^["“]/.test(noteIn(line, "button") ?? "");
 }
 
 /** A line without the note that follows its goal. */
 export function withoutTaskNote(line: string): string {
-  const rest = GOAL.exec(line)?.[2];
-  return rest ? line.slice(0, -rest.length) + rest.replace(NOTE, "").trimEnd() : line;
+  return GOAL.test(line) ? line.slice(0, taskNoteIn(line)?.start).trimEnd() : line;
 }
 
 /** The mark of a run that "Run the solution" has made. It is a comment in the scenario, so that it

@@ -4,6 +4,7 @@
 import { isDesign } from "../../engine/builds.js";
 import { isProgramLine, programOf } from "../../player/code/program.js";
 import { settingOf } from "../../player/panels/tasks.js";
+import { statementIn } from "../../shared/scenario-source.js";
 
 export interface Proof {
   /** Lines as in a unified diff: "+" adds one, "-" removes one, and " " says where. */
@@ -14,7 +15,6 @@ export interface Proof {
   readonly usedSolution: boolean;
 }
 
-const STRING_OR_COMMENT = /("(?:[^"\\]|\\.)*"|“[^”]*”)|(?:#|\/\/)(?!\d).*/g;
 const CAPTION_OR_EXPECTATION = /^\s*(?:expect\s|(?:at|when)\s[^"“]*\bsay\s+["“])/;
 const EXPECTED_CHECK =
   /^\s*expect\s+(?:violated\s+)?([a-z][a-z ]*?)(?:\s+(?:at|by|within)\s+\d.*)?\s*(?:#.*)?$/i;
@@ -23,7 +23,7 @@ const TITLE = /^\s*scenario\s/;
 /** A line without its comment; empty if it has no effect on the run. */
 function essenceOf(line: string): string {
   if (isProgramLine(line) || CAPTION_OR_EXPECTATION.test(line) || TITLE.test(line)) return "";
-  return line.replace(STRING_OR_COMMENT, "$1").trim();
+  return statementIn(line).trim();
 }
 
 const essentialLines = (text: string): string[] =>

@@ -12,14 +12,12 @@
 //! Scenarios are sorted by position, which is optional, and a chapter comes where its first
 //! scenario does. The page opens with the first scenario of all.
 
+use happens_before_directives::Keyword::{Chapter, Digest, Keywords, Position, Summary};
+use happens_before_directives::directives;
 use std::collections::BTreeMap;
 use std::error::Error;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-const KEYS: [&str; 5] = ["chapter", "position", "summary", "keywords", "digest"];
-/// Comments about the picture belong to the scenario. Any in the header move to its end.
-const PICTURE_NOTES: [&str; 4] = ["# figure:", "# name:", "# button:", "# compare:"];
 
 /// A scenario's file.
 pub struct Scenario {
@@ -76,15 +74,21 @@ fn read(folder: &Path, file: &Path) -> Result<Scenario, Box<dyn Error>> {
     let mut values = BTreeMap::new();
     let mut text = text.to_string();
     for (number, line) in (1..).zip(header.lines()) {
-        if PICTURE_NOTES.iter().any(|start| line.starts_with(start)) {
-            text = format!("{}\n{line}\n", text.trim_end());
-            continue;
+        match directives(line.strip_prefix('#').unwrap_or_default()).next() {
+            // A comment about the picture belongs to the scenario, so it moves to its end.
+            Some(it) if it.keyword.is_about_picture() => {
+                text = format!("{}\n{line}\n", text.trim_end())
+            }
+            Some(it) if matches!(it.keyword, Chapter | Position | Summary | Keywords | Digest) => {
+                values.insert(it.words, it.text);
+            }
+            _ => {
+                let keys = "chapter, position, summary, keywords or digest";
+                return Err(
+                    format!("line {number}: expected `# KEY: value`, where KEY is {keys}").into()
+                );
+            }
         }
-        let pair = line.strip_prefix('#').and_then(|rest| rest.split_once(':'));
-        let (key, value) = pair.filter(|(key, _)| KEYS.contains(&key.trim())).ok_or_else(|| {
-            format!("line {number}: expected `# KEY: value`, where KEY is one of {KEYS:?}")
-        })?;
-        values.insert(key.trim(), value.trim());
     }
     let required = |key: &str| {
         let value = values.get(key).map(|value| value.to_string());

@@ -4,6 +4,7 @@ mod pictures;
 mod played;
 
 use crate::test_seeds::{fixed_seeds, test_seeds};
+use crate::testing::play_unjudged;
 use crate::testing::{play, violated};
 use happens_before::catalogue::{CATALOGUE, Entry, FILES, File};
 use happens_before::check::Judgement;
@@ -11,9 +12,9 @@ use happens_before::declare::{CheckInfo, CheckKind, Declaration, Given, Unit};
 use happens_before::draw::Purpose;
 use happens_before::explore::{CrossChecks, System, Trial, judge_run, random_text_of};
 use happens_before::faults::FAULTS;
+use happens_before::language::{parse, remove_bug};
 use happens_before::protocols::{DECLARATIONS, FOLDERS, Folder, profile};
 use happens_before::rng::Rng;
-use happens_before::scenario::{parse, remove_bug};
 use pictures::{diagrams_depend_only_on_the_instant, figures_are_complete_at_every_caption};
 use played::{Outcomes, Played};
 use std::string::{String, ToString};
@@ -203,7 +204,7 @@ fn exposes(played: &Played, bug: &str) -> bool {
         return false;
     }
     let scenario = parse(&played.text, DECLARATIONS).expect("it has been played");
-    let anyway = violated(&play(&remove_bug(&played.text, &scenario, bug)));
+    let anyway = violated(&play_unjudged(&remove_bug(&played.text, &scenario, bug)));
     played.violated.iter().any(|check| !anyway.contains(check))
 }
 

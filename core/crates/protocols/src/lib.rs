@@ -17,6 +17,9 @@ pub mod common;
 #[cfg(test)]
 mod conformance;
 pub mod kit;
+#[cfg(test)]
+#[path = "../../../../tests/rust/play.rs"]
+mod play;
 mod released;
 #[cfg(test)]
 #[path = "../../../../tests/rust/test_seeds.rs"]
@@ -27,24 +30,10 @@ mod testing;
 use happens_before_primitives::{
     chunks, detect, draw, fencing, machine, order, quorum, renaming, rng, segments,
 };
-use happens_before_sim::world::{ConfigOf, Protocol, Registered};
-use happens_before_sim::{check, declare, process, scenario, stamps, view, world};
+use happens_before_sim::world::{Protocol, Registered};
+use happens_before_sim::{check, declare, language, process, scenario, stamps, view, world};
 
-/// What the generator of random scenarios knows about a protocol.
-#[derive(Clone, Copy)]
-#[non_exhaustive]
-pub struct Profile {
-    /// The protocol.
-    pub declaration: &'static declare::Declaration,
-    /// Its hints, if it has any.
-    pub random_runs: Option<&'static world::RandomRuns>,
-    /// Its parameters, each with the way that random runs vary it.
-    pub params: &'static [kit::Param],
-    /// See [`Protocol::adjust_random_run`].
-    pub adjust: fn(&mut scenario::Draft, u64, &mut rng::Rng),
-    /// See [`Protocol::adjust_live_run`].
-    pub adjust_live: fn(&mut scenario::Draft, u64, u64),
-}
+pub use kit::Profile;
 
 /// A protocol's folder.
 #[derive(Clone, Copy)]
@@ -89,14 +78,14 @@ macro_rules! register {
         pub const DECLARATIONS: &[&declare::Declaration] =
             stored!(&declare::Declaration, &[$($folder::$protocol::DECLARATION),*]);
 
-        /// How to generate their random runs.
-        pub const PROFILES: &[Profile] = stored!(Profile, &[$(Profile {
-            declaration: $folder::$protocol::DECLARATION,
-            random_runs: $folder::$protocol::RANDOM_RUNS,
-            params: <ConfigOf<$folder::$protocol> as kit::Settings>::PARAMS,
-            adjust: $folder::$protocol::adjust_random_run,
-            adjust_live: $folder::$protocol::adjust_live_run,
-        }),*]);
+        /// Their vocabularies, for a parser that need not run them.
+        pub const VOCABULARIES: &[declare::Vocabulary] = stored!(
+            declare::Vocabulary,
+            &[$(kit::profile::vocabulary::<$folder::$protocol>()),*]
+        );
+
+        /// Their profiles.
+        pub const PROFILES: &[Profile] = stored!(Profile, &[$(Profile::of::<$folder::$protocol>()),*]);
 
         /// Their folders.
         pub const FOLDERS: &[Folder] = &[$(Folder {
@@ -113,8 +102,8 @@ pub const IS_SELECTION: bool = cfg!(not(all_protocols));
 
 /// The protocol of this name, which may be an alias such as `2pc`.
 pub fn find(name: &str) -> Option<&'static Registered> {
-    let name = scenario::protocol_of_alias(name).unwrap_or(name);
-    PROTOCOLS.iter().find(|protocol| protocol.declaration.name == name)
+    let is_named = |it: &&Profile| it.vocabulary.names.aliases.contains(&name);
+    profile(name).or_else(|| PROFILES.iter().find(is_named)).map(|it| &it.registered)
 }
 
 /// The profile of the protocol of this name.

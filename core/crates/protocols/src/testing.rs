@@ -3,9 +3,10 @@
 //! `Run` comes from the crate `happens-before`, which is built against the ordinary build of this
 //! one. To look inside a process, start from [`world`], which uses the test build's types.
 
-use crate::check::{Checker, Violation};
+use crate::check::{Checker, Finding, Findings};
 use crate::chunks::Chunked;
 use crate::declare::Bug;
+pub(crate) use crate::play::{holds, passes, play, play_unjudged};
 use crate::process::{EffectOf, NodeId};
 use crate::world::jobs::Explanations;
 use crate::world::{Protocol, Registered, TraceEvent, TraceEventKind, World};
@@ -15,13 +16,6 @@ use core::ops::Range;
 use happens_before::explore::{is_promised, random_text_of};
 use happens_before::run::{Run, world_among};
 use happens_before_sim::diagram::Diagram;
-
-/// Plays a text to its end.
-pub(crate) fn play(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?} in\n{text}"));
-    run.finish();
-    run
-}
 
 /// A catalogue scenario's diagram at the instant at which an event first happens.
 pub(crate) fn diagram_after(scenario: &str, event: &str) -> Diagram {
@@ -59,7 +53,7 @@ pub(crate) fn random_runs_find(protocol: &str, bugs: &[Bug], seeds: Range<u64>) 
     for bug in bugs {
         let shows = |&seed: &u64| {
             let text = random_text_of(protocol, seed, &[bug.name.to_string()]);
-            let run = play(&text);
+            let run = play_unjudged(&text);
             let mut checks = run.violations().iter().map(|violation| usize::from(violation.check));
             checks.any(|check| is_promised(run.scenario(), run.declaration(), check))
         };
@@ -77,13 +71,13 @@ pub(crate) fn world<P: Protocol<Process: Clone>>(text: &str) -> World {
 /// they can fail.
 pub(crate) struct Witness<P: Protocol> {
     check: P::Check,
-    found: Vec<Violation>,
+    found: Findings,
 }
 
 impl<P: Protocol> Witness<P> {
     /// Has seen nothing.
     pub(crate) fn new(world: &World) -> Witness<P> {
-        Witness { check: P::Check::new(world.kernel.servers), found: Vec::new() }
+        Witness { check: P::Check::new(world.kernel.servers), found: Findings::default() }
     }
 
     /// A node starts in the state that it has in this world, from an empty disk.
@@ -100,13 +94,12 @@ impl<P: Protocol> Witness<P> {
         done: &[EffectOf<P::Process>],
     ) {
         let process = process::<P>(world, like);
-        self.check.handled(node, process, done, &world.kernel, &mut self.found);
+        self.check.after_handler(node, process, done, &world.kernel, &mut self.found);
     }
 
     /// Whether the check of this formal name has failed.
     pub(crate) fn objects(&self, formal: &str) -> bool {
-        let name =
-            |violation: &Violation| P::DECLARATION.checks[usize::from(violation.check)].formal;
+        let name = |violation: &Finding| P::DECLARATION.checks[usize::from(violation.check)].formal;
         self.found.iter().any(|violation| name(violation) == formal)
     }
 }
@@ -118,7 +111,7 @@ pub(crate) fn process<P: Protocol>(world: &World, node: NodeId) -> &P::Process {
 
 /// A check's status and reason at the end of a scenario, such as "holds: 18 reads".
 pub(crate) fn verdict_on(formal: &str, text: &str) -> String {
-    let verdicts = play(text).verdicts();
+    let verdicts = play_unjudged(text).verdicts();
     let verdict = verdicts.iter().find(|it| it.formal == formal).expect("a listed check");
     alloc::format!("{}: {}", verdict.status().word(), verdict.reason())
 }

@@ -3,11 +3,10 @@
 
 #[doc(hidden)]
 pub use crate::released::faults::*;
+pub use crate::scenario::functions::faults::*;
 
-use crate::declare::{Declaration, Given, Unit, UntoleratedFault};
-use crate::scenario::ast::{
-    Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario, Value,
-};
+use crate::declare::Declaration;
+use crate::language::{Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario};
 
 /// One kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -193,92 +192,65 @@ fn fate_name(fate: Fate) -> &'static str {
     }
 }
 
-/// The fault that an action injects. Repairs, requests and captions inject none.
-pub fn of_action(action: &Action) -> Option<&'static Fault> {
-    named(match action {
-        Action::Crash(_) => "crash",
-        Action::Kill(_) => "kill",
-        Action::Wipe(_) => "wipe",
-        Action::Pause(..) => "pause",
-        Action::Suspend(..) => "suspend",
-        Action::Slow(_, by_us, _) if *by_us > 0 => "slow",
-        Action::Cut { .. } => "cut",
-        Action::Partition(_) => "partition",
-        Action::Clog { .. } => "clog",
-        Action::Drift(_, ppm) if *ppm != 0 => "drift",
-        Action::Step(..) => "step",
-        Action::Slew(..) => "slew",
-        Action::Network(_, setting) => setting_name(setting)?,
-        Action::Fate(_, message) if message.is_whole_kind() => "cut",
-        Action::Fate(fate, _) => fate_name(*fate),
-        Action::Disk(_, fault, _) => match fault {
-            DiskFault::Lies => "disk lies",
-            DiskFault::Fails => "disk fails",
-            DiskFault::Full => "disk full",
-            DiskFault::Tears => "disk tears",
-            DiskFault::Slow(_) => "disk slow",
-            DiskFault::Corrupts(_) => "disk corrupts",
-            DiskFault::Sound => return None,
-        },
-        _ => return None,
-    })
-}
-
-/// The fault that a line injects, whenever it acts.
-pub fn of_line(kind: &Kind) -> Option<&'static Fault> {
-    match kind {
-        Kind::At { action, .. } | Kind::When { then: action, .. } => of_action(action),
-        Kind::Fate { fate, .. } => named(fate_name(*fate)),
-        // The initial latency is not a fault.
-        Kind::Network { law: LinkSetting::Latency(..), .. } => None,
-        Kind::Network { law: setting, .. } => named(setting_name(setting)?),
-        _ => None,
+impl Action {
+    /// The fault that this action injects. Repairs, requests and captions inject none.
+    pub fn fault(&self) -> Option<&'static Fault> {
+        named(match self {
+            Action::Crash(_) => "crash",
+            Action::Kill(_) => "kill",
+            Action::Wipe(_) => "wipe",
+            Action::Pause(..) => "pause",
+            Action::Suspend(..) => "suspend",
+            Action::Slow(_, by_us, _) if *by_us > 0 => "slow",
+            Action::Cut { .. } | Action::CutMessages(..) => "cut",
+            Action::Partition(_) | Action::Isolate(_) => "partition",
+            Action::Clog { .. } => "clog",
+            Action::Drift(_, ppm) if *ppm != 0 => "drift",
+            Action::Step(..) => "step",
+            Action::Slew(..) => "slew",
+            Action::Network(_, setting) => setting_name(setting)?,
+            Action::Fate(fate, _) => fate_name(*fate),
+            Action::Disk(_, fault, _) => match fault {
+                DiskFault::Lies => "disk lies",
+                DiskFault::Fails => "disk fails",
+                DiskFault::Full => "disk full",
+                DiskFault::Tears => "disk tears",
+                DiskFault::Slow(_) => "disk slow",
+                DiskFault::Corrupts(_) => "disk corrupts",
+                DiskFault::Sound => return None,
+            },
+            _ => return None,
+        })
     }
 }
 
-/// Whether a protocol tolerates a fault with the scenario's settings.
-pub fn tolerated(fault: &Fault, declaration: &Declaration, scenario: &Scenario) -> bool {
-    find_untolerated(fault, declaration, scenario).is_none()
+impl Kind {
+    /// The fault that this line injects, whenever it acts.
+    pub fn fault(&self) -> Option<&'static Fault> {
+        match self {
+            Kind::At { action, .. } | Kind::When { then: action, .. } => action.fault(),
+            Kind::Fate { fate, .. } => named(fate_name(*fate)),
+            // The initial latency is not a fault.
+            Kind::Network { setting: LinkSetting::Latency(..), .. } => None,
+            Kind::Network { setting, .. } => named(setting_name(setting)?),
+            _ => None,
+        }
+    }
 }
 
-/// Why a protocol does not tolerate a fault with the scenario's settings. It is empty if it does.
-pub fn why_untolerated(
-    fault: &Fault,
-    declaration: &Declaration,
-    scenario: &Scenario,
-) -> &'static str {
-    find_untolerated(fault, declaration, scenario).map_or("", |untolerated| untolerated.because)
-}
+impl Fault {
+    /// Whether a protocol tolerates this fault with the scenario's settings.
+    pub fn is_tolerated(&self, declaration: &Declaration, scenario: &Scenario) -> bool {
+        self.why_untolerated(declaration, scenario).is_none()
+    }
 
-fn find_untolerated(
-    fault: &Fault,
-    declaration: &Declaration,
-    scenario: &Scenario,
-) -> Option<&'static UntoleratedFault> {
-    let applies = |untolerated: &&UntoleratedFault| {
-        untolerated.fault == fault.word && is_given(untolerated.given, declaration, scenario)
-    };
-    declaration.faults.beyond.iter().find(applies)
-}
-
-/// Whether a scenario gives all these parameters these values.
-#[doc(hidden)]
-pub fn is_given(given: Given, declaration: &Declaration, scenario: &Scenario) -> bool {
-    given.iter().all(|(name, word)| chosen(name, declaration, scenario) == *word)
-}
-
-/// The value of a choice parameter in a scenario, or else its default. It is empty if there is
-/// neither.
-#[doc(hidden)]
-pub fn chosen<'a>(name: &str, declaration: &Declaration, scenario: &'a Scenario) -> &'a str {
-    let set = scenario.lines().find_map(|(_, kind)| match kind {
-        Kind::Set { name: other, value: Value::Word(word) } if other == name => Some(word.as_str()),
-        _ => None,
-    });
-    let parameter = declaration.parameters.iter().find(|parameter| parameter.name == name);
-    set.or_else(|| match parameter.map(|parameter| (parameter.unit, parameter.default.0)) {
-        Some((Unit::Choice(words), index)) => words.get(index as usize).copied(),
-        _ => None,
-    })
-    .unwrap_or("")
+    /// Why a protocol does not tolerate this fault with the scenario's settings, if it does not.
+    pub fn why_untolerated(
+        &self,
+        declaration: &Declaration,
+        scenario: &Scenario,
+    ) -> Option<&'static str> {
+        let mut beyond = declaration.faults.beyond.iter().filter(|it| it.fault == self.word);
+        beyond.find(|it| scenario.meets(it.given, declaration)).map(|it| it.because)
+    }
 }

@@ -8,7 +8,7 @@
 //! | Describe a protocol to the simulator | [`Protocol`](world::Protocol) and its [`Declaration`](declare::Declaration) |
 //! | Check invariants after every step | [`Checker`](check::Checker) |
 //! | Run a process without the simulator | [`Host`](host::Host) |
-//! | Parse, print and edit scenarios | [`scenario`] |
+//! | Parse, print and edit scenarios | [`language`] |
 //! | Step through a simulation | [`World`](world::World) |
 //!
 //! Most programs use these modules through the crate `happens-before`, and so do the examples here.
@@ -24,6 +24,7 @@ pub mod design;
 pub mod diagram;
 pub mod faults;
 pub mod host;
+pub mod language;
 pub mod measure;
 pub mod process;
 #[doc(hidden)]

@@ -463,7 +463,7 @@ impl<P: Protocol> WorldView<'_, P> {
 /// The released `Members` trait. `World::members` has this type and programs may implement it, so
 /// calls between the world and the processes still pass through it, by the two adapters here.
 pub(crate) mod members {
-    use crate::check::{Judgement, Verdict, Violation};
+    use crate::check::{Finding, Judgement, Verdict, Violation};
     use crate::chunks::Chunked;
     use crate::declare::Declaration;
     use crate::design::{Design, Diagnosis, Metric, Period, Subject};
@@ -479,13 +479,13 @@ pub(crate) mod members {
     /// Takes each method as `fn OLD as NEW(..) -> TYPE = DEFAULT;`, under its job.
     macro_rules! members {
         ($($job:ident $note:literal {$(
-            fn $old:ident as $new:ident(self: $this:ty $(, $name:ident: $type:ty)*)
+            fn $old:ident as $new:ident($me:ident: $this:ty $(, $name:ident: $type:ty)*)
                 $(-> $result:ty)? $(= $default:expr)?;
         )+})+) => {
             /// The processes of any protocol. A `Box<dyn Members>` implements every trait in
             /// [`jobs`], and [`Processes`] is the implementation.
             pub trait Members {$($(
-                members!(@method $note fn $old(self: $this $(, $name: $type)*)
+                members!(@method $note fn $old($me: $this $(, $name: $type)*)
                     $(-> $result)? $(= $default)?);
             )+)+}
 
@@ -589,6 +589,10 @@ pub(crate) mod members {
             fn final_judgement as final_judgement(
                 self: &Self, world: &World, check: u8, now_us: u64
             ) -> Result<Judgement, Violation> = Ok(Judgement::Unreported);
+            fn conclude as conclude(
+                self: &Self, world: &World, check: u8, now_us: u64
+            ) -> Result<Judgement, Finding> =
+                self.final_judgement(world, check, now_us).map_err(Finding::from);
         }
         Pictures "use the trait `world::jobs::Pictures`" {
             fn face as status(self: &Self, node: NodeId) -> Option<NodeStatus>;
@@ -616,6 +620,7 @@ pub(crate) mod members {
             fn explain as explain(
                 self: &Self, violation: &Violation, trace: &[TraceEvent], names: &[String]
             ) -> Cause;
+            fn set_cause as set_cause(self: &mut Self, check: u8, cause: Cause) = ();
             fn why_not as why_not(
                 self: &Self, kernel: &Kernel, trace: &[TraceEvent], question: Question
             ) -> Vec<Reason>;

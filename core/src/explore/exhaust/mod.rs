@@ -33,10 +33,10 @@ pub use counterexample::{Move, Sent, Syncing};
 pub use scenario::counterexample_text;
 
 use crate::declare::Declaration;
-use crate::protocols::{DECLARATIONS, find};
-use crate::run::{why_unjudged, world_of};
-use crate::scenario::ast::OperationCall;
-use crate::scenario::{Diagnostic, check_called, parse};
+use crate::language::OperationCall;
+use crate::language::{Diagnostic, check_called, parse};
+use crate::protocols::{VOCABULARIES, find};
+use crate::run::{why_switched_off, world_of};
 use crate::world::{MessageOf, ProcessOf, RecordOf, TimerOf, World};
 use alloc::boxed::Box;
 use alloc::format;
@@ -207,7 +207,7 @@ pub fn begin(
     bounds: &Bounds,
     check: Option<&str>,
 ) -> Result<Box<dyn Search>, SearchError> {
-    let scenario = parse(text, DECLARATIONS).map_err(SearchError::Unreadable)?;
+    let scenario = parse(text, VOCABULARIES).map_err(SearchError::Unreadable)?;
     let name = scenario.protocol();
     let (Some(protocol), Some(explorer)) = (find(name), explorer(name)) else {
         let explorers = crate::protocols::EXPLORERS.iter();
@@ -222,7 +222,7 @@ pub fn begin(
         Some(name) => Some(index_of(name).ok_or(SearchError::NoCheck)? as u8),
         None => None,
     };
-    let why_skipped = |check| why_unjudged(&scenario, protocol.declaration, usize::from(check));
+    let why_skipped = |check| why_switched_off(&scenario, protocol.declaration, usize::from(check));
     if let Some(why) = wanted.and_then(why_skipped) {
         return Err(SearchError::Unfit(Unsupported(format!("That check is {why}."))));
     }

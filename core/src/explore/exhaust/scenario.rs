@@ -5,10 +5,10 @@
 use super::Counterexample;
 use super::counterexample::Move;
 use crate::declare::{Declaration, Unit};
-use crate::protocols::{DECLARATIONS, Registered, find};
+use crate::language::parse;
+use crate::language::{Action, Kind, Name, Scenario};
+use crate::protocols::{Registered, VOCABULARIES, find};
 use crate::run::world_of;
-use crate::scenario::ast::{Action, Kind, Name, Scenario};
-use crate::scenario::parse;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -28,7 +28,7 @@ pub fn counterexample_text(
     from_us: u64,
     counterexample: &Counterexample,
 ) -> Option<String> {
-    let scenario = parse(text, DECLARATIONS).ok()?;
+    let scenario = parse(text, VOCABULARIES).ok()?;
     let protocol = find(scenario.protocol())?;
     let seeds = if from_us == 0 { 1..=SEEDS_MAX } else { scenario.seed()..=scenario.seed() };
     seeds.into_iter().find_map(|seed| {
@@ -40,7 +40,7 @@ pub fn counterexample_text(
 
 /// Whether the scenario parses, and this check is the first that it violates.
 fn violates_first(text: &str, protocol: &Registered, check: u8) -> bool {
-    let Ok(scenario) = parse(text, DECLARATIONS) else { return false };
+    let Ok(scenario) = parse(text, VOCABULARIES) else { return false };
     let Some(end_us) = scenario.end_us() else { return false };
     let mut world = world_of(&scenario, protocol);
     while world.violations().is_empty()
@@ -129,7 +129,7 @@ fn write_scenario(
     lines.push(format!("expect violated {plain}"));
     let script = lines.join("\n") + "\n";
     // Print it again to normalise the lines and their times.
-    Some(parse(&script, DECLARATIONS).ok()?.to_string())
+    Some(parse(&script, VOCABULARIES).ok()?.to_string())
 }
 
 /// The server that takes a transition, and the line that causes it.
@@ -165,14 +165,15 @@ fn opening_lines(
     seed: u64,
 ) -> Vec<String> {
     let is_kept = |kind: &Kind| match kind {
-        Kind::Protocol { .. } | Kind::Nodes(_) | Kind::Log { .. } | Kind::Failures(_) => true,
-        Kind::Set { name, .. } => from_us > 0 || !is_duration(declaration, name),
+        Kind::Protocol(_) | Kind::Nodes(_) | Kind::Log { .. } | Kind::Failures(_) => true,
+        Kind::Set { node, name, .. } => {
+            from_us > 0 || node.is_some() || !is_duration(declaration, name)
+        }
         Kind::At { time_us, .. } => from_us > 0 && *time_us <= from_us,
         Kind::Client { .. } | Kind::Network { .. } | Kind::Disk(_) | Kind::Timing(_) => from_us > 0,
         Kind::When { then: Action::Say(..), .. } => false,
         Kind::Seed(_) | Kind::Fate { .. } | Kind::When { .. } => from_us > 0,
-        Kind::Blank | Kind::Title(_) | Kind::Chaos(_) | Kind::End(_) => false,
-        Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) => false,
+        _ => false,
     };
     let mut lines = alloc::vec!["scenario \"The shortest counterexample\"".to_string()];
     let kept = scenario.statements.iter().filter(|statement| is_kept(&statement.kind));

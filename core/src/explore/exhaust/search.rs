@@ -152,7 +152,7 @@ impl<P: Explored> StateSpace<P> {
             scratch: Default::default(),
             state_sums: Vec::new(),
             successor_sums: Vec::new(),
-            node_names: world.names().iter().map(alloc::string::ToString::to_string).collect(),
+            node_names: world.kernel.ids().map(|id| world.kernel.name_of(id)).collect(),
             origin: start.origin,
         };
         space.kernel.out.clear();

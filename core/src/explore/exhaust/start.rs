@@ -3,8 +3,8 @@
 use super::server::{ClientRequest, Environment, Server};
 use super::{Bounds, Explored, MessageOf, ProcessOf, TimerOf, Unsupported};
 use crate::declare::{Argument, Operation};
+use crate::language::{DiskFault, OperationCall};
 use crate::process::{EffectOf, NodeId};
-use crate::scenario::ast::{DiskFault, OperationCall};
 use crate::view::Status;
 use crate::world::jobs::Checkpoints;
 use crate::world::{Input, Processes, World};

@@ -4,8 +4,8 @@ use super::network::{add_link_rates, network, random_latency};
 use super::workload::client_line;
 use super::{HintedProtocol, Shape};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use crate::world::Pace;
 use alloc::string::ToString;
 use alloc::vec::Vec;
@@ -25,11 +25,14 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
     add_link_rates(&mut rng, nodes, unit_us, kinds);
     let (heartbeat_us, election) = random_timeouts(&mut rng, latency, disk);
     let pace = Pace::new(latency, disk, heartbeat_us, election, nodes);
-    (protocol.hints.parameters)(&pace, seed, kinds);
+    // The hints work on the released syntax tree, and may read the lines so far.
+    let mut lines = kinds.iter().map(Into::into).collect();
+    (protocol.hints.parameters)(&pace, seed, &mut lines);
     let mut features = Rng::new(seed, Purpose::Generate, 9);
     if features.percent(60) {
-        (protocol.hints.features)(&pace, &mut features, kinds);
+        (protocol.hints.features)(&pace, &mut features, &mut lines);
     }
+    *kinds = lines.iter().map(Kind::from).collect();
     let operation_us = 4 * mean_us + disk.low + disk.high;
     let clients = *rng.pick(&[1, 2, 2, 3, 3, 4]);
     let mut rng = Rng::new(seed, Purpose::Generate, 2);
@@ -45,7 +48,7 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
         Range { low: client_timeout_us, high: client_timeout_us },
     ));
     let tries = Value::Count(rng.between(3, 20));
-    kinds.push(Kind::Set { name: "client-tries".to_string(), value: tries });
+    kinds.push(Kind::Set { node: None, name: "client-tries".to_string(), value: tries });
     // The run lasts as long as this number of steps would take without faults.
     let steps = rng.between(5_000, 12_000);
     let cycle_us = cycle_us / clients;
@@ -64,7 +67,7 @@ pub(super) fn add_cluster(protocol: HintedProtocol, seed: u64, kinds: &mut Vec<K
 }
 
 fn set_duration(name: &str, range: Range) -> Kind {
-    Kind::Set { name: name.to_string(), value: Value::Duration(range) }
+    Kind::Set { node: None, name: name.to_string(), value: Value::Duration(range) }
 }
 
 /// The heartbeat interval and the election timeout, mostly in a ratio that keeps a leader stable.

@@ -1,9 +1,9 @@
 //! The frame of a random design: its network, disks and faults. The protocol draws the parts.
 
 use crate::draw::Purpose;
+use crate::language::{CHAOS, Draft, span_us};
 use crate::protocols::profile;
 use crate::rng::Rng;
-use crate::scenario::{CHAOS, Draft, span_us};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -2,8 +2,8 @@
 
 use super::{CHAOS_KINDS, Shape, Timed, client, only, server};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -111,9 +111,9 @@ fn add_fault(
             let b = other_node(rng, shape, a);
             let both = matches!(fault, Fault::CutBothWays);
             let (a, b) = if rng.percent(50) { (a, b) } else { (b, a) };
-            timed.push((from_us, Action::Cut { a, b, both }));
+            timed.push((from_us, Action::Cut { a: a.into(), b: b.into(), both }));
             let heals_all = rng.percent(20);
-            timed.push((to_us, Action::Heal((!heals_all).then_some((a, b)))));
+            timed.push((to_us, Action::Heal((!heals_all).then(|| (a.into(), b.into())))));
         }
         Fault::Partition => {
             timed.push((from_us, Action::Partition(partition_groups(rng, shape))));
@@ -215,5 +215,5 @@ fn partition_groups(rng: &mut Rng, shape: &Shape) -> Vec<Selector> {
         groups.iter_mut().for_each(|group| group.retain(|name| *name != alone));
         groups.insert(0, vec![alone]);
     }
-    groups.into_iter().map(Selector::Names).collect()
+    groups.into_iter().map(Selector::of).collect()
 }

@@ -3,10 +3,9 @@
 
 use crate::declare::Declaration;
 use crate::draw::Purpose;
-use crate::explore::promises::{is_promised, promised_under};
-use crate::faults::{of_action, tolerated};
+use crate::explore::promises::{promises, promises_under};
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use alloc::string::ToString;
 use alloc::vec;
 
@@ -19,7 +18,7 @@ pub(super) fn add_hanging_disk(scenario: &mut Scenario, declaration: &Declaratio
     let mut rng = Rng::new(seed, Purpose::Generate, 26);
     let Some(end_us) = scenario.end_us().filter(|_| rng.percent(20)) else { return };
     let servers = scenario.server_names(declaration);
-    let server = servers[rng.between(1, servers.len() as u64) as usize - 1];
+    let server = servers[rng.between(1, servers.len() as u64) as usize - 1].clone();
     let time_us = end_us * rng.between(1, 15) / 100;
     let hang_us = end_us * rng.between(3, 30) / 100;
     // Only a sync that begins within the span is slow.
@@ -28,14 +27,15 @@ pub(super) fn add_hanging_disk(scenario: &mut Scenario, declaration: &Declaratio
         Action::Disk(Selector::Names(vec![server]), DiskFault::Slow(hang_us), Some(span_us));
     let failures = scenario.failures().to_string();
     let needs_no_timing = |check: usize| {
-        !is_promised(scenario, declaration, check)
-            || promised_under(scenario, declaration, check, "asynchronous", &failures)
+        !promises(scenario, declaration, check)
+            || promises_under(scenario, declaration, check, "asynchronous", &failures)
     };
     let is_unbounded = matches!(scenario.timing(), None | Some(Timing::Asynchronous))
         && (0..declaration.checks.len()).all(needs_no_timing);
-    if is_unbounded && of_action(&action).is_some_and(|it| tolerated(it, declaration, scenario)) {
-        let comment = Some(HANGING_DISK.to_string());
-        scenario.statements.push(Statement { kind: Kind::At { time_us, action }, comment });
+    if is_unbounded && action.fault().is_some_and(|it| it.is_tolerated(declaration, scenario)) {
+        scenario
+            .statements
+            .push(Statement::new(Kind::At { time_us, action }).with_comment(HANGING_DISK));
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::{Shape, Timed, client, distinct_pair, server};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
@@ -51,5 +51,5 @@ fn random_message(rng: &mut Rng, shape: &Shape) -> MessageName {
     };
     let kind = rng.pick(kinds).to_string();
     let count = rng.small(200) as u32 + 1;
-    MessageName { link: Link { from, to }, kind, count }
+    MessageName::new(Link::new(from, to), kind, count)
 }

@@ -2,8 +2,8 @@
 
 use super::{Shape, distinct_pair, server};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use alloc::vec::Vec;
 
 pub(super) fn random_latency(rng: &mut Rng, unit_us: u64) -> Range {
@@ -13,7 +13,7 @@ pub(super) fn random_latency(rng: &mut Rng, unit_us: u64) -> Range {
 }
 
 pub(super) fn network(link: Option<Link>, setting: LinkSetting) -> Kind {
-    Kind::Network { link, law: setting }
+    Kind::Network { link, setting }
 }
 
 /// Adds rates of loss and duplication, and sometimes one link with settings of its own.
@@ -30,15 +30,15 @@ pub(super) fn add_link_rates(rng: &mut Rng, nodes: u64, unit_us: u64, kinds: &mu
         return;
     }
     let (a, b) = distinct_pair(rng, nodes);
-    let link = Some(Link { from: server(a), to: server(b) });
+    let link = Some(Link::new(server(a), server(b)));
     kinds.push(network(
-        link,
+        link.clone(),
         LinkSetting::Latency(random_latency(rng, 2 * unit_us), Spread::Uniform),
     ));
     let ppm = rng.small(300_000) as u32;
-    kinds.push(network(link, LinkSetting::Loss(ppm)));
+    kinds.push(network(link.clone(), LinkSetting::Loss(ppm)));
     let ppm = rng.small(300_000) as u32;
-    kinds.push(network(link, LinkSetting::Duplicate(ppm)));
+    kinds.push(network(link.clone(), LinkSetting::Duplicate(ppm)));
 }
 
 /// In some runs, changes the latency distribution and adds reordering, FIFO delivery or a bandwidth
@@ -50,7 +50,7 @@ pub(super) fn add_link_settings(seed: u64, shape: &Shape, kinds: &mut Vec<Kind>)
     }
     let spread = *rng.pick(&[Spread::Uniform, Spread::Normal, Spread::Heavy]);
     for kind in kinds.iter_mut() {
-        if let Kind::Network { law: LinkSetting::Latency(_, distribution), .. } = kind {
+        if let Kind::Network { setting: LinkSetting::Latency(_, distribution), .. } = kind {
             *distribution = spread;
         }
     }

@@ -10,10 +10,10 @@ use crate::declare::{
 use crate::draw::Purpose;
 use crate::faults::FAULTS;
 use crate::kit::Scale;
-use crate::protocols::{DECLARATIONS, profile};
+use crate::language::*;
+use crate::language::{Draft, expand, parse};
+use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
 use crate::rng::Rng;
-use crate::scenario::ast::*;
-use crate::scenario::{Draft, expand, parse};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -163,7 +163,7 @@ impl Trial<'_> {
         let Some(declaration) = DECLARATIONS.iter().find(|it| it.name == self.protocol) else {
             return text.to_string();
         };
-        let Ok(scenario) = parse(text, DECLARATIONS) else { return text.to_string() };
+        let Ok(scenario) = parse(text, VOCABULARIES) else { return text.to_string() };
         // A protocol that stores nothing gets no disk faults, because they would have no effect.
         let mut disk_faults = FAULTS.iter().filter(|fault| fault.kind == ChaosKind::Disk);
         let untolerated = declaration.faults.beyond;
@@ -175,8 +175,7 @@ impl Trial<'_> {
         let model = Declaration { faults, ..**declaration };
         let mut out = scenario.clone();
         out.statements.retain(|statement| !matches!(statement.kind, Kind::Chaos(_)));
-        let line =
-            |(time_us, action)| Statement { kind: Kind::At { time_us, action }, comment: None };
+        let line = |(time_us, action)| Statement::new(Kind::At { time_us, action });
         out.statements.extend(expand(&scenario, &model).into_iter().map(line));
         out.to_string()
     }
@@ -242,5 +241,5 @@ pub(super) fn generic_scenario(protocol: &str, seed: u64, bugs: &[String]) -> Sc
         system,
         nodes: (nodes_min, nodes_max),
     };
-    parse(&trial.text(seed), DECLARATIONS).unwrap_or_default()
+    parse(&trial.text(seed), VOCABULARIES).unwrap_or_default()
 }

@@ -2,9 +2,8 @@
 
 use super::{Shape, Timed, only, server};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
-use alloc::string::ToString;
 use alloc::vec::Vec;
 
 /// Adds `when` lines, which inject a fault at the worst moment: after a handler has run, but before
@@ -19,7 +18,7 @@ pub(super) fn add_triggers(seed: u64, shape: &Shape, kinds: &mut Vec<Kind>, time
         kinds.push(random_trigger(&mut rng, shape, until_us));
     }
     let when = |name: &str, then: Action| Kind::When {
-        event: EventName { name: name.to_string(), of: None },
+        event: EventName::new(name, None),
         again: true,
         by_us: None,
         then,
@@ -59,7 +58,7 @@ fn random_trigger(rng: &mut Rng, shape: &Shape, until_us: u64) -> Kind {
         _ => Action::Pause(selector, Some(span_us.max(1))),
     };
     Kind::When {
-        event: EventName { name: name.to_string(), of },
+        event: EventName::new(name, of.map(Into::into)),
         again: may_repeat && !matches!(then, Action::Timeout(_)) && rng.percent(70),
         by_us: Some(until_us),
         then,

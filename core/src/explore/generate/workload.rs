@@ -2,8 +2,8 @@
 
 use super::{HintedProtocol, Shape, Timed, client, server};
 use crate::draw::Purpose;
+use crate::language::*;
 use crate::rng::Rng;
-use crate::scenario::ast::*;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
@@ -72,7 +72,7 @@ pub(super) fn add_commands(seed: u64, shape: &Shape, timed: &mut Timed) {
         if let Some((selector, command)) =
             (shape.protocol.hints.command)(&mut rng, u64::from(shape.nodes))
         {
-            timed.push((rng.between(1, shape.end_us), Action::Tell(selector, command)));
+            timed.push((rng.between(1, shape.end_us), Action::Tell((&selector).into(), command)));
         }
     }
 }

@@ -3,15 +3,14 @@
 //! the list. This module never runs a candidate.
 
 use super::reproduce::Hit;
-use crate::design::Setting;
+use crate::design::{DesignLine, Setting};
 use crate::explore::freeze::{
     expand_chaos, expand_rates, expand_trigger, expand_workloads, is_rate, name_trigger_nodes,
     resolve_selectors, trigger_lines,
 };
 use crate::explore::recording::record;
-use crate::explore::rename::{selector_mut, without_client, without_server};
+use crate::language::*;
 use crate::protocols::Registered;
-use crate::scenario::ast::*;
 use alloc::vec::Vec;
 
 /// One way to make a scenario smaller.
@@ -201,7 +200,7 @@ fn propose(best: &Best, protocol: &Registered, pass: Pass, position: usize) -> C
             Candidate::Try(resolve_selectors(scenario, &recording()))
         }
         Pass::Clients => match scenario.clients().nth(position).map(|client| client.name) {
-            Some(name) => Candidate::Try(without_client(scenario, name)),
+            Some(name) => Candidate::Try(scenario.without_client(name)),
             None => Candidate::PassFinished,
         },
         Pass::Workloads if position == 0 && has_workloads(scenario) => {
@@ -211,7 +210,7 @@ fn propose(best: &Best, protocol: &Registered, pass: Pass, position: usize) -> C
         Pass::Nodes if !scenario.is_design() => match scenario.nodes().checked_sub(position as u16)
         {
             Some(number) if number > 0 && scenario.nodes() > protocol.declaration.nodes.0 => {
-                Candidate::Try(without_server(scenario, protocol.declaration.server(number - 1)))
+                Candidate::Try(scenario.without_server(protocol.declaration.server(number - 1)))
             }
             _ => Candidate::PassFinished,
         },
@@ -247,7 +246,7 @@ fn class(kind: &Kind) -> Class {
         Kind::At { action: Action::Request(..), .. } => Class::Request,
         Kind::At { .. } | Kind::Fate { .. } | Kind::When { .. } | Kind::Chaos(_) => Class::Fault,
         Kind::Network {
-            law: LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_),
+            setting: LinkSetting::Loss(_) | LinkSetting::Duplicate(_) | LinkSetting::Reorder(_),
             ..
         } => Class::Fault,
         Kind::Network { .. }
@@ -255,6 +254,7 @@ fn class(kind: &Kind) -> Class {
         | Kind::Timing(_)
         | Kind::Failures(_)
         | Kind::Set { .. }
+        | Kind::Design(_)
         | Kind::Log { .. } => Class::Setting,
         _ => Class::Structure,
     }
@@ -264,9 +264,12 @@ fn class(kind: &Kind) -> Class {
 /// safeguards. Without a safeguard it would fail for a new and obvious reason.
 fn defines_design(kind: &Kind) -> bool {
     use Setting::{Idempotency, Leases, Replication};
-    let Some((head, _)) = kind.design_line() else { return matches!(kind, Kind::Set { .. }) };
-    let setting = head.strip_prefix("set ").and_then(|it| Setting::named(it.rsplit(' ').next()?));
-    matches!(setting, None | Some(Idempotency | Leases | Replication))
+    match kind {
+        Kind::Design(DesignLine::Set(it)) => {
+            matches!(it.setting, Idempotency | Leases | Replication)
+        }
+        _ => matches!(kind, Kind::Design(_) | Kind::Set { .. }),
+    }
 }
 
 /// The number of lines that inject faults, as opposed to requests and settings.
@@ -281,7 +284,7 @@ fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Can
     let is_design = scenario.is_design();
     let is_removable = |index: &usize| {
         let kind = &scenario.statements[*index].kind;
-        class(kind) == wanted && kind.code().is_none() && !(is_design && defines_design(kind))
+        class(kind) == wanted && !(is_design && defines_design(kind))
     };
     let mut indices: Vec<usize> = (0..scenario.statements.len()).filter(is_removable).collect();
     indices.reverse();
@@ -313,9 +316,8 @@ fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Can
 pub(super) fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
     let mut other = scenario.clone();
     other.statements.retain(|statement| !matches!(statement.kind, Kind::Seed(_)));
-    let is_protocol = |s: &Statement| matches!(s.kind, Kind::Protocol { .. });
-    let position = other.statements.iter().position(is_protocol).map_or(0, |index| index + 1);
-    other.statements.insert(position, Statement { kind: Kind::Seed(seed), comment: None });
+    let position = other.protocol_line().map_or(0, |(line, _)| line as usize);
+    other.statements.insert(position, Statement::new(Kind::Seed(seed)));
     other
 }
 
@@ -375,8 +377,9 @@ fn has_selectors(scenario: &Scenario) -> bool {
     let named = |selector: &Selector| matches!(selector, Selector::Names(_));
     scenario.statements.iter().any(|statement| match &statement.kind {
         Kind::At { action: Action::Partition(groups), .. } => !groups.iter().all(named),
+        Kind::At { action: Action::Isolate(nodes), .. } => !named(nodes),
         Kind::At { action, .. } => {
-            selector_mut(&mut action.clone()).is_some_and(|selector| !named(selector))
+            action.clone().selector_mut().is_some_and(|selector| !named(selector))
         }
         _ => false,
     })
@@ -470,7 +473,7 @@ fn rounder_value(scenario: &Scenario, position: usize) -> Candidate {
     match &mut kind {
         Kind::Set { .. } if scenario.is_design() => return Candidate::Skip,
         Kind::Disk(range) | Kind::Set { value: Value::Duration(range), .. } => round_range(range),
-        Kind::Network { law: LinkSetting::Latency(range, spread), .. } => {
+        Kind::Network { setting: LinkSetting::Latency(range, spread), .. } => {
             *spread = Spread::Uniform;
             round_range(range);
         }
@@ -517,6 +520,6 @@ fn earlier_end(best: &Best, position: usize) -> Candidate {
     }
     let mut earlier = best.scenario.clone();
     earlier.statements.retain(|statement| !matches!(statement.kind, Kind::End(_)));
-    earlier.statements.push(Statement { kind: Kind::End(end_us), comment: None });
+    earlier.statements.push(Statement::new(Kind::End(end_us)));
     Candidate::Try(earlier)
 }

@@ -1,10 +1,10 @@
 //! Runs a candidate scenario to see whether it reproduces a failure. For speed it makes no
 //! cross-checks and keeps no trace.
 
-use crate::explore::promises::is_promised;
+use crate::explore::promises::promises;
+use crate::language::Scenario;
 use crate::protocols::Registered;
 use crate::run::{PLAY_US, world_of};
-use crate::scenario::ast::Scenario;
 use alloc::vec::Vec;
 
 /// The failure that a smaller scenario must reproduce.
@@ -46,7 +46,7 @@ pub(super) fn reproduce(
     failure: &Failure,
     limit: Limit,
 ) -> (Option<Hit>, u64) {
-    if failure.promised && !is_promised(scenario, protocol.declaration, failure.check.into()) {
+    if failure.promised && !promises(scenario, protocol.declaration, failure.check.into()) {
         return (None, 0);
     }
     let mut world = world_of(scenario, protocol);

@@ -4,7 +4,7 @@ use super::{STOPPED_AT, Tally};
 use crate::declare::{CheckKind, Declaration};
 use crate::explore::check_counts;
 use crate::explore::sweep::STEPS_MAX;
-use crate::scenario::ast::{Action, DiskFault, Fate, Kind, LinkSetting, Scenario};
+use crate::language::{Action, DiskFault, Fate, Kind, LinkSetting, Scenario};
 use crate::world::jobs::{Checks, Configuration, Operations};
 use crate::world::{Limit, Loss, TraceEvent, TraceEventKind, World};
 use alloc::collections::BTreeMap;
@@ -71,7 +71,7 @@ impl Counter {
 
     /// The tally of the finished run. `random` says that the scenario was randomly generated, so
     /// that the sweep is expected to reach everything.
-    pub fn finish(self, scenario: &Scenario, world: &World, random: bool) -> Tally {
+    pub fn tally(self, scenario: &Scenario, world: &World, random: bool) -> Tally {
         let mut tally = Tally {
             runs: 1,
             drawn: u64::from(random),
@@ -116,7 +116,7 @@ impl Counter {
     }
 
     fn count_faults(&self, tally: &mut Tally, world: &World) {
-        let (script, declared) = (world.script(), world.members.declaration());
+        let (script, declared) = (world.plan(), world.members.declaration());
         let at = (0u32..).zip(&script.at).map(|(rank, line)| (0u8, rank, &line.action));
         let when = (0u32..).zip(&script.when).map(|(rank, line)| (1u8, rank, &line.action));
         for (class, rank, action) in at.chain(when) {
@@ -141,10 +141,12 @@ impl Counter {
 
     fn count_losses(&self, tally: &mut Tally, scenario: &Scenario, random: bool) {
         let mut possible = [false; 5];
-        let cuts = |action: &Action| matches!(action, Action::Cut { .. } | Action::Partition(_));
+        let cuts = |action: &Action| {
+            matches!(action, Action::Cut { .. } | Action::Partition(_) | Action::Isolate(_))
+        };
         for (_, kind) in scenario.lines() {
             match kind {
-                Kind::Network { law: LinkSetting::Loss(ppm), .. } => {
+                Kind::Network { setting: LinkSetting::Loss(ppm), .. } => {
                     possible[Loss::Drawn as usize] |= *ppm > 0 && random;
                 }
                 Kind::At { action, .. } | Kind::When { then: action, .. } => {
@@ -212,7 +214,7 @@ fn action_name(action: &Action) -> &'static str {
         Action::Heal(Some(_)) => "heal a link",
         Action::Heal(None) => "heal",
         Action::HealCore => "heal core",
-        Action::Partition(_) => "partition",
+        Action::Partition(_) | Action::Isolate(_) => "partition",
         Action::Drift(..) => "drift",
         Action::Suspend(..) => "suspend",
         Action::Slow(..) => "slow",
@@ -223,16 +225,15 @@ fn action_name(action: &Action) -> &'static str {
         Action::Slew(..) => "slew",
         Action::Network(_, law) => link_setting_name(*law),
         Action::Timeout(_) => "timeout",
-        Action::Tell(..) if action.setting().is_some() || action.design_setting().is_some() => {
-            "set"
-        }
+        Action::Set { .. } | Action::ChangeDesign(_) => "set",
         Action::Tell(..) => "tell",
         Action::Adversary(_) => "adversary",
         Action::Request(..) => "request",
-        Action::Fate(_, message) if message.is_whole_kind() => "cut one kind",
+        Action::CutMessages(..) => "cut one kind",
         Action::Fate(fate, _) => fate_name(*fate),
         Action::Deliver(_) => "deliver",
         Action::Say(..) => "say",
+        _ => "other",
     }
 }
 

@@ -11,7 +11,7 @@ mod header;
 mod measured;
 
 use super::recording::Recorded;
-use crate::scenario::shorten;
+use crate::language::shorten;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 

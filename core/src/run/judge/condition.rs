@@ -1,9 +1,9 @@
 //! What an expectation or a goal asks for, with its check and its event resolved.
 
 use crate::declare::Declaration;
+use crate::language::check_index;
+use crate::language::{EventName, Property, Reached};
 use crate::process::NodeId;
-use crate::scenario::ast::{Property, Reached};
-use crate::scenario::check_index;
 use crate::world::{Raised, World, raised_by};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -21,8 +21,8 @@ pub(super) enum Condition {
     /// A goal that is reached when this check is violated.
     Break(usize),
     /// A goal that is reached when the property holds with no check violated, optionally only after
-    /// a number of events.
-    Reach(Property, Option<(usize, Raised, Option<NodeId>)>),
+    /// a number of events. Without a property, only the events count.
+    Reach(Option<Property>, Option<(usize, Raised, Option<NodeId>)>),
     /// The line names a check that the settings switch off, so it can never be decided.
     Unjudged,
 }
@@ -50,8 +50,8 @@ impl Condition {
             Condition::Finally(property)
             | Condition::At(property, _)
             | Condition::Within(property, ..)
-            | Condition::Always(property, _)
-            | Condition::Reach(property, _) => Some(property),
+            | Condition::Always(property, _) => Some(property),
+            Condition::Reach(property, _) => property.as_ref(),
             Condition::Violated(..) | Condition::Break(_) | Condition::Unjudged => None,
         }
     }
@@ -62,13 +62,17 @@ pub(super) fn goal_condition(
     declaration: &Declaration,
     world: &World,
 ) -> Option<Condition> {
+    let counted = |count: u32, event: &EventName| {
+        let of = event.of.as_ref().and_then(|name| world.kernel.source_of(name));
+        Some((count as usize, raised_by(&event.name, declaration)?, of))
+    };
     Some(match reached {
         Reached::Violated(check) => Condition::Break(check_index(declaration, check)?),
-        Reached::Holds(property, None) => Condition::Reach(property.clone(), None),
+        Reached::Holds(property, None) => Condition::Reach(Some(property.clone()), None),
         Reached::Holds(property, Some((count, event))) => {
-            let of = event.of.and_then(|name| world.kernel.source_named(name));
-            let after = (*count as usize, raised_by(&event.name, declaration)?, of);
-            Condition::Reach(property.clone(), Some(after))
+            Condition::Reach(Some(property.clone()), Some(counted(*count, event)?))
         }
+        Reached::After(count, event) => Condition::Reach(None, Some(counted(*count, event)?)),
+        _ => return None,
     })
 }

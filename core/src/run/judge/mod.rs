@@ -6,19 +6,18 @@ mod report;
 
 use super::event_fields::raised_of;
 use super::properties::{
-    actual_value, breaks, field_text, holds, is_comparison, is_met, matches, no_verdict, threshold,
-    total,
+    actual_value, breaks, compared, field_text, holds, is_comparison, is_met, no_verdict, threshold,
 };
 use super::unjudged::{judged_with, unjudged};
 use crate::check::Judgement;
 use crate::declare::{Conditional, Declaration};
 use crate::design::{Period, Threshold};
+use crate::language::{Expectation, Kind, Property, Scenario};
+use crate::language::{Total, check_index};
 use crate::measure::{INTERVALS, SAMPLE_US};
-use crate::scenario::ast::{Expectation, Kind, Property, Scenario};
-use crate::scenario::{Total, check_index};
 use crate::world::jobs::Pictures;
 use crate::world::{TraceEvent, World, raised_by};
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use condition::{Condition, goal_condition};
 
@@ -120,19 +119,20 @@ impl Judge {
                     Expectation::At(property, time_us) => Condition::At(property.clone(), *time_us),
                     Expectation::Within(property, span_us, event) => {
                         let Some(raised) = raised_by(&event.name, declaration) else { continue };
-                        let of = event.of.and_then(|name| world.kernel.source_named(name));
+                        let of = event.of.as_ref().and_then(|name| world.kernel.source_of(name));
                         Condition::Within(property.clone(), *span_us, raised, of)
                     }
                     Expectation::Violated(check, by_us) => {
                         let Some(check) = check_index(declaration, check) else { continue };
                         Condition::Violated(check, *by_us)
                     }
+                    _ => continue,
                 },
                 _ => continue,
             };
             let text = match &statement.kind {
                 Kind::Goal(goal) => goal.text.clone(),
-                kind => world.kernel.spell(kind),
+                kind => kind.to_string(),
             };
             let mut reason = String::new();
             let is_named = |conditional: &&&Conditional| {
@@ -291,19 +291,8 @@ impl Judge {
                         item.reason = actual_value(property, now_us, world);
                     }
                 }
-                Condition::Always(Property::Check(name), _)
-                    if item.windows.is_empty() && name.contains(['<', '>', '=']) =>
-                {
-                    let total =
-                        Total::compared_in(name).and_then(|(it, _)| total(it, now_us, world));
-                    item.windows.extend(total.map(|_| now_us));
-                }
-                Condition::Always(Property::Field { node, field, value }, _)
-                    if item.windows.is_empty() =>
-                {
-                    let comparable =
-                        field_text(*node, field, world).and_then(|text| matches(&text, value));
-                    item.windows.extend(comparable.map(|_| now_us));
+                Condition::Always(property, _) if item.windows.is_empty() => {
+                    item.windows.extend(compared(property, now_us, world).map(|_| now_us));
                 }
                 Condition::Within(property, span_us, raised, of) => {
                     let happens = |event: &&TraceEvent| {
@@ -332,13 +321,13 @@ impl Judge {
                         item.windows.extend(core::iter::repeat_n(now_us, seen));
                     }
                     let enough = after.is_none_or(|(count, ..)| item.windows.len() >= count);
-                    let only_counts = *property == Property::Answered(0);
-                    let is_safe = only_counts || world.violations().is_empty();
-                    let is_met = || {
-                        holds(property, 0, now_us, world)
+                    let is_met = |property| {
+                        world.violations().is_empty()
+                            && holds(property, 0, now_us, world)
                             && no_verdict(property, now_us, world).is_none()
                     };
-                    if is_due && (is_end || !item.waits_for_end) && enough && is_safe && is_met() {
+                    let is_due = is_due && (is_end || !item.waits_for_end);
+                    if is_due && enough && property.as_ref().is_none_or(is_met) {
                         item.decided = Some((true, now_us));
                     }
                 }
@@ -384,22 +373,18 @@ impl Judge {
                 Condition::Always(property @ Property::Field { node, field, .. }, _)
                     if item.windows.is_empty() =>
                 {
-                    item.reason = match field_text(*node, field, world) {
+                    item.reason = match field_text(node, field, world) {
                         Some(_) => actual_value(property, now_us, world),
                         None => {
-                            world.kernel.spell(format_args!("{node} has no field called {field}"))
+                            alloc::format!("{node} has no field called {field}")
                         }
                     };
                     false
                 }
-                Condition::Always(property @ Property::Check(name), _)
-                    if item.windows.is_empty()
-                        && (item.threshold.is_some()
-                            || matches!(
-                                Total::compared_in(name),
-                                Some((Total::Measured(_), _))
-                            )) =>
-                {
+                Condition::Always(
+                    property @ (Property::Threshold(_) | Property::Total(Total::Measured(_), _)),
+                    _,
+                ) if item.windows.is_empty() => {
                     item.reason = actual_value(property, now_us, world);
                     false
                 }

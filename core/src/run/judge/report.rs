@@ -3,12 +3,11 @@
 use super::{Condition, GoalView, Item, Judge, violated};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
-use crate::run::properties::is_comparison;
+use crate::language::Property;
+use crate::language::check_index;
 use crate::run::seconds;
 use crate::run::unjudged::judged_with;
 use crate::run::verdict::{Outcome, Verdict, describe};
-use crate::scenario::ast::Property;
-use crate::scenario::check_index;
 use crate::world::World;
 use crate::world::jobs::Checks;
 use alloc::string::{String, ToString};
@@ -78,12 +77,15 @@ impl Judge {
         goals.map(view).collect()
     }
 
+    /// Why this line of the scenario is not met, if that is known.
+    pub(crate) fn reason_at(&self, line: u32) -> Option<&str> {
+        let item = self.items.iter().find(|item| item.line == line)?;
+        Some(&*item.reason).filter(|reason| !reason.is_empty())
+    }
+
     /// Whether a line is `expect CHECK`, which adds nothing to the check's own verdict.
     fn is_a_check(&self, item: &Item) -> bool {
-        let Condition::Finally(property @ Property::Check(_)) = &item.condition else {
-            return false;
-        };
-        !is_comparison(property)
+        matches!(item.condition, Condition::Finally(Property::Check(_)))
     }
 
     /// Whether the scenario expects this check to be violated.

@@ -1,11 +1,12 @@
 //! What the narration says about a scenario's actions, such as faults and changed parameters.
 
-use super::sentences::{Sentences, listed};
+use super::sentences::Sentences;
+use crate::design::Assignment;
 use crate::diagram::duration_text;
-use crate::faults;
+use crate::language::listed;
+use crate::language::{Action, Adversary, DiskFault, Fate, MessageName, NodeName};
+use crate::language::{Shift, Span, TRAITOR};
 use crate::run::Run;
-use crate::scenario::ast::{Action, Adversary, DiskFault, Fate, MessageName, Name};
-use crate::scenario::{Shift, Span, TRAITOR};
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -53,7 +54,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
             _ => format!("{lost} {}", Subject(up).does("is still up", "are still up")),
         }
     };
-    let link = |a: &Name, b: &Name, both: bool| match both {
+    let link = |a: &NodeName, b: &NodeName, both: bool| match both {
         true => format!("The link between {a} and {b}"),
         false => format!("The link from {a} to {b}"),
     };
@@ -86,29 +87,24 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
             let (what, under) = disk(*fault);
             (format!("On {}, {what}.", who.name()), under)
         }
-        Action::Partition(groups) if is_design && groups.len() == 1 => (
-            format!("The network cuts off {}.", groups[0]),
+        Action::Isolate(nodes) => (
+            format!("The network cuts off {nodes}."),
             "Messages to and from everything else are lost, and no caller is told.",
         ),
-        Action::Tell(..) if let Some((target, setting, value)) = action.design_setting() => (
-            format!("The scenario sets {} to {value} for {target}.", setting.word()),
+        Action::ChangeDesign(it @ Assignment { target, setting, .. }) => (
+            format!("The scenario sets {} to {} for {target}.", setting.word(), it.value_text()),
             &format!("{}: {}", setting.word(), setting.about()),
         ),
-        Action::Partition(groups) => (
+        Action::Partition(_) => (
             format!("The network splits: {}.", action.to_string().split_once(' ')?.1),
-            if groups.len() > 1 {
-                "Messages between the groups are lost. No node is told: each just stops hearing \
-                 from the other side."
-            } else {
-                "Messages between this group and the other servers are lost."
-            },
+            "Messages between the groups are lost. No node is told: each just stops hearing from \
+             the other side.",
         ),
         Action::Cut { a, b, both } => (
             format!("{} is cut.", link(a, b, *both)),
             "Its messages are lost, and neither end is told.",
         ),
-        Action::Fate(_, message) if message.is_whole_kind() => {
-            let MessageName { link, kind, .. } = message;
+        Action::CutMessages(link, kind) => {
             let text = format!("{}'s “{kind}” messages no longer reach {}.", link.from, link.to);
             (text, "This fault leaves other kinds of message alone.")
         }
@@ -142,11 +138,12 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         ),
         Action::Timeout(_) => (who.does("times out", "time out"), ""),
         Action::Network(on, setting) => {
-            let place = on.map_or("The network".into(), |it| link(&it.from, &it.to, false));
+            let place =
+                on.as_ref().map_or("The network".into(), |it| link(&it.from, &it.to, false));
             let text = format!("{place} is set to “{}”.", Action::Network(None, *setting));
             (text, "This applies to the messages that are sent from now on.")
         }
-        Action::Tell(..) if let Some((node, name, value)) = action.setting() => {
+        Action::Set { node, name, value } => {
             let parameter = run.declaration().parameters.iter().find(|it| it.name == name)?;
             let place = node.map_or_else(String::new, |node| format!(" on {node}"));
             (
@@ -173,15 +170,15 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         ),
         Action::Deliver(message) => (format!("{} is released.", named(message)), ""),
         Action::Fate(fate, message) => return fated(*fate, message),
-        Action::Request(..) | Action::Say(_) => return None,
+        _ => return None,
     };
     // A command to a node that is paused has no effect yet.
     if nodes.is_empty() && text.starts_with(' ') {
         return None;
     }
-    let fault = faults::of_action(action);
-    let beyond =
-        fault.map_or("", |it| faults::why_untolerated(it, run.declaration(), run.scenario()));
+    let fault = action.fault();
+    let beyond = fault
+        .map_or("", |it| it.why_untolerated(run.declaration(), run.parsed()).unwrap_or_default());
     // The reason is about servers, and would be misleading for a client or a service.
     if beyond.is_empty() || spares_servers {
         return Some((text, under.to_string()));

@@ -6,12 +6,12 @@ use super::commentary::Commentary;
 use super::sentences::{self, Health, Sentences};
 use super::table::{Condition, Entry, Table};
 use crate::declare::Symbol;
+use crate::language::{Action, Name};
+use crate::language::{CAPTIONS_MAX, TRAITOR};
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::process::NodeId;
 use crate::run::event_fields::fill_placeholders;
 use crate::run::{Beat, Run, parameters_at};
-use crate::scenario::ast::{Action, Name};
-use crate::scenario::{CAPTIONS_MAX, TRAITOR};
 use crate::world::jobs::{Operations, Pictures};
 use crate::world::{LineClass, Loss, TraceEvent, TraceEventKind};
 use alloc::format;
@@ -230,15 +230,14 @@ impl Narrator {
 
     /// A line of the scenario acts. Its effects follow in the same step.
     fn line(&mut self, id: u32, event: &TraceEvent, run: &Run) -> Option<Sentences> {
-        let (script, rank) = (run.world().script(), event.a as usize);
+        let (plan, rank) = (run.world().plan(), event.a as usize);
         let action = match event.sub {
-            class if class == LineClass::At as u8 => &script.at.get(rank)?.action,
-            class if class == LineClass::When as u8 => &script.when.get(rank)?.action,
+            class if class == LineClass::At as u8 => &plan.at.get(rank)?.action,
+            class if class == LineClass::When as u8 => &plan.when.get(rank)?.action,
             _ => {
                 self.begin_episode(event.time_us);
-                let line = script.fates.get(rank)?;
-                let (text, under) = actions::fated(line.fate, &line.message)?;
-                return Some((run.world().kernel.spell(text), run.world().kernel.spell(under)));
+                let line = plan.fates.get(rank)?;
+                return actions::fated(line.fate, &line.message);
             }
         };
         let later = run.trace.known(id + 1..run.event_count()).map(|(_, other)| other);
@@ -250,7 +249,7 @@ impl Narrator {
             return None;
         }
         if let Action::Request(client, _) = action {
-            self.instructed.extend(crate::world::find(run.world().names(), *client));
+            self.instructed.extend(run.world().kernel.find(&(*client).into()));
             if event.time_us >= self.from_us && self.request_episodes < REQUEST_EPISODES_MAX {
                 self.request_episodes += 1;
                 self.narrated.retain(|(what, _)| *what == TraceEventKind::Lost);
@@ -259,7 +258,7 @@ impl Narrator {
         }
         self.begin_episode(event.time_us);
         self.note_setting(action, run);
-        let (names, servers) = (self.names.clone(), run.scenario().nodes());
+        let (names, servers) = (self.names.clone(), run.parsed().nodes());
         let spares_servers = !effects.is_empty()
             && effects.iter().all(|it| it.node.0 >= servers && it.node.index() < names.len());
         let mut nodes: Vec<&str> = Vec::new();
@@ -278,12 +277,11 @@ impl Narrator {
             are_disks_sound: !self.has_disk_fault,
         };
         let is_trigger = match action {
-            Action::Tell(_, call) => action.setting().is_none() && !call.name.starts_with(TRAITOR),
+            Action::Tell(_, call) => !call.name.starts_with(TRAITOR),
             _ => matches!(action, Action::Timeout(_)),
         };
         self.stand_in = is_trigger.then_some(self.beats.len());
-        let (text, under) = actions::describe(run, action, &effect)?;
-        Some((run.world().kernel.spell(text), run.world().kernel.spell(under)))
+        actions::describe(run, action, &effect)
     }
 
     fn note_pause(&mut self, action: &Action, effect: &TraceEvent) {
@@ -296,10 +294,10 @@ impl Narrator {
     }
 
     fn note_setting(&mut self, action: &Action, run: &Run) {
-        let Some((node, name, value)) = action.setting() else { return };
+        let Action::Set { node, name, value } = action else { return };
         let mut parameters = run.declaration().parameters.iter().enumerate();
         if let Some((index, parameter)) = parameters.find(|(_, it)| it.name == name) {
-            self.settings.push((node, index, value.numbers(parameter).0));
+            self.settings.push((*node, index, value.numbers(parameter).0));
         }
     }
 
@@ -339,13 +337,13 @@ impl Narrator {
 
     fn holds(&self, condition: &Condition, event: &TraceEvent, run: &Run) -> bool {
         match condition {
-            Condition::Bug(bug) => run.scenario().bugs().iter().any(|other| other == bug),
+            Condition::Bug(bug) => run.parsed().bugs().iter().any(|other| other == bug),
             Condition::Choice(index, choices) => {
-                let node = run.world().names().get(event.node.index()).copied();
+                let node = run.world().kernel.nodes.get(event.node.index()).map(|it| it.name);
                 let applies = |(only, set, _): &&(Option<Name>, usize, u64)| {
                     set == index && (only.is_none() || *only == node)
                 };
-                let initial = || parameters_at(run.scenario(), run.declaration(), node)[*index].0;
+                let initial = || parameters_at(run.parsed(), run.declaration(), node)[*index].0;
                 let changed = self.settings.iter().rev().find(applies).map(|(.., value)| *value);
                 choices.contains(&changed.unwrap_or_else(initial))
             }

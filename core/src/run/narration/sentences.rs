@@ -3,13 +3,14 @@
 use crate::declare::Declaration;
 use crate::design::Period;
 use crate::diagram::duration_text;
+use crate::language::listed;
+use crate::language::shorten;
 use crate::measure::{Measure, Meter, SAMPLE_US};
 use crate::run::{Run, seconds};
-use crate::scenario::shorten;
 use crate::world::jobs::{Operations, Pictures};
 use crate::world::{Loss, Operation, TraceEvent, TraceEventKind};
 use alloc::format;
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A caption's two lines: what happened, and why it matters.
@@ -20,7 +21,7 @@ const QUOTE_MAX: usize = 40;
 
 /// The first caption of a run that has no other.
 pub(super) fn opening(run: &Run) -> Sentences {
-    let (scenario, declaration) = (run.scenario(), run.declaration());
+    let (scenario, declaration) = (run.parsed(), run.declaration());
     let nodes = scenario.nodes();
     let plural = if nodes == 1 { "" } else { "s" };
     let start = match run.design() {
@@ -58,15 +59,6 @@ pub(super) fn closing(run: &Run) -> Sentences {
         (count, all) => format!("Of the {all} operations, {count} got no answer by then."),
     };
     ("The run ends without a violation.".into(), under)
-}
-
-/// "n1", "n1 and n2", or "n1, n2 and n3".
-pub(super) fn listed<T: ToString>(items: &[T]) -> String {
-    let mut words: Vec<String> = items.iter().map(ToString::to_string).collect();
-    match words.pop() {
-        Some(last) if !words.is_empty() => format!("{} and {last}", words.join(", ")),
-        last => last.unwrap_or_default(),
-    }
 }
 
 /// A lost message, given the event that sent it.

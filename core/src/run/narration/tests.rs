@@ -1,18 +1,14 @@
 use super::table::Table;
 use crate::catalogue::CATALOGUE;
 use crate::declare::CheckKind;
+use crate::language::{CAPTIONS_MAX, set_seed};
+use crate::play::play;
+use crate::play::play_unjudged;
 use crate::protocols::PROTOCOLS;
 use crate::run::{Beat, Run};
-use crate::scenario::{CAPTIONS_MAX, set_seed};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
-
-fn played(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"));
-    run.finish();
-    run
-}
 
 fn from_catalogue(name: &str) -> &'static str {
     CATALOGUE.iter().find(|entry| entry.name == name).expect("a scenario").text
@@ -66,7 +62,7 @@ fn a_line_that_cannot_be_read_is_reported() {
 #[test]
 fn narration_takes_over_at_the_edit() {
     let text = from_catalogue("paxos-round");
-    let (written, mut run) = (played(text), played(text));
+    let (written, mut run) = (play(text), play(text));
     assert_eq!(written.story(), written.beats().0);
     run.seek(250_000);
     run.act("crash n3").expect("n3 is up");
@@ -83,7 +79,7 @@ fn narration_takes_over_at_the_edit() {
     assert_eq!(narrated(&run)[0], crash);
     assert!(says(&run, "n3 restarts.") && says(&run, "c2's “propose Y” returns “X”."));
     assert!(says(&run, "ballot 3") && !says(&run, "has been edited"), "{:#?}", narrated(&run));
-    assert_eq!(run.story(), played(run.text()).story());
+    assert_eq!(run.story(), play_unjudged(run.text()).story());
 }
 
 #[test]
@@ -91,14 +87,14 @@ fn narration_takes_over_when_the_last_action_is_removed() {
     let text = "protocol raft\nend 2s\nat 10ms timeout n1\nat 1s crash n2\n\
                 when leader say \"A leader.\"\nwhen crash say \"A crash.\"\n\
                 client c1 every 500ms put x\n";
-    let pinned = played(text).text_with_run_notes();
-    assert_eq!(narrated(&played(&pinned)), [""; 0]);
-    assert!(says(&played(&pinned.replace("at 1s crash n2\n", "")), "returns"));
+    let pinned = play(text).text_with_run_notes();
+    assert_eq!(narrated(&play(&pinned)), [""; 0]);
+    assert!(says(&play(&pinned.replace("at 1s crash n2\n", "")), "returns"));
 }
 
 #[test]
 fn the_last_caption_gives_the_result() {
-    let last = |text: &str| narrated(&played(text)).pop().expect("a caption");
+    let last = |text: &str| narrated(&play_unjudged(text)).pop().expect("a caption");
     let stuck = "protocol raft\nclient c1\nat 1ms crash n1 n2\nat 2ms c1 put x 1\nend 1s";
     assert_eq!(last(stuck), "The run ends without a violation. The only operation got no answer.");
     let text = from_catalogue("chosen-again")
@@ -112,8 +108,7 @@ fn the_last_caption_gives_the_result() {
 
 #[test]
 fn an_action_without_effect_is_not_narrated() {
-    let run =
-        played("protocol raft\nend 1s\nat 1ms crash n1\nat 2ms crash n1 n2\nat 3ms restart n3");
+    let run = play("protocol raft\nend 1s\nat 1ms crash n1\nat 2ms crash n1 n2\nat 3ms restart n3");
     let actions: Vec<String> = run.story().into_iter().skip(1).take(2).map(|it| it.text).collect();
     assert_eq!(actions, ["n1 crashes.", "n2 crashes."]);
     assert!(!says(&run, "restarts"));
@@ -121,30 +116,29 @@ fn an_action_without_effect_is_not_narrated() {
 
 #[test]
 fn a_fault_beyond_the_model_is_explained_only_where_it_hits_a_server() {
-    let wiped = played("protocol raft\nend 1s\nat 1ms wipe n1");
+    let wiped = play("protocol raft\nend 1s\nat 1ms wipe n1");
     assert!(says(&wiped, "The protocol does not tolerate such a fault."));
-    let paused = played("protocol kafka\nset consumers 1\nend 1s\nat 1ms pause k1");
+    let paused = play("protocol kafka\nset consumers 1\nend 1s\nat 1ms pause k1");
     assert!(says(&paused, "k1 pauses.") && !says(&paused, "tolerate"));
 }
 
 #[test]
 fn a_name_of_one_word_replaces_the_nodes_own() {
-    let run = played(
-        "protocol raft\nend 1s\n# name: n1 Alice\n# name: n2 Old server\nat 1ms crash n1 n2",
-    );
+    let run =
+        play("protocol raft\nend 1s\n# name: n1 Alice\n# name: n2 Old server\nat 1ms crash n1 n2");
     assert!(says(&run, "Alice and n2 crash."), "{:#?}", narrated(&run));
 }
 
 #[test]
 fn a_crash_promises_nothing_about_a_disk_that_lies() {
-    let run = played("protocol raft\nend 1s\nat 1ms disk n1 lies\nat 500ms crash n1");
+    let run = play("protocol raft\nend 1s\nat 1ms disk n1 lies\nat 500ms crash n1");
     assert!(says(&run, "n1 crashes.") && !says(&run, "survives"));
 }
 
 #[test]
 fn load_is_narrated_with_the_numbers_that_were_measured() {
     let text = "protocol retries\nclient c1\nset rate 100\nat 3s pause all for 4s\nend 30s";
-    let run = played(text);
+    let run = play(text);
     let about_load = |beat: &Beat| beat.text.starts_with("In the second up to");
     let beats: Vec<Beat> = run.story().into_iter().filter(about_load).collect();
     assert!(beats.iter().any(|beat| beat.text.ends_with(" 0 successes.")), "{beats:#?}");
@@ -162,7 +156,7 @@ fn load_is_narrated_with_the_numbers_that_were_measured() {
 #[test]
 fn narration_ends_with_a_notice_at_its_limit() {
     let text = "protocol raft\nend 60s\nwhen leader again: pause leader for 400ms";
-    let story = played(&format!("{text}\nset election-timeout 100ms..200ms")).story();
+    let story = play(&format!("{text}\nset election-timeout 100ms..200ms")).story();
     assert_eq!(story.len(), CAPTIONS_MAX + 2);
     assert_eq!(story[CAPTIONS_MAX].text, "The run goes on.");
 }
@@ -175,7 +169,7 @@ fn any_edited_run_is_narrated_the_same_however_it_is_played() {
         let mut runs = runs.filter(|run| run.declaration().name == protocol.declaration.name);
         let original = runs.next().expect("a scenario");
         let end_us = original.end_us().unwrap_or(3_000_000).min(3_000_000);
-        let text = set_seed(original.text(), original.scenario(), 4_242);
+        let text = set_seed(original.text(), original.parsed(), 4_242);
         let text = format!("{text}\nat {}us crash {}\n", end_us / 2 + 1, original.names()[0]);
 
         let mut run = Run::new(&text).expect("a valid scenario");

@@ -1,9 +1,10 @@
 //! What a reader has changed in a scenario, and when each change took effect.
 
 use crate::declare::{Declaration, Unit};
+use crate::design::DesignLine;
+use crate::language::ScenarioChange;
+use crate::language::{Action, Kind, Scenario};
 use crate::run::{LineState, Run, parameters_at};
-use crate::scenario::ast::{Action, Kind, Scenario};
-use crate::scenario::{ScenarioChange, is_caption, split_parameter};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -52,7 +53,7 @@ impl Change {
 
 /// All changes from `old` to the scenario of `run`.
 pub(super) fn between(old: &Scenario, run: &Run) -> Vec<Change> {
-    let new = run.scenario();
+    let new = run.parsed();
     let mut changes = of_protocol(old, new, run.declaration());
     changes.extend(of_settings(old, run));
     changes.extend(of_actions(old, run));
@@ -60,20 +61,13 @@ pub(super) fn between(old: &Scenario, run: &Run) -> Vec<Change> {
     if !code(old).eq(code(new)) {
         changes.push(Change::from_start("the given program", "another program", "program".into()));
     }
-    for roster in old.roster().iter().chain(run.world().kernel.roster()) {
-        for change in &mut changes {
-            for text in [&mut change.before, &mut change.after, &mut change.words] {
-                *text = roster.spell(text);
-            }
-        }
-    }
     changes
 }
 
 fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec<Change> {
     let line = |scenario: &Scenario| {
-        let found = scenario.lines().find(|(_, kind)| matches!(kind, Kind::Protocol { .. }));
-        found.map_or_else(String::new, |(_, kind)| kind.to_string())
+        let found = scenario.protocol_line();
+        found.map_or_else(String::new, |(_, it)| Kind::Protocol(it.clone()).to_string())
     };
     if old.protocol() != new.protocol() {
         return alloc::vec![Change::from_start(line(old), line(new), line(new))];
@@ -87,7 +81,8 @@ fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec
     // A name such as `3pc` sets a parameter, for which there is no `set` line to compare.
     let is_set = |name: &str| {
         let mut lines = old.lines().chain(new.lines());
-        lines.any(|(_, kind)| matches!(kind, Kind::Set { name: set, .. } if set == name))
+        lines
+            .any(|(_, kind)| matches!(kind, Kind::Set { node: None, name: set, .. } if set == name))
     };
     for name in declaration.parameters.iter().map(|parameter| parameter.name) {
         if old.parameter(name) != new.parameter(name) && !is_set(name) {
@@ -102,9 +97,12 @@ fn of_protocol(old: &Scenario, new: &Scenario, declaration: &Declaration) -> Vec
 /// The words that name a setting, such as `set r` or `loss n1->n2`. A scenario has each only once.
 fn setting_name(kind: &Kind) -> Option<String> {
     let words = match kind {
-        _ if let Some((head, _)) = kind.design_line() => return Some(head.into()),
-        Kind::Set { name, .. } => return kind.code().is_none().then(|| format!("set {name}")),
-        Kind::Network { link: Some(_), .. } | Kind::Client { .. } | Kind::Log { .. } => 2,
+        Kind::Design(line) => return Some(line.head()),
+        Kind::Set { node: Some(_), .. } => 3,
+        Kind::Set { .. }
+        | Kind::Network { link: Some(_), .. }
+        | Kind::Client { .. }
+        | Kind::Log { .. } => 2,
         Kind::Network { .. }
         | Kind::Nodes(_)
         | Kind::Seed(_)
@@ -112,6 +110,7 @@ fn setting_name(kind: &Kind) -> Option<String> {
         | Kind::Timing(_)
         | Kind::Failures(_)
         | Kind::Chaos(_)
+        | Kind::Module(_)
         | Kind::End(_) => 1,
         _ => return None,
     };
@@ -119,7 +118,7 @@ fn setting_name(kind: &Kind) -> Option<String> {
 }
 
 fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
-    let (new, declaration) = (run.scenario(), run.declaration());
+    let (new, declaration) = (run.parsed(), run.declaration());
     let settings = |scenario| -> Vec<(String, &Kind)> {
         Scenario::lines(scenario)
             .filter_map(|(_, kind)| Some((setting_name(kind)?, kind)))
@@ -138,8 +137,8 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
         let default = || in_force(kind, new, declaration);
         let is_same = in_force(kind, old, declaration).is_some_and(|it| Some(it) == default());
         let restates =
-            |line: &str, other| ScenarioChange::Set(line.into()).restates(other, declaration);
-        let is_design = kind.design_line().is_some();
+            |line: &str, other| ScenarioChange::Set(line.into()).is_redundant(other, declaration);
+        let is_design = matches!(kind, Kind::Design(_));
         let is_default = || {
             before.is_empty() && restates(&after, old) || after.is_empty() && restates(&before, new)
         };
@@ -149,7 +148,7 @@ fn of_settings(old: &Scenario, run: &Run) -> Vec<Change> {
         let words = match kind {
             _ if !after.is_empty() => after.clone(),
             Kind::Client { .. } | Kind::Log { .. } | Kind::Chaos(_) => format!("remove {before}"),
-            _ if is_design && !name.starts_with("set ") => format!("remove {before}"),
+            Kind::Design(line) if !matches!(line, DesignLine::Set(_)) => format!("remove {before}"),
             _ => default().unwrap_or_else(|| name.clone()),
         };
         let time_us = match kind {
@@ -171,18 +170,17 @@ fn in_force(kind: &Kind, scenario: &Scenario, declaration: &Declaration) -> Opti
         Kind::Seed(_) => Kind::Seed(scenario.seed()),
         Kind::Disk(_) => Kind::Disk(scenario.disk()),
         Kind::Failures(_) => Kind::Failures(scenario.failures()),
-        &Kind::Network { link, law } => {
-            Kind::Network { link, law: scenario.initial_link_setting(link, law) }
+        Kind::Network { link, setting } => {
+            let setting = scenario.initial_link_setting(link.as_ref(), *setting);
+            Kind::Network { link: link.clone(), setting }
         }
-        Kind::Set { name, .. }
-            if scenario.protocol() == declaration.name && kind.design_line().is_none() =>
-        {
-            let (node, parameter) = split_parameter(name);
-            let index = declaration.parameters.iter().position(|it| it.name == parameter)?;
-            let (low, high) = parameters_at(scenario, declaration, node)[index];
+        Kind::Set { node, name, .. } if scenario.protocol() == declaration.name => {
+            let index = declaration.parameters.iter().position(|it| it.name == name)?;
+            let (low, high) = parameters_at(scenario, declaration, *node)[index];
+            let name = setting_name(kind)?;
             return Some(match declaration.parameters[index].unit {
-                Unit::Choice(words) => format!("set {name} {}", words.get(low as usize)?),
-                _ => format!("set {name} {low} {high}"),
+                Unit::Choice(words) => format!("{name} {}", words.get(low as usize)?),
+                _ => format!("{name} {low} {high}"),
             });
         }
         _ => return None,
@@ -193,7 +191,7 @@ fn in_force(kind: &Kind, scenario: &Scenario, declaration: &Declaration) -> Opti
 /// What a line does, without its time or its event.
 fn action_words(kind: &Kind) -> Option<String> {
     match kind {
-        _ if is_caption(kind) => None,
+        _ if kind.is_caption() => None,
         Kind::At { action, .. } | Kind::When { then: action, .. } => Some(match action {
             Action::Request(..) => format!("request {action}"),
             _ => action.to_string(),
@@ -210,7 +208,7 @@ fn of_actions(old: &Scenario, run: &Run) -> Vec<Change> {
     let mut removed: Vec<_> = actions(old).collect();
     let mut views = None;
     let mut changes = Vec::new();
-    for (line, kind, mut words) in actions(run.scenario()) {
+    for (line, kind, mut words) in actions(run.parsed()) {
         if let Some(index) = removed.iter().position(|(_, other, _)| *other == kind) {
             removed.remove(index);
             continue;

@@ -11,8 +11,8 @@ mod tests;
 pub use changes::Change;
 
 use super::{PLAY_US, Run};
-use crate::scenario::ast::{Kind, Scenario};
-use crate::scenario::{Diagnostic, Draft, Span};
+use crate::language::{Diagnostic, Draft, Span};
+use crate::language::{Kind, Scenario};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -173,7 +173,7 @@ impl Run {
         let extension_us = original.end_us().unwrap_or(end_us).max(EXTENSION_MIN_US);
         let mut draft = Draft::new(&self.text);
         draft.put(format!("end {}", Span(end_us + extension_us)));
-        let Ok(mut longer) = Run::among(&draft.to_string(), self.known) else { return Ok(None) };
+        let Ok(mut longer) = Run::among(&draft.to_string(), &self.known) else { return Ok(None) };
         longer.keep_no_checkpoints();
         longer.finish();
         let reached = longer.assess_against(&original).into_iter().filter_map(|it| it.reached);

@@ -3,7 +3,7 @@
 use super::Change;
 use super::challenge::Challenge;
 use super::pattern::Pattern;
-use crate::scenario::ast::{Goal, Kind, Scenario};
+use crate::language::{Goal, Keyword, Scenario};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -27,23 +27,12 @@ pub(super) struct Task<'a> {
 }
 
 pub(super) fn tasks_in(scenario: &Scenario) -> Vec<Task<'_>> {
-    let mut tasks: Vec<Task> = Vec::new();
-    let mut is_under_goal = false;
-    for (line, statement) in (1..).zip(&scenario.statements) {
-        match &statement.kind {
-            Kind::Goal(goal) => {
-                tasks.push(Task::new(goal));
-                is_under_goal = true;
-            }
-            Kind::Blank => {}
-            _ => is_under_goal = false,
-        }
-        let note = statement.comment.as_deref().and_then(|comment| comment.split_once(':'));
-        if let (Some(task), Some((keyword, text)), true) = (tasks.last_mut(), note, is_under_goal) {
-            task.read(line, keyword.trim(), text.trim(), scenario);
-        }
-    }
-    tasks
+    let tasks = scenario.goals_with_notes().map(|(goal, notes)| {
+        let mut task = Task::new(goal);
+        notes.for_each(|(line, note)| task.read(line, note.keyword, note.text, scenario));
+        task
+    });
+    tasks.collect()
 }
 
 impl<'a> Task<'a> {
@@ -61,30 +50,24 @@ impl<'a> Task<'a> {
         }
     }
 
-    fn read(&mut self, line: u32, keyword: &'a str, text: &'a str, scenario: &Scenario) {
+    fn read(&mut self, line: u32, keyword: Keyword<'a>, text: &'a str, scenario: &Scenario) {
         let mut list = |text: &'a str| {
             let list = Pattern::list(text, scenario.is_design());
             self.patterns.extend(list.iter().map(|pattern| (line, pattern.clone())));
             list
         };
         match keyword {
-            "requires" => self.requires.push(list(text)),
-            "forbids" => self.forbids.extend(list(text)),
-            "allows" => self.allows.get_or_insert_default().extend(list(text)),
-            _ if let Some(most) =
-                keyword.strip_prefix("at most ").and_then(|it| it.parse().ok()) =>
-            {
-                self.limits.push((most, list(text)));
-            }
+            Keyword::Requires => self.requires.push(list(text)),
+            Keyword::Forbids => self.forbids.extend(list(text)),
+            Keyword::Allows => self.allows.get_or_insert_default().extend(list(text)),
+            Keyword::AtMost(most) => self.limits.push((most, list(text))),
             // In other scenarios, this stays an ordinary comment.
-            "challenge" if scenario.is_design() => {
+            Keyword::Challenge if scenario.is_design() => {
                 self.challenge = Some((line, Challenge::read(text, scenario)))
             }
-            "explanation" => self.explanations.push((Vec::new(), text)),
-            "solution" => self.is_watched = text == "watch",
-            _ if let Some(patterns) = keyword.strip_prefix("explanation if ") => {
-                self.explanations.push((list(patterns), text));
-            }
+            Keyword::Explanation => self.explanations.push((Vec::new(), text)),
+            Keyword::ExplanationIf(patterns) => self.explanations.push((list(patterns), text)),
+            Keyword::Solution => self.is_watched = text == "watch",
             _ => {}
         }
     }

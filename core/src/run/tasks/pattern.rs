@@ -3,7 +3,7 @@
 use super::Change;
 use crate::declare::Declaration;
 use crate::design::Setting;
-use crate::scenario::{name, span_us};
+use crate::language::{name, span_us};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -1,5 +1,5 @@
+use crate::language::Draft;
 use crate::run::{Assessment, Run};
-use crate::scenario::Draft;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

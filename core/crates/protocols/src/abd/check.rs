@@ -4,6 +4,7 @@
 use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
 use super::{Abd, Client, Node, said};
+use crate::common::checks::survival::kept_nowhere;
 use crate::common::checks::survival::{confirm_loss, only_in_transit};
 use crate::kit::*;
 use crate::renaming::Beside;
@@ -77,13 +78,13 @@ impl Checker<Node> for Invariants {
         *known.kept = Chunked::default();
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) => self.check_client(node, client, fresh, found),
@@ -95,12 +96,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         if let Some(known) = self.replicas.get_mut(node.index()) {
             known.follow(records);
@@ -180,7 +181,7 @@ impl Invariants {
         &self,
         view: &WorldView<Abd>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         let mut judgement = self.judgement(check);
         if check != Invariant::Durability.index() {
             return Ok(judgement);
@@ -195,8 +196,12 @@ impl Invariants {
             } else {
                 let statement =
                     format!("No replica has the value of {key} with tag {} any more.", tag.short());
-                let violation = Invariant::Durability.violated_at(NodeId(0), statement);
-                confirm_loss(view, Violation { epoch: tag.number, ..violation })?
+                let violation = Invariant::Durability
+                    .finding(NodeId(0), statement)
+                    .because(kept_nowhere())
+                    .key(key)
+                    .value(tag.short());
+                confirm_loss(view, violation.epoch(tag.number))?
             };
         }
         Ok(judgement)
@@ -237,17 +242,11 @@ impl Invariants {
     }
 
     /// A replica takes what is newer, and one value has one tag.
-    fn check_records(
-        &mut self,
-        node: NodeId,
-        fresh: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
-    ) {
+    fn check_records(&mut self, node: NodeId, fresh: &[EffectOf<Node>], found: &mut Findings) {
         for effect in fresh {
             let Effect::Write(Record::Stored(key, tag, content)) = effect else { continue };
-            let wrong = |check: Invariant, statement| Violation {
-                epoch: tag.number,
-                ..check.violated_at(node, statement)
+            let wrong = |check: Invariant, statement| {
+                check.finding(node, statement).key(key).epoch(tag.number)
             };
             let known = &mut self.replicas[node.index()];
             let before = known.tags.get(key).copied().unwrap_or_default();
@@ -257,7 +256,7 @@ impl Invariants {
                     "{}'s tag for {key} went back from {before} to {now}.",
                     server_name(node)
                 );
-                found.push(wrong(Invariant::Monotonic, statement));
+                found.push(wrong(Invariant::Monotonic, statement).value(now).expected(before));
             }
             known.tags.insert(key.clone(), *tag);
             self.examined.note(Invariant::Monotonic.index());
@@ -266,7 +265,7 @@ impl Invariants {
                 let (tag, first, second) = (tag.short(), said(&first), said(content));
                 let statement =
                     format!("{key} = {first} and {key} = {second} have the same tag, {tag}.");
-                found.push(wrong(Invariant::OneValue, statement));
+                found.push(wrong(Invariant::OneValue, statement).value(first).value(second));
             }
         }
     }
@@ -277,7 +276,7 @@ impl Invariants {
         node: NodeId,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let known = &mut self.replicas[node.index()];
         for (key, acked) in known.acked.iter() {
@@ -288,7 +287,13 @@ impl Invariants {
                     "{} acknowledged tag {acked} for {key}, but now has tag {has}.",
                     server_name(node)
                 );
-                found.push(Invariant::Monotonic.violated_at(node, statement));
+                found.push(
+                    Invariant::Monotonic
+                        .finding(node, statement)
+                        .key(key)
+                        .value(has)
+                        .expected(acked),
+                );
             }
         }
         // Answers that wait for the disk have not been said.
@@ -308,7 +313,7 @@ impl Invariants {
         node: NodeId,
         client: &Client,
         fresh: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let done = |effect: &EffectOf<Node>| matches!(effect, Effect::Reply { .. });
         let (true, Some((_, key, tag))) = (fresh.iter().any(done), &client.last) else { return };
@@ -322,7 +327,7 @@ impl Invariants {
             let statement = format!(
                 "{who} finished with a value of {key} that is on only {disks} of {of} disks."
             );
-            found.push(Invariant::Durability.violated_at(node, statement));
+            found.push(Invariant::Durability.finding(node, statement).key(key));
         }
     }
 }

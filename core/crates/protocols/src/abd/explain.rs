@@ -1,26 +1,26 @@
 //! Explains a violation from the trace: a skipped write-back, a reused tag, or the rule at stake.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{PriorEvents, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     match Invariant::at(violation.check) {
-        Some(Invariant::Durability) => skipped_write_back(evidence).unwrap_or_else(|| {
+        Some(Invariant::Durability) => skipped_write_back(prior).unwrap_or_else(|| {
             rule_only(
                 "An operation may only finish once more than half of the replicas have its value \
                  on disk. Otherwise a later read can ask a majority that lacks the value.",
             )
         }),
-        Some(Invariant::Linearizable) => skipped_write_back(evidence).unwrap_or_else(|| {
+        Some(Invariant::Linearizable) => skipped_write_back(prior).unwrap_or_else(|| {
             rule_only(
                 "The register is linearizable only if every operation learns the highest tag that \
                  a majority has stored, and every write gets a new, higher tag.",
             )
         }),
-        Some(Invariant::OneValue) => reused_tag(evidence, violation.epoch).unwrap_or_default(),
+        Some(Invariant::OneValue) => reused_tag(prior, violation.epoch).unwrap_or_default(),
         Some(Invariant::Monotonic) => rule_only(
             "Clients count on a replica to keep the value that it has acknowledged until one with \
              a higher tag arrives. Otherwise a completed write may no longer be on a majority.",
@@ -30,9 +30,9 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// The first read that returned a value without a second phase.
-fn skipped_write_back(evidence: Evidence) -> Option<Cause> {
+fn skipped_write_back(prior: PriorEvents) -> Option<Cause> {
     let mut updating: Vec<NodeId> = Vec::new();
-    let read = evidence.events.iter().find(|event| match Event::of(event) {
+    let read = prior.events.iter().find(|event| match Event::of(event) {
         Some(Event::Choose | Event::WriteBack) => {
             updating.push(event.node);
             false
@@ -50,26 +50,26 @@ fn skipped_write_back(evidence: Evidence) -> Option<Cause> {
         format!(
             "{} returned a value at {} without writing it back to a majority. When reads skip \
              that step, a later read can ask a majority that lacks the value.",
-            evidence.name(read.node),
+            prior.name(read.node),
             time(read)
         ),
     ))
 }
 
-fn reused_tag(evidence: Evidence, number: u64) -> Option<Cause> {
+fn reused_tag(prior: PriorEvents, number: u64) -> Option<Cause> {
     let chooses = |event: &TraceEvent| {
         Event::of(event) == Some(Event::Choose) && u64::from(event.a) == number
     };
-    let (second, before) = evidence.split(chooses)?;
+    let (second, before) = prior.split(chooses)?;
     let first = before.last(|event| chooses(event) && event.b == second.b)?;
     Some(since(
         first,
         format!(
             "{} chose tag {number} at {}, and {} chose it again at {}. Only tags order the \
              writes, so readers cannot agree on which value is newer.",
-            evidence.name(first.node),
+            prior.name(first.node),
             time(first),
-            evidence.name(second.node),
+            prior.name(second.node),
             time(second)
         ),
     ))

@@ -24,7 +24,6 @@ pub use message::{Content, Message, Phase, Record, Round, Tag};
 pub use replica::{Register, Replica};
 pub use rules::{Rule, Rules};
 
-use crate::common::checks::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 
@@ -71,45 +70,21 @@ impl Protocol for Abd {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["abd-register", "attiya-bar-noy-dolev", "atomic-register"]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY.leaderless());
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
-    }
-
-    fn judgement(view: &WorldView<Abd>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Abd>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
-    }
-
-    fn diagram(view: &WorldView<Abd>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Abd>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 }

@@ -69,17 +69,18 @@ impl Protocol for AccessControl {
     type Machine = Gate;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["access-control", "rbac", "jwt", "access-tokens", "authorization"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// No server can stand in for another.
@@ -93,25 +94,5 @@ impl Protocol for AccessControl {
             Admin::Compromise => service.is_compromised().then_some("is already compromised"),
             Admin::Clean => (!service.is_compromised()).then_some("is not compromised"),
         }
-    }
-
-    fn judgement(view: &WorldView<AccessControl>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<AccessControl>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<AccessControl>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

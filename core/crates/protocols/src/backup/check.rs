@@ -4,10 +4,11 @@
 //! The checks never look at messages, only at what servers have in memory and on disk. Logs are
 //! compared by chained hashes, so each check is O(log n) in the length of the run.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::{Mode, Node, Record, Server};
 use crate::common::checks::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
 use crate::common::checks::survival::first_lost;
+use crate::common::checks::survival::kept_nowhere;
 use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use crate::renaming::Beside;
@@ -64,13 +65,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return };
         let known = &self.servers[node.index()];
@@ -82,7 +83,8 @@ impl Checker<Node> for Invariants {
         if server.epoch < earlier {
             let (name, epoch) = (server_name(node), server.epoch);
             let statement = format!("{name} went back from epoch {earlier} to epoch {epoch}.");
-            found.push(Invariant::Monotonic.violated_at(node, statement));
+            found
+                .push(Invariant::Monotonic.finding(node, statement).value(epoch).expected(earlier));
         }
         for effect in fresh {
             match effect {
@@ -114,12 +116,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         if let Some(known) = self.servers.get_mut(node.index()) {
             known.log.follow_disk(records, change);
@@ -171,18 +173,24 @@ impl Invariants {
     }
 
     /// An acknowledged entry must still be on some server, even if none takes over again.
-    pub(super) fn find_loss(&self) -> Option<Violation> {
+    pub(super) fn find_loss(&self) -> Option<Finding> {
         let index = first_lost(self.acknowledged.len(), |position| {
             let (index, hash) = (position as u64 + 1, self.acknowledged.get(position));
             hash.is_some_and(|&hash| self.servers.iter().any(|it| it.log.has_copy(index, hash)))
         })?;
         let statement = format!("No server has the acknowledged entry {index} any more.");
-        Some(Violation { index, ..Invariant::Survives.violated_at(NodeId(0), statement) })
+        Some(
+            Invariant::Survives
+                .finding(NodeId(0), statement)
+                .because(kept_nowhere())
+                .cite(Event::Commit.cited().index(index))
+                .index(index),
+        )
     }
 
     /// No epoch is led twice. An epoch counts once it is on disk: until then nobody can have heard
     /// of it, and a crash may take it back.
-    fn check_epoch(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+    fn check_epoch(&mut self, node: NodeId, epoch: u64, found: &mut Findings) {
         self.examined.note(Invariant::Epochs.index());
         if let Some(first) = self.history.note_leader(epoch, node) {
             let statement = if first == node {
@@ -194,31 +202,35 @@ impl Invariants {
                     server_name(node)
                 )
             };
-            let violation = Invariant::Epochs.violated_at(node, statement);
-            found.push(Violation { nodes: both(first, node), epoch, ..violation });
+            let violation = Invariant::Epochs
+                .finding(node, statement)
+                .cite(Event::Leader.cited().at(first).epoch(epoch));
+            found.push(violation.nodes(both(first, node)).epoch(epoch));
         }
     }
 
     /// "At any time, there is at most one server whose state satisfies Prmy" (Budhiraja et al.
     /// 1993, Pb1), and a new primary has every acknowledged entry.
-    fn check_take_over(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_take_over(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let epoch = server.epoch;
         self.examined.note(Invariant::OnePrimary.index());
         let other = (0..).map(NodeId).zip(&self.servers).find(|(who, k)| *who != node && k.leading);
         if let Some((other, _)) = other {
             let statement =
                 format!("{} and {} are both the primary.", server_name(other), server_name(node));
-            found.push(Violation {
-                nodes: alloc::vec![other, node],
-                epoch,
-                ..Invariant::OnePrimary.violated_at(node, statement)
-            });
+            found.push(
+                Invariant::OnePrimary
+                    .finding(node, statement)
+                    .cite(Event::Leader.cited().at(other))
+                    .nodes([other, node])
+                    .epoch(epoch),
+            );
         }
         self.check_has_all(node, epoch, found);
     }
 
     /// Checks that a primary's log holds everything that was acknowledged so far.
-    fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+    fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Findings) {
         let log = &self.servers[node.index()].log;
         let last = self.acknowledged.len();
         let has = |position: usize| {
@@ -238,7 +250,11 @@ impl Invariants {
             "{} is the primary, but lacks the acknowledged entry {index}.",
             server_name(node)
         );
-        found.push(at_entry(Invariant::Survives.violated_at(node, statement), index, epoch));
+        found.push(at_entry(
+            Invariant::Survives.finding(node, statement).cite(Event::Commit.cited().index(index)),
+            index,
+            epoch,
+        ));
     }
 
     /// When a primary acknowledges an entry, it is on the disks that the mode requires, no
@@ -249,7 +265,7 @@ impl Invariants {
         index: u64,
         server: &Server,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let position = index as usize - 1;
         let Some(hash) = self.servers[node.index()].log.hash_at(index) else { return };
@@ -262,7 +278,7 @@ impl Invariants {
                     server_name(node)
                 );
                 found.push(at_entry(
-                    Invariant::Survives.violated_at(node, statement),
+                    Invariant::Survives.finding(node, statement),
                     index,
                     server.epoch,
                 ));
@@ -290,7 +306,7 @@ impl Invariants {
         hash: u64,
         server: &Server,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let has =
             |who: &NodeId| self.servers[who.index()].log.is_durable(index, hash, *who, kernel);
@@ -309,7 +325,9 @@ impl Invariants {
         let statement =
             format!("{} acknowledged entry {index} although {lack}.", server_name(node));
         found.push(at_entry(
-            Invariant::Durability.violated_at(node, statement),
+            Invariant::Durability
+                .finding(node, statement)
+                .cite(Event::Commit.cited().at(node).index(index)),
             index,
             server.epoch,
         ));
@@ -322,7 +340,7 @@ impl Invariants {
         node: NodeId,
         entry: &Entry,
         epochs: bool,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (index, hash) = self.servers[node.index()].log.append(entry);
         let first = if epochs {
@@ -346,7 +364,7 @@ impl Invariants {
             let (a, b) = (server_name(who), server_name(node));
             format!("The logs of {a} and {b} differ at or before entry {index}{of}.")
         };
-        let violation = Invariant::LogMatching.violated_at(node, statement);
-        found.push(at_entry(Violation { nodes: both(who, node), ..violation }, index, entry.epoch));
+        let violation = Invariant::LogMatching.finding(node, statement);
+        found.push(at_entry(violation.nodes(both(who, node)), index, entry.epoch));
     }
 }

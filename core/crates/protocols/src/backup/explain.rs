@@ -1,12 +1,12 @@
 //! Explains a violation from the trace: the failover that preceded it, and the rule that it broke.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{PriorEvents, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let lesson = match Invariant::at(violation.check) {
         Some(Invariant::OnePrimary) => {
             "Taking over needs no quorum, so nothing ensures that the other primary has stopped."
@@ -33,25 +33,20 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
     };
     let is_takeover = |event: &TraceEvent| Event::of(event) == Some(Event::Leader);
     let failover =
-        evidence.split(is_takeover).filter(|(_, before)| before.last(is_takeover).is_some());
+        prior.split(is_takeover).filter(|(_, before)| before.last(is_takeover).is_some());
     let Some((takeover, before)) = failover else { return rule_only(lesson) };
 
-    let acknowledged = evidence.events.iter().find(|event| {
+    let acknowledged = prior.events.iter().find(|event| {
         Event::of(event) == Some(Event::Commit)
             && violation.index > 0
             && u64::from(event.b) >= violation.index
     });
     let acknowledgement = acknowledged.map_or(String::new(), |it| {
-        format!(
-            "{} acknowledged entry {} at {}. ",
-            evidence.name(it.node),
-            violation.index,
-            time(it)
-        )
+        format!("{} acknowledged entry {} at {}. ", prior.name(it.node), violation.index, time(it))
     });
     let fault = before.events.iter().rev().find_map(|event| Some((event, fault_name(event)?)));
     let after = fault.map_or(String::new(), |(it, name)| format!(", after {name} at {}", time(it)));
-    let primary = evidence.name(takeover.node);
+    let primary = prior.name(takeover.node);
     since(
         acknowledged.or(fault.map(|(event, _)| event)).unwrap_or(takeover),
         format!("{acknowledgement}{primary} took over at {}{after}. {lesson}", time(takeover)),

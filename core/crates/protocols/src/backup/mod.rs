@@ -21,7 +21,6 @@ pub use message::{Append, Appended, Message, Outcome, Record, Status};
 pub use rules::{Rule, Rules};
 pub use server::{Progress, Role, Server};
 
-use crate::common::checks::survival::explain_loss;
 use crate::common::checks::survival::judge_survival;
 use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
@@ -74,18 +73,25 @@ impl Protocol for PrimaryBackup {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["primary-replica", "leader-follower", "backup"])
+        .related(&["replication", "chain-replication"]);
+
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        conclude = conclude,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
+    }
 
     /// A primary asks no majority: whom it waits for is its mode's business.
     fn can_commit(_: &Node, _: u16, _: &[(NodeId, &Node)]) -> bool {
         true
-    }
-
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
     }
 
     fn starting_log(epochs: &[u64]) -> Vec<Record> {
@@ -111,43 +117,10 @@ impl Protocol for PrimaryBackup {
     fn election_timer() -> Option<Timer> {
         Some(Timer::Patience)
     }
+}
 
-    fn judgement(view: &WorldView<PrimaryBackup>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<PrimaryBackup>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::Survives, || view.checker().find_loss())
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
-    }
-
-    fn diagram(view: &WorldView<PrimaryBackup>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<PrimaryBackup>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<PrimaryBackup>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<PrimaryBackup>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::Survives, || view.checker().find_loss())
 }
 
 /// Servers take over in the order of their places: no two are alike.

@@ -67,13 +67,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Server(server) => self.judge_server(node, server, effects, found),
@@ -117,7 +117,7 @@ impl Invariants {
         node: NodeId,
         server: &Server,
         effects: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let mut answers = 0;
         for (to, message) in sends(effects) {
@@ -135,7 +135,7 @@ impl Invariants {
                 "{} stopped without answering {dropped} of the requests that it had accepted.",
                 server_name(node)
             );
-            found.push(Invariant::Conservation.violated_at(node, statement));
+            found.push(Invariant::Conservation.finding(node, statement).value(dropped));
         }
         let is_same = server.phase == Phase::Starting && server.version == machine.version;
         machine.is_ready = server.phase == Phase::Ready;
@@ -150,7 +150,7 @@ impl Invariants {
         balancer: &Balancer,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             if let Effect::Mark(mark) = effect
@@ -178,7 +178,7 @@ impl Invariants {
                     let name = &kernel.node(node).name;
                     let statement =
                         format!("{name} refused a request because no server was in service yet.");
-                    found.push(Invariant::ColdStart.violated_at(node, statement));
+                    found.push(Invariant::ColdStart.finding(node, statement));
                 }
                 Message::Error(_, Failure::NoServer) => {
                     self.note(Invariant::FailOpen);
@@ -190,7 +190,7 @@ impl Invariants {
                             kernel.node(node).name,
                             name(server)
                         );
-                        found.push(Invariant::FailOpen.violated_at(node, statement));
+                        found.push(Invariant::FailOpen.finding(node, statement).key(name(server)));
                     }
                 }
                 _ => {}
@@ -203,7 +203,7 @@ impl Invariants {
         node: NodeId,
         balancer: &Balancer,
         to: NodeId,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         // In panic mode, a balancer is meant to use failed servers too.
         if balancer.is_panicking && 2 * balancer.healthy() < balancer.members().count() {
@@ -220,14 +220,14 @@ impl Invariants {
                 "{} got a request after failing {failed_here} probes in a row.",
                 server_name(to)
             );
-            found.push(Invariant::Ejection.violated_at(to, statement));
+            found.push(Invariant::Ejection.finding(to, statement).value(failed_here));
         }
     }
 
     /// A policy that compares loads must not prefer a server that it has every reason to avoid.
     /// Least-outstanding could have picked the best other candidate. Two choices had an alternative
     /// that was no worse than the worst one.
-    fn judge_choice(&mut self, balancer: &Balancer, to: NodeId, found: &mut Vec<Violation>) {
+    fn judge_choice(&mut self, balancer: &Balancer, to: NodeId, found: &mut Findings) {
         let (config, backends) = (&*balancer.config, &balancer.backends);
         let burden = |&server: &usize| backends[server].held(config) + backends[server].errors;
         let candidates = || balancer.candidates.iter().map(|it| it.backend);
@@ -256,12 +256,12 @@ impl Invariants {
                 name(alternative),
                 burden(&alternative)
             );
-            found.push(check.violated_at(to, statement));
+            found.push(check.finding(to, statement).value(count));
         }
     }
 
     /// The limits bind the controller when it removes or starts a server.
-    fn judge_plan(&mut self, node: NodeId, controller: &Controller, found: &mut Vec<Violation>) {
+    fn judge_plan(&mut self, node: NodeId, controller: &Controller, found: &mut Findings) {
         let (plan, config) = (&controller.plan, &controller.config);
         if self.plan.as_ref().is_some_and(|before| before.generation == plan.generation) {
             return;
@@ -280,14 +280,14 @@ impl Invariants {
             let statement = format!(
                 "The servers in service must include {least} ready ones, but have {ready}."
             );
-            found.push(Invariant::Available.violated_at(node, statement));
+            found.push(Invariant::Available.finding(node, statement).value(ready).expected(least));
         }
         let running = pairs().filter(|(slot, it)| slot.stage != Stage::Off || it.is_running);
         let (running, most) = (running.count(), config.most_running(plan.replicas));
         if has_left(Stage::Off) && running > most {
             let statement =
                 format!("The controller runs {running} servers, but the limit is {most}.");
-            found.push(Invariant::Surge.violated_at(node, statement));
+            found.push(Invariant::Surge.finding(node, statement).value(running).expected(most));
         }
     }
 
@@ -297,7 +297,7 @@ impl Invariants {
         controller: &Controller,
         effects: &[EffectOf<Node>],
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             let Effect::Mark(mark) = effect else { continue };
@@ -310,7 +310,12 @@ impl Invariants {
                         "The autoscaler scaled in only {} after it had scaled out.",
                         duration_text(now_us - out_us)
                     );
-                    found.push(Invariant::Stable.violated_at(node, statement));
+                    found.push(
+                        Invariant::Stable
+                            .finding(node, statement)
+                            .cite(Event::ScaleOut.cited())
+                            .cite(Event::ScaleIn.cited()),
+                    );
                 }
                 (Some(Event::ScaleIn), Some(_)) if controller.config.stabilisation_us > 0 => {
                     self.note(Invariant::Stable);
@@ -329,7 +334,13 @@ impl Invariants {
                             name(server)
                         );
                         let server = NodeId(server as u16);
-                        found.push(Invariant::OneVersion.violated_at(server, statement));
+                        found.push(
+                            Invariant::OneVersion
+                                .finding(server, statement)
+                                .value(version)
+                                .expected(mark.index)
+                                .cite(Event::Deployed.cited()),
+                        );
                     }
                 }
                 _ => {}

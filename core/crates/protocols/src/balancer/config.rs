@@ -54,7 +54,7 @@ config! {
             "A server's share of the requests under the weighted policy.").live(),
         pub(super) error_percent: u64 = count("error-rate", 0, 0..=100,
             "The percentage of requests that a server fails at once, while it still passes its \
-             health checks.").live(),
+             health checks.").percent().live(),
         pub(super) start_up_us: u64 = time("start-up", secs(1), 0,
             "How long a server needs after a start or a restart before it accepts requests."),
         pub(super) warm_up_us: u64 = time("warm-up", 0, 0,
@@ -95,7 +95,7 @@ config! {
         pub(super) autoscales: bool = switch("autoscale",
             "Whether the controller adjusts the number of servers to their utilisation.").live(),
         pub(super) target_percent: u64 = count("target-utilisation", 60, 1..=100,
-            "The percentage of busy workers that the autoscaler aims for.").live(),
+            "The percentage of busy workers that the autoscaler aims for.").percent().live(),
         pub(super) scale_interval_us: u64 = time("scale-interval", secs(1), ms(1),
             "How long the autoscaler measures before each decision."),
         pub(super) stabilisation_us: u64 = time("stabilisation", secs(5), 0,
@@ -111,10 +111,10 @@ config! {
              and switches all traffic at once."),
         pub(super) surge_percent: u16 = count("max-surge", 25, 0..=100,
             "How many extra servers a rolling deployment may run, as a percentage of the \
-             replicas, rounded up.").live(),
+             replicas, rounded up.").percent().live(),
         pub(super) unavailable_percent: u16 = count("max-unavailable", 25, 0..=100,
             "How many servers a rolling deployment may have out of service, as a percentage of \
-             the replicas, rounded down.").live(),
+             the replicas, rounded down.").percent().live(),
         pub(super) keep_old_us: u64 = time("keep-old", secs(5), 0,
             "How long the old servers keep running after a blue-green switch, for a rollback."),
         pub(super) plots_queue: bool = plot(),

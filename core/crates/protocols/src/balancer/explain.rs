@@ -1,18 +1,18 @@
 //! The answers to "Why?": the event that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
-    let last = |kind: Event, did: &str| evidence.latest(kind, did);
+    let prior = PriorEvents::new(violation, trace, names);
+    let last = |kind: Event, did: &str| prior.latest(kind, did);
     let went_down = || {
         let is_down = |it: &TraceEvent| {
             let is_fatal = matches!(it.what, TraceEventKind::Crash | TraceEventKind::Kill);
             is_fatal && violation.nodes.contains(&it.node)
         };
-        evidence.last(is_down).map(|event| evidence.fact(event, "went down"))
+        prior.last(is_down).map(|event| prior.fact(event, "went down"))
     };
     let (fact, rule) = match Invariant::at(violation.check) {
         Some(Invariant::Conservation) => (

@@ -70,21 +70,26 @@ impl Protocol for LoadBalancing {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["load-balancer", "load-balancing"]).related(&[
+        "autoscaling",
+        "autoscaler",
+        "deployment",
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = check::judgement,
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |view, id, _, history| picture::observe(view, id, history),
+        label = picture::label,
+        adjust_random_run = random::adjust,
+        adjust_live_run = random::allow_progress,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {
         Op::of(call).map(|Op::Request| UnitRequest::parse(call, fresh, false))
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
-    }
-
-    fn adjust_live_run(draft: &mut Draft, latency_us: u64, core_us: u64) {
-        random::allow_progress(draft, latency_us, core_us);
     }
 
     /// The controller does not replace a machine that is down.
@@ -110,29 +115,5 @@ impl Protocol for LoadBalancing {
             Message::Probe(probe) => Some(Message::Unhealthy(probe)),
             _ => None,
         }
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -18,7 +18,7 @@ config! {
         pub(super) rules: Rules<Rule>,
         pub(super) load: Load = rate(40); arrivals(),
         pub(super) checkout_percent: u64 = count("checkout-percent", 25, 0..=100,
-            "The percentage of requests that are checkouts. The others ask for a page.").live(),
+            "The percentage of requests that are checkouts. The others ask for a page.").percent().live(),
         pub(super) timeout_us: u64 = time("timeout", secs(1), 10,
             "How long a web server waits for a dependency."),
         pub(super) bulkhead: usize = count("bulkhead", 25, 0..=1_000,
@@ -34,7 +34,7 @@ config! {
             "How many calls a breaker must have seen before it opens or closes. A full window is \
              always enough, and so are all the probes.").live(),
         pub(super) failure_percent: usize = count("failure-threshold", 50, 1..=100,
-            "The percentage of failed calls at which a breaker opens.").live(),
+            "The percentage of failed calls at which a breaker opens.").percent().live(),
         pub(super) slow_us: u64 = time("slow-call", secs(60), 20,
             "A call that takes longer than this counts as failed, even if it succeeds."),
         pub(super) open_us: u64 = time("open-time", secs(60), 15,
@@ -51,7 +51,7 @@ config! {
             "The mean time that the recommendation service needs for a call."),
         pub(super) spread: Spread = service_times(),
         pub(super) error_percent: u64 = count("error-percent", 0, 0..=100,
-            "The percentage of calls that a dependency answers with an error.").live(),
+            "The percentage of calls that a dependency answers with an error.").percent().live(),
         pub(super) shards: u16 = count("shards", 1, 1..=4, "How many shards the database has."),
     }
 }

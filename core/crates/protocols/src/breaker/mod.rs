@@ -126,13 +126,18 @@ impl Protocol for CircuitBreaker {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["circuit-breaker", "circuit-breakers"]).related(&["bulkhead"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = check::judgement,
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |rpc| Some(service::picture::label(rpc)),
     }
 
     /// Dependencies fail or slow down for a while, and the defences change during the run.
@@ -178,29 +183,5 @@ impl Protocol for CircuitBreaker {
 
     fn connection_refused(rpc: &Rpc) -> Option<Rpc> {
         rpc.connection_refused()
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<CircuitBreaker>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(rpc: &Rpc) -> Option<Chip> {
-        Some(service::picture::label(rpc))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

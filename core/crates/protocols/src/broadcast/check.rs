@@ -151,13 +151,13 @@ impl Checker<Node> for Invariants {
         missed.into_iter().for_each(|number| self.posts(node, server, number));
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.now_us = kernel.now_us;
         let Node::Server(server) = process else { return };
@@ -183,12 +183,12 @@ impl Checker<Node> for Invariants {
         self.check_owed(node, server, found);
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         _kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         if let Some(known) = self.known.get_mut(node.index()) {
             known.follow(records);
@@ -257,9 +257,9 @@ impl Invariants {
         &self,
         view: &WorldView<Broadcast>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         if check == Invariant::Agreement.index() {
-            let (mut copy, mut found) = (self.clone(), Vec::new());
+            let (mut copy, mut found) = (self.clone(), Findings::default());
             for node in view.servers() {
                 if let Some(Node::Server(server)) = view.process(node) {
                     copy.check_owed(node, server, &mut found);
@@ -284,13 +284,7 @@ impl Invariants {
     }
 
     /// What a process that has started again finds that it has delivered, it had delivered.
-    fn check_replay(
-        &mut self,
-        node: NodeId,
-        server: &Server,
-        upto: usize,
-        found: &mut Vec<Violation>,
-    ) {
+    fn check_replay(&mut self, node: NodeId, server: &Server, upto: usize, found: &mut Findings) {
         while self.known[node.index()].seen < upto {
             let seen = self.known[node.index()].seen;
             let Some(one) = server.group.delivered.get(seen) else { return };
@@ -304,7 +298,7 @@ impl Invariants {
                         said(one),
                         seen + 1
                     );
-                    found.push(Invariant::Integrity.violated_at(node, statement));
+                    found.push(Invariant::Integrity.finding(node, statement).value(said(one)));
                     self.known[node.index()].seen = upto;
                 }
                 // It was on disk, and the process ended before it could say so.
@@ -323,13 +317,7 @@ impl Invariants {
         known.posted.push(Posted { number, text: hash_of(&post.text), causes, at_us: self.now_us });
     }
 
-    fn delivers(
-        &mut self,
-        node: NodeId,
-        server: &Server,
-        one: &Delivered,
-        found: &mut Vec<Violation>,
-    ) {
+    fn delivers(&mut self, node: NodeId, server: &Server, one: &Delivered, found: &mut Findings) {
         let message = (one.origin, one.number, hash_of(&one.text));
         let place = self.known[node.index()].seen;
         let known = self.known[node.index()].delivered.get(place);
@@ -358,7 +346,7 @@ impl Invariants {
         node: NodeId,
         one: &Delivered,
         (origin, number, text): Message,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let sender = &self.known[origin.index()];
         let was_posted = sender.find_posted(number, |posted| posted.text == text).is_some();
@@ -369,11 +357,13 @@ impl Invariants {
         }
         let what = if twice { "a second time" } else { "although it was never broadcast" };
         let statement = format!("{} delivers {} {what}.", server_name(node), said(one));
-        found.push(Invariant::Integrity.violated_at(node, statement));
+        found.push(
+            Invariant::Integrity.finding(node, statement).value(said(one)).cite(broadcast_of(one)),
+        );
     }
 
     /// Messages of one process are delivered in the order in which it broadcast them.
-    fn check_fifo(&mut self, node: NodeId, one: &Delivered, found: &mut Vec<Violation>) {
+    fn check_fifo(&mut self, node: NodeId, one: &Delivered, found: &mut Findings) {
         let count = self.known[node.index()].counts[one.origin.index()];
         let posted = &self.known[one.origin.index()].posted;
         self.examined.add(Invariant::Fifo.index(), (posted.len() > 1).into());
@@ -384,13 +374,15 @@ impl Invariants {
                 server_name(node),
                 said(one)
             );
-            found.push(Invariant::Fifo.violated_at(node, statement));
+            found.push(
+                Invariant::Fifo.finding(node, statement).value(said(one)).cite(broadcast_of(one)),
+            );
         }
     }
 
     /// What a message's sender had delivered before it broadcast it has been delivered here.
     /// That is enough: if what caused one of those were missing, its own delivery broke the order.
-    fn check_causal(&mut self, node: NodeId, one: &Delivered, found: &mut Vec<Violation>) {
+    fn check_causal(&mut self, node: NodeId, one: &Delivered, found: &mut Findings) {
         let sender = &self.known[one.origin.index()];
         let posted = sender.find_posted(one.number, |_| true);
         let Some(causes) = posted.map(|posted| posted.causes) else { return };
@@ -406,7 +398,14 @@ impl Invariants {
                     server_name(origin)
                 );
                 let nodes = alloc::vec![node, one.origin];
-                found.push(Violation { nodes, ..Invariant::Causal.violated_at(node, statement) });
+                found.push(
+                    Invariant::Causal
+                        .finding(node, statement)
+                        .value(said(one))
+                        .cite(broadcast_of(one))
+                        .cite(Event::Deliver.cited().at(one.origin).peer(origin).index(number))
+                        .nodes(nodes),
+                );
                 break;
             }
             covers += 1;
@@ -420,7 +419,7 @@ impl Invariants {
         node: NodeId,
         one: &Delivered,
         message: Message,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let place = self.known[node.index()].delivered.len();
         match self.sequence.get(place) {
@@ -435,15 +434,19 @@ impl Invariants {
                     server_name(*origin)
                 );
                 let cells = alloc::vec![(node, index)];
-                let violation = Invariant::Total.violated_at(node, statement);
-                found.push(Violation { cells, index, ..violation });
+                let violation = Invariant::Total
+                    .finding(node, statement)
+                    .value(said(one))
+                    .cite(broadcast_of(one))
+                    .cite(Event::Deliver.cited().peer(*origin).index(*number));
+                found.push(violation.cells(cells).index(index));
             }
         }
     }
 
     /// A process is done with an item only when all others have it: so everybody gets it in the
     /// end, as long as its sender comes back.
-    fn check_owed(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_owed(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         for (place, peer) in server.peers.iter().enumerate() {
             let mut owed = self.known[node.index()].owed[place];
             while owed < peer.has && place != node.index() {
@@ -458,8 +461,11 @@ impl Invariants {
                         server_name(other)
                     );
                     let nodes = alloc::vec![node, other];
-                    let violation = Invariant::Agreement.violated_at(node, statement);
-                    found.push(Violation { nodes, ..violation });
+                    let violation = Invariant::Agreement
+                        .finding(node, statement)
+                        .value(owed + 1)
+                        .cite(Event::Post.cited().at(node).index(owed + 1));
+                    found.push(violation.nodes(nodes));
                     break;
                 }
                 owed += 1;
@@ -471,4 +477,9 @@ impl Invariants {
             self.examined.add(Invariant::Agreement.index(), fresh);
         }
     }
+}
+
+/// The broadcast of a message that has been delivered.
+fn broadcast_of(one: &Delivered) -> Citation {
+    Event::Post.cited().at(one.origin).index(one.number)
 }

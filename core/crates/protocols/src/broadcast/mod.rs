@@ -67,13 +67,31 @@ impl Protocol for Broadcast {
     type Machine = NoMachine;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["reliable-broadcast", "multicast"])
+        .modes(&[
+            Mode::new("broadcast", "order", "fifo", &["fifo-broadcast"]),
+            Mode::new("broadcast", "order", "causal", &["causal-broadcast"]),
+            Mode::new(
+                "broadcast",
+                "order",
+                "total",
+                &["total-order-broadcast", "atomic-broadcast"],
+            ),
+        ])
+        .related(&["ordered-broadcast"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {
-        Some(UnitRequest::parse(call, fresh, true))
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Some(UnitRequest::parse(call, fresh, true)),
+        judgement = |view, check| view.checker().judgement(view, check),
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     /// With total order everybody must be heard. Otherwise a process needs nobody, but a client
@@ -84,46 +102,5 @@ impl Protocol for Broadcast {
         };
         let serves_all = !up.is_empty() && (0..).zip(&config.first_servers).all(is_served);
         config.order != Order::Total && serves_all || up.len() == usize::from(servers)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Broadcast>, check: u8) -> Judgement {
-        view.checker().judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Broadcast>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Broadcast>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Broadcast>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<Broadcast>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn waits(view: &WorldView<Broadcast>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

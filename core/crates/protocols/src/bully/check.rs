@@ -39,13 +39,13 @@ impl Checker<Node> for Invariants {
         self.referee.forget(node);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         Node::Member(member): &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let is_electing = &mut self.is_electing[node.index()];
         let mut has_started = false;
@@ -56,7 +56,11 @@ impl Checker<Node> for Invariants {
                     if *is_electing {
                         let statement =
                             format!("{} began an election during its own.", server_name(node));
-                        found.push(Invariant::OneElection.violated_at(node, statement));
+                        found.push(
+                            Invariant::OneElection
+                                .finding(node, statement)
+                                .cite(Event::Election.cited().at(node)),
+                        );
                     }
                     (*is_electing, has_started) = (true, true);
                     self.elections += 1;

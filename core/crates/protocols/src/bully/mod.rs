@@ -8,7 +8,7 @@ mod picture;
 #[cfg(test)]
 mod tests;
 
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use declare::{Config, Event, Invariant, Message, Timer};
 
@@ -36,13 +36,20 @@ impl Protocol for Bully {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["bully-election", "bully-algorithm"]).related(&[
+        "election",
+        "elections",
+        "leader-election",
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(check, view.kernel()),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, _: &mut Rng) {
@@ -77,31 +84,6 @@ impl Protocol for Bully {
             ),
             _ => return Cause::default(),
         };
-        cause(Evidence::new(violation, trace, names).latest(event, did), rule)
-    }
-
-    fn judgement(view: &WorldView<Bully>, check: u8) -> Judgement {
-        view.checker().judgement(check, view.kernel())
-    }
-
-    fn diagram(view: &WorldView<Bully>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Bully>,
-        node: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, node, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+        cause(PriorEvents::new(violation, trace, names).latest(event, did), rule)
     }
 }

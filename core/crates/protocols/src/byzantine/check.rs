@@ -4,7 +4,7 @@ use super::declare::{Event, Invariant};
 use super::message::Order;
 use super::traitor::Tactic;
 use super::{COMMANDER, Node};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 
@@ -67,13 +67,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         Node::General(general): &Node,
         _: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let known = &mut self.generals[node.index()];
         known.is_traitor |= !general.is_loyal();
@@ -86,7 +86,13 @@ impl Checker<Node> for Invariants {
         if let Some(order) = order.filter(|order| *order != decision) {
             let order = order.row();
             let statement = format!("The loyal commander ordered “{order}”, but {name} {does}s.");
-            found.push(Invariant::Obedience.violated_at(node, statement));
+            found.push(
+                Invariant::Obedience
+                    .finding(node, statement)
+                    .value(does)
+                    .expected(order)
+                    .cite(Event::Command.cited()),
+            );
         }
         let opposite = decision.opposite();
         let differs = |other: &Known| other.is_loyal() && other.decision == Some(opposite);
@@ -94,7 +100,9 @@ impl Checker<Node> for Invariants {
             let other = server_name(NodeId(other as u16));
             let statement =
                 format!("{name} {does}s and {other} {}s, although both are loyal.", opposite.row());
-            found.push(Invariant::Agreement.violated_at(node, statement));
+            found.push(
+                Invariant::Agreement.finding(node, statement).value(does).value(opposite.row()),
+            );
         }
     }
 
@@ -107,15 +115,15 @@ impl Checker<Node> for Invariants {
 
 /// Names the latest missing message of a loyal general, or else the latest lie.
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let is = |event: &TraceEvent, kind| Event::of(event) == Some(kind);
-    let is_loyal = |node| evidence.last(|it| is(it, Event::Betray) && it.node == node).is_none();
-    if let Some(missing) = evidence.last(|it| is(it, Event::Missing) && is_loyal(it.peer)) {
-        let did = format!("stopped waiting for {}", evidence.name(missing.peer));
+    let is_loyal = |node| prior.last(|it| is(it, Event::Betray) && it.node == node).is_none();
+    if let Some(missing) = prior.last(|it| is(it, Event::Missing) && is_loyal(it.peer)) {
+        let did = format!("stopped waiting for {}", prior.name(missing.peer));
         let rule = "A general whose message misses its round counts as one more traitor.";
-        return cause(Some(evidence.fact(missing, &did)), rule);
+        return cause(Some(prior.fact(missing, &did)), rule);
     }
-    let lie = evidence.last(|it| is(it, Event::Lie));
-    let fact = lie.map(|lie| evidence.fact(lie, &format!("lied to {}", evidence.name(lie.peer))));
+    let lie = prior.last(|it| is(it, Event::Lie));
+    let fact = lie.map(|lie| prior.fact(lie, &format!("lied to {}", prior.name(lie.peer))));
     cause(fact, "The loyal generals neither outvoted the lies nor exposed them.")
 }

@@ -58,7 +58,7 @@ config! {
         pub(super) load: Load = rate(0); arrivals(),
         pub(super) keys: Keys = keys(100); popularity(),
         pub(super) write_percent: u64 = count("write-percent", 0, 0..=100,
-            "How many of 100 generated requests are writes.").live(),
+            "How many of 100 generated requests are writes.").percent().live(),
         pub(super) writes: Writes = choice("writes", Writes::TABLE,
             "How a client writes: to the database, after which it deletes the cached value; \
              through the cache, which waits for the database; or to the cache, which updates the \

@@ -57,6 +57,20 @@ impl Protocol for Caching {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["caches", "caching", "look-aside-cache", "cache-aside"])
+        .related(&["redis", "memcached"]);
+
+    hooks! {
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = check::judgement,
+        conclude = check::final_judgement,
+        explain = check::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
+        adjust_random_run = random::adjust,
+    }
 
     fn config(setup: &Setup) -> Config {
         let mut config = Config::new(setup);
@@ -67,14 +81,6 @@ impl Protocol for Caching {
     fn overrules(config: &Config, _: u16, parameter: &str) -> Option<(u64, &'static str)> {
         let reason = "writes can go through a cache only if each key has one cache";
         (parameter == "placement").then_some((config.is_local.into(), reason))
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
     }
 
     /// A write needs every cache that may hold its key.
@@ -94,38 +100,5 @@ impl Protocol for Caching {
             }
             _ => None,
         }
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        check::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Caching>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Caching>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

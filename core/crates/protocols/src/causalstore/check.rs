@@ -84,7 +84,7 @@ impl Invariants {
         &self,
         view: &WorldView<CausalStore>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         if check == CHECKS.sequential {
             return self.history.final_sequential_judgement(CHECKS, view.kernel());
         }
@@ -119,7 +119,7 @@ impl Invariants {
         node: NodeId,
         shard: &Shard,
         effects: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let topology = shard.config.topology;
         let writes = effects.iter().filter_map(|effect| match effect {
@@ -142,8 +142,12 @@ impl Invariants {
                 let (site, effect, cause) =
                     (site_name(shard.site()), describe(write), describe(cause));
                 let text = format!("Site {site} shows {effect} before its cause, {cause}.");
-                let violation = Invariant::Visibility.violated_at(node, text);
-                found.push(Violation { index: write.version.time, ..violation });
+                let violation = Invariant::Visibility
+                    .finding(node, text)
+                    .key(&write.put.key)
+                    .value(effect)
+                    .value(cause);
+                found.push(violation.index(write.version.time));
             }
         }
         for key in writes.map(|write| &write.put.key) {
@@ -154,7 +158,9 @@ impl Invariants {
             if let Some(other) = alike.find(|other| other.shown.version != own.shown.version) {
                 let (own, other) = (describe(&own.shown), quoted(&other.shown.put.value));
                 let text = format!("Two sites have the same writes, but show {own} and {other}.");
-                found.push(Invariant::Convergence.violated_at(node, text));
+                found.push(
+                    Invariant::Convergence.finding(node, text).key(key).value(own).value(other),
+                );
             }
         }
     }
@@ -165,7 +171,7 @@ impl Invariants {
         client: &Client,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             let Effect::Reply { response, .. } = effect else { continue };
@@ -205,7 +211,7 @@ impl Invariants {
         client: NodeId,
         results: &[Fetch],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let is_snapshot = results.len() > 1 && results.iter().any(|fetch| fetch.write.is_some());
         self.examined.add(Invariant::Snapshot.index(), is_snapshot.into());
@@ -218,7 +224,13 @@ impl Invariants {
                 let (name, effect, cause) =
                     (kernel.node(client).name, describe(write), describe(cause));
                 let text = format!("{name} read {effect} without its cause, {cause}.");
-                found.push(Invariant::Snapshot.violated_at(client, text));
+                found.push(
+                    Invariant::Snapshot
+                        .finding(client, text)
+                        .key(&write.put.key)
+                        .value(effect)
+                        .value(cause),
+                );
             }
         }
         // The history has only reads of single keys. Reading the first key again after the second
@@ -241,7 +253,7 @@ impl Invariants {
         node: NodeId,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let input = kernel.out.last().filter(|event| event.what == TraceEventKind::Receive);
         let client = input.map(|event| event.peer).filter(|peer| kernel.is_client(*peer))?;
         self.examined.note(Invariant::Local.index());
@@ -250,7 +262,7 @@ impl Invariants {
         }
         let (shard, client) = (kernel.node(node).name, kernel.node(client).name);
         let text = format!("{shard} did not answer {client}'s request from its own data.");
-        Some(Invariant::Local.violated_at(node, text))
+        Some(Invariant::Local.finding(node, text))
     }
 }
 
@@ -277,13 +289,13 @@ impl Checker<Node> for Invariants {
         self.history.start_session(node);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) => self.follow_client(node, client, effects, kernel, found),

@@ -1,15 +1,15 @@
 //! Says why a check was violated.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let node = violation.nodes.first().copied();
     let reads =
         |event: &TraceEvent| Event::of(event) == Some(Event::Read) && Some(event.peer) == node;
-    let read = |did| evidence.last(reads).map(|event| evidence.fact(event, did));
+    let read = |did| prior.last(reads).map(|event| prior.fact(event, did));
     match Invariant::at(violation.check) {
         Some(Invariant::Visibility) => rule_only(
             "A write from another site must stay hidden until this site has all that its client \

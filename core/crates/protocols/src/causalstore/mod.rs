@@ -54,9 +54,16 @@ impl Protocol for CausalStore {
     type Machine = Store;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["causal-consistency", "cops", "causalstore"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Call> {
@@ -104,29 +111,5 @@ impl Protocol for CausalStore {
     fn overrules(config: &Config, _: u16, parameter: &str) -> Option<(u64, &'static str)> {
         let sites = u64::from(config.topology.sites);
         (parameter == "sites").then_some((sites, "each site needs at least two shards"))
-    }
-
-    fn judgement(view: &WorldView<CausalStore>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<CausalStore>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<CausalStore>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -9,7 +9,7 @@ use crate::common::parts::http_cache;
 use crate::common::traffic::alarms::{AlarmId, Alarms};
 use crate::common::traffic::load::Generator;
 use crate::kit::*;
-use crate::scenario::Span;
+use crate::language::Span;
 use alloc::collections::BTreeMap;
 
 #[derive(Clone, Debug)]

@@ -64,17 +64,32 @@ impl Protocol for ContentDelivery {
     type Machine = Web;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "content-delivery",
+        "content-delivery-network",
+        "edge-cache",
+        "http-cache",
+        "dns",
+    ])
+    .related(&[
+        "varnish",
+        "squid",
+        "cloudflare",
+        "fastly",
+        "akamai",
+        "cloudfront",
+        "unbound",
+        "bind",
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// A purge needs every edge, and so does a client that has no resolver to find it another.
@@ -100,21 +115,5 @@ impl Protocol for ContentDelivery {
             Message::Purge(id, _) => Some(Message::Purged(id)),
             _ => None,
         }
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -37,7 +37,7 @@ pub struct Invariants {
 
 impl Invariants {
     /// Fails if a crash has broken the ring, and no server has taken a step since.
-    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Finding> {
         if self.is_dirty {
             ensure_none(self.judge_shape(config, NodeId(0)), check)?;
         }
@@ -79,7 +79,7 @@ impl Invariants {
         config: &Config,
         witness: NodeId,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if core::mem::take(&mut self.is_dirty) {
             (self.changed_us, self.changes) = (Some(now_us), self.changes + 1);
@@ -88,12 +88,12 @@ impl Invariants {
     }
 
     /// `witness` is the node that has just taken a step.
-    fn judge_shape(&self, config: &Config, witness: NodeId) -> Vec<Violation> {
+    fn judge_shape(&self, config: &Config, witness: NodeId) -> Vec<Finding> {
         let (topology, id) = (&self.topology, |node| config.circle.id(node));
         let mut found = Vec::new();
         if topology.members.is_empty() {
             let statement = "Every member has failed, so there is no ring to join.".to_string();
-            found.push(Invariant::SomeRing.violated_at(witness, statement));
+            found.push(Invariant::SomeRing.finding(witness, statement));
         }
         if let Some(node) = topology.dead_end() {
             let (check, outcome) = match topology.rings.len() {
@@ -101,31 +101,31 @@ impl Invariants {
                 _ => (Invariant::Connected, "so it cannot reach the ring"),
             };
             let statement = format!("Node {} has no live successor, {outcome}.", id(node));
-            found.push(check.violated_at(node, statement));
+            found.push(check.finding(node, statement).key(id(node)));
         }
         if let [a, b, ..] = &topology.rings[..] {
             let statement = format!("Nodes {} and {} are on separate rings.", id(a[0]), id(b[0]));
-            found.push(Invariant::OneRing.violated_at(b[0], statement));
+            found.push(Invariant::OneRing.finding(b[0], statement).key(id(a[0])).key(id(b[0])));
         }
         for ring in &topology.rings {
             let laps = Topology::laps(&config.circle, ring);
             if laps > 1 {
                 let statement = format!("The ring goes round the circle {laps} times.");
-                found.push(Invariant::Ordered.violated_at(ring[0], statement));
+                found.push(Invariant::Ordered.finding(ring[0], statement).value(laps));
             }
         }
         found
     }
 
     /// Newcomers in one gap can take a round each, and lists are corrected one entry in a round.
-    fn judge_convergence(&self, config: &Config, now_us: u64) -> Option<Violation> {
+    fn judge_convergence(&self, config: &Config, now_us: u64) -> Option<Finding> {
         let node = self.topology.imperfect?;
         let longest = self.list_lengths.iter().max()?;
         let rounds = (self.topology.members.len() + 2 * longest) as u64;
         (now_us > self.churned_us + rounds * self.round_us).then(|| {
             let id = config.circle.id(node);
             let statement = format!("Node {id} still has wrong pointers after {rounds} rounds.");
-            Invariant::Converges.violated_at(node, statement)
+            Invariant::Converges.finding(node, statement).key(id)
         })
     }
 
@@ -136,7 +136,7 @@ impl Invariants {
         lookup: &Lookup,
         to: NodeId,
         now_us: u64,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let (hops, most) = (lookup.path.len() as u64, u64::from(config.circle.bits) + 1);
         let are_fingers_fresh = self.changed_us.is_none_or(|it| now_us > it + self.refresh_us);
         self.examined.add(Invariant::FewHops.index(), are_fingers_fresh.into());
@@ -144,16 +144,16 @@ impl Invariants {
             let id = lookup.id;
             let statement =
                 format!("The lookup of {id} takes {hops} hops. Fingers need at most {most}.");
-            Invariant::FewHops.violated_at(to, statement)
+            Invariant::FewHops.finding(to, statement).key(id).value(hops)
         })
     }
 
-    fn judge_owner(&self, config: &Config, lookup: &Lookup, to: NodeId) -> Option<Violation> {
+    fn judge_owner(&self, config: &Config, lookup: &Lookup, to: NodeId) -> Option<Finding> {
         let owner = config.circle.owner(lookup.id, &self.topology.members)?;
         (owner != to).then(|| {
             let [found, owner] = [to, owner].map(|node| config.circle.id(node));
             let statement = format!("The lookup of {} ends at {found}, not at {owner}.", lookup.id);
-            Invariant::FindsOwner.violated_at(to, statement)
+            Invariant::FindsOwner.finding(to, statement).key(lookup.id).value(found).expected(owner)
         })
     }
 }
@@ -181,13 +181,13 @@ impl Checker<Node> for Invariants {
         self.is_dirty &= peer.pointers.is_none();
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Peer(peer) = process else { return };
         let (config, now_us) = (&peer.config, kernel.now_us);

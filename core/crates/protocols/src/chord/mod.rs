@@ -16,7 +16,7 @@ mod tests;
 mod topology;
 
 use crate::common::checks::deferred::judge_so_far;
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 use declare::{Admin, Config, Invariant, Op, State};
@@ -70,9 +70,15 @@ impl Protocol for Chord {
     type Machine = HashTable;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["dht", "distributed-hash-table"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = judge_so_far,
+        conclude = |view, check| view.checker().judgement(view.config(), check),
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Call> {
@@ -166,13 +172,13 @@ impl Protocol for Chord {
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        let evidence = Evidence::new(violation, trace, names);
+        let prior = PriorEvents::new(violation, trace, names);
         let is_stop =
             |it: &TraceEvent| matches!(it.what, TraceEventKind::Crash | TraceEventKind::Kill);
-        let stop = evidence.last(is_stop).map(|event| evidence.fact(event, "failed"));
+        let stop = prior.last(is_stop).map(|event| prior.fact(event, "failed"));
         let dropped =
-            evidence.last(|it| declare::Event::of(it) == Some(declare::Event::DeadSuccessor));
-        let dropped = dropped.map(|event| evidence.fact(event, "dropped a silent successor"));
+            prior.last(|it| declare::Event::of(it) == Some(declare::Event::DeadSuccessor));
+        let dropped = dropped.map(|event| prior.fact(event, "dropped a silent successor"));
         match Invariant::at(violation.check) {
             Some(Invariant::SomeRing | Invariant::Connected) => {
                 cause(stop.or(dropped), "Every member needs a live node in its successor list.")
@@ -185,25 +191,5 @@ impl Protocol for Chord {
             }
             _ => Cause::default(),
         }
-    }
-
-    fn judgement(view: &WorldView<Chord>, check: u8) -> Judgement {
-        judge_so_far(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Chord>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().judgement(view.config(), check)
-    }
-
-    fn diagram(view: &WorldView<Chord>, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

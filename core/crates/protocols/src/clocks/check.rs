@@ -4,7 +4,7 @@
 use super::declare::Invariant;
 use super::{ClockKind, Conclusion, Node, Record, Stamp};
 use crate::kit::*;
-use crate::scenario::Span;
+use crate::language::Span;
 use crate::world::WALL_START_US;
 use alloc::format;
 use core::cmp::Ordering;
@@ -68,7 +68,7 @@ impl Invariants {
     }
 
     /// Another event of a process: its causes must have smaller stamps.
-    fn count(&mut self, node: NodeId, process: &Node, found: &mut Vec<Violation>) {
+    fn count(&mut self, node: NodeId, process: &Node, found: &mut Findings) {
         let concluded = process.concluded.filter(|known| known.own + 1 == process.events);
         let own = self.lanes[node.index()].last.map(|event| (node, event));
         let sent = concluded.map(|known| (known.from, known.sent));
@@ -121,7 +121,7 @@ impl Invariants {
     }
 
     /// What a process concludes from two stamps must be true.
-    fn conclude(&self, node: NodeId, known: Conclusion, found: &mut Vec<Violation>) {
+    fn conclude(&self, node: NodeId, known: Conclusion, found: &mut Findings) {
         let of = |node, event| Some(&self.known(node, event)?.past);
         let (Some(own), Some(sent)) = (of(node, known.own), of(known.from, known.sent)) else {
             return;
@@ -143,12 +143,16 @@ impl Invariants {
             known.from.0 + 1,
             known.sent,
         );
-        found.push(violation(Invariant::Strong, node, known.from, statement));
+        found.push(
+            violation(Invariant::Strong, node, known.from, statement)
+                .value(known.own)
+                .value(known.sent),
+        );
     }
 
     /// The bounds of Kulkarni et al. 2014: l is not behind the wall clock, and ahead of it by no
     /// more than wall clocks differ; c counts a chain of causes with the same l.
-    fn bound(&mut self, node: NodeId, process: &Node, now_us: u64, found: &mut Vec<Violation>) {
+    fn bound(&mut self, node: NodeId, process: &Node, now_us: u64, found: &mut Findings) {
         let Stamp::Hlc(stamp) = &process.stamp else { return };
         let skew_us = process.wall_us as i64 - (WALL_START_US + now_us) as i64;
         let (low, high) = self.skew_us.unwrap_or((skew_us, skew_us));
@@ -178,7 +182,7 @@ impl Invariants {
 }
 
 /// The clock condition for one cause of a process's latest event.
-fn out_of_order((from, event): (NodeId, u64), stamp: &Stamp, process: &Node) -> Option<Violation> {
+fn out_of_order((from, event): (NodeId, u64), stamp: &Stamp, process: &Node) -> Option<Finding> {
     (!stamp.is_before(&process.stamp)).then(|| {
         let statement = format!(
             "{}'s event {event} happened before {}'s event {}, but its timestamp is not smaller.",
@@ -187,6 +191,8 @@ fn out_of_order((from, event): (NodeId, u64), stamp: &Stamp, process: &Node) -> 
             process.events,
         );
         violation(Invariant::Condition, process.id, from, statement)
+            .value(event)
+            .value(process.events)
     })
 }
 
@@ -194,12 +200,12 @@ fn span(us: i64) -> Span {
     Span(us.unsigned_abs())
 }
 
-fn violation(check: Invariant, node: NodeId, from: NodeId, statement: String) -> Violation {
+fn violation(check: Invariant, node: NodeId, from: NodeId, statement: String) -> Finding {
     let mut nodes = alloc::vec![node];
     if from != node {
         nodes.push(from);
     }
-    Violation { nodes, ..check.violated_at(node, statement) }
+    check.finding(node, statement).nodes(nodes)
 }
 
 impl Checker<Node> for Invariants {
@@ -225,13 +231,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(lane) = self.lanes.get_mut(node.index()) else { return };
         for effect in fresh {

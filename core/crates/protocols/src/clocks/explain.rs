@@ -1,12 +1,12 @@
 //! Explains why a timestamp contradicts happens-before.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     let send = || {
         let receipt = run.last(|it| it.node == node && Event::of(it) == Some(Event::Receive))?;
         Some(run.fact(run.cause_of(run.cause_of(receipt)?)?, "sent the message"))

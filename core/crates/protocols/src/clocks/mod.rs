@@ -285,32 +285,25 @@ impl Protocol for Clocks {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "logical-clocks",
+        "logical-clock",
+        "lamport-clocks",
+        "lamport-clock",
+        "lamport-timestamps",
+    ])
+    .modes(&[
+        Mode::new("clocks", "clock", "vector", &["vector-clocks", "vector-clock"]),
+        Mode::new("clocks", "clock", "hlc", &["hybrid-logical-clocks", "hlc"]),
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Clocks>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Clocks>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Clocks>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn request(_call: &OperationCall, _fresh: u64) -> Option<Nothing> {
-        None
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
     }
 }

@@ -4,7 +4,7 @@
 mod index;
 
 use super::bank::{Answer, Request};
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::ledger::{Entry, Phase, Transaction};
 use super::message::{Decision, Group, TxnId};
 use super::participant::Participant;
@@ -83,13 +83,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in fresh.iter().filter(|it| it.after().0 <= kernel.node(node).disk.durable) {
             match effect {
@@ -112,12 +112,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(read) = self.records_read.get_mut(node.index()) else { return };
         let durable = kernel.node(node).disk.durable;
@@ -203,7 +203,7 @@ impl Invariants {
         process: &Node,
         to: NodeId,
         message: &Message,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match (process, message) {
             (Node::Coordinator(coordinator), Message::Prepare(work)) => {
@@ -296,7 +296,7 @@ impl Invariants {
         *group = group.with(node);
     }
 
-    fn decided(&mut self, node: NodeId, id: TxnId, decision: Decision, found: &mut Vec<Violation>) {
+    fn decided(&mut self, node: NodeId, id: TxnId, decision: Decision, found: &mut Findings) {
         let Some(traced) = self.find(id) else { return };
         let before = *traced;
         let (own, opposite, verb, undone) = match decision {
@@ -344,7 +344,7 @@ impl Invariants {
     }
 
     /// A request commits at most once, and its reply says whether it has.
-    fn judge_reply(&self, node: NodeId, request: RequestId, found: &mut Vec<Violation>) {
+    fn judge_reply(&self, node: NodeId, request: RequestId, found: &mut Findings) {
         let attempts = || self.index.attempts(request).filter_map(|it| self.transactions.get(it));
         let mut committed = attempts().filter(|it| !it.commits.is_empty());
         let replied = |answer| attempts().find(|it| it.reply == Some(answer));
@@ -370,7 +370,7 @@ impl Invariants {
         node: NodeId,
         participant: &Participant,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(doubt) = self.doubts.get_mut(node.index()) else { return };
         let Some(work) = participant.lock.map(|it| it.work) else { return *doubt = None };
@@ -387,7 +387,7 @@ impl Invariants {
         node: NodeId,
         participant: &Participant,
         now_us: u64,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let ((txn, since_us), work) = ((*self.doubts.get(node.index())?)?, participant.lock?.work);
         let servers = u64::from(work.participants.0.count_ones()) + 1;
         let limit_us = TIMEOUTS_PER_SERVER * servers * participant.config.timeout_us;
@@ -400,6 +400,13 @@ impl Invariants {
 }
 
 /// A violation whose index is the transaction.
-fn violation(check: Invariant, node: NodeId, id: TxnId, statement: String) -> Violation {
-    Violation { index: id.into(), ..check.violated_at(node, statement) }
+fn violation(check: Invariant, node: NodeId, id: TxnId, statement: String) -> Finding {
+    let about = |event: Event| event.cited().index(id.into());
+    check
+        .finding(node, statement)
+        .key(format_args!("T{id}"))
+        .cite(about(Event::Begin))
+        .cite(about(Event::DecideCommit))
+        .cite(about(Event::DecideAbort))
+        .index(id.into())
 }

@@ -63,17 +63,27 @@ impl Protocol for AtomicCommit {
     type Machine = Bank;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["2pc", "two-phase-commit", "2-phase-commit", "atomic-commit"]).modes(&[
+            Mode::new(
+                "commit",
+                "variant",
+                "three-phase",
+                &["three-phase-commit", "3pc", "3-phase-commit"],
+            ),
+        ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = conclude,
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |view, id, _, history| picture::observe(view, id, history),
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     fn election_timer() -> Option<Timer> {
@@ -100,38 +110,14 @@ impl Protocol for AtomicCommit {
         };
         (parameter == "replicas").then_some((config.coordinators().into(), reason))
     }
+}
 
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    /// A participant may have passed its limit since its last step.
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        let overdue = |id| match view.process(id).filter(|_| view.is_running(id))? {
-            Node::Participant(it) => view.checker().overdue_doubt(id, it, view.now_us()),
-            _ => None,
-        };
-        let violation = view.servers().find_map(overdue).filter(|it| it.check == check);
-        violation.map_or_else(|| Ok(Self::judgement(view, check)), Err)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<AtomicCommit>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+/// A participant may have passed its limit since its last step.
+fn conclude(view: &WorldView<AtomicCommit>, check: u8) -> Result<Judgement, Finding> {
+    let overdue = |id| match view.process(id).filter(|_| view.is_running(id))? {
+        Node::Participant(it) => view.checker().overdue_doubt(id, it, view.now_us()),
+        _ => None,
+    };
+    let violation = view.servers().find_map(overdue).filter(|it| it.check == check);
+    violation.map_or_else(|| Ok(AtomicCommit::judgement(view, check)), Err)
 }

@@ -70,21 +70,26 @@ pub struct Invariants {
 }
 
 /// What a handler gives: a check, and what is wrong.
-type Wrong = Vec<(Invariant, String)>;
+type Wrong = Vec<Finding>;
+
+/// A finding about an operation. `after_handler` puts it at the right node.
+fn about(check: Invariant, request: RequestId, statement: String) -> Finding {
+    check.finding(request.client, statement).operation(request)
+}
 
 fn key_of(request: RequestId) -> (NodeId, u64) {
     (request.client, request.number)
 }
 
 /// What is wrong if a node's interval does not contain the true time, which is virtual time.
-fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> Option<Violation> {
+fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> Option<Finding> {
     let of = kernel.node(node);
     let off_us = of.wall.read_us(of.clock.local_us(now_us)).abs_diff(now_us + WALL_START_US);
     (off_us > config.uncertainty_us).then(|| {
         let (off, bound) = (duration_text(off_us), duration_text(config.uncertainty_us));
         let statement =
             format!("{}'s clock is {off} off, but the uncertainty bound is {bound}.", of.name);
-        Invariant::Clock.violated_at(node, statement)
+        Invariant::Clock.finding(node, statement).value(off)
     })
 }
 
@@ -94,7 +99,7 @@ impl Invariants {
         &self,
         view: &WorldView<CommitWait>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         self.lost.ensure_none(check)?;
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Clock) => {
@@ -145,7 +150,7 @@ impl Invariants {
             let statement = format!(
                 "{own} gets timestamp {stamp}, although {by} already finished with {floor}."
             );
-            wrong.push((Invariant::RealTime, statement));
+            wrong.push(about(Invariant::RealTime, request, statement).value(stamp));
         }
     }
 
@@ -159,14 +164,14 @@ impl Invariants {
             let (now, before) = (stamp_text(stamp), stamp_text(highest));
             let statement =
                 format!("n{} issues timestamp {now} after it has issued {before}.", at.0 + 1);
-            wrong.push((Invariant::Monotonic, statement));
+            wrong.push(about(Invariant::Monotonic, request, statement).value(now));
         }
         self.highest[at.index()] = highest.max(stamp);
         self.examined.note(Invariant::Once.index());
         if self.count_versions(request, 1) > 1 {
             let (own, stamp) = (self.name(request), stamp_text(stamp));
             let statement = format!("{own}'s write is applied a second time, at {stamp}.");
-            wrong.push((Invariant::Once, statement));
+            wrong.push(about(Invariant::Once, request, statement).key(&record.key).value(stamp));
         }
         let read = self.truth(&record.key).read;
         if let Some((at, by)) = read.filter(|(at, _)| *at >= stamp) {
@@ -174,7 +179,7 @@ impl Invariants {
             let (key, stamp, at) = (&record.key, stamp_text(stamp), stamp_text(at));
             let statement =
                 format!("{own} writes {key} at {stamp}, but {by} has already read {key} at {at}.");
-            wrong.push((Invariant::Snapshot, statement));
+            wrong.push(about(Invariant::Snapshot, request, statement).key(key).value(stamp));
         }
         let value = record.value.clone();
         let version = Version { stamp, value, request, at, place, answered: false };
@@ -257,7 +262,7 @@ impl Invariants {
             let at = owner(key, self.servers as u16).0 + 1;
             let statement =
                 format!("{own} gets a reply for {key} at {stamp}, which is not on n{at}'s disk.");
-            wrong.push((Invariant::Durability, statement));
+            wrong.push(about(Invariant::Durability, request, statement).key(key).value(stamp));
         }
     }
 
@@ -290,7 +295,12 @@ impl Invariants {
                     said(version),
                     said(&expected),
                 );
-                wrong.push((Invariant::Snapshot, statement));
+                wrong.push(
+                    about(Invariant::Snapshot, request, statement)
+                        .key(key)
+                        .value(said(version))
+                        .expected(said(&expected)),
+                );
             }
             if let Some((stamp, _)) = version {
                 self.told(request, key, *stamp, kernel, wrong);
@@ -314,13 +324,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.lost.report(found);
         self.examined.note(Invariant::Clock.index());
@@ -343,7 +353,7 @@ impl Checker<Node> for Invariants {
                 }
             }
         }
-        let violation = |(check, statement): (Invariant, _)| check.violated_at(node, statement);
+        let violation = |finding: Finding| finding.nodes([node]);
         found.extend(wrong.into_iter().map(violation));
     }
 
@@ -366,7 +376,13 @@ impl Checker<Node> for Invariants {
             if version.answered {
                 let (own, stamp) = (self.name(request), stamp_text(version.stamp));
                 let statement = format!("{own}'s acknowledged write to {key} at {stamp} is lost.");
-                self.lost.push(Invariant::Durability.violated_at(node, statement));
+                self.lost.push(
+                    Invariant::Durability
+                        .finding(node, statement)
+                        .key(key)
+                        .value(stamp)
+                        .operation(request),
+                );
             }
         }
     }

@@ -1,13 +1,13 @@
 //! Explains why timestamps or reads contradict real time.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     let earlier = |mark, did: &str| {
         let event = run.last(|it| Event::of(it) == Some(mark) && it.time_us < violation.time_us)?;
         Some(run.fact(event, &format!("{did} timestamp {} ms", f64::from(event.b) / 1_000.0)))

@@ -83,23 +83,24 @@ impl Protocol for CommitWait {
     type Machine = Anything;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["truetime", "commitwait"]).related(&["spanner"]);
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Transaction> {
-        Transaction::parse(call, fresh)
+    hooks! {
+        config = Config::new,
+        request = Transaction::parse,
+        judgement = judge_so_far,
+        conclude = |view, check| view.checker().judgement(view, check),
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
     }
 
     /// Nobody can stand in for the owner of a key.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
     }
 
     /// A clock's error outlasts the fault that caused it, and a read waits for all of it.
@@ -109,34 +110,5 @@ impl Protocol for CommitWait {
             |line: &str| matches!(line.split(' ').nth(2), Some("drift" | "step" | "slew"));
         let kept: Vec<&str> = text.lines().filter(|line| !moves_clock(line)).collect();
         *draft = Draft::new(&kept.join("\n"));
-    }
-
-    fn judgement(view: &WorldView<CommitWait>, check: u8) -> Judgement {
-        judge_so_far(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<CommitWait>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<CommitWait>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<CommitWait>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

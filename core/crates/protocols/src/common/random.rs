@@ -31,7 +31,7 @@ pub(crate) fn server(number: u64) -> Name {
 
 /// Makes a generic random run last so many latencies, with faults in all but its first and last
 /// tenth.
-pub(crate) fn shorten(draft: &mut crate::scenario::Draft, latency_us: u64, latencies: u64) {
+pub(crate) fn shorten(draft: &mut crate::language::Draft, latency_us: u64, latencies: u64) {
     let end_us = latency_us * latencies;
     let chaos = draft.get("chaos").and_then(|line| line.split_once(" from "));
     if let Some(faults) = chaos.map(|(faults, _)| faults.to_string()) {

@@ -40,9 +40,9 @@ pub struct Invariants {
     examined: Examined,
 }
 
-fn lost_update(node: NodeId) -> Violation {
+fn lost_update(node: NodeId) -> Finding {
     let statement = format!("{} has lost an update that it had acknowledged.", server_name(node));
-    Invariant::Durability.violated_at(node, statement)
+    Invariant::Durability.finding(node, statement)
 }
 
 impl Checker<Node> for Invariants {
@@ -52,13 +52,13 @@ impl Checker<Node> for Invariants {
         Invariants { replicas, in_sync: Vec::new(), clients, examined }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             match effect {
@@ -145,7 +145,7 @@ impl Invariants {
         &self,
         view: &WorldView<Crdt>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         let has_lost = |node: &NodeId| {
             let replica = &self.replicas[node.index()];
             replica.kept.is_some_and(|kept| kept < replica.acknowledged)
@@ -167,7 +167,8 @@ impl Invariants {
         if let Some(down) = view.servers().find(|node| view.process(*node).is_none()) {
             return Judgement::TooEarly(format!("{} is down", server_name(down)));
         }
-        if let Some(difference) = view.servers().find_map(|it| self.difference(NodeId(0), it)) {
+        if let Some((_, difference)) = view.servers().find_map(|it| self.difference(NodeId(0), it))
+        {
             return Judgement::TooEarly(difference);
         }
         let lags = |node: &NodeId| !self.is_up_to_date(&self.replicas[node.index()].store);
@@ -197,20 +198,22 @@ impl Invariants {
     }
 
     /// A dot that was lost in a crash may be used again, but only if it never left its replica.
-    fn check_dot(&mut self, node: NodeId, update: &Rc<Update>, found: &mut Vec<Violation>) {
+    fn check_dot(&mut self, node: NodeId, update: &Rc<Update>, found: &mut Findings) {
         let (replica, count) = (&mut self.replicas[node.index()], update.dot.count);
         self.examined.note(Invariant::Dots.index());
         if count <= replica.sent {
             let name = server_name(node);
             let statement = format!("{name} gave the dot {name}:{count} to two different updates.");
-            found.push(Invariant::Dots.violated_at(node, statement));
+            found.push(
+                Invariant::Dots.finding(node, statement).value(format_args!("{name}:{count}")),
+            );
         }
         replica.log.truncate(count as usize - 1);
         replica.log.push(update.clone());
         self.in_sync.clear();
     }
 
-    fn check_state(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_state(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let (replica, store) = (&mut self.replicas[node.index()], &server.store);
         replica.kept = None;
         if Rc::ptr_eq(&replica.store, store) {
@@ -240,7 +243,7 @@ impl Invariants {
             let object = store.object(key);
             if before.object(key).merged(&object, Rules::without(0)) != object {
                 let statement = format!("{name}'s new state of {key} undoes an earlier update.");
-                found.push(Invariant::Monotonic.violated_at(node, statement));
+                found.push(Invariant::Monotonic.finding(node, statement).key(key));
             }
         }
         for (other, theirs) in (0..).map(NodeId).zip(&self.replicas) {
@@ -248,9 +251,9 @@ impl Invariants {
                 continue;
             }
             self.examined.add(Invariant::SameValue.index(), (!store.objects.is_empty()).into());
-            if let Some(difference) = self.difference(node, other) {
+            if let Some((key, difference)) = self.difference(node, other) {
                 let statement = format!("With the same updates, {difference}.");
-                found.push(Invariant::SameValue.violated_at(node, statement));
+                found.push(Invariant::SameValue.finding(node, statement).key(key));
             }
         }
     }
@@ -266,28 +269,30 @@ impl Invariants {
     }
 
     /// Once no replica has anything to send to any other, all must have the same values.
-    fn check_convergence(&mut self, pair: (NodeId, NodeId), found: &mut Vec<Violation>) {
+    fn check_convergence(&mut self, pair: (NodeId, NodeId), found: &mut Findings) {
         if self.in_sync.contains(&pair) {
             return;
         }
         self.in_sync.push(pair);
         let servers = self.replicas.len();
         if self.in_sync.len() == servers * (servers - 1)
-            && let Some(difference) = self.in_sync.iter().find_map(|&(a, b)| self.difference(a, b))
+            && let Some((key, difference)) =
+                self.in_sync.iter().find_map(|&(a, b)| self.difference(a, b))
         {
             let statement = format!("After anti-entropy, {difference}.");
-            found.push(Invariant::Convergence.violated_at(pair.0, statement));
+            found.push(Invariant::Convergence.finding(pair.0, statement).key(key));
         }
     }
 
     /// Describes the first key whose value differs between two replicas.
-    fn difference(&self, a: NodeId, b: NodeId) -> Option<String> {
+    fn difference(&self, a: NodeId, b: NodeId) -> Option<(&Text, String)> {
         let (ours, theirs) = (&self.replicas[a.index()].store, &self.replicas[b.index()].store);
         let (key, _) = ours.objects.iter().chain(theirs.objects.iter()).find(|(key, _)| {
             ours.objects.get(*key) != theirs.objects.get(*key)
                 && ours.value(key) != theirs.value(key)
         })?;
         let (ours, theirs) = (ours.value(key).with_braces(), theirs.value(key).with_braces());
-        Some(format!("{key} is {ours} at {} but {theirs} at {}", server_name(a), server_name(b)))
+        let (a, b) = (server_name(a), server_name(b));
+        Some((key, format!("{key} is {ours} at {a} but {theirs} at {b}")))
     }
 }

@@ -64,17 +64,19 @@ impl Protocol for Crdt {
     type Machine = SingleCopy;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["crdts"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Call> {
-        Call::parse(call, fresh)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = Call::parse,
+        judgement = |view, check| view.checker().judgement(view, check),
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        explain = |violation, _, _| explain::explain(violation),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// Each client depends on its own replica, so all clients make progress only if all are up.
@@ -84,33 +86,5 @@ impl Protocol for Crdt {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Compare)
-    }
-
-    fn judgement(view: &WorldView<Crdt>, check: u8) -> Judgement {
-        view.checker().judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Crdt>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, _: &[TraceEvent], _: &[String]) -> Cause {
-        explain::explain(violation)
-    }
-
-    fn diagram(view: &WorldView<Crdt>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Crdt>, node: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, node, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -42,15 +42,21 @@ fn trusts(process: &Member, other: usize) -> bool {
     view.standing == Standing::Alive && !view.silent
 }
 
-fn false_suspicion(node: NodeId, target: NodeId) -> Violation {
+fn false_suspicion(node: NodeId, target: NodeId) -> Finding {
     let (n, t) = (server_name(node), server_name(target));
-    Invariant::Accuracy.violated_at(node, format!("{n} suspects {t}, which is still running."))
+    Invariant::Accuracy
+        .finding(node, format!("{n} suspects {t}, which is still running."))
+        .nodes([node, target])
+        .cite(Event::Suspect.cited().at(node).peer(target))
 }
 
-fn false_death(node: NodeId, target: NodeId) -> Violation {
+fn false_death(node: NodeId, target: NodeId) -> Finding {
     let (n, t) = (server_name(node), server_name(target));
     let statement = format!("{n} declares {t} dead, although it is still running.");
-    Invariant::Confirmed.violated_at(node, statement)
+    Invariant::Confirmed
+        .finding(node, statement)
+        .nodes([node, target])
+        .cite(Event::Dead.cited().at(node).peer(target))
 }
 
 impl Invariants {
@@ -113,7 +119,7 @@ impl Invariants {
         (what, incarnation): (Event, u64),
         process: &Member,
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let config = process.config();
         let (n, t) = (node.0 + 1, target.0 + 1);
         let now_us = kernel.now_us;
@@ -145,7 +151,11 @@ impl Invariants {
                 (2 * votes <= self.lives.len()).then(|| {
                     let all = self.lives.len();
                     let text = format!("n{n} declares n{t} dead with only {votes} of {all} votes.");
-                    Invariant::Majority.violated_at(node, text)
+                    Invariant::Majority
+                        .finding(node, text)
+                        .nodes([node, target])
+                        .cite(Event::Dead.cited().at(node).peer(target))
+                        .value(votes)
                 })
             }
             Event::Dead => {
@@ -155,7 +165,13 @@ impl Invariants {
                     let text = format!(
                         "n{n} declares n{t} dead, but incarnation {incarnation} was never suspected."
                     );
-                    return Some(Invariant::SuspectedFirst.violated_at(node, text));
+                    return Some(
+                        Invariant::SuspectedFirst
+                            .finding(node, text)
+                            .nodes([node, target])
+                            .cite(Event::Dead.cited().at(node).peer(target))
+                            .value(incarnation),
+                    );
                 }
                 let long_us = detection_us + config.suspicion_us;
                 (is_running && self.lasts(target, true, now_us, long_us))
@@ -167,7 +183,7 @@ impl Invariants {
 
     /// Compares a member's view with the truth. [`said`](Self::said) excuses a mistake that is
     /// made just after a start, so this catches one that is never corrected.
-    fn review(&mut self, node: NodeId, process: &Member, now_us: u64, found: &mut Vec<Violation>) {
+    fn review(&mut self, node: NodeId, process: &Member, now_us: u64, found: &mut Findings) {
         let config = process.config();
         let grace_us = config.timeout_us + 3 * config.period_us;
         let own_stop_us = self.lives[node.index()].stopped_us;
@@ -190,7 +206,7 @@ impl Invariants {
     }
 
     /// Who is down for long is suspected by everybody who is up for long.
-    fn missed(&self, node: NodeId, process: &Member, now_us: u64) -> Option<Violation> {
+    fn missed(&self, node: NodeId, process: &Member, now_us: u64) -> Option<Finding> {
         let config = process.config();
         let bound_us = 2 * config.timeout_us + 3 * config.period_us;
         if config.kind == Kind::Phi || !self.lasts(node, true, now_us, bound_us) {
@@ -201,11 +217,11 @@ impl Invariants {
         };
         let place = (0..process.others.len().min(self.lives.len())).find(missed)?;
         let text = format!("n{} does not suspect n{}, which is down.", node.0 + 1, place + 1);
-        Some(Invariant::Completeness.violated_at(node, text))
+        Some(Invariant::Completeness.finding(node, text).nodes([node, NodeId(place as u16)]))
     }
 
     /// Who is dead in one incarnation lives in a higher one or not at all.
-    fn risen(&mut self, node: NodeId, process: &Member) -> Option<Violation> {
+    fn risen(&mut self, node: NodeId, process: &Member) -> Option<Finding> {
         if process.config().verdict != Verdict::Refutable {
             return None;
         }
@@ -223,7 +239,13 @@ impl Invariants {
         let (n, t) = (node.0 + 1, place + 1);
         let text =
             format!("n{n} revives n{t}, which was declared dead in incarnation {incarnation}.");
-        Some(Invariant::NoResurrection.violated_at(node, text))
+        Some(
+            Invariant::NoResurrection
+                .finding(node, text)
+                .nodes([node, NodeId(place as u16)])
+                .cite(Event::Dead.cited().at(node).peer(NodeId(place as u16)))
+                .value(incarnation),
+        )
     }
 }
 
@@ -252,13 +274,13 @@ impl Checker<Member> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Member,
         fresh: &[EffectOf<Member>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for (member, life) in (0..).map(NodeId).zip(&mut self.lives) {
             let is_paused = kernel.node(member).effective_status() == Status::Paused;

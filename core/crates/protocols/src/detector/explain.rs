@@ -14,16 +14,8 @@ struct Case<'a> {
     subject: NodeId,
 }
 
-pub(super) fn explain(
-    violation: &Violation,
-    trace: &[TraceEvent],
-    names: &[String],
-) -> Option<Cause> {
-    let observer = *violation.nodes.first()?;
-    // Only the statement names the subject.
-    let words = violation.statement.split(|letter: char| !letter.is_alphanumeric());
-    let mut named = words.filter_map(|word| names.iter().position(|name| name == word));
-    let subject = NodeId(named.find(|&place| place != observer.index())? as u16);
+pub(super) fn explain(violation: &Violation, trace: &[TraceEvent]) -> Option<Cause> {
+    let &[observer, subject] = &violation.nodes[..] else { return None };
     let case = Case { before: events_before(violation, trace), observer, subject };
     let (sentence, time_us) = match Invariant::at(violation.check)? {
         Invariant::Completeness => case.missed_crash(),

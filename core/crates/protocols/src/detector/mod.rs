@@ -126,36 +126,27 @@ impl Protocol for Detector {
     type Machine = Nothing;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "failure-detector",
+        "failure-detectors",
+        "failure-detection",
+        "heartbeat",
+        "heartbeats",
+    ])
+    .modes(&[Mode::new("detector", "detector", "phi", &["phi-accrual"])])
+    .related(&["swim"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(view, check),
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |view, node, _, history| picture::observe(view, node, history),
     }
 
-    fn request(_call: &OperationCall, _fresh: u64) -> Option<Order> {
-        None
-    }
-
-    fn judgement(view: &WorldView<Detector>, check: u8) -> Judgement {
-        view.checker().judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Detector>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Detector>, node: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, node, history);
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names).unwrap_or_default()
-    }
-
-    fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+    fn explain(violation: &Violation, trace: &[TraceEvent], _: &[String]) -> Cause {
+        explain::explain(violation, trace).unwrap_or_default()
     }
 }

@@ -79,13 +79,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) => self.check_client(node, client, fresh, kernel, found),
@@ -93,12 +93,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         self.follow(node, records);
         if let Some(known) = self.servers.get_mut(node.index()) {
@@ -169,7 +169,7 @@ impl Invariants {
     }
 
     /// Every acknowledged write is somewhere, or what may stand in its place is.
-    fn check_kept(&mut self, node: NodeId, last: bool, found: &mut Vec<Violation>) {
+    fn check_kept(&mut self, node: NodeId, last: bool, found: &mut Findings) {
         let servers = &self.servers;
         for write in self.writes.iter_mut().filter(|w| w.is_acknowledged && !w.is_lost) {
             let stands =
@@ -181,7 +181,13 @@ impl Invariants {
                 let text = &write.version.text;
                 let statement =
                     format!("The acknowledged value {text} is no longer on any server.");
-                found.push(Invariant::Survives.violated_at(node, statement));
+                found.push(
+                    Invariant::Survives
+                        .finding(node, statement)
+                        .key(&write.key)
+                        .value(text)
+                        .operation(write.version.request),
+                );
                 write.is_lost = true;
             }
         }

@@ -2,16 +2,16 @@
 
 use super::declare::{Event, Invariant};
 use super::wire::Kind;
-use crate::common::explain::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{PriorEvents, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     match Invariant::at(violation.check) {
         Some(check @ (Invariant::Linearizable | Invariant::Regular)) => {
             let client = violation.nodes.first();
-            client.and_then(|client| wrong_read(evidence, *client, check)).unwrap_or_default()
+            client.and_then(|client| wrong_read(prior, *client, check)).unwrap_or_default()
         }
         Some(Invariant::Survives) => rule_only(
             "An acknowledged write must stay on some disk until a client that has seen it writes \
@@ -51,13 +51,13 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// Explains the client's latest read.
-fn wrong_read(evidence: Evidence, client: NodeId, check: Invariant) -> Option<Cause> {
+fn wrong_read(prior: PriorEvents, client: NodeId, check: Invariant) -> Option<Cause> {
     let (read, before) =
-        evidence.split(|event| Event::of(event) == Some(Event::Read) && event.peer == client)?;
+        prior.split(|event| Event::of(event) == Some(Event::Read) && event.peer == client)?;
     let (sent, before) = before.split(|event| {
         (event.what, event.node, event.sub) == (TraceEventKind::Send, client, Kind::Get.index())
     })?;
-    let began = format!("{} began its read at {}", evidence.name(client), time(sent));
+    let began = format!("{} began its read at {}", prior.name(client), time(sent));
     if check == Invariant::Linearizable {
         if read.b > 1 {
             let sentence = format!(
@@ -72,8 +72,8 @@ fn wrong_read(evidence: Evidence, client: NodeId, check: Invariant) -> Option<Ca
                 "{}'s write had not reached W replicas when {} read at {}, nor when {began}. \
                  R + W > N covers only completed writes, so one read can see such a write and a \
                  later read can miss it. ABD prevents this: a reader writes the value back first.",
-                evidence.name(write.peer),
-                evidence.name(earlier_read.peer),
+                prior.name(write.peer),
+                prior.name(earlier_read.peer),
                 time(earlier_read)
             );
             return Some(since(write, sentence));
@@ -83,8 +83,8 @@ fn wrong_read(evidence: Evidence, client: NodeId, check: Invariant) -> Option<Ca
         let sentence = format!(
             "{} stored a write in place of {} at {}, and {began}. With a sloppy quorum, a read \
              and a write may have no server in common, even if R + W > N.",
-            evidence.name(hint.node),
-            evidence.name(hint.peer),
+            prior.name(hint.node),
+            prior.name(hint.peer),
             time(hint)
         );
         return Some(since(hint, sentence));
@@ -97,10 +97,10 @@ fn wrong_read(evidence: Evidence, client: NodeId, check: Invariant) -> Option<Ca
 }
 
 /// The latest write that is unfinished although a read has finished since it began, and that read.
-fn read_during_unfinished_write(evidence: Evidence<'_>) -> Option<(&TraceEvent, &TraceEvent)> {
-    let (read, before) = evidence.split(|event| Event::of(event) == Some(Event::Read))?;
+fn read_during_unfinished_write(prior: PriorEvents<'_>) -> Option<(&TraceEvent, &TraceEvent)> {
+    let (read, before) = prior.split(|event| Event::of(event) == Some(Event::Read))?;
     let mut finished: Vec<NodeId> = Vec::new();
-    for (place, event) in evidence.events.iter().enumerate().rev() {
+    for (place, event) in prior.events.iter().enumerate().rev() {
         match Event::of(event) {
             Some(Event::Written) if !finished.contains(&event.peer) => finished.push(event.peer),
             Some(Event::Put) if place < before.events.len() && !finished.contains(&event.peer) => {

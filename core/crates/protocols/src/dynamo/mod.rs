@@ -136,10 +136,20 @@ impl Protocol for Dynamo {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["leaderless-replication", "quorum-replication"])
+        .related(&["replication", "cassandra", "riak", "dynamodb", "quorum", "quorums"]);
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
-    fn config(setup: &Setup) -> FullConfig {
-        FullConfig::new(setup)
+    hooks! {
+        config = FullConfig::new,
+        judgement = |view, check| view.checker().judgement(view, check),
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn overrules(
@@ -188,37 +198,5 @@ impl Protocol for Dynamo {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Compare)
-    }
-
-    fn judgement(view: &WorldView<Dynamo>, check: u8) -> Judgement {
-        view.checker().judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Dynamo>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Dynamo>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Dynamo>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &WireMessage) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -76,29 +76,17 @@ impl Protocol for Echo {
     type Check = ();
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |_, id, events, history| picture::observe(id, events, history),
+        label = |message| Some(picture::label(message)),
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Shout> {
         let text = call.arguments.first().cloned().unwrap_or_else(|| fresh.to_string());
         Some(Shout(text.as_str().into()))
-    }
-
-    fn diagram(view: &WorldView<Echo>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(_: &WorldView<Echo>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }
 

@@ -1,6 +1,6 @@
 //! The check that both generals attack or neither does.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::{Decision, General};
 use crate::kit::*;
 use alloc::{format, vec};
@@ -29,13 +29,13 @@ impl Checker<General> for Invariants {
         Invariants::default()
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         general: &General,
         _fresh: &[EffectOf<General>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (same, opposite, attacker) = match general.decision {
             Decision::None => return,
@@ -46,7 +46,13 @@ impl Checker<General> for Invariants {
         if is_new && opposite[1 - node.index()] {
             let statement = format!("n{} attacks alone.", attacker + 1);
             let nodes = vec![NodeId(0), NodeId(1)];
-            found.push(Violation { nodes, ..Invariant::Coordinated.violated_at(node, statement) });
+            found.push(
+                Invariant::Coordinated
+                    .finding(node, statement)
+                    .cite(Event::Attack.cited())
+                    .cite(Event::Stay.cited())
+                    .nodes(nodes),
+            );
         }
     }
 }

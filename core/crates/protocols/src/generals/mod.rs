@@ -202,45 +202,20 @@ impl Protocol for TwoGenerals {
     type Machine = Nothing;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["two-generals-problem"]).related(&["generals"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_call: &OperationCall, _fresh: u64) -> Option<Order> {
-        None
-    }
-
-    fn judgement(view: &WorldView<TwoGenerals>, _check: u8) -> Judgement {
-        view.checker().judgement()
-    }
-
-    fn diagram(view: &WorldView<TwoGenerals>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<TwoGenerals>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Messenger) -> Option<Chip> {
-        Some(picture::label(message))
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, _| view.checker().judgement(),
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names).unwrap_or_default()
-    }
-
-    fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

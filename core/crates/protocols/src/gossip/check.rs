@@ -63,8 +63,8 @@ impl Invariants {
     }
 
     /// A node has this; what is wrong with that.
-    fn has(&mut self, node: NodeId, update: &Update, found: &mut Vec<Violation>) {
-        let wrong = |check: Invariant, text| check.violated_at(node, text);
+    fn has(&mut self, node: NodeId, update: &Update, found: &mut Findings) {
+        let wrong = |check: Invariant, text| check.finding(node, text).key(&update.key);
         let n = node.0 + 1;
         let key = &update.key;
         let last = self.nodes[node.index()].iter().find(|last| last.key == *key).cloned();
@@ -136,13 +136,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return self.note_requests(fresh) };
         // Most of what a node handles is no news.

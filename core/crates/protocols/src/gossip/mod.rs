@@ -66,9 +66,16 @@ impl Protocol for Gossip {
     type Machine = Town;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["epidemic", "gossip-protocol"]);
 
-    fn config(setup: &Setup) -> Configs {
-        Configs::new(setup)
+    hooks! {
+        config = Configs::new,
+        judgement = |view, check| view.checker().judgement(check),
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |view, _, events, history| picture::observe(view, events, history),
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Call> {
@@ -83,31 +90,7 @@ impl Protocol for Gossip {
         }
     }
 
-    fn judgement(view: &WorldView<Gossip>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Gossip>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Gossip>, _: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names).unwrap_or_default()
-    }
-
-    fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -3,7 +3,7 @@
 //! Nothing is promised to a party that chooses to talk to the intruder, and nothing is promised
 //! about a session that is established after one side's private key has leaked.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::intruder::Knowledge;
 use super::message::{Body, Content, Message, Record};
 use super::party::Party;
@@ -58,7 +58,7 @@ impl Invariants {
     }
 
     /// Judges a party's session when it is new.
-    fn follow(&mut self, node: NodeId, party: &Party, found: &mut Vec<Violation>) {
+    fn follow(&mut self, node: NodeId, party: &Party, found: &mut Findings) {
         self.performed.extend(party.response.map(|transcript| (node, transcript)));
         let Some(transcript) = party.session.as_ref().and_then(|it| it.transcript) else { return };
         if self.sessions[node.index()].is_some_and(|it| it.transcript == transcript) {
@@ -75,7 +75,11 @@ impl Invariants {
         self.examined.note(Invariant::Secrecy.index());
         let peer = transcript.peer_of(node);
         if !self.performed.contains(&(peer, transcript)) {
-            found.push(Invariant::Agreement.violated_at(node, self.disagreement(node, transcript)));
+            found.push(
+                Invariant::Agreement
+                    .finding(node, self.disagreement(node, transcript))
+                    .cite(Event::Establish.cited().at(node)),
+            );
         }
         match self.exposed_part(&transcript) {
             Some(secret) => found.push(exposure(node, peer, &secret)),
@@ -112,7 +116,7 @@ impl Invariants {
     }
 
     /// Judges what a message has taught the intruder.
-    fn overhear(&mut self, from: NodeId, message: Message, found: &mut Vec<Violation>) {
+    fn overhear(&mut self, from: NodeId, message: Message, found: &mut Findings) {
         match message.body {
             Body::Leak(owner) if !self.knowledge.has_private_key(owner) => {
                 let sessions = self.secret.iter().filter(|(value, it)| **value == it.first).count();
@@ -124,7 +128,7 @@ impl Invariants {
                 let (sender, receiver) = (name(from), name(message.to));
                 let statement =
                     format!("Mallory has read {sender}'s {what} on its way to {receiver}.");
-                found.push(Invariant::Secrecy.violated_at(MALLORY, statement));
+                found.push(Invariant::Secrecy.finding(MALLORY, statement).value(what));
             }
             _ => {}
         }
@@ -140,13 +144,18 @@ impl Invariants {
             } else if self.knowledge.has_key(key) {
                 let statement =
                     format!("A leaked private key gives Mallory the older session key {key}.");
-                found.push(Invariant::ForwardSecrecy.violated_at(MALLORY, statement));
+                found.push(
+                    Invariant::ForwardSecrecy
+                        .finding(MALLORY, statement)
+                        .value(key)
+                        .cite(Event::Leak.cited()),
+                );
             }
         }
     }
 
     /// Judges a record that a party has accepted.
-    fn accept(&mut self, node: NodeId, record: Record, found: &mut Vec<Violation>) {
+    fn accept(&mut self, node: NodeId, record: Record, found: &mut Findings) {
         let is_protected = match (record.key, self.sessions[node.index()]) {
             (Some(key), Some(Established { transcript, is_protected })) => {
                 is_protected && !(self.has_leaked(&transcript) && self.knowledge.has_key(key))
@@ -163,21 +172,21 @@ impl Invariants {
             None => {
                 let statement =
                     format!("{me} has accepted a “{content}” that is not from {sender}.");
-                found.push(Invariant::Integrity.violated_at(node, statement));
+                found.push(Invariant::Integrity.finding(node, statement).value(content));
             }
             Some(0) => {
                 let statement = format!("{me} has accepted {sender}'s “{content}” twice.");
-                found.push(Invariant::NoReplay.violated_at(node, statement));
+                found.push(Invariant::NoReplay.finding(node, statement).value(content));
             }
             Some(copies) => *copies -= 1,
         }
     }
 }
 
-fn exposure(node: NodeId, peer: NodeId, secret: &str) -> Violation {
+fn exposure(node: NodeId, peer: NodeId, secret: &str) -> Finding {
     let (me, you) = (name(node), name(peer));
     let statement = format!("Mallory knows {secret} of {me}'s session with {you}.");
-    Invariant::Secrecy.violated_at(MALLORY, statement)
+    Invariant::Secrecy.finding(MALLORY, statement).value(secret)
 }
 
 impl Checker<Node> for Invariants {
@@ -185,13 +194,13 @@ impl Checker<Node> for Invariants {
         Invariants::default()
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Node::Party(party) = process {
             self.follow(node, party, found);

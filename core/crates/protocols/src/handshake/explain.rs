@@ -1,7 +1,7 @@
 //! The answers to "Why?": the intruder's move that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 
 /// An event, what its node did, and the rule that would have made that harmless.
@@ -54,10 +54,10 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         Some(Invariant::ForwardSecrecy) => (&[LEAKED], LEAKED),
         _ => return Cause::default(),
     };
-    let evidence = Evidence::new(violation, trace, names);
-    let latest = evidence.events.iter().rev().find_map(|event| {
+    let prior = PriorEvents::new(violation, trace, names);
+    let latest = prior.events.iter().rev().find_map(|event| {
         let (_, did, rule) = suspects.iter().find(|it| Event::of(event) == Some(it.0))?;
-        Some(cause(Some(evidence.fact(event, did)), rule))
+        Some(cause(Some(prior.fact(event, did)), rule))
     });
     latest.unwrap_or_else(|| rule_only(otherwise.2))
 }

@@ -94,17 +94,19 @@ impl Protocol for SecureChannel {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["secure-channels", "key-exchange", "diffie-hellman"])
+        .modes(&[Mode::new("handshake", "handshake", "needham-schroeder", &["needham-schroeder"])])
+        .related(&["tls", "ssl", "wireguard"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _: u64) -> Option<UnitRequest> {
-        None
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        label = |message| Some(picture::label(message)),
+        adjust_random_run = random::adjust,
     }
 
     fn ignores_command(node: &Node, command: u8, arguments: &[u64]) -> Option<&'static str> {
@@ -122,26 +124,6 @@ impl Protocol for SecureChannel {
 
     fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Self>, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }
 

@@ -91,17 +91,19 @@ impl Protocol for FileSystem {
     type Machine = Files;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["distributed-file-system", "hadoop-distributed-file-system", "dfs"])
+            .related(&["hadoop", "gfs", "google-file-system", "colossus"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = check::judgement,
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// Any data node may have the only replica of a block.
@@ -124,25 +126,5 @@ impl Protocol for FileSystem {
             }
             _ => Some("is not a data node"),
         }
-    }
-
-    fn judgement(view: &WorldView<FileSystem>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<FileSystem>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<FileSystem>, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

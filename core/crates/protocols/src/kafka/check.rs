@@ -4,10 +4,11 @@
 //! The checks never look at messages, only at what brokers have in memory and on disk. Logs are
 //! compared by chained hashes.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::{Broker, Node, Record, Role};
 use crate::common::checks::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
 use crate::common::checks::survival::first_lost;
+use crate::common::checks::survival::kept_nowhere;
 use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use alloc::format;
@@ -59,13 +60,13 @@ impl Checker<Node> for Invariants {
         self.started(node, broker);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Broker(broker) = process else { return };
         let mut written = fresh.iter().filter_map(|effect| match effect {
@@ -75,12 +76,12 @@ impl Checker<Node> for Invariants {
         self.stepped(node, broker, &mut written, kernel, found);
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         _kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         self.follow_disk(node, records, change);
     }
@@ -158,7 +159,7 @@ impl Invariants {
         broker: &Broker,
         written: &mut dyn Iterator<Item = &Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for record in written {
             match record {
@@ -179,7 +180,9 @@ impl Invariants {
                 server_name(node),
                 broker.mark
             );
-            found.push(Invariant::Monotonic.violated_at(node, statement));
+            found.push(
+                Invariant::Monotonic.finding(node, statement).value(broker.mark).expected(mark),
+            );
         }
         if broker.leads() && !was_leading {
             self.check_leader(node, broker.partition.epoch, found);
@@ -193,7 +196,7 @@ impl Invariants {
     }
 
     /// The first acknowledged record that no broker has any more, in memory or on disk.
-    pub(super) fn find_loss(&self, log: Option<String>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, log: Option<String>) -> Option<Finding> {
         let index = first_lost(self.acknowledged.len(), |position| {
             let (index, hash) = (position as u64 + 1, self.acknowledged.get(position));
             hash.is_some_and(|&(hash, _)| {
@@ -203,11 +206,17 @@ impl Invariants {
         let subject = log.map_or("No".into(), |log| format!("In {log}, no"));
         let statement = format!("{subject} broker has the acknowledged record {index} any more.");
         // n2 is the first broker.
-        Some(Violation { index, ..Invariant::Survives.violated_at(NodeId(1), statement) })
+        Some(
+            Invariant::Survives
+                .finding(NodeId(1), statement)
+                .because(kept_nowhere())
+                .cite(Event::Commit.cited().index(index))
+                .index(index),
+        )
     }
 
     /// An epoch has one leader, and it has everything that was acknowledged.
-    fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+    fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Findings) {
         self.examined.note(Invariant::Epochs.index());
         if let Some(first) = self.history.note_leader(epoch, node) {
             let statement = format!(
@@ -215,15 +224,17 @@ impl Invariants {
                 server_name(node),
                 server_name(first)
             );
-            let violation = Invariant::Epochs.violated_at(node, statement);
-            found.push(Violation { nodes: both(first, node), epoch, ..violation });
+            let violation = Invariant::Epochs
+                .finding(node, statement)
+                .cite(Event::Leader.cited().at(first).epoch(epoch));
+            found.push(violation.nodes(both(first, node)).epoch(epoch));
         }
         self.check_has_all(node, epoch, found);
     }
 
     /// Checks that a leader has what was acknowledged in earlier epochs. One that learns late of
     /// its own epoch may lack what a later leader has acknowledged.
-    fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Vec<Violation>) {
+    fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Findings) {
         let log = &self.brokers[node.index()].log;
         let told = |position: usize| self.acknowledged.get(position);
         let later = (0..self.acknowledged.len()).rev().map_while(told);
@@ -240,18 +251,19 @@ impl Invariants {
             "{} leads epoch {epoch}, but lacks the acknowledged record {index}.",
             server_name(node)
         );
-        found.push(at_entry(Invariant::Survives.violated_at(node, statement), index, epoch));
+        found.push(at_entry(
+            Invariant::Survives
+                .finding(node, statement)
+                .cite(Event::Commit.cited().index(index))
+                .cite(Event::Leader.cited().at(node).epoch(epoch)),
+            index,
+            epoch,
+        ));
     }
 
     /// When a record is acknowledged, no different record has been acknowledged at its index, and
     /// no leader of a later epoch lacks it.
-    fn check_acknowledged(
-        &mut self,
-        node: NodeId,
-        index: u64,
-        epoch: u64,
-        found: &mut Vec<Violation>,
-    ) {
+    fn check_acknowledged(&mut self, node: NodeId, index: u64, epoch: u64, found: &mut Findings) {
         let position = index as usize - 1;
         let Some(hash) = self.brokers[node.index()].log.hash_at(index) else { return };
         match self.acknowledged.get(position) {
@@ -261,11 +273,7 @@ impl Invariants {
                     "{} acknowledged a second, different record {index}.",
                     server_name(node)
                 );
-                found.push(at_entry(
-                    Invariant::Survives.violated_at(node, statement),
-                    index,
-                    epoch,
-                ));
+                found.push(at_entry(Invariant::Survives.finding(node, statement), index, epoch));
             }
             None if position == self.acknowledged.len() => {
                 self.acknowledged.push((hash, epoch));
@@ -290,7 +298,7 @@ impl Invariants {
         index: u64,
         broker: &Broker,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let position = index as usize - 1;
         let epoch = broker.partition.epoch;
@@ -300,11 +308,7 @@ impl Invariants {
             Some(_) => {
                 let statement =
                     format!("{} committed a second, different record {index}.", server_name(node));
-                found.push(at_entry(
-                    Invariant::Consistency.violated_at(node, statement),
-                    index,
-                    epoch,
-                ));
+                found.push(at_entry(Invariant::Consistency.finding(node, statement), index, epoch));
             }
             None if position == self.committed.len() => self.committed.push(hash),
             None => {}
@@ -323,12 +327,18 @@ impl Invariants {
                 server_name(node),
                 server_name(without)
             );
-            found.push(at_entry(Invariant::Durability.violated_at(node, statement), index, epoch));
+            found.push(at_entry(
+                Invariant::Durability
+                    .finding(node, statement)
+                    .cite(Event::Commit.cited().index(index)),
+                index,
+                epoch,
+            ));
         }
     }
 
     /// Two logs that have an entry with the same index and epoch are the same up to there.
-    fn check_log_matching(&mut self, node: NodeId, entry: &Entry, found: &mut Vec<Violation>) {
+    fn check_log_matching(&mut self, node: NodeId, entry: &Entry, found: &mut Findings) {
         let ((index, hash), epoch) = (self.brokers[node.index()].log.append(entry), entry.epoch);
         let Some((first, who)) = self.history.note_entry(index, epoch, hash, node) else { return };
         self.examined.note(Invariant::LogMatching.index());
@@ -340,7 +350,7 @@ impl Invariants {
             server_name(who),
             server_name(node)
         );
-        let violation = at_entry(Invariant::LogMatching.violated_at(node, statement), index, epoch);
-        found.push(Violation { nodes: both(who, node), ..violation });
+        let violation = at_entry(Invariant::LogMatching.finding(node, statement), index, epoch);
+        found.push(violation.nodes(both(who, node)));
     }
 }

@@ -2,15 +2,15 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Kind;
-use crate::common::explain::evidence::{Evidence, rule_only, since, time};
+use crate::common::explain::evidence::{PriorEvents, rule_only, since, time};
 use crate::kit::*;
 use alloc::format;
 
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
     // Events do not say which log they belong to, so with several logs only the rule is stated.
-    let is_partitioned = evidence.last(|event| Event::of(event) == Some(Event::Create)).is_some();
+    let is_partitioned = prior.last(|event| Event::of(event) == Some(Event::Create)).is_some();
     match Invariant::at(violation.check) {
         Some(Invariant::Survives) if is_partitioned => rule_only(
             "A broker was elected without an acknowledged record. Followers copy the leader's log, \
@@ -20,10 +20,10 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
             "A read can miss a write if its leader has been replaced, has lost records, or leads a \
              partition that the key has only just moved to.",
         ),
-        Some(Invariant::Survives) => lost_record(evidence, node, violation).unwrap_or_else(|| {
+        Some(Invariant::Survives) => lost_record(prior, node, violation).unwrap_or_else(|| {
             rule_only("Two leaders acknowledged different records at one offset, so one is lost.")
         }),
-        Some(Invariant::Linearizable) => stale_leader(evidence, node).unwrap_or_else(|| {
+        Some(Invariant::Linearizable) => stale_leader(prior, node).unwrap_or_else(|| {
             rule_only(
                 "A leader answers reads from its own log, up to its own high-water mark. That is \
                  only correct if this part holds every acknowledged record exactly once.",
@@ -73,9 +73,9 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
 }
 
 /// Why `leader` lacks a record that was appended in an earlier epoch.
-fn lost_record(evidence: Evidence, leader: NodeId, violation: &Violation) -> Option<Cause> {
-    let (index, name) = (violation.index, evidence.name(leader));
-    let (append, before) = evidence.split(|event| {
+fn lost_record(prior: PriorEvents, leader: NodeId, violation: &Violation) -> Option<Cause> {
+    let (index, name) = (violation.index, prior.name(leader));
+    let (append, before) = prior.split(|event| {
         Event::of(event) == Some(Event::Append)
             && u64::from(event.b) == index
             && u64::from(event.a) < violation.epoch
@@ -94,7 +94,7 @@ fn lost_record(evidence: Evidence, leader: NodeId, violation: &Violation) -> Opt
         (TraceEventKind::Wipe, _) => Some(format!("{name}'s disk was wiped")),
         _ => None,
     };
-    let mut later = evidence.events[before.events.len()..].iter().rev();
+    let mut later = prior.events[before.events.len()..].iter().rev();
     let loss = later.find_map(|event| Some(format!("{} at {}", reason(event)?, time(event))));
     let loss = loss.unwrap_or_else(|| format!("{name} was elected without having fetched it"));
     Some(since(
@@ -102,23 +102,23 @@ fn lost_record(evidence: Evidence, leader: NodeId, violation: &Violation) -> Opt
         format!(
             "{} appended record {index} at {}. {loss}. Followers copy the leader's log, so the \
              record is lost.",
-            evidence.name(append.node),
+            prior.name(append.node),
             time(append)
         ),
     ))
 }
 
 /// Explains a client's latest reply if it came from a leader that had already been replaced.
-fn stale_leader(evidence: Evidence, client: NodeId) -> Option<Cause> {
-    let reply = evidence.last(|event| {
+fn stale_leader(prior: PriorEvents, client: NodeId) -> Option<Cause> {
+    let reply = prior.last(|event| {
         (event.what, event.node, event.sub)
             == (TraceEventKind::Receive, client, Kind::Reply.index())
     })?;
-    let earlier = evidence.events.get(..reply.cause as usize)?;
+    let earlier = prior.events.get(..reply.cause as usize)?;
     let elections = || earlier.iter().filter(|event| Event::of(event) == Some(Event::Leader));
     let old = elections().rfind(|event| event.node == reply.peer)?;
     let new = elections().find(|event| event.a > old.a)?;
-    let (old_name, new_name) = (evidence.name(old.node), evidence.name(new.node));
+    let (old_name, new_name) = (prior.name(old.node), prior.name(new.node));
     Some(since(
         new,
         format!(

@@ -25,7 +25,6 @@ pub use controller::Controller;
 pub use message::{Brokers, EpochEnd, EpochRequest, Fetch, Fetched, Message, Partition, Record};
 pub use rules::{Rule, Rules};
 
-use crate::common::checks::survival::explain_loss;
 use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
@@ -137,17 +136,18 @@ impl Protocol for Kafka {
     type Machine = cluster::Store;
     type Check = cluster::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["apache-kafka"]);
 
-    fn config(setup: &Setup) -> cluster::Config {
-        cluster::Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<cluster::Command> {
-        cluster::Command::parse(call, fresh)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        cluster::random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = cluster::Config::new,
+        request = cluster::Command::parse,
+        judgement = |view, check| view.checker().judgement(view, check),
+        explain = explain::explain,
+        conclude = conclude,
+        waits = |view| cluster::why_not::rebalance(view).into_iter().collect(),
+        narration = include_str!("narration.txt"),
+        label = cluster::picture::label,
+        adjust_random_run = cluster::random::adjust,
     }
 
     fn suffices(config: &cluster::Config, servers: u16, up: &[NodeId]) -> bool {
@@ -162,20 +162,6 @@ impl Protocol for Kafka {
 
     fn ignores_command(node: &cluster::Node, command: u8, _: &[u64]) -> Option<&'static str> {
         node.ignores(declare::Admin::at(command)?)
-    }
-
-    fn judgement(view: &WorldView<Kafka>, check: u8) -> Judgement {
-        view.checker().judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Kafka>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::Survives, || {
-            view.checker().find_loss(view.config())
-        })
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
     }
 
     fn diagram(view: &WorldView<Kafka>, past: &Past) -> Diagram {
@@ -194,22 +180,16 @@ impl Protocol for Kafka {
         }
     }
 
-    fn label(message: &cluster::Message) -> Option<Chip> {
-        cluster::picture::label(message)
-    }
-
     fn why_not(view: &WorldView<Kafka>, question: Question) -> Vec<Reason> {
         match question {
             Question::Leader => why_not::no_leader(view, cluster::LogId::FIRST),
             Question::Answer(id) => cluster::why_not::no_answer(view, id),
         }
     }
+}
 
-    fn waits(view: &WorldView<Kafka>) -> Vec<WhyNot> {
-        cluster::why_not::rebalance(view).into_iter().collect()
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<Kafka>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::Survives, || {
+        view.checker().find_loss(view.config())
+    })
 }

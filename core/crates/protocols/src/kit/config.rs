@@ -1,7 +1,7 @@
 //! Parameters, declared as the fields of the struct that holds their values.
 
 use super::{AdminCommand, Declared, NodeId, Parameter, RetryPolicy, Rules, Setup};
-use crate::declare::{OFF_ON, Unit, parameter};
+use crate::declare::{OFF_ON, Suffix, Unit, parameter};
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
 
@@ -67,17 +67,35 @@ pub struct Param {
     pub sample: Option<Sample>,
     /// Whether scenarios can change it during a run.
     pub is_live: bool,
+    /// The unit that scenarios may write after it, if it is a count. It counts where the protocol is
+    /// listed by its [`Profile`](super::Profile).
+    pub suffix: Option<Suffix>,
 }
 
 impl Param {
     const fn new(declared: Parameter, scale: Scale) -> Param {
-        Param { declared, scale, sample: None, is_live: false }
+        Param { declared, scale, sample: None, is_live: false, suffix: None }
     }
 
     /// Lets scenarios change it during a run. Declare `orders: live_commands!(Config)`, and
     /// implement [`Actor::reconfigure`](super::Actor::reconfigure).
     pub const fn live(self) -> Param {
         Param { is_live: true, ..self }
+    }
+
+    /// This count is a percentage, so a scenario may write `50%`.
+    pub const fn percent(self) -> Param {
+        Param { suffix: Some(Suffix::Percent), ..self }
+    }
+
+    /// This count is a rate, so a scenario may write `100/s`.
+    pub const fn per_second(self) -> Param {
+        Param { suffix: Some(Suffix::PerSecond), ..self }
+    }
+
+    /// This count is in parts per million, so a scenario may write `500ppm`.
+    pub const fn parts_per_million(self) -> Param {
+        Param { suffix: Some(Suffix::PartsPerMillion), ..self }
     }
 
     /// Random runs pick this count from these values.

@@ -22,11 +22,12 @@
 //! | Messages | [`messages!`], or [`message_kinds!`] if variants and kinds differ | `Kind::of(&message)` |
 //! | Events | [`events!`] | `cx.event(Event::Vote).peer(node).epoch(term).emit()` |
 //! | Node states | [`states!`] | `State::Leader.in_epoch(term)` |
-//! | Checks | [`checks!`] | `Invariant::OneLeader.violated_at(node, statement)` |
+//! | Checks | [`checks!`] | `Invariant::OneLeader.finding(node, statement).cite(Event::Vote.cited())` |
 //! | Bugs | [`rules!`] | `config.rules.is_on(Rule::VoteOnDisk)` |
 //! | Parameters | [`config!`], [`choices!`], [`live_commands!`] | `Config::new(setup)` |
 //! | Client operations | [`operations!`] | `Op::of(call)` |
 //! | Operator commands | [`commands!`] | `Admin::at(command)` |
+//! | Methods of `Protocol` that are functions elsewhere | [`hooks!`] | `diagram = picture::diagram` |
 //!
 //! # A complete protocol
 //!
@@ -158,17 +159,17 @@
 //!         FirstLeader(None)
 //!     }
 //!
-//!     fn handled(
+//!     fn after_handler(
 //!         &mut self,
 //!         id: NodeId,
 //!         node: &Node,
 //!         _: &[EffectOf<Node>],
 //!         _: &Kernel,
-//!         found: &mut Vec<Violation>,
+//!         found: &mut Findings,
 //!     ) {
 //!         let Node::Candidate(Candidate { is_leader: true }) = node else { return };
 //!         if *self.0.get_or_insert(id) != id {
-//!             found.push(Invariant::OneLeader.violated_at(id, "There are two leaders.".into()));
+//!             found.push(Invariant::OneLeader.finding(id, "There are two leaders.".into()));
 //!         }
 //!     }
 //! }
@@ -232,6 +233,8 @@ mod actor;
 pub mod client;
 mod config;
 mod helpers;
+mod hooks;
+pub(crate) mod profile;
 mod rules;
 mod services;
 mod table;
@@ -245,6 +248,7 @@ pub use config::{
     count, duration, duration_range, ms, secs, switch,
 };
 pub use helpers::{Emit, EventBuilder, Fields, exponential, replay, send_all, server_name};
+pub use profile::Profile;
 pub use rules::{Rules, bug};
 pub use services::Services;
 pub use table::{Declared, Synchrony, command, invariant, operation, state};
@@ -257,19 +261,23 @@ pub use {config::count_live, config::declarations, config::with_live, rules::wit
 
 #[doc(inline)]
 pub use crate::{
-    checks, choices, commands, config, events, live_commands, message_kinds, messages, nodes,
-    operations, rules, states,
+    checks, choices, commands, config, events, hooks, live_commands, message_kinds, messages,
+    nodes, operations, rules, states,
 };
 
 // The simulator's interface.
-pub use crate::check::{Checker, Examined, Judgement, Violation};
+pub use crate::check::{
+    Checker, Citation, Evidence, Examined, Finding, Findings, Judgement, Violation,
+};
 pub use crate::chunks::Chunked;
 pub use crate::declare::{
     AdminCommand, Argument, Bug, CheckInfo, CommandArgument, Conditional, Declaration, EventKind,
     Family, FaultModel, Field, Given, KEY_VALUE_OPERATIONS, LOG_CELLS, LOST_DISKS, MessageKind,
-    NodeKind, Operation, Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS, StateKind,
-    Symbol, UntoleratedFault, event, message, untolerated,
+    Mode, Names, NodeKind, Operation, Parameter, Promise, REGISTER_CELLS, REGISTER_OPERATIONS,
+    StateKind, Symbol, UntoleratedFault, event, message, untolerated,
 };
+pub use crate::language::Draft;
+pub use crate::language::OperationCall;
 pub use crate::machine::{Machine, Text};
 pub use crate::process::{
     BootError, Cells, Context, DiskEvent, Effect, EffectOf, Inspection, NodeId, NodeStatus,
@@ -277,12 +285,10 @@ pub use crate::process::{
 };
 pub use crate::quorum::majority;
 pub use crate::rng::Rng;
-pub use crate::scenario::Draft;
-pub use crate::scenario::ast::OperationCall;
 pub use crate::view::{Cell, Safety, Votes};
 pub use crate::world::{
-    Cause, Explored, Kernel, Protocol, Question, Reason, Registered, Setup, TraceEvent,
-    TraceEventKind, WhyNot, WorldView,
+    Cause, Explored, HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup,
+    TraceEvent, TraceEventKind, WhyNot, WorldView,
 };
 pub use happens_before_sim::diagram::figure;
 pub use happens_before_sim::diagram::{

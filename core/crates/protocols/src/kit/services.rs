@@ -1,7 +1,7 @@
 //! Finds the nodes of each declared service.
 
 use super::{Declaration, NodeId, Setup, Vec};
-use crate::scenario::counting_parameter;
+use crate::language::counting_parameter;
 use core::ops::Range;
 
 /// Which nodes run which service. Keep it in the protocol's configuration, and let each actor's

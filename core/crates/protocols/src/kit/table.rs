@@ -157,6 +157,11 @@ macro_rules! events {
 
         #[allow(dead_code)]
         impl $name {
+            /// The latest such event, as evidence for a finding.
+            pub const fn cited(self) -> $crate::kit::Citation {
+                $crate::kit::Citation::event(self as u8)
+            }
+
             /// The protocol event that an event of the trace records, if it records one.
             pub fn of(event: &$crate::kit::TraceEvent) -> Option<Self> {
                 Self::at(event.sub).filter(|_| event.what == $crate::kit::TraceEventKind::Mark)
@@ -211,7 +216,8 @@ macro_rules! states {
 ///
 /// | Method of a variant | Result |
 /// |---|---|
-/// | `violated_at(node, statement)` | A [`Violation`](crate::kit::Violation), for the checker to report |
+/// | `finding(node, statement)` | A [`Finding`](crate::kit::Finding), to which the checker adds its evidence |
+/// | `violated_at(node, statement)` | The same as a bare [`Violation`](crate::kit::Violation) |
 /// | `promised(settings, timing)` | A [`Promise`](crate::kit::Promise), for the declaration's `promises` |
 /// | `only_if(parameter, words)` | A [`Conditional`](crate::kit::Conditional), for its `conditional` |
 ///
@@ -225,8 +231,8 @@ macro_rules! states {
 ///     }
 /// }
 ///
-/// let violation = Invariant::OneLeader.violated_at(NodeId(1), "Term 3 has two leaders.".into());
-/// assert_eq!(Invariant::at(violation.check), Some(Invariant::OneLeader));
+/// let finding = Invariant::OneLeader.finding(NodeId(1), "Term 3 has two leaders.".into()).epoch(3);
+/// assert_eq!(Invariant::at(finding.check), Some(Invariant::OneLeader));
 /// assert_eq!(Invariant::ALL.last(), Some(&Invariant::Assertions));
 /// ```
 #[macro_export]
@@ -244,6 +250,15 @@ macro_rules! checks {
         #[allow(dead_code)]
         impl $name {
             /// A violation of this check at one node. The simulator adds the time.
+            pub fn finding(
+                self,
+                node: $crate::kit::NodeId,
+                statement: $crate::kit::String,
+            ) -> $crate::kit::Finding {
+                $crate::kit::Finding::new(self as u8, node, statement)
+            }
+
+            /// The same, without room for evidence.
             pub fn violated_at(
                 self,
                 node: $crate::kit::NodeId,

@@ -1,8 +1,8 @@
 //! Requests whose only result is that they were carried out, for protocols that replicate no state
 //! machine. Such a protocol is judged by its own checks, not by the clients' history.
 
+use crate::language::OperationCall;
 use crate::machine::{Machine, Text};
-use crate::scenario::ast::OperationCall;
 use alloc::string::{String, ToString};
 use core::fmt::{self, Display};
 

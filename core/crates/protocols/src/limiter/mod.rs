@@ -59,6 +59,24 @@ impl Protocol for Limiter {
     type Machine = Api;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "rate-limiter",
+        "rate-limiting",
+        "rate-limit",
+        "rate-limits",
+        "token-bucket",
+    ]);
+
+    hooks! {
+        request = |call, _| Op::of(call).map(|Op::Call| Call),
+        judgement = check::judgement,
+        explain = check::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
+        adjust_random_run = random::adjust,
+    }
 
     fn config(setup: &Setup) -> Config {
         let mut config = Config::new(setup);
@@ -82,14 +100,6 @@ impl Protocol for Limiter {
         is_raised.then_some((value, "each gateway needs a share of at least 1"))
     }
 
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Call> {
-        Op::of(call).map(|Op::Call| Call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
-    }
-
     /// Clients do not fail over, so every gateway is needed.
     fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
@@ -105,34 +115,5 @@ impl Protocol for Limiter {
             }
             _ => None,
         }
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        check::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Limiter>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Limiter>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -4,8 +4,9 @@
 
 use super::declare::{Event, Invariant};
 use super::message::Message;
+use super::signature::Attempt;
 use super::{Config, Held, Node, Record, Turn, signature};
-use crate::check::{Checker, Examined, Judgement, Violation};
+use crate::check::{Checker, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;
 use crate::common::checks::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
@@ -72,14 +73,14 @@ fn of_store(record: &Record) -> Option<&files::Record> {
     if let Record::File(record) = record { Some(record) } else { None }
 }
 
-fn violation(what: Found, store: NodeId) -> Violation {
+fn violation(what: Found, store: NodeId) -> Finding {
     let (check, statement) = match what {
         Found::Older(statement) => (Invariant::Fenced, statement),
         Found::Lost(statement) => (Invariant::NoLostUpdate, statement),
         Found::Back(statement) => (Invariant::Highest, statement),
         Found::Newest(statement) => (Invariant::Newest, statement),
     };
-    check.violated_at(store, statement)
+    check.finding(store, statement).cite(Event::Write.cited().at(store))
 }
 
 impl Checker<Node> for Invariants {
@@ -95,13 +96,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) => {
@@ -146,19 +147,23 @@ impl Checker<Node> for Invariants {
                             "The service refuses {} because of a deadlock that does not exist.",
                             self.name(victim)
                         );
-                        found.push(Invariant::RealDeadlock.violated_at(victim, statement));
+                        found.push(
+                            Invariant::RealDeadlock
+                                .finding(victim, statement)
+                                .cite(Event::Deadlock.cited()),
+                        );
                     }
                 }
             }
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.lost.report(found);
         if node.0 == self.servers {
@@ -191,7 +196,7 @@ impl Checker<Node> for Invariants {
 
 impl Invariants {
     /// Fails if a crash of the store has erased synced records, and no step has followed.
-    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Finding> {
         self.lost.ensure_none(check)?;
         let is_idle = self.examined.count(check) == 0;
         let (singular, plural) = match Invariant::at(check) {
@@ -222,7 +227,7 @@ impl Invariants {
     }
 
     /// A client has got a lock.
-    fn got(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Vec<Violation>) {
+    fn got(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Findings) {
         let Some((_, turn)) = before.asks_for.clone() else { return };
         let grants = self.grants.entry(held.lock.clone()).or_default();
         self.examined.note(Invariant::OneHolder.index());
@@ -234,7 +239,14 @@ impl Invariants {
             let statement =
                 format!("{a} and {b} both got token {token} for the lock on “{}”.", held.lock);
             let nodes = alloc::vec![other, node];
-            found.push(Violation { nodes, ..Invariant::Unique.violated_at(node, statement) });
+            found.push(
+                Invariant::Unique
+                    .finding(node, statement)
+                    .key(&held.lock)
+                    .value(token)
+                    .cite(Event::Hold.cited().at(other).index(token.0))
+                    .nodes(nodes),
+            );
         }
         if held.token <= before.floor {
             let statement = format!(
@@ -244,12 +256,18 @@ impl Invariants {
                 held.lock,
                 before.floor
             );
-            found.push(Invariant::Monotonic.violated_at(node, statement));
+            found.push(
+                Invariant::Monotonic
+                    .finding(node, statement)
+                    .key(&held.lock)
+                    .value(held.token)
+                    .cite(Event::Grant.cited().index(before.floor.0)),
+            );
         }
     }
 
     /// Nobody else relies on a lock that this client relies on, each by its own clock.
-    fn one_holder(&self, node: NodeId, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn one_holder(&self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let Some(mine) = self.clients.get(&node) else { return };
         for (other, known) in self.clients.iter().filter(|(other, _)| **other != node) {
             for (ours, theirs) in mine
@@ -272,8 +290,14 @@ impl Invariants {
                         ours.lock
                     );
                     let nodes = alloc::vec![*other, node];
-                    let violation = Invariant::OneHolder.violated_at(node, statement);
-                    found.push(Violation { nodes, ..violation });
+                    let violation = Invariant::OneHolder
+                        .finding(node, statement)
+                        .key(&ours.lock)
+                        .value(theirs.token)
+                        .value(ours.token)
+                        .cite(Event::Hold.cited().at(*other).index(theirs.token.0))
+                        .cite(Event::Hold.cited().at(node).index(ours.token.0));
+                    found.push(violation.nodes(nodes));
                 }
             }
         }
@@ -300,7 +324,7 @@ impl Invariants {
         node: NodeId,
         storage: &files::Storage,
         fresh: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let mut report = |what| found.push(violation(what, node));
         for effect in fresh {
@@ -319,9 +343,12 @@ impl Invariants {
                     let may_refuse = has_token && storage.checks_tokens();
                     self.examined.add(Invariant::Newest.index(), may_refuse.into());
                 }
-                Effect::Send { message: Message::Stored(told), .. }
-                    if !signature::refuses_unsigned(told) =>
-                {
+                // A token without a signature is rightly refused, whatever its number.
+                Effect::Send {
+                    message: Message::Stored(files::Told::Refused { attempt, .. }),
+                    ..
+                } if !Attempt::from(*attempt).is_signed => {}
+                Effect::Send { message: Message::Stored(told), .. } => {
                     let names: Vec<Text> = storage.files().map(|(name, _)| name.clone()).collect();
                     self.store.told(&names, told, &mut report);
                 }

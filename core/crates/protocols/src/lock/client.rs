@@ -5,8 +5,8 @@
 use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
 use super::rules::Rule;
-use super::signature::INVENTED_LEAD;
-use super::{Config, Node, Timer, signature};
+use super::signature::{Attempt, INVENTED_LEAD};
+use super::{Config, Node, Timer};
 use crate::common::files::{self, Answer, Command, File, Write};
 use crate::fencing::{Lease, Rates, Token};
 use crate::kit::Emit;
@@ -404,7 +404,7 @@ impl Client {
                 if locked { self.enter(Phase::Done, cx) } else { self.next(cx) }
             }
             files::Told::Refused { id, attempt, token, .. }
-                if (*id, signature::attempt_of(*attempt)) == (open.id, open.attempt) =>
+                if (*id, Attempt::from(*attempt).number) == (open.id, open.attempt) =>
             {
                 cx.event(Event::Rejected).index(token.0).emit();
                 self.start_over(cx);
@@ -562,10 +562,8 @@ impl Open {
             }
             Phase::Writing => {
                 let files = self.command.locks();
-                let (lead, attempt) = match self.is_lying {
-                    true => (INVENTED_LEAD, signature::without_signature(attempt)),
-                    false => (0, attempt),
-                };
+                let lead = if self.is_lying { INVENTED_LEAD } else { 0 };
+                let attempt = Attempt { number: attempt, is_signed: !self.is_lying }.into();
                 let write = |(file, read): (&Text, &File)| Write {
                     file: file.clone(),
                     token: Token(self.token_of(file).0 + lead),

@@ -24,7 +24,7 @@ config! {
         work_us: u64 = duration("work", ms(50), 0..=secs(60), Scale::MaxLatencies(1),
             "How long a client works on a file between reading and writing it."),
         drift_ppm: u64 = count("clock-drift-bound", 1_000, 0..=1_000_000,
-            "How much faster one clock may run than another, in parts per million."),
+            "How much faster one clock may run than another, in parts per million.").parts_per_million(),
         first_token: u64 = count("first-token", 1, 1..=1_000_000,
             "The fencing token of the first grant."),
         leases_off: bool = choice("leases", &["on", "off"], "Whether locks expire."),

@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, since, time};
+use crate::common::explain::evidence::{PriorEvents, since, time};
 use crate::kit::*;
 use alloc::format;
 
@@ -14,7 +14,7 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = Evidence::new(violation, trace, names);
+    let before = PriorEvents::new(violation, trace, names);
     let node = *violation.nodes.last()?;
     match Invariant::at(violation.check)? {
         Invariant::OneHolder => two_holders(before, violation),
@@ -30,7 +30,7 @@ pub(super) fn explain(
     }
 }
 
-fn two_holders(before: Evidence, violation: &Violation) -> Option<Cause> {
+fn two_holders(before: PriorEvents, violation: &Violation) -> Option<Cause> {
     before.two_holders(violation, is(Event::Hold), grant, |event, holder| {
         let verb = match Event::of(event).filter(|_| event.peer == holder)? {
             Event::Expire => "expired",
@@ -43,7 +43,7 @@ fn two_holders(before: Evidence, violation: &Violation) -> Option<Cause> {
 }
 
 /// When the service granted the lock that a client has just received.
-fn grant(before: Evidence, hold: &TraceEvent) -> Option<String> {
+fn grant(before: PriorEvents, hold: &TraceEvent) -> Option<String> {
     let (client, received) = (before.name(hold.node), time(hold));
     // A leader that only repeats its predecessor's grant emits no event for it.
     Some(match before.last(|it| is(Event::Grant)(it) && (it.peer, it.b) == (hold.node, hold.b)) {
@@ -56,7 +56,7 @@ fn grant(before: Evidence, hold: &TraceEvent) -> Option<String> {
     })
 }
 
-fn repeated_token(before: Evidence, client: NodeId) -> Option<Cause> {
+fn repeated_token(before: PriorEvents, client: NodeId) -> Option<Cause> {
     let (position, again) = before.locate(|it| is(Event::Grant)(it) && it.peer == client)?;
     // One leader never repeats a token within its term.
     let (elected, _) =
@@ -76,7 +76,7 @@ fn repeated_token(before: Evidence, client: NodeId) -> Option<Cause> {
     Some(since(first, sentence))
 }
 
-fn forgotten_token(before: Evidence, storage: NodeId) -> Option<Cause> {
+fn forgotten_token(before: PriorEvents, storage: NodeId) -> Option<Cause> {
     let boot = before.last(|it| it.what == TraceEventKind::Boot && it.node == storage)?;
     let sentence = format!(
         "Storage restarted at {} without recovering its highest token, so it will accept writes \
@@ -86,7 +86,7 @@ fn forgotten_token(before: Evidence, storage: NodeId) -> Option<Cause> {
     Some(since(boot, sentence))
 }
 
-fn rejected_holder(before: Evidence) -> Option<Cause> {
+fn rejected_holder(before: PriorEvents) -> Option<Cause> {
     let fence = before.last(is(Event::Fence))?;
     let hold = before.last(|it| is(Event::Hold)(it) && (it.node, it.b) == (fence.peer, fence.b))?;
     let sentence = format!(
@@ -99,7 +99,7 @@ fn rejected_holder(before: Evidence) -> Option<Cause> {
     Some(since(hold, sentence))
 }
 
-fn phantom_deadlock(before: Evidence) -> Option<Cause> {
+fn phantom_deadlock(before: PriorEvents) -> Option<Cause> {
     let refusal = before.last(is(Event::Deadlock))?;
     let holder = NodeId(u16::try_from(refusal.b).ok()?);
     let wait = before.last(|it| is(Event::Queue)(it) && it.peer == holder)?;
@@ -115,7 +115,7 @@ fn phantom_deadlock(before: Evidence) -> Option<Cause> {
 }
 
 /// Explains a reply by the write or the claim that the client's operation made.
-fn impossible_reply(before: Evidence, client: NodeId) -> Option<Cause> {
+fn impossible_reply(before: PriorEvents, client: NodeId) -> Option<Cause> {
     let (position, effect) =
         before.locate(|it| it.peer == client && (is(Event::Write)(it) || is(Event::Claim)(it)))?;
     let (start, request) = before

@@ -275,13 +275,27 @@ impl Protocol for LockService {
     type Machine = Files;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "lock-service",
+        "distributed-lock",
+        "locks",
+        "lease",
+        "leases",
+        "fencing",
+        "fencing-tokens",
+    ])
+    .related(&["chubby"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(call, fresh)
+    hooks! {
+        config = Config::new,
+        request = Command::parse,
+        judgement = judge_so_far,
+        conclude = |view, check| view.checker().judgement(view.config(), check),
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn election_timer() -> Option<Timer> {
@@ -303,40 +317,7 @@ impl Protocol for LockService {
         }
     }
 
-    fn judgement(view: &WorldView<LockService>, check: u8) -> Judgement {
-        judge_so_far(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<LockService>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().judgement(view.config(), check)
-    }
-
-    fn diagram(view: &WorldView<LockService>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<LockService>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names).unwrap_or_default()
-    }
-
-    fn why_not(view: &WorldView<LockService>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -2,10 +2,9 @@
 //! its signature, and a token that a client has invented cannot.
 //!
 //! The messages are released types and have no field for a signature. So it is the lack of one that
-//! travels, in the top bit of a request's attempt number, and storage's reply repeats it.
+//! travels, in the top bit of their field `attempt`. Only the conversions of [`Attempt`] know this.
 
 use super::rules::Rule;
-use crate::common::files::{Ask, Told};
 use crate::kit::{Bug, bug};
 
 /// A lying client adds this to its token.
@@ -29,30 +28,23 @@ pub(super) const BUGS: &[Bug] = &{
     all
 };
 
-/// The attempt number for a write whose token has no signature.
-pub(super) fn without_signature(attempt: u64) -> u64 {
-    attempt | UNSIGNED
+/// What a write says about itself, and what storage's refusal repeats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Attempt {
+    /// The client's own number for the attempt.
+    pub number: u64,
+    /// Whether the token comes with the service's signature.
+    pub is_signed: bool,
 }
 
-pub(super) fn is_unsigned(attempt: u64) -> bool {
-    attempt & UNSIGNED != 0
-}
-
-/// Whether storage has refused a token for its signature, whatever its number.
-pub(super) fn refuses_unsigned(told: &Told) -> bool {
-    matches!(told, Told::Refused { attempt, .. } if is_unsigned(*attempt))
-}
-
-/// The request as storage sees it if it does not look for signatures.
-pub(super) fn unverified(ask: &Ask) -> Ask {
-    let mut ask = ask.clone();
-    if let Ask::Write { attempt, .. } = &mut ask {
-        *attempt = attempt_of(*attempt);
+impl From<u64> for Attempt {
+    fn from(field: u64) -> Attempt {
+        Attempt { number: field & !UNSIGNED, is_signed: field & UNSIGNED == 0 }
     }
-    ask
 }
 
-/// The client's own number for the attempt.
-pub(super) fn attempt_of(attempt: u64) -> u64 {
-    attempt & !UNSIGNED
+impl From<Attempt> for u64 {
+    fn from(attempt: Attempt) -> u64 {
+        if attempt.is_signed { attempt.number } else { attempt.number | UNSIGNED }
+    }
 }

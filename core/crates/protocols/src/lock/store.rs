@@ -2,6 +2,7 @@
 
 use super::declare::{Event, State};
 use super::rules::Rule;
+use super::signature::Attempt;
 use super::{Config, Message, Node, Record, Timer, signature};
 use crate::common::files::{self, Ask, Guard, Storage, Told};
 use crate::fencing::Token;
@@ -25,6 +26,15 @@ fn file_record(record: &Record) -> Option<&files::Record> {
     Some(record)
 }
 
+/// The request as storage sees it if it does not look for signatures.
+fn unverified(ask: &Ask) -> Ask {
+    let mut ask = ask.clone();
+    if let Ask::Write { attempt, .. } = &mut ask {
+        *attempt = Attempt { is_signed: true, ..Attempt::from(*attempt) }.into();
+    }
+    ask
+}
+
 impl Actor<Node> for Storage {
     const ROLE: Role = Role::Service;
 
@@ -44,14 +54,14 @@ impl Actor<Node> for Storage {
         if let &Ask::Write { id, attempt, ref writes } = ask
             && let Some(write) = writes.first()
             && self.verifies_signatures
-            && signature::is_unsigned(attempt)
+            && !Attempt::from(attempt).is_signed
         {
             let (token, seen) = (write.token, self.highest(&write.file));
             cx.event(Event::Unsigned).peer(from).index(token.0).emit();
             let refusal = Told::Refused { id, attempt, token, seen };
             return cx.send(from, Message::Stored(refusal), cx.written());
         }
-        let outcome = self.serve(&signature::unverified(ask), Record::File, cx);
+        let outcome = self.serve(&unverified(ask), Record::File, cx);
         if outcome.applied.is_some() {
             let Ask::Write { writes, .. } = ask else { return };
             let token = writes.first().map_or(0, |write| write.token.0);

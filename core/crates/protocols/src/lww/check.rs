@@ -221,13 +221,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Replica(replica) = process else {
             return fresh.iter().for_each(|effect| self.client(effect));
@@ -240,7 +240,9 @@ impl Checker<Node> for Invariants {
                 wrong = self.taken(node, &record.key, taken, kind);
             }
             wrong.extend(self.state(node, record, kind));
-            let violation = |(check, statement): (Invariant, _)| check.violated_at(node, statement);
+            let violation = |(check, statement): (Invariant, _)| {
+                check.finding(node, statement).key(&record.key)
+            };
             found.extend(wrong.into_iter().map(violation));
         }
     }

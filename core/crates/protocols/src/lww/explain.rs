@@ -1,13 +1,13 @@
 //! Explains why a write was lost or replicas disagree.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     let earlier_write = || {
         let is_write = |it: &TraceEvent| Event::of(it) == Some(Event::Write);
         let event = run.last(|it| is_write(it) && it.time_us < violation.time_us)?;

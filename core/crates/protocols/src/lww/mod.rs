@@ -274,45 +274,20 @@ impl Protocol for LastWriteWins {
     type Machine = Anything;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["last-write-wins", "last-writer-wins"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(Op::of(call)?.row().name, &call.arguments, fresh)
-    }
-
-    fn judgement(view: &WorldView<LastWriteWins>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<LastWriteWins>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<LastWriteWins>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(Op::of(call)?.row().name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -3,7 +3,7 @@
 //! what any server says. Values are compared by hashes, so that a step costs the same in a
 //! long run.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{MultiPaxos, Node, Role, Server};
 use crate::draw::StableHasher;
@@ -90,13 +90,13 @@ impl Checker<Node> for Invariants {
         known.follow(records);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return };
         self.count_synced(node, kernel, found);
@@ -117,12 +117,12 @@ impl Checker<Node> for Invariants {
         self.check_executed(node, server, found);
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         known.follow(records);
@@ -177,13 +177,13 @@ fn at_slot(
     slot: u64,
     ballot: Ballot,
     statement: String,
-) -> Violation {
-    Violation {
-        epoch: ballot.0,
-        index: slot,
-        cells: alloc::vec![(node, slot)],
-        ..check.violated_at(node, statement)
-    }
+) -> Finding {
+    check
+        .finding(node, statement)
+        .cite(Event::Chosen.cited().index(slot))
+        .epoch(ballot.0)
+        .index(slot)
+        .cells([(node, slot)])
 }
 
 impl Invariants {
@@ -205,7 +205,7 @@ impl Invariants {
     }
 
     /// A chosen value must still be on some server, even if none restarts.
-    pub(super) fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Finding> {
         let copy = |vote: &Vote| (vote.slot, hash(&vote.value));
         let kept = self.servers.iter().flat_map(|known| known.kept.iter());
         let mut copies: BTreeSet<_> = kept
@@ -230,8 +230,10 @@ impl Invariants {
                 return None;
             }
             let statement = format!("No server has the value chosen for slot {slot} any more.");
-            let violation = Invariant::Durability.violated_at(NodeId(0), statement);
-            Some(Violation { epoch: ballot.0, index: slot, ..violation })
+            let violation = Invariant::Durability
+                .finding(NodeId(0), statement)
+                .cite(Event::Chosen.cited().index(slot));
+            Some(violation.epoch(ballot.0).index(slot))
         })
     }
 
@@ -264,7 +266,7 @@ impl Invariants {
         node: NodeId,
         server: &Server,
         fresh: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let known = &mut self.servers[node.index()];
         let (who, promised) = (server_name(node), server.promised);
@@ -295,12 +297,17 @@ impl Invariants {
         known.promised = promised;
         if !wrong.is_empty() {
             let epoch = promised.0;
-            found.push(Violation { epoch, ..Invariant::Promises.violated_at(node, wrong) });
+            found.push(
+                Invariant::Promises
+                    .finding(node, wrong)
+                    .cite(Event::Promise.cited().at(node))
+                    .epoch(epoch),
+            );
         }
     }
 
     /// A ballot is led once, by one process: a restart begins another.
-    fn check_leader(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_leader(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let known = &mut self.servers[node.index()];
         let Role::Leader(leading) = &server.role else { return };
         let ballot = leading.ballot;
@@ -328,8 +335,10 @@ impl Invariants {
                         )
                     };
                     let epoch = ballot.0;
-                    let at = Invariant::OneLeader.violated_at(node, who);
-                    found.push(Violation { epoch, ..at });
+                    let at = Invariant::OneLeader
+                        .finding(node, who)
+                        .cite(Event::Leader.cited().at(first).epoch(epoch));
+                    found.push(at.epoch(epoch));
                 }
             }
             _ => {
@@ -350,7 +359,7 @@ impl Invariants {
         slot: u64,
         ballot: Ballot,
         value: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.examined.note(Invariant::OneProposal.index());
         let Some(known) = self.slot(slot) else { return };
@@ -380,7 +389,7 @@ impl Invariants {
     }
 
     /// Counts what has reached a disk since.
-    fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let disk = &kernel.node(node).disk;
         let unsynced = &mut self.servers[node.index()].unsynced;
         if unsynced.is_empty() {
@@ -405,7 +414,7 @@ impl Invariants {
         slot: u64,
         ballot: Ballot,
         value: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let leader = ballot.owner(self.servers.len() as u16).unwrap_or(node);
         let quorum = usize::from(self.servers[leader.index()].quorum);
@@ -432,11 +441,11 @@ impl Invariants {
                 ballot.0, first.0
             );
             let nodes = who.clone();
-            found.push(Violation {
-                cells: nodes.iter().map(|&node| (node, slot)).collect(),
-                nodes,
-                ..at_slot(Invariant::Agreement, node, slot, ballot, statement)
-            });
+            found.push(
+                at_slot(Invariant::Agreement, node, slot, ballot, statement)
+                    .cells(nodes.iter().map(|&node| (node, slot)))
+                    .nodes(nodes),
+            );
             return;
         }
         self.is_chosen(node, slot, ballot, value, found);
@@ -449,7 +458,7 @@ impl Invariants {
         slot: u64,
         ballot: Ballot,
         value: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.examined.note(Invariant::Agreement.index());
         self.examined.note(Invariant::P2b.index());
@@ -476,7 +485,7 @@ impl Invariants {
     }
 
     /// What a server executes: slot after slot, everywhere the same, and really chosen.
-    fn check_executed(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_executed(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let from = self.servers[node.index()].applied;
         self.servers[node.index()].applied = server.applied;
         let servers = self.servers.len();

@@ -34,7 +34,7 @@ config! {
         drift_ppm: u64 = count(
             "clock-drift-bound", 10_000, 0..=2_000_000,
             "How much faster one server's clock may run than another's, in parts per million. \
-             Leases rely on this bound."),
+             Leases rely on this bound.").parts_per_million(),
     }
 }
 

@@ -111,7 +111,27 @@ impl Protocol for MultiPaxos {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["multi-paxos"]).related(&[
+        "consensus",
+        "log-replication",
+        "state-machine-replication",
+    ]);
+    const HANGING_DISK: Option<HangingDisk> =
+        Some(HangingDisk::MAJORITY.unless_set(&[declare::PHASE_1_QUORUM, declare::PHASE_2_QUORUM]));
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
+
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = conclude,
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
+    }
 
     fn can_commit(node: &Node, servers: u16, reached: &[(NodeId, &Node)]) -> bool {
         let Node::Server(server) = node else { return true };
@@ -121,10 +141,6 @@ impl Protocol for MultiPaxos {
     fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
         let (phase_1, phase_2) = config.quorums(servers);
         up.len() >= usize::from(phase_1.max(phase_2))
-    }
-
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
     }
 
     fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
@@ -142,52 +158,13 @@ impl Protocol for MultiPaxos {
         Some((used.into(), why))
     }
 
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
-    }
-
     fn election_timer() -> Option<Timer> {
         Some(Timer::Election)
     }
+}
 
-    fn judgement(view: &WorldView<MultiPaxos>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<MultiPaxos>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::Durability, || {
-            view.checker().find_loss(view)
-        })
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<MultiPaxos>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<MultiPaxos>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<MultiPaxos>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<MultiPaxos>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::Durability, || view.checker().find_loss(view))
 }
 
 /// Ballots belong to servers by their place, and the higher one wins: no two are alike.

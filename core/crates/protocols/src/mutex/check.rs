@@ -4,7 +4,7 @@
 //! when it asked is all that is looked at, never a queue or a reply.
 
 use super::Node;
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::message::Stamp;
 use super::server::Want;
 use crate::kit::*;
@@ -31,7 +31,7 @@ impl Invariants {
     }
 
     /// An overtaken request is reported when it is granted, or else at the end.
-    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
         let overtaken = self.overtaken().filter(|_| check == Invariant::Order.index());
         let Some((waiting, granted)) = overtaken else { return Ok(self.judgement(check)) };
         let statement = format!(
@@ -42,7 +42,11 @@ impl Invariants {
             granted.time
         );
         let nodes = alloc::vec![granted.node, waiting.node];
-        Err(Violation { nodes, ..Invariant::Order.violated_at(waiting.node, statement) })
+        Err(Invariant::Order
+            .finding(waiting.node, statement)
+            .cite(Event::Request.cited().at(waiting.node))
+            .cite(Event::Enter.cited().at(granted.node))
+            .nodes(nodes))
     }
 
     /// A request that still waits, and a later one that has been granted.
@@ -64,13 +68,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return };
         let before = core::mem::replace(&mut self.wants[node.index()], server.want);
@@ -87,7 +91,13 @@ impl Checker<Node> for Invariants {
                 server_name(other)
             );
             let nodes = alloc::vec![other, node];
-            found.push(Violation { nodes, ..Invariant::Exclusion.violated_at(node, statement) });
+            found.push(
+                Invariant::Exclusion
+                    .finding(node, statement)
+                    .cite(Event::Enter.cited().at(other))
+                    .cite(Event::Enter.cited().at(node))
+                    .nodes(nodes),
+            );
         }
         if let Some(last) = self.granted.filter(|last| *last >= stamp) {
             let statement = format!(
@@ -98,7 +108,15 @@ impl Checker<Node> for Invariants {
                 last.time
             );
             let nodes = alloc::vec![last.node, node];
-            found.push(Violation { nodes, ..Invariant::Order.violated_at(node, statement) });
+            found.push(
+                Invariant::Order
+                    .finding(node, statement)
+                    .value(stamp.time)
+                    .value(last.time)
+                    .cite(Event::Enter.cited().at(last.node))
+                    .cite(Event::Enter.cited().at(node))
+                    .nodes(nodes),
+            );
         }
         self.granted = self.granted.max(Some(stamp));
         self.entries += 1;

@@ -1,13 +1,13 @@
 //! Explains why a process entered the critical section out of turn.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     // The violation's first node is the process that entered earlier.
     let request = run
         .last(|it| it.node == node && Event::of(it) == Some(Event::Request))

@@ -69,9 +69,21 @@ impl Protocol for Mutex {
     type Machine = NoMachine;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["mutual-exclusion", "lamport-mutex"])
+        .modes(&[Mode::new("mutex", "algorithm", "ricart-agrawala", &["ricart-agrawala"])]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Some(UnitRequest::parse(call, fresh, false)),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = |view, check| view.checker().final_judgement(check),
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn ignores_command(node: &Node, command: u8, _: &[u64]) -> Option<&'static str> {
@@ -79,10 +91,6 @@ impl Protocol for Mutex {
         let is_outside = !matches!(server.want, Want::Inside(_));
         (Admin::at(command) == Some(Admin::Leave) && is_outside)
             .then_some("is not in the critical section")
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {
-        Some(UnitRequest::parse(call, fresh, false))
     }
 
     /// Nobody commits anything: whoever is inside is inside.
@@ -93,41 +101,5 @@ impl Protocol for Mutex {
     /// Everybody must answer.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Mutex>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Mutex>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Mutex>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Mutex>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn why_not(view: &WorldView<Mutex>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn waits(view: &WorldView<Mutex>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

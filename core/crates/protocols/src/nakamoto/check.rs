@@ -2,7 +2,7 @@
 
 use super::Node;
 use super::block::{Block, BlockId};
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::finality::Finality;
 use super::message::{Message, Outcome, Record};
 use super::published::Published;
@@ -42,7 +42,7 @@ impl Invariants {
     }
 
     /// The last node that had a payment may have gone down after the others' last change of chain.
-    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
         let is_finality = check == Invariant::Final.index();
         match is_finality.then(|| self.finality.abandoned(&self.blocks)).flatten() {
             Some(violation) => Err(violation),
@@ -50,7 +50,7 @@ impl Invariants {
         }
     }
 
-    fn accept(&mut self, node: NodeId, block: &Rc<Block>) -> Option<Violation> {
+    fn accept(&mut self, node: NodeId, block: &Rc<Block>) -> Option<Finding> {
         self.blocks.add(block);
         self.accepted_blocks += 1;
         self.accepted_payments += block.payments.len() as u64;
@@ -61,7 +61,7 @@ impl Invariants {
             None => (Invariant::OnlyValid, "overpays its miner".to_string()),
         };
         let statement = format!("{} accepted a block that {flaw}.", server_name(node));
-        Some(check.violated_at(node, statement))
+        Some(check.finding(node, statement))
     }
 }
 
@@ -83,13 +83,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Miner(miner) = process else { return };
         let tip = miner.ledger.tip;
@@ -108,11 +108,16 @@ impl Checker<Node> for Invariants {
         if let Some(id) = miner.rejected.filter(|&id| !self.is_invalid(id)) {
             let statement =
                 format!("{} rejected the valid block {}.", server_name(node), id.height);
-            found.push(Invariant::SameRules.violated_at(node, statement));
+            found.push(
+                Invariant::SameRules
+                    .finding(node, statement)
+                    .value(id.height)
+                    .cite(Event::Reject.cited().at(node)),
+            );
         }
         if self.blocks.tree.work(tip) < self.most_work[node.index()] {
             let statement = format!("{} follows a chain with less work.", server_name(node));
-            found.push(Invariant::MostWork.violated_at(node, statement));
+            found.push(Invariant::MostWork.finding(node, statement));
         }
         found.extend(self.finality.follow(node, tip, &self.blocks));
     }

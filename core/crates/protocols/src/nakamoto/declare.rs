@@ -40,7 +40,7 @@ config! {
         pub(super) power: u64 = count("power", 1, 0..=10,
             "A miner's relative hash power. With 0, it finds a block only when told to."),
         pub(super) traitor_share: u64 = count("traitor-share", 30, 1..=90,
-            "A traitor's percentage of all hash power, if the other miners have a power of 1.")
+            "A traitor's percentage of all hash power, if the other miners have a power of 1.").percent()
             .sampled_from(&[10, 30, 45]),
         #[expect(dead_code, reason = "only chaos reads it")]
         pub(super) traitors: u16 = count("traitors", 0, 0..=3,

@@ -39,8 +39,10 @@ pub struct Finality {
     at_risk: LiteMap<u32, Confirmation>,
 }
 
-fn undone(node: NodeId, coin: u32) -> Violation {
-    Invariant::Final.violated_at(node, format!("The confirmed payment of coin {coin} was undone."))
+fn undone(node: NodeId, coin: u32) -> Finding {
+    Invariant::Final
+        .finding(node, format!("The confirmed payment of coin {coin} was undone."))
+        .key(coin)
 }
 
 impl Finality {
@@ -70,11 +72,11 @@ impl Finality {
         (node, tip): (NodeId, BlockId),
         (client, coin): (NodeId, u32),
         blocks: &Published,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         if let Some(first) = self.confirmed.get(&coin) {
             let statement = || format!("Coin {coin} was confirmed to two clients.");
             return (first.client != client)
-                .then(|| Invariant::Final.violated_at(node, statement()));
+                .then(|| Invariant::Final.finding(node, statement()).key(coin));
         }
         let (crashes, work) = (self.miners[node.index()].crashes, blocks.tree.work(tip));
         self.confirmed.insert(coin, Confirmation { client, node, crashes, work });
@@ -83,7 +85,7 @@ impl Finality {
     }
 
     /// A node's chain ends in `tip` after a step.
-    pub fn follow(&mut self, node: NodeId, tip: BlockId, blocks: &Published) -> Option<Violation> {
+    pub fn follow(&mut self, node: NodeId, tip: BlockId, blocks: &Published) -> Option<Finding> {
         let old = self.miners[node.index()].tip.replace(tip).filter(|old| *old != tip)?;
         if blocks.tree.work(tip) > blocks.tree.work(self.best) {
             let former = core::mem::replace(&mut self.best, tip);
@@ -106,7 +108,7 @@ impl Finality {
     }
 
     /// Finds a payment whose node has been down since, and that all running nodes have left behind.
-    pub fn abandoned(&self, blocks: &Published) -> Option<Violation> {
+    pub fn abandoned(&self, blocks: &Published) -> Option<Finding> {
         let tips = || self.miners.iter().filter_map(|miner| miner.tip);
         self.at_risk.iter().find_map(|(&coin, it)| {
             let is_abandoned = self.miners[it.node.index()].crashes > it.crashes

@@ -14,7 +14,7 @@ mod published;
 mod tests;
 mod traitor;
 
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 use declare::{Admin, Config, Event, Invariant, Op, State};
@@ -64,9 +64,17 @@ impl Protocol for Nakamoto {
     type Machine = Coins;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["nakamoto-consensus", "bitcoin", "proof-of-work", "blockchain"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = |view, check| view.checker().final_judgement(check),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Deposit> {
@@ -95,14 +103,6 @@ impl Protocol for Nakamoto {
         (miner.behaviour.map(Admin::index) == Some(command)).then_some("is already such a traitor")
     }
 
-    fn judgement(view: &WorldView<Nakamoto>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Nakamoto>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(check)
-    }
-
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         let (event, did, rule) = match Invariant::at(violation.check) {
             Some(Invariant::OnlyValid | Invariant::SpentOnce) => (
@@ -127,22 +127,6 @@ impl Protocol for Nakamoto {
             ),
             _ => return Cause::default(),
         };
-        cause(Evidence::new(violation, trace, names).latest(event, did), rule)
-    }
-
-    fn diagram(view: &WorldView<Nakamoto>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+        cause(PriorEvents::new(violation, trace, names).latest(event, did), rule)
     }
 }

@@ -6,7 +6,7 @@ use super::filter::{STAGES, dispersion_us};
 use super::host::{Association, Host, Taken};
 use super::lineage::Lineage;
 use super::message::{Answer, Message, duration};
-use super::strata::{Header, poll_number};
+use super::reply::Reply;
 use super::{Duty, Node};
 use crate::kit::*;
 use crate::world::WALL_START_US;
@@ -144,18 +144,16 @@ impl Invariants {
             Message::Poll { number, .. } => {
                 remember(&mut self.pair(from, to).polls, KNOWN_MAX, (*number, now));
             }
-            Message::Stamps { number, origin, received, .. } => {
-                let (header, number) = (Header::of(*number, *origin), poll_number(*number));
-                let lineage = match header.stratum {
+            _ if let Some(Reply { number, received, stratum, root, .. }) = Reply::of(message) => {
+                let lineage = match stratum {
                     1 => Some(Lineage::of_source(from, now.wrong_us())),
                     _ => self.lineages.get(&from).map(|it| it.aged(now.drifted_us())),
                 };
                 let pair = self.pair(to, from);
-                let came = |known: &&(u64, Shown)| {
-                    known.0 == number && known.1.wall_us == *received as i64
-                };
+                let came =
+                    |known: &&(u64, Shown)| known.0 == number && known.1.wall_us == received as i64;
                 let then = pair.received.iter().rev().find(came).map_or(now, |known| known.1);
-                let root_us = header.root.distance_us();
+                let root_us = root.distance_us();
                 let answer =
                     Answered { number, received: then, transmitted: now, root_us, lineage };
                 remember(&mut pair.answers, KNOWN_MAX, answer);
@@ -227,7 +225,7 @@ impl Invariants {
         host: &Host,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         host.target_us?;
         let now = Shown::of(kernel, node);
         let (mut wall_us, mut left_us) = (now.wall_us, now.left_us);
@@ -263,7 +261,7 @@ impl Invariants {
             source.0 + 1,
             duration(bound_us),
         );
-        Some(Invariant::Agreement.violated_at(node, statement))
+        Some(Invariant::Agreement.finding(node, statement).value(duration(apart_us)))
     }
 
     /// A host has taken an answer.
@@ -273,7 +271,7 @@ impl Invariants {
         host: &Host,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let taken = host.taken?;
         let (now, source) = (Shown::of(kernel, node), Shown::of(kernel, taken.source));
         if let Some(truth) = self.truth(node, &taken, now, source) {
@@ -294,7 +292,12 @@ impl Invariants {
                     way(real_us),
                 );
                 self.has_wrong_sample = true;
-                return Some(Invariant::Offset.violated_at(node, statement));
+                return Some(
+                    Invariant::Offset
+                        .finding(node, statement)
+                        .value(way(taken.offset_us))
+                        .expected(way(real_us)),
+                );
             }
         } else {
             self.has_unknown_sample = true;
@@ -309,7 +312,7 @@ impl Invariants {
         host: &Host,
         fresh: &[EffectOf<Node>],
         mut now: Shown,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         self.lineages.remove(&node);
         let reference = host.reference.filter(|_| !self.has_wrong_sample)?;
         let taken = &self.pairs.get(&(node, reference.source))?.taken;
@@ -326,7 +329,7 @@ impl Invariants {
     }
 
     /// A node tells how long a task took.
-    fn told(&mut self, node: NodeId, id: RequestId, took_us: i64, now: Shown) -> Option<Violation> {
+    fn told(&mut self, node: NodeId, id: RequestId, took_us: i64, now: Shown) -> Option<Finding> {
         let begun = self.tasks.remove(&(node, id.client, id.number))?;
         self.examined.note(Invariant::Duration.index());
         let passed_us = now.true_us - begun.true_us;
@@ -341,7 +344,13 @@ impl Invariants {
             duration(took_us),
             duration(passed_us),
         );
-        Some(Invariant::Duration.violated_at(node, statement))
+        Some(
+            Invariant::Duration
+                .finding(node, statement)
+                .value(duration(took_us))
+                .expected(duration(passed_us))
+                .operation(id),
+        )
     }
 }
 
@@ -366,13 +375,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return };
         let now = Shown::of(kernel, node);
@@ -406,7 +415,7 @@ impl Checker<Node> for Invariants {
                 Effect::StepClock(by_us) if *by_us < 0 => {
                     let by = duration(by_us.saturating_neg());
                     let statement = format!("n{} steps its clock back by {by}.", node.0 + 1);
-                    found.push(Invariant::Monotone.violated_at(node, statement));
+                    found.push(Invariant::Monotone.finding(node, statement).value(by));
                 }
                 _ => {}
             }

@@ -33,7 +33,7 @@ config! {
             "An offset above this is stepped, and a smaller one is slewed."),
         pub(super) slew_ppm: u32 = count("slew-rate", 500, 1..=500_000,
             "How fast a clock is slewed, in parts per million. Kernels use 500, chrony up to \
-             83333.")
+             83333.").parts_per_million()
             .sampled_from(&[500, 5_000, 83_333, 500_000]),
         pub(super) processing_us: (u64, u64) = duration_range(
             "processing", 0..=0, 0..=secs(60), Scale::UpToMinLatency,

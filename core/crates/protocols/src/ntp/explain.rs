@@ -1,13 +1,13 @@
 //! Explains why a clock or a measurement is wrong.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     let sample = || {
         let event = run.last(|it| it.node == node && Event::of(it) == Some(Event::Sample))?;
         let (source, delay) = (run.name(event.peer), duration_text(event.a.into()));

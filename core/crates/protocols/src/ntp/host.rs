@@ -4,7 +4,8 @@
 use super::declare::{Discipline, Event};
 use super::filter::{Filter, STAGES, Sample};
 use super::message::Message;
-use super::strata::{Header, PASS_ROOT_ON, Reference, Root, UNSYNCHRONISED, poll_number};
+use super::reply::Reply;
+use super::strata::{PASS_ROOT_ON, Reference, Root, UNSYNCHRONISED};
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
 use happens_before_primitives::clocks::{Exchange, marzullo};
@@ -144,8 +145,9 @@ impl Host {
     pub(super) fn on_poll(&self, from: NodeId, number: u64, origin: u64, cx: &mut Context<Node>) {
         let reference = self.reference.filter(|_| self.config.rules.has(PASS_ROOT_ON));
         let root = reference.map_or(Root::default(), |it| it.root_at((cx.now_us(), cx.wall_us())));
-        let header = Header { stratum: self.stratum(), root };
-        cx.send(from, header.reply(number, origin, cx.wall_us()), WriteId::NONE);
+        let (received, stratum) = (cx.wall_us(), self.stratum());
+        let reply = Reply { number, origin, received, transmitted: received, stratum, root };
+        cx.send(from, reply.into(), WriteId::NONE);
     }
 
     /// How many sources have a say in the selection.
@@ -154,15 +156,9 @@ impl Host {
     }
 
     /// An answer comes, with t1, t2 and t3; t4 is read.
-    pub fn on_stamps(
-        &mut self,
-        from: NodeId,
-        number: u64,
-        (origin, t2, t3): (u64, u64, u64),
-        cx: &mut Context<Node>,
-    ) {
+    pub(super) fn on_reply(&mut self, from: NodeId, reply: Reply, cx: &mut Context<Node>) {
         let rules = self.config.rules;
-        let (header, number) = (Header::of(number, origin), poll_number(number));
+        let number = reply.number;
         self.associations.iter_mut().for_each(|known| known.filter.age(cx.now_us()));
         let Some(association) = self.associations.iter_mut().find(|known| known.source == from)
         else {
@@ -171,8 +167,7 @@ impl Host {
         let Some(sent) = &mut association.sent else {
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         };
-        let is_same = header.timestamp(origin) == header.timestamp(sent.origin);
-        let is_answer = sent.open && sent.number == number && is_same;
+        let is_answer = sent.open && sent.number == number && reply.repeats(sent.origin);
         if !is_answer && rules.is_on(Rule::OriginCheck) {
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
@@ -184,13 +179,13 @@ impl Host {
         } else {
             sent.origin as i64
         };
-        let exchange = Exchange { t1, t2: t2 as i64, t3: t3 as i64, t4 };
+        let exchange = Exchange { t1, t2: reply.received as i64, t3: reply.transmitted as i64, t4 };
         let delay_us = exchange.delay();
         if delay_us < 0 {
             // A clock was set in between, here or there.
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
-        if let Some(event) = unfitness(header, delay_us, self.config.distance_max_us) {
+        if let Some(event) = unfitness(reply, delay_us, self.config.distance_max_us) {
             self.unfit = Some(from);
             return cx.event(event).peer(from).index(number).emit();
         }
@@ -202,7 +197,7 @@ impl Host {
         };
         let ahead_us = offset_us + t4 - cx.now_us() as i64;
         association.answered = sent.number;
-        association.filter.add_with_root(Sample { number, ahead_us, delay_us }, header.root);
+        association.filter.add_with_root(Sample { number, ahead_us, delay_us }, reply.root);
         let is_best = association.filter.best().is_some_and(|best| best.number == number);
         self.taken = Some(Taken { source: from, number, exchange, offset_us });
         cx.event(Event::Sample).peer(from).epoch(delay_us as u64).index(number).emit();
@@ -289,9 +284,9 @@ impl Host {
 }
 
 /// Why a host's reply cannot be used, if it cannot (RFC 5905, appendix A.5.5.3).
-fn unfitness(header: Header, delay_us: i64, distance_max_us: u64) -> Option<Event> {
-    let root = Root { delay_us: header.root.delay_us + delay_us, ..header.root };
-    match header.stratum {
+fn unfitness(reply: Reply, delay_us: i64, distance_max_us: u64) -> Option<Event> {
+    let root = Root { delay_us: reply.root.delay_us + delay_us, ..reply.root };
+    match reply.stratum {
         1 => None,
         UNSYNCHRONISED => Some(Event::Unsynchronised),
         _ => (root.distance_us() > distance_max_us as i64).then_some(Event::TooFar),

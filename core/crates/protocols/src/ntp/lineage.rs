@@ -34,7 +34,7 @@ impl Lineage {
     }
 
     /// Compares a host's real error with the root distance that it has computed.
-    pub fn judge(self, node: NodeId, wrong_us: i64, distance_us: i64) -> Option<Violation> {
+    pub fn judge(self, node: NodeId, wrong_us: i64, distance_us: i64) -> Option<Finding> {
         let apart_us = (wrong_us - self.source_wrong_us).abs();
         (apart_us > distance_us + self.slack_us).then(|| {
             let statement = format!(
@@ -44,7 +44,7 @@ impl Lineage {
                 server_name(self.source),
                 duration(distance_us),
             );
-            Invariant::RootDistance.violated_at(node, statement)
+            Invariant::RootDistance.finding(node, statement).value(duration(apart_us))
         })
     }
 }

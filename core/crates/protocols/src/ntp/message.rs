@@ -1,8 +1,8 @@
 //! What travels, what clients ask and hear. Nothing is stored: a clock does not need a disk.
 
-use super::strata::{Header, poll_number};
+use super::reply::Reply;
 use crate::kit::*;
-use crate::scenario::Span;
+use crate::language::Span;
 use crate::stamps::wall_text;
 use core::fmt::{self, Display};
 
@@ -111,18 +111,18 @@ impl fmt::Debug for Message {
             Message::Poll { number, origin } => {
                 f.debug_struct("Poll").field("number", number).field("origin", origin).finish()
             }
-            Message::Stamps { number, origin, received, transmitted } => {
-                let header = Header::of(*number, *origin);
-                let mut reply = f.debug_struct("Stamps");
-                reply
-                    .field("number", &poll_number(*number))
-                    .field("origin", &header.timestamp(*origin))
-                    .field("received", received)
-                    .field("transmitted", transmitted);
-                if header.stratum > 1 {
-                    reply.field("stratum", &header.stratum).field("root", &header.root);
+            Message::Stamps { .. } => {
+                let reply = Reply::of(self).ok_or(fmt::Error)?;
+                let mut fields = f.debug_struct("Stamps");
+                fields
+                    .field("number", &reply.number)
+                    .field("origin", &reply.origin)
+                    .field("received", &reply.received)
+                    .field("transmitted", &reply.transmitted);
+                if reply.stratum > 1 {
+                    fields.field("stratum", &reply.stratum).field("root", &reply.root);
                 }
-                reply.finish()
+                fields.finish()
             }
             Message::Ask(id, call) => f.debug_tuple("Ask").field(id).field(call).finish(),
             Message::Told(id, answer) => f.debug_tuple("Told").field(id).field(answer).finish(),
@@ -137,7 +137,7 @@ impl Wire for Message {
     fn number(&self) -> u64 {
         match self {
             Message::Poll { number, .. } => *number,
-            Message::Stamps { number, .. } => poll_number(*number),
+            Message::Stamps { .. } => Reply::of(self).map_or(0, |reply| reply.number),
             Message::Ask(id, _) | Message::Told(id, _) => id.number,
         }
     }

@@ -13,6 +13,7 @@ mod host;
 mod lineage;
 mod message;
 mod picture;
+mod reply;
 mod rules;
 mod server;
 mod source;
@@ -31,7 +32,7 @@ pub use source::Source;
 
 use crate::kit::client::Served;
 use crate::kit::*;
-use crate::scenario::span_us;
+use crate::language::span_us;
 use declare::{Invariant, Op, State};
 
 /// The protocol.
@@ -110,6 +111,21 @@ impl Protocol for NetworkTime {
     type Machine = Midnight;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "clock-synchronization",
+        "clock-synchronisation",
+        "clock-sync",
+        "network-time",
+    ]);
+
+    hooks! {
+        explain = explain::explain,
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
+    }
 
     fn config(setup: &Setup) -> Config {
         let config = Config::new(setup);
@@ -154,39 +170,10 @@ impl Protocol for NetworkTime {
         up.len() == usize::from(servers)
     }
 
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
     fn judgement(view: &WorldView<NetworkTime>, check: u8) -> Judgement {
         if check == Invariant::RootDistance.index() && view.config().strata == 2 {
             return Judgement::not_judged("no host serves time; use “set strata 3”");
         }
         view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<NetworkTime>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<NetworkTime>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

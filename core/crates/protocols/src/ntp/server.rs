@@ -4,10 +4,11 @@ use super::declare::{Discipline, Event, State};
 use super::filter::{STAGES, Sample};
 use super::host::{Association, Host};
 use super::message::{Answer, Call, Message, duration};
+use super::reply::Reply;
 use super::source::Source;
 use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
-use crate::scenario::Shift;
+use crate::language::Shift;
 use alloc::format;
 
 /// What a node is for, besides tasks.
@@ -187,8 +188,8 @@ impl Server {
             (Message::Poll { number, origin }, Duty::Host(host)) if self.config.strata > 2 => {
                 host.on_poll(from, *number, *origin, cx);
             }
-            (Message::Stamps { number, origin, received, transmitted }, Duty::Host(host)) => {
-                host.on_stamps(from, *number, (*origin, *received, *transmitted), cx);
+            (_, Duty::Host(host)) if let Some(reply) = Reply::of(message) => {
+                host.on_reply(from, reply, cx)
             }
             (Message::Ask(id, call), _) => self.on_ask(*id, *call, cx),
             _ => {}

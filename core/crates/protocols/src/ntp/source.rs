@@ -2,7 +2,8 @@
 //! keeps nothing of who asks.
 
 use super::declare::Event;
-use super::message::Message;
+use super::reply::Reply;
+use super::strata::Root;
 use super::{Node, Timer};
 use crate::kit::*;
 
@@ -72,6 +73,7 @@ impl Source {
 /// An answer leaves: t3 is read.
 fn answer(waiting: &Waiting, cx: &mut Context<Node>) {
     let Waiting { number, origin, received, .. } = *waiting;
-    let stamps = Message::Stamps { number, origin, received, transmitted: cx.wall_us() };
-    cx.send(waiting.from, stamps, WriteId::NONE);
+    let (transmitted, root) = (cx.wall_us(), Root::default());
+    let reply = Reply { number, origin, received, transmitted, stratum: 1, root };
+    cx.send(waiting.from, reply.into(), WriteId::NONE);
 }

@@ -2,7 +2,7 @@
 //! next (RFC 5905, sections 7.3 and 11.2.3).
 
 use super::filter::dispersion_us;
-use super::{Config, Message, Rule};
+use super::{Config, Rule};
 use crate::kit::*;
 use core::ops::Range;
 
@@ -86,60 +86,5 @@ impl Reference {
         let uncorrected_us = (self.target_us - (wall_us as i64 - monotonic_us as i64)).abs();
         let aged_us = dispersion_us(monotonic_us.saturating_sub(self.updated_us));
         Root { dispersion_us: self.root.dispersion_us + aged_us + uncorrected_us, ..self.root }
-    }
-}
-
-/// What a reply says about its sender's clock.
-///
-/// [`Message::Stamps`] is a released type and has no fields for this. So a host's reply has its
-/// stratum and root delay above the poll's number, and its root dispersion above the origin
-/// timestamp. A source's reply has nothing there.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Header {
-    pub stratum: u16,
-    pub root: Root,
-}
-
-/// At one poll a millisecond, this is enough for a year.
-const NUMBER_BITS: u32 = 35;
-/// Root values have the 24 bits above these. They stop at 16.7 s, which no `max-distance` accepts.
-const LOW_BITS: u32 = 40;
-
-fn low(value: u64, bits: u32) -> u64 {
-    value & ((1 << bits) - 1)
-}
-
-/// The poll's number in a reply's field `number`.
-pub(super) fn poll_number(number: u64) -> u64 {
-    low(number, NUMBER_BITS)
-}
-
-impl Header {
-    /// Reads it from a reply's fields.
-    pub fn of(number: u64, origin: u64) -> Header {
-        match (low(number, LOW_BITS) >> NUMBER_BITS) as u16 {
-            0 => Header { stratum: 1, root: Root::default() },
-            stratum => {
-                let [delay_us, dispersion_us] = [number, origin].map(|it| (it >> LOW_BITS) as i64);
-                Header { stratum, root: Root { delay_us, dispersion_us } }
-            }
-        }
-    }
-
-    /// As much of an origin timestamp as a reply with this header repeats.
-    pub fn timestamp(self, origin: u64) -> u64 {
-        if self.stratum == 1 { origin } else { low(origin, LOW_BITS) }
-    }
-
-    /// A host's immediate reply to a poll.
-    pub fn reply(self, number: u64, origin: u64, wall_us: u64) -> Message {
-        let high = |us: i64| (us as u64).min(u64::MAX >> LOW_BITS) << LOW_BITS;
-        let stratum = u64::from(self.stratum) << NUMBER_BITS;
-        Message::Stamps {
-            number: high(self.root.delay_us) | stratum | poll_number(number),
-            origin: high(self.root.dispersion_us) | low(origin, LOW_BITS),
-            received: wall_us,
-            transmitted: wall_us,
-        }
     }
 }

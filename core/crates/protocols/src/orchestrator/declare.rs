@@ -41,7 +41,7 @@ config! {
             "eviction-interval", secs(10), 0..=HOUR, MaxLatencies(4),
             "The shortest time between tainting two machines, which limits the rate of evictions."),
         pub(super) unhealthy_percent: usize = count("unhealthy-threshold", 55, 1..=100,
-            "The percentage of unreachable machines from which an outage is a mass outage."),
+            "The percentage of unreachable machines from which an outage is a mass outage.").percent(),
         pub(super) unhealthy_min: usize = count("unhealthy-minimum", 3, 1..=100,
             "How many machines must be unreachable before that percentage applies."),
         pub(super) small_cluster: usize = count("large-cluster-threshold", 50, 0..=100,

@@ -99,17 +99,23 @@ impl Protocol for Orchestration {
     type Machine = Api;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "orchestration",
+        "container-orchestration",
+        "cluster-scheduler",
+        "reconciliation",
+    ])
+    .related(&["kubernetes", "k8s", "borg", "nomad"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = conclude,
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// Machines form no quorum: any one of them can run pods.
@@ -121,25 +127,9 @@ impl Protocol for Orchestration {
         let Node::Machine(agent) = node else { return Some("is not a machine") };
         agent.containers.is_empty().then_some("runs no pods")
     }
+}
 
-    fn judgement(view: &WorldView<Orchestration>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Orchestration>, check: u8) -> Result<Judgement, Violation> {
-        let difference = view.checker().difference_at_end(view.kernel(), view.now_us());
-        difference.filter(|it| it.check == check).map_or(Ok(Self::judgement(view, check)), Err)
-    }
-
-    fn diagram(view: &WorldView<Orchestration>, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<Orchestration>, check: u8) -> Result<Judgement, Finding> {
+    let difference = view.checker().difference_at_end(view.kernel(), view.now_us());
+    difference.filter(|it| it.check == check).map_or(Ok(Orchestration::judgement(view, check)), Err)
 }

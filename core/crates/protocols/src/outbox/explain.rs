@@ -1,15 +1,15 @@
 //! The answers to "Why?": the event that led to a violation, and the rule behind it.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let latest = |kind: Event, did: &str| {
         let is_it =
             |it: &TraceEvent| Event::of(it) == Some(kind) && u64::from(it.b) == violation.index;
-        evidence.last(is_it).map(|event| evidence.fact(event, did))
+        prior.last(is_it).map(|event| prior.fact(event, did))
     };
     let (fact, rule) = match Invariant::at(violation.check) {
         Some(Invariant::NotLost) => (

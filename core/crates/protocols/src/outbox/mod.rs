@@ -70,13 +70,27 @@ impl Protocol for Outbox {
     type Machine = data::Acceptance;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::NONE.modes(&[
+        crate::declare::Mode::new("outbox", "publish", "outbox", &["transactional-outbox"]),
+        crate::declare::Mode::new(
+            "outbox",
+            "publish",
+            "change-capture",
+            &["change-data-capture", "cdc"],
+        ),
+        crate::declare::Mode::new("outbox", "publish", "event-store", &["event-sourcing"]),
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Request> {
-        Request::parse(call, fresh)
+    hooks! {
+        config = Config::new,
+        request = Request::parse,
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
@@ -129,33 +143,5 @@ impl Protocol for Outbox {
         let sentence = format!("This way of publishing needs “set {parameter} 1”.");
         let question = "Why are no events published?".to_string();
         alloc::vec![WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] }]
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(check, view.kernel())
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

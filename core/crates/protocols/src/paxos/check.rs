@@ -2,7 +2,7 @@
 //! is chosen is counted here, from what acceptors' disks hold, not taken from what any server
 //! says: a proposal is chosen when a majority has it, or has had it, on a synced disk.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value};
 use super::{Attempt, Node, Server};
 use crate::kit::*;
@@ -87,13 +87,13 @@ impl Checker<Node> for Invariants {
         known.follow(records);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else {
             self.note_wishes(fresh);
@@ -110,12 +110,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         known.follow(records);
@@ -194,7 +194,7 @@ impl Invariants {
     }
 
     /// P1a: what is promised stays promised, and nothing below it is accepted.
-    fn check_promises(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_promises(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let known = &mut self.servers[node.index()];
         let (promised, now) = (server.promised, accepted(server));
         let who = server_name(node);
@@ -221,11 +221,13 @@ impl Invariants {
         (known.promised, known.accepted) = (promised, now);
         if !wrong.is_empty() {
             let epoch = promised.0;
-            found.push(Violation {
-                epoch,
-                cells: alloc::vec![(node, 1)],
-                ..Invariant::Promises.violated_at(node, wrong)
-            });
+            found.push(
+                Invariant::Promises
+                    .finding(node, wrong)
+                    .cite(Event::Promise.cited().at(node))
+                    .epoch(epoch)
+                    .cells([(node, 1)]),
+            );
         }
     }
 
@@ -236,14 +238,17 @@ impl Invariants {
         node: NodeId,
         ballot: Ballot,
         value: &Value,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let mut wrong = |check: Invariant, statement| {
-            found.push(Violation {
-                epoch: ballot.0,
-                index: 1,
-                ..check.violated_at(node, statement)
-            });
+            found.push(
+                check
+                    .finding(node, statement)
+                    .value(&value.text)
+                    .cite(Event::Prepare.cited().at(node).epoch(ballot.0))
+                    .epoch(ballot.0)
+                    .index(1),
+            );
         };
         let (who, text) = (server_name(node), &value.text);
         if self.wanted.iter().all(|wanted| wanted != value) {
@@ -274,7 +279,7 @@ impl Invariants {
     }
 
     /// Counts what has reached a disk since.
-    fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let disk = &kernel.node(node).disk;
         let unsynced = &mut self.servers[node.index()].unsynced;
         if unsynced.is_empty() {
@@ -293,13 +298,7 @@ impl Invariants {
         }
     }
 
-    fn count_vote(
-        &mut self,
-        node: NodeId,
-        ballot: Ballot,
-        value: Value,
-        found: &mut Vec<Violation>,
-    ) {
+    fn count_vote(&mut self, node: NodeId, ballot: Ballot, value: Value, found: &mut Findings) {
         if self.chosen.as_ref().is_some_and(|(_, chosen)| *chosen == value) {
             return; // it can't be more chosen
         }
@@ -323,20 +322,17 @@ impl Invariants {
     }
 
     /// A majority has it on disk.
-    fn is_chosen(
-        &mut self,
-        who: &[NodeId],
-        ballot: Ballot,
-        value: &Value,
-        found: &mut Vec<Violation>,
-    ) {
+    fn is_chosen(&mut self, who: &[NodeId], ballot: Ballot, value: &Value, found: &mut Findings) {
         let node = who[who.len() - 1];
-        let violation = |check: Invariant, statement| Violation {
-            nodes: who.to_vec(),
-            cells: who.iter().map(|&node| (node, 1)).collect(),
-            epoch: ballot.0,
-            index: 1,
-            ..check.violated_at(node, statement)
+        let violation = |check: Invariant, statement| {
+            check
+                .finding(node, statement)
+                .value(&value.text)
+                .cite(Event::Chosen.cited())
+                .nodes(who.iter().copied())
+                .cells(who.iter().map(|&node| (node, 1)))
+                .epoch(ballot.0)
+                .index(1)
         };
         if let Some((first, chosen)) = &self.chosen {
             let statement = format!(
@@ -358,19 +354,16 @@ impl Invariants {
     }
 
     /// A server takes a value for chosen: it is, and no other was.
-    fn check_learned(
-        &mut self,
-        node: NodeId,
-        ballot: Ballot,
-        value: &Value,
-        found: &mut Vec<Violation>,
-    ) {
+    fn check_learned(&mut self, node: NodeId, ballot: Ballot, value: &Value, found: &mut Findings) {
         let who = server_name(node);
-        let violation = |check: Invariant, statement| Violation {
-            epoch: ballot.0,
-            index: 1,
-            cells: alloc::vec![(node, 1)],
-            ..check.violated_at(node, statement)
+        let violation = |check: Invariant, statement| {
+            check
+                .finding(node, statement)
+                .value(&value.text)
+                .cite(Event::Chosen.cited())
+                .epoch(ballot.0)
+                .index(1)
+                .cells([(node, 1)])
         };
         match &self.learned {
             Some((first, other)) if first != value => {

@@ -77,10 +77,20 @@ impl Protocol for Paxos {
     type Machine = Decree;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["single-decree-paxos", "basic-paxos", "synod"]).related(&["consensus"]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY.leaderless());
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Propose> {
@@ -94,33 +104,5 @@ impl Protocol for Paxos {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Round)
-    }
-
-    fn diagram(view: &WorldView<Paxos>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Paxos>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn judgement(view: &WorldView<Paxos>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn why_not(view: &WorldView<Paxos>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

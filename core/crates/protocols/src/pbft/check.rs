@@ -5,7 +5,7 @@ use super::certificate::{NewView, latest_stable};
 use super::declare::{Event, Invariant};
 use super::log::{Record, Snapshot};
 use super::message::{Message, PrePrepare};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::common::parts::signature::digest_of;
 use crate::kit::*;
 use alloc::format;
@@ -149,13 +149,13 @@ impl Checker<Node> for Invariants {
         Invariants::default()
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Replica(replica) = process else { return };
         if replica.log.behaviour.is_some() && !self.traitors.contains(&node) {
@@ -178,11 +178,13 @@ impl Checker<Node> for Invariants {
                 _ => None,
             };
             if let Some((invariant, index, statement)) = objection {
-                found.push(Violation {
-                    index,
-                    epoch: view,
-                    ..invariant.violated_at(node, statement)
-                });
+                found.push(
+                    invariant
+                        .finding(node, statement)
+                        .cite(Event::PrePrepare.cited().index(index))
+                        .index(index)
+                        .epoch(view),
+                );
             }
         }
     }
@@ -208,9 +210,9 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         Some(Invariant::Linearizable) => "A result is safe only if a loyal replica vouches for it.",
         _ => return Cause::default(),
     };
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let is_lie = |it: &TraceEvent| Event::of(it) == Some(Event::Lie);
-    let lie = evidence.last(|it| is_lie(it) && violation.nodes.contains(&it.peer));
-    let lie = lie.or_else(|| evidence.last(is_lie));
-    cause(lie.map(|it| evidence.fact(it, &format!("lied to {}", evidence.name(it.peer)))), rule)
+    let lie = prior.last(|it| is_lie(it) && violation.nodes.contains(&it.peer));
+    let lie = lie.or_else(|| prior.last(is_lie));
+    cause(lie.map(|it| prior.fact(it, &format!("lied to {}", prior.name(it.peer)))), rule)
 }

@@ -54,13 +54,19 @@ impl Protocol for Pbft {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["practical-byzantine-fault-tolerance"])
+        .related(&["bft", "byzantine-fault-tolerance"]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY.servers_per_fault(3));
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = check::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     /// A request takes a number of messages that is quadratic in the replicas, so the runs are
@@ -109,29 +115,5 @@ impl Protocol for Pbft {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::View)
-    }
-
-    fn judgement(view: &WorldView<Pbft>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        check::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Pbft>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Pbft>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &message::Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

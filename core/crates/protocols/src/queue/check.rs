@@ -79,8 +79,12 @@ pub struct Invariants {
     pub(super) recent: Vec<Envelope>,
 }
 
-fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> Violation {
-    Violation { index: number.into(), ..check.violated_at(node, statement) }
+fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> Finding {
+    check
+        .finding(node, statement)
+        .cite(Event::Publish.cited().index(number.into()))
+        .cite(Event::Confirm.cited().index(number.into()))
+        .index(number.into())
 }
 
 impl Invariants {
@@ -105,18 +109,14 @@ impl Invariants {
     }
 
     /// A crash may have destroyed the last copy of a message since the last step.
-    pub(super) fn final_judgement(
-        &self,
-        check: u8,
-        kernel: &Kernel,
-    ) -> Result<Judgement, Violation> {
-        let (mut ledger, mut found) = (self.clone(), Vec::new());
+    pub(super) fn final_judgement(&self, check: u8, kernel: &Kernel) -> Result<Judgement, Finding> {
+        let (mut ledger, mut found) = (self.clone(), Findings::default());
         ledger.judge_missing(kernel, &mut found);
         ensure_none(found, check)?;
         Ok(ledger.judgement(check))
     }
 
-    fn judge_missing(&mut self, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn judge_missing(&mut self, kernel: &Kernel, found: &mut Findings) {
         for place in (0..self.missing.len()).rev() {
             let number = self.missing[place];
             if !self.fate(number).is_missing() {
@@ -154,7 +154,7 @@ impl Invariants {
     /// Judges one message's history, in which a value is a queue's position. A copy that the broker
     /// still has counts as taken out, as if the queue had been drained. Losses count only once the
     /// message `is_at_rest`.
-    fn tally(&mut self, number: u32, node: NodeId, is_at_rest: bool, found: &mut Vec<Violation>) {
+    fn tally(&mut self, number: u32, node: NodeId, is_at_rest: bool, found: &mut Findings) {
         let mut fate = self.fate(number);
         let outcome = if fate.is_confirmed { Outcome::Ok } else { Outcome::Info };
         let (mut puts, mut taken) = (Vec::new(), Vec::new());
@@ -181,7 +181,7 @@ impl Invariants {
         }
     }
 
-    fn on_event(&mut self, node: NodeId, mark: Mark, found: &mut Vec<Violation>) {
+    fn on_event(&mut self, node: NodeId, mark: Mark, found: &mut Findings) {
         let number = mark.index as u32;
         let mut fate = self.fate(number);
         let worker = mark.peer.and_then(|peer| self.workers.get_mut(peer.index()));
@@ -230,7 +230,7 @@ impl Invariants {
         }
     }
 
-    fn read_records(&mut self, records: &Chunked<Record>, found: &mut Vec<Violation>) {
+    fn read_records(&mut self, records: &Chunked<Record>, found: &mut Findings) {
         let Some(config) = self.config.clone() else { return };
         for record in records.iter_from(self.records_read) {
             match record {
@@ -252,7 +252,7 @@ impl Invariants {
         config: &Config,
         envelope: &Envelope,
         queues: u8,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (number, broker) = (envelope.number, self.broker());
         let mut fate = self.fate(number);
@@ -291,7 +291,7 @@ impl Invariants {
         update: Update,
         number: u32,
         queue: usize,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let mut fate = self.fate(number);
         let copy = &mut fate.copies[queue];
@@ -338,13 +338,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         id: NodeId,
         node: &Node,
         effects: &[EffectOf<Node>],
         _: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Node::Consumer(consumer) = node {
             let held = &mut self.workers[id.index()].held;
@@ -358,12 +358,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         id: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if id == self.broker() {
             self.read_records(records, found);
@@ -393,7 +393,7 @@ impl Checker<Node> for Invariants {
         }
         (self.records_read, self.bindings, self.lengths) = Default::default();
         let (recent, examined) = (self.recent.clone(), self.examined.clone());
-        self.read_records(records, &mut Vec::new());
+        self.read_records(records, &mut Findings::default());
         (self.recent, self.examined) = (recent, examined);
         numbers.for_each(|number| self.note_if_missing(number));
     }

@@ -60,7 +60,7 @@ config! {
             "Whether a full queue rejects a new message, or drops its oldest ready one."),
         pub(super) rate: u64 = count(
             "rate", 0, 0..=RATE_MAX,
-            "How many messages each client publishes per second by itself, at random times."),
+            "How many messages each client publishes per second by itself, at random times.").per_second(),
         pub(super) retry: RetryPolicy = client_timeout(ms(300)); client_tries(20),
     }
 }

@@ -1,17 +1,17 @@
 //! The answers to "Why?": the event that led to a violation, and the rule behind it.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let latest = |kinds: &[Event]| {
         let is_kind = |it: &TraceEvent| Event::of(it).is_some_and(|kind| kinds.contains(&kind));
-        evidence.last(|it| is_kind(it) && u64::from(it.b) == violation.index)
+        prior.last(|it| is_kind(it) && u64::from(it.b) == violation.index)
     };
     let because = |kind: Event, did: &str, rule: &str| {
-        cause(latest(&[kind]).map(|event| evidence.fact(event, did)), rule)
+        cause(latest(&[kind]).map(|event| prior.fact(event, did)), rule)
     };
     match Invariant::at(violation.check) {
         Some(Invariant::NotLost) => {
@@ -26,7 +26,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
                 }
                 _ => ("accepted it", "The message did not survive on the broker's disk."),
             };
-            cause(last_seen.map(|event| evidence.fact(event, did)), rule)
+            cause(last_seen.map(|event| prior.fact(event, did)), rule)
         }
         Some(Invariant::NotRepeated) => because(
             Event::Redeliver,

@@ -67,13 +67,28 @@ impl Protocol for MessageQueue {
     type Machine = message::Acceptance;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "queues",
+        "message-queue",
+        "work-queue",
+        "publish-subscribe",
+        "publish/subscribe",
+        "pub-sub",
+        "pub/sub",
+        "pubsub",
+    ])
+    .related(&["rabbitmq", "amqp", "sqs"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
@@ -108,33 +123,5 @@ impl Protocol for MessageQueue {
             Node::Broker(broker) => broker.queue_to_subscribe(arguments).err(),
             _ => Some("is not the broker"),
         }
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(check, view.kernel())
-    }
-
-    fn diagram(view: &WorldView<Self>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -10,14 +10,14 @@ use super::configuration::{Configuration, majority};
 use super::declare::{Event, Invariant};
 use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Record, Role};
-use crate::check::{Checker, Examined, Judgement, Violation};
+use crate::check::{Checker, Citation, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;
 use crate::common::checks::survival::first_lost;
 use crate::draw::{StableHasher, mix};
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::renaming::Beside;
-use crate::world::Kernel;
+use crate::world::{Kernel, TraceEventKind};
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
@@ -197,13 +197,13 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node<M>,
         fresh: &[EffectOf<Node<M>>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return };
         let leads = matches!(server.role, Role::Leader(_));
@@ -278,12 +278,12 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record<M>>,
         _kernel: &Kernel,
-        _found: &mut Vec<Violation>,
+        _found: &mut Findings,
     ) {
         if let Some(known) = self.servers.get_mut(node.index())
             && known.records != records.len()
@@ -360,7 +360,7 @@ impl<M: Replicated> Invariants<M> {
     }
 
     /// Term, vote and commit index never go back while a server runs; a vote is given once.
-    fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Vec<Violation>) {
+    fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Findings) {
         let known = &self.servers[node.index()];
         let vote_changed = server.current_term == known.term
             && known.vote.is_some()
@@ -375,7 +375,11 @@ impl<M: Replicated> Invariants<M> {
             return;
         };
         let statement = format!("{} {what}.", name(node));
-        found.push(Invariant::Monotonic.violated_at(node, statement));
+        found.push(
+            Invariant::Monotonic
+                .finding(node, statement)
+                .cite(Citation::of_kind(TraceEventKind::Restart).at(node)),
+        );
     }
 
     /// The log up to the entry of this index and term as the first server had it, and which.
@@ -415,7 +419,7 @@ impl<M: Replicated> Invariants<M> {
 
     /// "If two logs contain an entry with the same index and term, then the logs are
     /// identical in all entries up through the given index" (figure 3).
-    fn check_log_matching(&mut self, node: NodeId, entry: &Entry<M>, found: &mut Vec<Violation>) {
+    fn check_log_matching(&mut self, node: NodeId, entry: &Entry<M>, found: &mut Findings) {
         let known = &mut self.servers[node.index()];
         let hash = chain(known.log.last(), entry);
         known.log.push(hash);
@@ -437,35 +441,40 @@ impl<M: Replicated> Invariants<M> {
         };
         let mut nodes = alloc::vec![who, node];
         nodes.dedup();
-        found.push(Violation {
-            cells: nodes.iter().map(|&node| (node, index)).collect(),
-            nodes,
-            epoch: term,
-            index,
-            ..Invariant::LogMatching.violated_at(node, statement)
-        });
+        found.push(
+            Invariant::LogMatching
+                .finding(node, statement)
+                .cite(Event::Leader.cited().epoch(term))
+                .cells(nodes.iter().map(|&node| (node, index)))
+                .nodes(nodes)
+                .epoch(term)
+                .index(index),
+        );
     }
 
     /// "At most one leader can be elected in a given term", and "if a log entry is committed
     /// in a given term, then that entry will be present in the logs of the leaders for all
     /// higher-numbered terms" (figure 3).
-    fn check_election(&mut self, node: NodeId, term: u64, found: &mut Vec<Violation>) {
+    fn check_election(&mut self, node: NodeId, term: u64, found: &mut Findings) {
         let first = self.first_leader(term, node);
         if first != node {
-            found.push(Violation {
-                nodes: alloc::vec![first, node],
-                epoch: term,
-                ..Invariant::ElectionSafety.violated_at(
-                    node,
-                    format!("Two leaders in term {term}: {} and {}.", name(first), name(node)),
-                )
-            });
+            found.push(
+                Invariant::ElectionSafety
+                    .finding(
+                        node,
+                        format!("Two leaders in term {term}: {} and {}.", name(first), name(node)),
+                    )
+                    .cite(Event::Leader.cited().at(first).epoch(term))
+                    .cite(Event::Leader.cited().at(node).epoch(term))
+                    .nodes([first, node])
+                    .epoch(term),
+            );
         }
         let below = self.committed.entries.partition_point(|(_, commit_term)| *commit_term < term);
         self.check_complete(node, term, below as u64, found);
     }
 
-    fn check_complete(&self, node: NodeId, term: u64, index: u64, found: &mut Vec<Violation>) {
+    fn check_complete(&self, node: NodeId, term: u64, index: u64, found: &mut Findings) {
         if index == 0 {
             return;
         }
@@ -478,18 +487,21 @@ impl<M: Replicated> Invariants<M> {
         let lacks = (0..index as usize)
             .find(|&k| log.get(k) != self.committed.entries.get(k).map(|(hash, _)| hash));
         let index = lacks.map_or(index, |k| k as u64 + 1);
-        found.push(Violation {
-            cells: alloc::vec![(node, index)],
-            epoch: term,
-            index,
-            ..Invariant::LeaderCompleteness.violated_at(
-                node,
-                format!(
-                    "{} leads term {term} but lacks the committed entry at index {index}.",
-                    name(node)
-                ),
-            )
-        });
+        found.push(
+            Invariant::LeaderCompleteness
+                .finding(
+                    node,
+                    format!(
+                        "{} leads term {term} but lacks the committed entry at index {index}.",
+                        name(node)
+                    ),
+                )
+                .cite(Event::Commit.cited().index(index))
+                .cite(Event::Leader.cited().at(node).epoch(term))
+                .cells([(node, index)])
+                .epoch(term)
+                .index(index),
+        );
     }
 
     /// A server takes an entry for committed: it must be the one history's entry, and if it is
@@ -501,7 +513,7 @@ impl<M: Replicated> Invariants<M> {
         server: &super::Server<M>,
         deciding: &Configuration,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (place, term) = (index as usize - 1, server.current_term);
         let Some(&hash) = self.servers[node.index()].log.get(place) else { return };
@@ -509,17 +521,13 @@ impl<M: Replicated> Invariants<M> {
             Some((known, _)) if *known == hash => {
                 self.examined.note(Invariant::StateMachineSafety.index());
             }
-            Some(_) => found.push(Violation {
-                cells: alloc::vec![(node, index)],
-                index,
-                ..Invariant::StateMachineSafety.violated_at(
+            Some(_) => found.push(Invariant::StateMachineSafety.finding(
                     node,
                     format!(
                         "{} applies a different entry at index {index} than another server did.",
                         name(node)
                     ),
-                )
-            }),
+                ).cite(Event::Commit.cited().index(index)).cells([(node, index)]).index(index)),
             None if place == self.committed.entries.len() => {
                 self.committed.push(hash, term, &server.log);
                 self.check_durable(node, index, hash, deciding, kernel, found);
@@ -541,7 +549,7 @@ impl<M: Replicated> Invariants<M> {
         hash: u64,
         deciding: &Configuration,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let on_disk = |server: NodeId| {
             let disk = &kernel.node(server).disk;
@@ -555,23 +563,25 @@ impl<M: Replicated> Invariants<M> {
         let voters = everyone.iter().filter(|&&server| deciding.votes(server));
         let holders = voters.filter(|&&server| on_disk(server)).count();
         let servers = deciding.voting();
-        found.push(Violation {
-            cells: alloc::vec![(node, index)],
-            index,
-            ..Invariant::Durability.violated_at(
-                node,
-                format!(
-                    "{} commits index {index}, but it is on {holders} of {servers} disks.",
-                    name(node)
-                ),
-            )
-        });
+        found.push(
+            Invariant::Durability
+                .finding(
+                    node,
+                    format!(
+                        "{} commits index {index}, but it is on {holders} of {servers} disks.",
+                        name(node)
+                    ),
+                )
+                .cite(Event::Commit.cited().index(index))
+                .cells([(node, index)])
+                .index(index),
+        );
     }
 }
 
 impl Invariants {
     /// A committed entry must still be on some server, even if no leader is elected again.
-    pub(super) fn find_loss(&self) -> Option<Violation> {
+    pub(super) fn find_loss(&self) -> Option<Finding> {
         let index = first_lost(self.committed.entries.len(), |place| {
             let hash = self.committed.hash_at(place);
             self.servers.iter().any(|known| {
@@ -580,14 +590,19 @@ impl Invariants {
             })
         })?;
         let statement = format!("No server has the committed entry at index {index} any more.");
-        Some(Violation { index, ..Invariant::LeaderCompleteness.violated_at(NodeId(0), statement) })
+        Some(
+            Invariant::LeaderCompleteness
+                .finding(NodeId(0), statement)
+                .cite(Event::Commit.cited().index(index))
+                .index(index),
+        )
     }
 }
 
 /// A snapshot stands for the log that it replaces: the state after its last entry, and the
 /// configuration as of it (dissertation §5.1).
 impl<M: Replicated> Invariants<M> {
-    fn check_snapshot(&mut self, node: NodeId, snapshot: &Snapshot<M>, found: &mut Vec<Violation>) {
+    fn check_snapshot(&mut self, node: NodeId, snapshot: &Snapshot<M>, found: &mut Findings) {
         let index = snapshot.last_index;
         let replay = self.servers[node.index()].replay.get_or_insert_default();
         let lacks = if index == 0 {
@@ -602,31 +617,33 @@ impl<M: Replicated> Invariants<M> {
             return self.examined.note(Invariant::StateMachineSafety.index());
         };
         let statement = format!("{}'s snapshot up to index {index} {lacks}.", name(node));
-        found.push(Violation {
-            index,
-            ..Invariant::StateMachineSafety.violated_at(node, statement)
-        });
+        found.push(
+            Invariant::StateMachineSafety
+                .finding(node, statement)
+                .cite(Event::Snapshot.cited().index(index))
+                .index(index),
+        );
     }
 }
 
 /// "A leader never overwrites or deletes entries in its log; it only appends new entries".
-fn leader_rewrites(node: NodeId, term: u64, index: u64) -> Violation {
+fn leader_rewrites(node: NodeId, term: u64, index: u64) -> Finding {
     let statement =
         format!("{} leads term {term} and truncates its own log from index {index}.", name(node));
-    Violation {
-        epoch: term,
-        index,
-        cells: alloc::vec![(node, index)],
-        ..Invariant::LeaderAppendOnly.violated_at(node, statement)
-    }
+    Invariant::LeaderAppendOnly
+        .finding(node, statement)
+        .cite(Event::Leader.cited().at(node).epoch(term))
+        .epoch(term)
+        .index(index)
+        .cells([(node, index)])
 }
 
-fn removes_committed(node: NodeId, index: u64) -> Violation {
+fn removes_committed(node: NodeId, index: u64) -> Finding {
     let statement =
         format!("{} removes the entry at index {index}, which it knows is committed.", name(node));
-    Violation {
-        index,
-        cells: alloc::vec![(node, index)],
-        ..Invariant::LeaderCompleteness.violated_at(node, statement)
-    }
+    Invariant::LeaderCompleteness
+        .finding(node, statement)
+        .cite(Event::Commit.cited().index(index))
+        .index(index)
+        .cells([(node, index)])
 }

@@ -40,7 +40,7 @@ config! {
              relies on the clocks."),
         pub drift_ppm: u64 = count("clock-drift-bound", 10_000, 0..=1_000_000,
             "How much faster one server's clock may run than another's, in parts per million. \
-             Leases rely on this bound (dissertation §6.4.1)."),
+             Leases rely on this bound (dissertation §6.4.1).").parts_per_million(),
         pub batch: u64 = count("batch", 64, 1..=1_000,
             "The most entries in one AppendEntries (dissertation §10.2.2)."),
         pub in_flight: u64 = count("in-flight", 256, 1..=10_000,

@@ -242,7 +242,28 @@ impl Protocol for Raft {
     type Machine = KeyValue;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::NONE.related(&[
+        "consensus",
+        "election",
+        "elections",
+        "leader-election",
+        "replication",
+        "log-replication",
+        "state-machine-replication",
+        "etcd",
+        "consul",
+    ]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY.unless_set(&["members"]));
     const RANDOM_RUNS: Option<&'static crate::world::RandomRuns> = Some(&random::RANDOM_RUNS);
+
+    hooks! {
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = conclude,
+        explain = explain::explain,
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+    }
 
     fn config(setup: &Setup) -> Config {
         let mut config = Config::new(setup);
@@ -250,10 +271,6 @@ impl Protocol for Raft {
         // Leases rely on servers that ignore candidates while they hear a leader.
         config.check_quorum |= config.reads == ReadMode::Lease;
         config
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
     }
 
     fn starting_log(terms: &[u64]) -> Vec<Record> {
@@ -289,26 +306,10 @@ impl Protocol for Raft {
             matches!(other, Some((_, Node::Server(it))) if !leader.is_forgotten_by(member, it))
         })
     }
+}
 
-    fn judgement(view: &WorldView<Raft>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Raft>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::LeaderCompleteness, || {
-            view.checker().find_loss()
-        })
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn why_not(view: &WorldView<Raft>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<Raft>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::LeaderCompleteness, || {
+        view.checker().find_loss()
+    })
 }

@@ -2,9 +2,9 @@
 //! state and their own clocks.
 
 use super::Node;
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::message::Record;
-use crate::check::{Checker, Examined, Judgement, Violation};
+use crate::check::{Checker, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;
 use crate::common::checks::deferred::Deferred;
 use crate::common::files::{self, Found, Synced, Watch};
@@ -13,7 +13,6 @@ use crate::machine::Text;
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::world::Kernel;
 use alloc::format;
-use alloc::vec::Vec;
 use litemap::LiteMap;
 
 /// The checks' state.
@@ -33,9 +32,9 @@ fn of_store(record: &Record) -> Option<&files::Record> {
 }
 
 /// Redlock has no tokens, so only a lost update matters.
-fn violation(what: Found, store: NodeId) -> Option<Violation> {
+fn violation(what: Found, store: NodeId) -> Option<Finding> {
     let Found::Lost(statement) = what else { return None };
-    Some(Invariant::NoLostUpdate.violated_at(store, statement))
+    Some(Invariant::NoLostUpdate.finding(store, statement).cite(Event::Write.cited().at(store)))
 }
 
 impl Checker<Node> for Invariants {
@@ -50,13 +49,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) => {
@@ -82,12 +81,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.lost.report(found);
         if node.0 == self.servers {
@@ -113,7 +112,7 @@ impl Checker<Node> for Invariants {
 
 impl Invariants {
     /// Fails if a crash of the store has erased synced records, and no step has followed.
-    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Finding> {
         self.lost.ensure_none(check)?;
         Ok(match Invariant::at(check) {
             Some(Invariant::OneHolder) => {
@@ -128,7 +127,7 @@ impl Invariants {
         node: NodeId,
         mine: &(Text, Lease),
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let name = |client: NodeId| format!("c{}", client.0.saturating_sub(self.servers));
         for (other, (lock, lease)) in self.relies_on.iter().filter(|(other, _)| **other != node) {
@@ -137,8 +136,12 @@ impl Invariants {
                 let statement =
                     format!("{} and {} both hold the lock on “{lock}”.", name(*other), name(node));
                 let nodes = alloc::vec![*other, node];
-                let violation = Invariant::OneHolder.violated_at(node, statement);
-                found.push(Violation { nodes, ..violation });
+                let violation = Invariant::OneHolder
+                    .finding(node, statement)
+                    .key(lock)
+                    .cite(Event::Hold.cited().at(*other))
+                    .cite(Event::Hold.cited().at(node));
+                found.push(violation.nodes(nodes));
             }
         }
     }

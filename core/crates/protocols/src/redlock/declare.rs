@@ -21,7 +21,7 @@ config! {
         pub work_us: u64 = duration("work", ms(50), 0..=secs(60), Scale::MaxLatencies(1),
             "How long a client works on a file between reading and writing it."),
         pub drift_ppm: u64 = count("clock-drift-bound", 1_000, 0..=1_000_000,
-            "How much faster one clock may run than another, in parts per million."),
+            "How much faster one clock may run than another, in parts per million.").parts_per_million(),
         pub monotonic: bool = choice("clock", &["wall", "monotonic"],
             "Which clock expires locks: the wall clock, as in Redis, or a monotonic clock."),
         pub versions: bool = choice("store", &["unchecked", "versions"],

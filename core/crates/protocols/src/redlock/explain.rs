@@ -1,7 +1,7 @@
 //! The answers to "Why?": the events that led to a violation.
 
 use super::declare::{Event, Invariant, Kind};
-use crate::common::explain::evidence::{Evidence, time};
+use crate::common::explain::evidence::{PriorEvents, time};
 use crate::kit::*;
 use alloc::format;
 
@@ -14,7 +14,7 @@ pub(super) fn explain(
     trace: &[TraceEvent],
     names: &[String],
 ) -> Option<Cause> {
-    let before = Evidence::new(violation, trace, names);
+    let before = PriorEvents::new(violation, trace, names);
     match Invariant::at(violation.check)? {
         Invariant::OneHolder => two_holders(before, violation),
         Invariant::NoLostUpdate => before.stale_write(is(Event::Work), is(Event::Write)),
@@ -28,7 +28,7 @@ pub(super) fn explain(
 }
 
 /// When a client asked for the lock that it has just taken, and which instances agreed.
-fn replies(before: Evidence, hold: &TraceEvent) -> Option<String> {
+fn replies(before: PriorEvents, hold: &TraceEvent) -> Option<String> {
     let is_own = |event: &TraceEvent, what, kind: Kind| {
         (event.node, event.what, event.sub) == (hold.node, what, kind.index())
     };
@@ -44,7 +44,7 @@ fn replies(before: Evidence, hold: &TraceEvent) -> Option<String> {
     ))
 }
 
-fn two_holders(before: Evidence, violation: &Violation) -> Option<Cause> {
+fn two_holders(before: PriorEvents, violation: &Violation) -> Option<Cause> {
     before.two_holders(violation, is(Event::Hold), replies, |event, holder| {
         let (instance, at) = (before.name(event.node), time(event));
         let client = before.name(event.peer);

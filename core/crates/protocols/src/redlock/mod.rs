@@ -135,49 +135,21 @@ impl Protocol for Redlock {
     type Machine = Files;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::NONE.related(&["redis", "memcached"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(call, fresh)
-    }
-
-    fn judgement(view: &WorldView<Redlock>, check: u8) -> Judgement {
-        judge_so_far(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Redlock>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Redlock>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Redlock>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
+    hooks! {
+        config = Config::new,
+        request = Command::parse,
+        judgement = judge_so_far,
+        conclude = |view, check| view.checker().judgement(check),
+        why_not = why_not::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
         explain::explain(violation, trace, names).unwrap_or_default()
-    }
-
-    fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reason> {
-        why_not::why_not(view, question)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

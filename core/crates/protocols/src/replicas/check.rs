@@ -8,6 +8,7 @@ use super::server::Server;
 use super::{Node, Replicas};
 use crate::common::checks::client_history::{Checks, ClientHistory, Rank, Seen, quoted, result};
 use crate::common::checks::survival::confirm_loss;
+use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
@@ -127,16 +128,16 @@ pub struct Invariants {
 }
 
 /// A violation that is about a write which a server's log lacks.
-fn lacking(
-    check: Invariant,
-    node: NodeId,
-    server: NodeId,
-    write: &Known,
-    text: String,
-) -> Violation {
+fn lacking(check: Invariant, node: NodeId, server: NodeId, write: &Known, text: String) -> Finding {
     let Position { term, index } = write.version.position;
     let cells = alloc::vec![(server, index)];
-    Violation { cells, epoch: term, index, ..check.violated_at(node, text) }
+    check
+        .finding(node, text)
+        .key(&write.key)
+        .operation(write.version.writer)
+        .cells(cells)
+        .epoch(term)
+        .index(index)
 }
 
 /// The end of the log that a server would recover from these records.
@@ -167,7 +168,7 @@ impl Invariants {
         client: &Client,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             match (effect, client.last) {
@@ -197,7 +198,7 @@ impl Invariants {
         answer: &Answer,
         version: Option<Version>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (session, tree) = (&mut self.sessions[client.index()], &self.tree);
         match (session.open.take(), answer, version) {
@@ -244,7 +245,7 @@ impl Invariants {
 
     /// Monotonic writes and writes follow reads: the log before a committed write must have all
     /// that its session had written and read.
-    fn check_commit(&mut self, write: Version, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn check_commit(&mut self, write: Version, kernel: &Kernel, found: &mut Findings) {
         let (id, primary) = (write.writer, NodeId(self.commit.1));
         for session in &self.uncommitted {
             let Some((_, command)) = session.open.as_ref().filter(|it| it.0 == id) else {
@@ -274,7 +275,7 @@ impl Invariants {
 
     /// An acknowledged write is lost once the committed log has taken another branch. This looks at
     /// the writes from place `first` on.
-    fn check_durability(&mut self, first: usize, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn check_durability(&mut self, first: usize, kernel: &Kernel, found: &mut Findings) {
         let (commit, primary, tree) = (self.commit.0, NodeId(self.commit.1), &self.tree);
         let latest = self.acknowledged.last().map(|write| write.version.writer);
         let mut writes = self.acknowledged.split_off(first);
@@ -302,7 +303,7 @@ impl Invariants {
     }
 
     /// A write is lost too if no log has it any more, even before another is committed.
-    fn check_survival(&self, write: &Known, node: NodeId, kernel: &Kernel) -> Option<Violation> {
+    fn check_survival(&self, write: &Known, node: NodeId, kernel: &Kernel) -> Option<Finding> {
         if self.ends.iter().any(|end| self.tree.has_write(*end, write.version)) {
             return None;
         }
@@ -312,7 +313,7 @@ impl Invariants {
             quoted(&write.value),
             quoted(&write.key)
         );
-        Some(lacking(Invariant::Durability, node, node, write, text))
+        Some(lacking(Invariant::Durability, node, node, write, text).because(kept_nowhere()))
     }
 
     pub(super) fn judgement(&self, check: u8) -> Judgement {
@@ -338,7 +339,7 @@ impl Invariants {
         &self,
         view: &WorldView<Replicas>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         match Invariant::at(check) {
             Some(Invariant::Sequential) => {
                 self.history.final_sequential_judgement(CHECKS, view.kernel())
@@ -377,13 +378,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let server = match process {
             Node::Client(client) => {

@@ -3,16 +3,16 @@
 use super::declare::{Event, Invariant};
 use super::picture::server;
 use super::{Replicas, Timer};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::common::explain::waiting::{timers, too_few};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let node = violation.nodes.first().copied();
-    let read = evidence.last(|it| Event::of(it) == Some(Event::Read) && Some(it.peer) == node);
-    let read = read.map(|it| evidence.fact(it, &format!("served the read at log index {}", it.b)));
+    let read = prior.last(|it| Event::of(it) == Some(Event::Read) && Some(it.peer) == node);
+    let read = read.map(|it| prior.fact(it, &format!("served the read at log index {}", it.b)));
     let lacks = format!(
         "Its log lacked the write, which was entry {} in term {}.",
         violation.index, violation.epoch
@@ -24,8 +24,8 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         }
         Some(Invariant::MonotonicWrites | Invariant::WritesFollowReads | Invariant::Durability) => {
             let elected =
-                evidence.last(|it| Event::of(it) == Some(Event::Elected) && Some(it.node) == node);
-            cause(elected.map(|it| evidence.fact(it, "became the primary")), &lacks)
+                prior.last(|it| Event::of(it) == Some(Event::Elected) && Some(it.node) == node);
+            cause(elected.map(|it| prior.fact(it, "became the primary")), &lacks)
         }
         Some(Invariant::Causal | Invariant::Sequential) => {
             cause(read, "This model needs all four guarantees, with majority reads and writes.")

@@ -12,7 +12,6 @@ mod server;
 #[cfg(test)]
 mod tests;
 
-use crate::common::checks::survival::explain_loss;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use alloc::format;
@@ -55,13 +54,20 @@ impl Protocol for Replicas {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["session-guarantees", "replica-set"]).related(&["mongodb"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        conclude = |view, check| view.checker().final_judgement(view, check),
+        why_not = explain::why_not,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     /// Short runs in which clients both read and write, with partitions that cause failovers.
@@ -90,42 +96,5 @@ impl Protocol for Replicas {
 
     fn election_timer() -> Option<Timer> {
         Some(Timer::Election)
-    }
-
-    fn judgement(view: &WorldView<Replicas>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Replicas>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
-    }
-
-    fn why_not(view: &WorldView<Replicas>, question: Question) -> Vec<Reason> {
-        explain::why_not(view, question)
-    }
-
-    fn diagram(view: &WorldView<Replicas>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Replicas>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

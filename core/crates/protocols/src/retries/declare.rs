@@ -28,9 +28,9 @@ config! {
              it never does.").live(),
         pub(super) work: Work = workers(4); queue(200); service_time(ms(40)); service_times(),
         pub(super) error_percent: u64 = count("error-percent", 0, 0..=100,
-            "The percentage of requests that a server answers with an error.").live(),
+            "The percentage of requests that a server answers with an error.").percent().live(),
         pub(super) straggler_percent: u64 = count("straggler-percent", 0, 0..=100,
-            "The percentage of requests for which a server needs extra time.").live(),
+            "The percentage of requests for which a server needs extra time.").percent().live(),
         pub(super) straggler_us: u64 = duration(
             "straggler-delay", ms(500), 0..=secs(60), Scale::Fixed,
             "How much extra time those requests need.").live(),

@@ -100,13 +100,17 @@ impl Protocol for Retries {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["retry", "backoff"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = check::judgement,
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |rpc| Some(service::picture::label(rpc)),
     }
 
     /// Servers fail or slow down for a while, and the retry policy changes during the run.
@@ -165,34 +169,5 @@ impl Protocol for Retries {
 
     fn connection_refused(rpc: &Rpc) -> Option<Rpc> {
         rpc.connection_refused()
-    }
-
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Retries>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Retries>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(rpc: &Rpc) -> Option<Chip> {
-        Some(service::picture::label(rpc))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

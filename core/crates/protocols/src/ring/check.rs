@@ -38,13 +38,13 @@ impl Checker<Node> for Invariants {
         self.referee.forget(node);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         Node::Member(member): &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let mut has_started = false;
         for effect in effects {
@@ -55,11 +55,16 @@ impl Checker<Node> for Invariants {
             self.forwarded += u64::from(token.origin != node);
             if token.hops > kernel.servers.into() {
                 let statement = format!("ID {} has begun a second lap.", token.id);
-                found.push(Invariant::OneLap.violated_at(node, statement));
+                found.push(Invariant::OneLap.finding(node, statement).value(token.id));
             }
             if token.id < member.id {
                 let statement = format!("ID {} has passed the larger ID {}.", token.id, member.id);
-                found.push(Invariant::SmallerStops.violated_at(node, statement));
+                found.push(
+                    Invariant::SmallerStops
+                        .finding(node, statement)
+                        .value(token.id)
+                        .value(member.id),
+                );
             }
         }
         // At worst a dead node's ID makes a lap, the others time out, one wins and announces

@@ -8,7 +8,7 @@ mod picture;
 #[cfg(test)]
 mod tests;
 
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
 use declare::{Config, Event, Invariant, Message, Timer};
@@ -37,13 +37,20 @@ impl Protocol for RingElection {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["ring-election", "chang-roberts"]).related(&[
+        "election",
+        "elections",
+        "leader-election",
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(check, view.kernel()),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     /// Random nodes start elections of their own accord.
@@ -84,31 +91,6 @@ impl Protocol for RingElection {
             ),
             _ => return Cause::default(),
         };
-        cause(Evidence::new(violation, trace, names).latest(event, did), rule)
-    }
-
-    fn judgement(view: &WorldView<RingElection>, check: u8) -> Judgement {
-        view.checker().judgement(check, view.kernel())
-    }
-
-    fn diagram(view: &WorldView<RingElection>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<RingElection>,
-        node: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, node, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
+        cause(PriorEvents::new(violation, trace, names).latest(event, did), rule)
     }
 }

@@ -75,15 +75,18 @@ fn operation_name(id: RequestId, servers: usize) -> String {
     format!("c{}'s operation {}", (id.client.index() + 1).saturating_sub(servers), id.number)
 }
 
-fn lost_effect(id: RequestId, server: NodeId, servers: usize) -> Violation {
+fn lost_effect(id: RequestId, server: NodeId, servers: usize) -> Finding {
     let (operation, name) = (operation_name(id, servers), server_name(server));
     let statement = format!("{operation} was confirmed, but {name} has lost its effect.");
-    Invariant::AtLeastOnce.violated_at(server, statement)
+    Invariant::AtLeastOnce
+        .finding(server, statement)
+        .operation(id)
+        .cite(Event::Execute.cited().at(server).peer(id.client).index(id.number))
 }
 
 impl Invariants {
     /// Fails if a server has lost an answered operation, and has not restarted.
-    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Violation> {
+    pub(super) fn judgement(&self, check: u8) -> Result<Judgement, Finding> {
         self.servers.iter().try_for_each(|log| log.lost.ensure_none(check))?;
         Ok(match Invariant::at(check) {
             Some(Invariant::AtMostOnce) => self.examined.judgement(check, "effect", "effects"),
@@ -115,7 +118,7 @@ impl Invariants {
         self.servers.get(server.index()).is_some_and(|log| !log.repeats.is_empty())
     }
 
-    fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Violation> {
+    fn executed(&mut self, server: NodeId, id: RequestId, total: Total) -> Option<Finding> {
         self.examined.note(Invariant::AtMostOnce.index());
         let often = match self.servers[server.index()].add_effect(id, total) {
             1 => return None,
@@ -124,7 +127,12 @@ impl Invariants {
         };
         let (operation, name) = (operation_name(id, self.servers.len()), server_name(server));
         let statement = format!("{operation} has taken effect {often} on {name}.");
-        Some(Invariant::AtMostOnce.violated_at(server, statement))
+        Some(
+            Invariant::AtMostOnce
+                .finding(server, statement)
+                .operation(id)
+                .cite(Event::Execute.cited().at(server).peer(id.client).index(id.number)),
+        )
     }
 
     fn answered(
@@ -132,7 +140,7 @@ impl Invariants {
         server: NodeId,
         id: RequestId,
         (is_read, total): (bool, Total),
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let servers = self.servers.len();
         let Some(log) = self.servers.get_mut(server.index()) else { return };
@@ -154,7 +162,7 @@ impl Invariants {
             "it read another value"
         };
         let statement = format!("{} returned {total}, but {wrong}.", operation_name(id, servers));
-        found.push(Invariant::OwnAnswer.violated_at(id.client, statement));
+        found.push(Invariant::OwnAnswer.finding(id.client, statement).value(total).operation(id));
     }
 }
 
@@ -171,18 +179,18 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Some(log) = self.servers.get_mut(node.index()) {
             log.lost.report(found);
         }
-        self.compatibility.handled(node, process, fresh, &mut self.examined, found);
+        self.compatibility.after_handler(node, process, fresh, &mut self.examined, found);
         let writes = fresh.iter().any(|effect| matches!(effect, Effect::Write(_)));
         for effect in fresh {
             match (effect, process) {

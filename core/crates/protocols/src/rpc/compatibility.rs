@@ -54,13 +54,13 @@ impl Compatibility {
         }
     }
 
-    pub fn handled(
+    pub fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         examined: &mut Examined,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Client(client) if client.config.is_encoded => {
@@ -88,7 +88,7 @@ impl Compatibility {
         server: &Server,
         effect: &EffectOf<Node>,
         examined: &mut Examined,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let (name, version) = (server_name(node), server.config.version);
         match effect {
             Effect::Mark(mark)
@@ -102,7 +102,7 @@ impl Compatibility {
                     "{name} runs version {version}, and rejects a request of version {}.",
                     sent.version
                 );
-                Some(Invariant::Accepted.violated_at(node, statement))
+                Some(Invariant::Accepted.finding(node, statement).value(sent.version))
             }
             Effect::Write(Record::Effect { id, total, .. }) => {
                 let (sent, observed) = (self.intent(*id), self.servers.entry(node).or_default());
@@ -117,7 +117,11 @@ impl Compatibility {
                         "{name} added {added}, but its client asked it to add {}.",
                         sent.amount
                     );
-                    Invariant::SameMeaning.violated_at(node, statement)
+                    Invariant::SameMeaning
+                        .finding(node, statement)
+                        .value(added)
+                        .expected(sent.amount)
+                        .operation(*id)
                 })
             }
             _ => None,
@@ -129,7 +133,7 @@ impl Compatibility {
         node: NodeId,
         server: &Server,
         examined: &mut Examined,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let observed = self.servers.entry(node).or_default();
         let (found, sent) = (server.tips()?, observed.tips);
         examined.add(Invariant::FieldsSurvive.index(), core::mem::take(&mut observed.unread_tips));
@@ -137,7 +141,7 @@ impl Compatibility {
         (found < sent && !was_lost).then(|| {
             let name = server_name(node);
             let statement = format!("{name} was sent {sent} in tips, but finds only {found}.");
-            Invariant::FieldsSurvive.violated_at(node, statement)
+            Invariant::FieldsSurvive.finding(node, statement).value(found).expected(sent)
         })
     }
 

@@ -63,9 +63,17 @@ impl Protocol for Rpc {
     type Machine = Counter;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["remote-procedure-call"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = judge_so_far,
+        conclude = |view, check| view.checker().judgement(check),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
+        adjust_random_run = random::adjust,
     }
 
     fn request(call: &OperationCall, _fresh: u64) -> Option<Call> {
@@ -75,33 +83,9 @@ impl Protocol for Rpc {
         }
     }
 
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
-    }
-
     fn overrules(config: &Config, _: u16, parameter: &str) -> Option<(u64, &'static str)> {
         (parameter == "version" && !config.is_encoded)
             .then_some((1, "plain requests have no versions, so add “set encoding protobuf”"))
-    }
-
-    fn judgement(view: &WorldView<Rpc>, check: u8) -> Judgement {
-        judge_so_far(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Rpc>, check: u8) -> Result<Judgement, Violation> {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Rpc>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Rpc>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
     }
 
     fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
@@ -111,9 +95,5 @@ impl Protocol for Rpc {
     /// No server can replace another, so all of them must be up.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

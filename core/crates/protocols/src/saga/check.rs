@@ -1,6 +1,6 @@
 //! The checks. They read only what has reached the servers' disks.
 
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::message::{Order, Phase};
 use super::steps::{Status, Step};
 use super::{Answer, Node, Record};
@@ -50,12 +50,12 @@ impl Checker<Node> for Invariants {
         Invariants { records_read: alloc::vec![0; servers.into()], ..Invariants::default() }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(read) = self.records_read.get_mut(node.index()) else { return };
         let durable = kernel.node(node).disk.durable;
@@ -135,7 +135,7 @@ impl Invariants {
         step: Step,
         status: Status,
         amount: i64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let is_compensation = status == Status::Compensated;
         self.examined.add(Invariant::Order.index(), is_compensation.into());
@@ -166,7 +166,7 @@ impl Invariants {
     }
 
     /// Once an order has ended, all of its steps are in effect or none is, and it stays that way.
-    fn judge_end(&self, order: Order, node: NodeId, found: &mut Vec<Violation>) {
+    fn judge_end(&self, order: Order, node: NodeId, found: &mut Findings) {
         let Some(traced) = self.orders.get(order.number as usize) else { return };
         let Some(Phase::Ended(answer)) = traced.phase else { return };
         let is_completed = answer == Answer::Completed;
@@ -177,16 +177,13 @@ impl Invariants {
                 (if is_completed { "is not" } else { "stays" }, step.words(Status::Done));
             let statement = format!("Order {} is {answer}, but it {how} {done}.", order.number);
             let nodes = alloc::vec![node, step.service()];
-            found.push(Violation {
-                nodes,
-                ..violation(Invariant::Atomicity, node, order, statement)
-            });
+            found.push(violation(Invariant::Atomicity, node, order, statement).nodes(nodes));
         }
     }
 
     /// The services have taken exactly what an order needs if it is completed, and nothing if it is
     /// cancelled. While no order is under way, the same goes for all orders together.
-    fn judge_books(&self, order: Order, found: &mut Vec<Violation>) {
+    fn judge_books(&self, order: Order, found: &mut Findings) {
         let Some(traced) = self.orders.get(order.number as usize) else { return };
         let surplus = |step: Step| match traced.phase {
             _ if self.unfinished == 0 => self.surplus[step as usize],
@@ -209,6 +206,9 @@ impl Invariants {
 }
 
 /// A violation whose index is the order.
-fn violation(check: Invariant, node: NodeId, order: Order, statement: String) -> Violation {
-    Violation { index: order.number.into(), ..check.violated_at(node, statement) }
+fn violation(check: Invariant, node: NodeId, order: Order, statement: String) -> Finding {
+    check
+        .finding(node, statement)
+        .cite(Event::Begin.cited().index(order.number.into()))
+        .index(order.number.into())
 }

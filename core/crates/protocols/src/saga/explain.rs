@@ -1,7 +1,7 @@
 //! The answers to "Why?": the event that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 
 /// Events that can leave a step in effect, the most telling first.
@@ -21,14 +21,14 @@ const SUSPECTS: [(Event, &str, &str); 4] = [
 ];
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let is = |kind: Event, it: &TraceEvent| {
         Event::of(it) == Some(kind) && violation.index == u64::from(it.b)
     };
-    let last = |kind, did| evidence.last(|it| is(kind, it)).map(|event| evidence.fact(event, did));
+    let last = |kind, did| prior.last(|it| is(kind, it)).map(|event| prior.fact(event, did));
     let is_undone_there =
         |it: &&TraceEvent| is(Event::Compensate, it) && violation.nodes.contains(&it.node);
-    let is_repeated = evidence.events.iter().filter(is_undone_there).nth(1).is_some();
+    let is_repeated = prior.events.iter().filter(is_undone_there).nth(1).is_some();
     if violation.check == Invariant::Assertions.index() {
         return Cause::default();
     }

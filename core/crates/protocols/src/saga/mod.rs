@@ -68,9 +68,16 @@ impl Protocol for Saga {
     type Machine = Shop;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["sagas"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
     }
 
     fn request(call: &OperationCall, _fresh: u64) -> Option<Purchase> {
@@ -117,30 +124,6 @@ impl Protocol for Saga {
             }
             _ => Some("only takes orders, and has no step that could fail"),
         }
-    }
-
-    fn judgement(view: &WorldView<Saga>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Saga>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Saga>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }
 

@@ -10,6 +10,7 @@ use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
 use super::server::Server;
 use super::{Node, Shards};
+use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::{format, vec};
@@ -69,7 +70,7 @@ impl Invariants {
     }
 
     /// A write that a client has seen, or a later one, must still be on some server.
-    pub(super) fn find_loss(&self, view: &WorldView<Shards>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<Shards>) -> Option<Finding> {
         let disks: Vec<_> =
             view.servers().zip(&self.kept).map(|(id, it)| versions_on_disk(id, it)).collect();
         let survives = |key: &Key, seen: u64| {
@@ -83,15 +84,11 @@ impl Invariants {
         let (key, _) = self.seen.iter().find(|(key, seen)| **seen > 0 && !survives(key, **seen))?;
         let owner = self.newest.as_ref()?.owner(key.point);
         let statement = format!("No server has the latest write to {} any more.", key.name);
-        Some(Invariant::NotLost.violated_at(owner, statement))
+        Some(Invariant::NotLost.finding(owner, statement).because(kept_nowhere()).key(&key.name))
     }
 
     /// Judges the in-sync replicas of the existing keys that `is_affected` picks, by the manager's map.
-    fn judge_replicas(
-        &mut self,
-        is_affected: &dyn Fn(&Key, &Group) -> bool,
-        found: &mut Vec<Violation>,
-    ) {
+    fn judge_replicas(&mut self, is_affected: &dyn Fn(&Key, &Group) -> bool, found: &mut Findings) {
         let (Some(map), Some(space)) = (&self.planned, &self.space) else { return };
         let keys = self.seen.iter().chain(space.initial.iter().map(|key| (key, &0)));
         let groups = keys.filter_map(|(key, seen)| Some((key, *seen, map.group(key.point)?)));
@@ -108,12 +105,12 @@ impl Invariants {
 
     /// With replicas, a reply may leave after a failover or after a later write. It is enough that its
     /// sender was primary in its own epoch, because the backups have confirmed that epoch.
-    fn judge_primary(server: &Server, key: &Key) -> Option<Violation> {
+    fn judge_primary(server: &Server, key: &Key) -> Option<Finding> {
         let primary = server.routing.map.owner(key.point);
         (primary != server.id).then(|| {
             let (name, primary) = (server_name(server.id), server_name(primary));
             let statement = format!("{name} serves {}, whose primary is {primary}.", key.name);
-            Invariant::OneOwner.violated_at(server.id, statement)
+            Invariant::OneOwner.finding(server.id, statement).key(&key.name).expected(primary)
         })
     }
 
@@ -133,17 +130,22 @@ impl Invariants {
         }
     }
 
-    fn judge_reply(&self, node: NodeId, key: &Key, version: Option<u64>) -> Option<Violation> {
+    fn judge_reply(&self, node: NodeId, key: &Key, version: Option<u64>) -> Option<Finding> {
         let (map, name) = (self.newest.as_ref()?, || server_name(node));
         let owner = map.owner(key.point);
         if owner != node && map.destination(key.point) != Some(node) {
             let statement =
                 format!("{} serves {}, which belongs to {}.", name(), key.name, server_name(owner));
-            return Some(Invariant::OneOwner.violated_at(node, statement));
+            return Some(
+                Invariant::OneOwner
+                    .finding(node, statement)
+                    .key(&key.name)
+                    .expected(server_name(owner)),
+            );
         }
         let fault = self.shortfall(key, version)?;
         let statement = format!("{} answers for {}, but {fault}.", name(), key.name);
-        Some(Invariant::NotLost.violated_at(node, statement))
+        Some(Invariant::NotLost.finding(node, statement).key(&key.name))
     }
 
     fn judge_message(
@@ -151,7 +153,7 @@ impl Invariants {
         server: &Server,
         message: &Message,
         is_new: bool,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let mut count = |check: Invariant| self.examined.add(check.index(), is_new.into());
         match message {
             Message::Reply { key, .. } if server.routing.map.groups.is_some() => {
@@ -182,7 +184,7 @@ impl Invariants {
         key: &Key,
         mut next: NodeId,
         mut asking: Option<u64>,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let (mut path, epoch) = (vec![node], self.routings[node.index()].as_ref()?.map.epoch);
         while !path.contains(&next) {
             path.push(next);
@@ -199,11 +201,11 @@ impl Invariants {
         }
         let (a, b) = (server_name(next), server_name(*path.last()?));
         let statement = format!("Requests for {} go in a circle between {a} and {b}.", key.name);
-        Some(Violation { nodes: path, ..Invariant::RedirectionsEnd.violated_at(node, statement) })
+        Some(Invariant::RedirectionsEnd.finding(node, statement).key(&key.name).nodes(path))
     }
 
     /// A server has exactly the keys that it owns, apart from those that are moving.
-    fn judge_store(&self, server: &Server, found: &mut Vec<Violation>) {
+    fn judge_store(&self, server: &Server, found: &mut Findings) {
         let (Routing { map, part }, node) = (&server.routing, server.id);
         let is_moving = |key: &Key| *part != Part::Stable && map.destination(key.point).is_some();
         let is_owned = |key: &Key| map.owner(key.point) == node;
@@ -212,7 +214,9 @@ impl Invariants {
         if let Some(key) = server.store.keys().find(is_stranded) {
             let (name, owner) = (server_name(node), server_name(map.owner(key.point)));
             let statement = format!("{name} still has {}, but clients look on {owner}.", key.name);
-            found.push(Invariant::NotStranded.violated_at(node, statement));
+            found.push(
+                Invariant::NotStranded.finding(node, statement).key(&key.name).expected(owner),
+            );
         }
         // A primary by an old map may rightly lack writes. `judge_replicas` uses the newest map.
         if map.groups.is_some() {
@@ -223,7 +227,7 @@ impl Invariants {
         found.extend(owned.find_map(|key| {
             let fault = self.shortfall(key, server.store.get(key).map(|entry| entry.version))?;
             let statement = format!("{} owns {}, but {fault}.", server_name(node), key.name);
-            Some(Invariant::NotLost.violated_at(node, statement))
+            Some(Invariant::NotLost.finding(node, statement).key(&key.name))
         }));
     }
 }
@@ -292,13 +296,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let server = match process {
             Node::Server(server) => server,

@@ -31,7 +31,7 @@ config! {
             "Whether the load reads all keys, or only the newest tenth, as with keys that begin \
              with a timestamp.").live(),
         pub(super) scatter_percent: u64 = count("scatter-percent", 0, 0..=100,
-            "The percentage of the load that consists of queries to every shard.").live(),
+            "The percentage of the load that consists of queries to every shard.").percent().live(),
         pub(super) load: Load = rate(0); arrivals(),
         pub(super) work: Work = workers(1); queue(50); service_time(ms(2)); service_times(),
         pub(super) batch: usize = count("batch", 100, 1..=10_000,

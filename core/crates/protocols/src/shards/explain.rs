@@ -1,15 +1,15 @@
 //! The answers to "Why?": the event that led to a violation, and the rule that applies.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
-    let last = |kind| evidence.last(|it| Event::of(it) == Some(kind));
-    let fact = |kind, did| last(kind).map(|event| evidence.fact(event, did));
+    let prior = PriorEvents::new(violation, trace, names);
+    let last = |kind| prior.last(|it| Event::of(it) == Some(kind));
+    let fact = |kind, did| last(kind).map(|event| prior.fact(event, did));
     let since = |event: &TraceEvent, kind| last(kind).is_some_and(|it| it.time_us <= event.time_us);
-    let restart = evidence
+    let restart = prior
         .last(|it| it.what == TraceEventKind::Restart && violation.nodes.contains(&it.node))
         .filter(|it| since(it, Event::Importing));
     let gave_up = last(Event::CopyTimeout)
@@ -38,11 +38,11 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             "Clients can have old maps, so a server must check that it owns the key.",
         ),
         _ if gave_up.is_some() => cause(
-            gave_up.map(|event| evidence.fact(event, "gave up on a copy")),
+            gave_up.map(|event| prior.fact(event, "gave up on a copy")),
             "Ownership may change only when every key has arrived.",
         ),
         _ if restart.is_some() => cause(
-            restart.map(|event| evidence.fact(event, "restarted")),
+            restart.map(|event| prior.fact(event, "restarted")),
             "A server must remember its keys, and that some of them are moving.",
         ),
         Some(Invariant::RedirectionsEnd) => cause(

@@ -22,7 +22,6 @@ mod server;
 #[cfg(test)]
 mod tests;
 
-use crate::common::checks::survival::explain_loss;
 use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
@@ -70,13 +69,23 @@ impl Protocol for Shards {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["sharding", "partitioning", "consistent-hashing", "rebalancing"]).modes(
+            &[
+                Mode::new("shards", "placement", "ranges", &["range-sharding"]),
+                Mode::new("shards", "placement", "slots", &["hash-slots"]),
+            ],
+        );
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(view.config(), check),
+        explain = explain::explain,
+        conclude = conclude,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        label = picture::label,
     }
 
     /// Nodes join and leave while clients use a few keys, and load comes and goes.
@@ -142,28 +151,8 @@ impl Protocol for Shards {
             _ => None,
         }
     }
+}
 
-    fn judgement(view: &WorldView<Shards>, check: u8) -> Judgement {
-        view.checker().judgement(view.config(), check)
-    }
-
-    fn final_judgement(view: &WorldView<Shards>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::NotLost, || view.checker().find_loss(view))
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
-    }
-
-    fn diagram(view: &WorldView<Shards>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<Shards>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::NotLost, || view.checker().find_loss(view))
 }

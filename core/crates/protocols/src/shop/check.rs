@@ -53,17 +53,17 @@ impl Checker<Node> for Invariants {
         Invariants::default()
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let name = |node| kernel.node(node).name.to_string();
         let mut report = |check: Invariant, what: String| {
-            found.push(check.violated_at(node, format!("{} {what}", name(node))));
+            found.push(check.finding(node, format!("{} {what}", name(node))));
         };
         match process {
             Node::Collector(collector) => {
@@ -114,14 +114,14 @@ pub(super) fn judgement(view: &WorldView<Shop>, check: u8) -> Judgement {
 }
 
 /// An omission is reported when the request that caused it ends, or else here.
-pub(super) fn final_judgement(view: &WorldView<Shop>, check: u8) -> Result<Judgement, Violation> {
+pub(super) fn final_judgement(view: &WorldView<Shop>, check: u8) -> Result<Judgement, Finding> {
     match view.checker().skipped.first_key_value() {
         Some((&client, skipped)) if check == Invariant::Omission.index() => {
             let statement = format!(
                 "{} waited for one request that never ended, and left out {skipped} that were due.",
                 view.name(client)
             );
-            Err(Invariant::Omission.violated_at(client, statement))
+            Err(Invariant::Omission.finding(client, statement).value(skipped))
         }
         _ => Ok(judgement(view, check)),
     }

@@ -70,13 +70,21 @@ impl Protocol for Shop {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["microservices"]).modes(&[Mode::new(
+        "shop",
+        "picture",
+        "traces",
+        &["tracing", "distributed-tracing"],
+    )]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = check::judgement,
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        traces = waterfalls::latest,
     }
 
     /// Clocks disagree, services slow down, and defences come and go.
@@ -135,31 +143,11 @@ impl Protocol for Shop {
         Some(Message::Rpc { rpc: rpc.connection_refused()?, traceparent: String::new() })
     }
 
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        check::judgement(view, check)
-    }
-
-    fn final_judgement(view: &WorldView<Self>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Shop>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn traces(view: &WorldView<Shop>) -> Vec<RequestTrace> {
-        waterfalls::latest(view)
-    }
-
     fn label(message: &Message) -> Option<Chip> {
         Some(match message {
             Message::Rpc { rpc, .. } => service::picture::label(rpc),
             Message::Spans(_) => Chip::held("spans"),
             Message::Histogram { .. } => Chip::held("histogram"),
         })
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -59,10 +59,14 @@ fn name(node: usize) -> String {
     format!("n{}", node + 1)
 }
 
-fn found_at(check: Invariant, nodes: [usize; 2], number: u64, statement: String) -> Violation {
+fn found_at(check: Invariant, nodes: [usize; 2], number: u64, statement: String) -> Finding {
     let of = |node: usize| NodeId(node as u16);
     let nodes: Vec<NodeId> = nodes.into_iter().map(of).collect();
-    Violation { nodes, index: number, ..check.violated_at(of(0), statement) }
+    check
+        .finding(of(0), statement)
+        .cite(Event::Snapshot.cited().index(number))
+        .nodes(nodes)
+        .index(number)
 }
 
 impl Checker<Node> for Invariants {
@@ -80,13 +84,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         _kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Branch(branch) = process else { return };
         let at = node.index();
@@ -171,7 +175,7 @@ impl Invariants {
         }
     }
 
-    fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Vec<Violation>) {
+    fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Findings) {
         let round = self.rollbacks.round;
         self.rollbacks.marked(at, branch, mark, self.money, &mut self.examined, found);
         if self.rollbacks.round > round {
@@ -199,7 +203,7 @@ impl Invariants {
     }
 
     /// A branch records: the cut goes through it here.
-    fn records(&mut self, at: usize, number: u64, balance: u64, found: &mut Vec<Violation>) {
+    fn records(&mut self, at: usize, number: u64, balance: u64, found: &mut Findings) {
         let servers = self.servers;
         let channel = |from: usize, to: usize| &self.channels[from * servers + to];
         let received = |from: usize| (channel(from, at).received.len(), channel(from, at).highest);
@@ -236,7 +240,7 @@ impl Invariants {
 
     /// What `to` received from `from` before the cut was sent before it (Chandy and Lamport
     /// 1985, §2: no event after the recording at one process comes before it at another).
-    fn check_consistent(&self, of: usize, from: usize, to: usize, found: &mut Vec<Violation>) {
+    fn check_consistent(&self, of: usize, from: usize, to: usize, found: &mut Findings) {
         let taken = &self.taken[of];
         let (Some(sender), Some(receiver)) = (&taken.places[from], &taken.places[to]) else {
             return;
@@ -257,7 +261,7 @@ impl Invariants {
     }
 
     /// The recorded channels hold what was sent before the cut and received after it.
-    fn check_recorded(&self, at: usize, done: &Recording, found: &mut Vec<Violation>) {
+    fn check_recorded(&self, at: usize, done: &Recording, found: &mut Findings) {
         let Some(taken) = self.taken.iter().find(|taken| taken.number == done.snapshot) else {
             return;
         };
@@ -294,7 +298,7 @@ impl Invariants {
     }
 
     /// When all parts are there they hold all the money.
-    fn check_sum(&mut self, at: usize, done: &Recording, found: &mut Vec<Violation>) {
+    fn check_sum(&mut self, at: usize, done: &Recording, found: &mut Findings) {
         let Some(of) = self.taken.iter().position(|taken| taken.number == done.snapshot) else {
             return;
         };

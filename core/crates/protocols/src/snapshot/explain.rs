@@ -1,13 +1,13 @@
 //! Explains why a snapshot shows a state that the bank could not have had.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let Some(&node) = violation.nodes.first() else { return Cause::default() };
-    let run = Evidence::new(violation, trace, names);
+    let run = PriorEvents::new(violation, trace, names);
     // The violation's first node is the sender on the channel that was recorded wrongly.
     let is_record = |it: &TraceEvent| {
         Event::of(it) == Some(Event::Record) && (it.node, it.b.into()) == (node, violation.index)

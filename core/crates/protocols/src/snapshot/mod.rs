@@ -88,9 +88,18 @@ impl Protocol for Snapshot {
     type Machine = NoMachine;
     type Check = Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["snapshots", "distributed-snapshot", "chandy-lamport"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Some(UnitRequest::parse(call, fresh, false)),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        waits = why_not::waits,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     /// Two runs in three have checkpoints and rollbacks, and half of those also have crashes.
@@ -140,45 +149,8 @@ impl Protocol for Snapshot {
         }
     }
 
-    fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {
-        Some(UnitRequest::parse(call, fresh, false))
-    }
-
     /// A snapshot needs every process.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn judgement(view: &WorldView<Snapshot>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Snapshot>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Snapshot>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(packet: &Packet) -> Option<Chip> {
-        picture::label(packet)
-    }
-
-    fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
-        why_not::waits(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

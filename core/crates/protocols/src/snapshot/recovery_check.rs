@@ -50,7 +50,7 @@ impl Rollbacks {
         mark: &Mark,
         money: u64,
         examined: &mut Examined,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (node, observed) = (NodeId(at as u16), &mut self.branches[at]);
         let event = Event::at(mark.event);
@@ -80,7 +80,12 @@ impl Rollbacks {
                     let (name, lost) = (server_name(node), observed.finished);
                     let statement =
                         format!("{name} rolls back past its finished checkpoint {lost}.");
-                    found.push(Invariant::NoDomino.violated_at(node, statement));
+                    found.push(
+                        Invariant::NoDomino
+                            .finding(node, statement)
+                            .cite(Event::Finished.cited().index(lost))
+                            .cite(Event::Restore.cited().at(node)),
+                    );
                     observed.finished = mark.index;
                 }
             }
@@ -90,7 +95,13 @@ impl Rollbacks {
                 if let Some(total) = self.total().filter(|&total| total != money) {
                     let statement =
                         format!("The rollback restores ${total}, but the bank had ${money}.");
-                    found.push(Invariant::Conserved.violated_at(node, statement));
+                    found.push(
+                        Invariant::Conserved
+                            .finding(node, statement)
+                            .value(total)
+                            .expected(money)
+                            .cite(Event::Rollback.cited()),
+                    );
                 }
             }
             _ => {}

@@ -78,17 +78,26 @@ impl Protocol for Streams {
     type Machine = Intake;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["stream-processing", "event-time", "watermarks", "windowing", "dataflow"])
+            .related(&[
+                "flink",
+                "apache-flink",
+                "beam",
+                "apache-beam",
+                "kafka-streams",
+                "spark-streaming",
+            ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, _fresh: u64) -> Option<Request> {
-        Request::parse(call)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |call, _| Request::parse(call),
+        judgement = |view, check| view.checker().judgement(check),
+        conclude = check::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// No server can stand in for another.
@@ -104,25 +113,5 @@ impl Protocol for Streams {
             _ => return None,
         };
         Some((set_us / 1_000 * 1_000, "event time counts whole milliseconds"))
-    }
-
-    fn judgement(view: &WorldView<Streams>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Streams>, check: u8) -> Result<Judgement, Violation> {
-        check::final_judgement(view, check)
-    }
-
-    fn diagram(view: &WorldView<Streams>, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

@@ -42,9 +42,9 @@ config! {
         pub(super) piece_kilobytes: u32 = count("piece-size", 250, 1..=1_000_000,
             "The size of a piece, in kilobytes of 1,000 bytes."),
         seed_rate: u64 = count("seed-rate", 250, 1..=10_000_000,
-            "How many kilobytes per second the original seed can upload in total."),
+            "How many kilobytes per second the original seed can upload in total.").per_second(),
         peer_rate: u64 = count("peer-rate", 250, 0..=10_000_000,
-            "How many kilobytes per second each other peer can upload in total."),
+            "How many kilobytes per second each other peer can upload in total.").per_second(),
         pub(super) initial_pieces: usize = count("initial-pieces", 0, 0..=PIECES_MAX,
             "How many random pieces a peer has when it starts with an empty disk.")
             .sampled_from(&[0, 0, 0, 2]),

@@ -58,17 +58,17 @@ impl Protocol for Swarm {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names =
+        Names::aliases(&["bittorrent", "torrent", "p2p", "peer-to-peer", "file-sharing"])
+            .related(&["libtorrent", "qbittorrent"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = |view, check| view.checker().judgement(check),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        adjust_random_run = random::adjust,
     }
 
     /// Every peer wants the file, so none can stand in for another.
@@ -79,17 +79,5 @@ impl Protocol for Swarm {
     fn ignores_command(node: &Node, command: u8, arguments: &[u64]) -> Option<&'static str> {
         let Node::Peer(peer) = node else { return Some("is not a peer") };
         peer.ignores(Admin::at(command)?, arguments)
-    }
-
-    fn judgement(view: &WorldView<Swarm>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn diagram(view: &WorldView<Swarm>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

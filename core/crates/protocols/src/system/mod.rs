@@ -34,24 +34,20 @@ impl Protocol for OwnSystem {
     type Check = watch::Watch;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        request = |_, _| None,
+        judgement = watch::judgement,
+        conclude = watch::final_judgement,
+        narration = include_str!("narration.txt"),
+        diagram = |view, _| picture::diagram(view),
+        traces = watch::waterfalls,
+        adjust_random_run = |draft, _, rng| random::design(draft, rng),
+        adjust_live_run = |draft, _, _| random::remove_obstacles(draft),
     }
 
     fn load_design(config: &mut Config, design: &Rc<Design>) {
         config.plan = plan::Plan::new(design);
-    }
-
-    fn request(_: &OperationCall, _fresh: u64) -> Option<UnitRequest> {
-        None
-    }
-
-    fn adjust_random_run(draft: &mut Draft, _: u64, rng: &mut Rng) {
-        random::design(draft, rng);
-    }
-
-    fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
-        random::remove_obstacles(draft);
     }
 
     fn connection_refused(message: &Message) -> Option<Message> {
@@ -62,18 +58,6 @@ impl Protocol for OwnSystem {
     /// Any part may be a single point of failure.
     fn suffices(_: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
-    }
-
-    fn judgement(view: &View, check: u8) -> Judgement {
-        watch::judgement(view, check)
-    }
-
-    fn final_judgement(view: &View, check: u8) -> Result<Judgement, Violation> {
-        watch::final_judgement(view, check)
-    }
-
-    fn explain(violation: &Violation, _: &[TraceEvent], names: &[String]) -> Cause {
-        watch::explain(violation, names).unwrap_or_default()
     }
 
     fn measure_design(
@@ -87,17 +71,5 @@ impl Protocol for OwnSystem {
 
     fn diagnose_design(view: &View, period: Period) -> Option<Diagnosis> {
         why::diagnose(view, period)
-    }
-
-    fn diagram(view: &View, _: &Past) -> Diagram {
-        picture::diagram(view)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
-
-    fn traces(view: &View) -> Vec<RequestTrace> {
-        watch::waterfalls(view)
     }
 }

@@ -9,7 +9,7 @@ use crate::common::traffic::picture::rounded;
 use crate::kit::{NodeId, Rc, String, Vec, secs};
 use alloc::format;
 use happens_before_sim::design::{Design, Metric, PartId, PartKind, Period, Setting, Subject};
-use happens_before_sim::scenario::ast::LinkSetting;
+use happens_before_sim::language::LinkSetting;
 use happens_before_sim::world::{FaultState, Impairment, Links};
 
 /// One percent, in the unit of shares.

@@ -70,17 +70,15 @@ impl Checker<Node> for Invariants {
         });
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
-        let report = &mut |check: Invariant, statement: String| {
-            found.push(check.violated_at(node, statement));
-        };
+        let report = &mut |finding: Finding| found.push(finding.nodes([node]));
         match process {
             Node::Client(client) => self.follow_client(client, report),
             Node::Server(server) => self.follow_server(node, server, fresh, kernel, report),
@@ -105,7 +103,13 @@ impl Checker<Node> for Invariants {
 }
 
 /// Receives a violated check and its statement.
-type Report<'a> = &'a mut dyn FnMut(Invariant, String);
+type Report<'a> = &'a mut dyn FnMut(Finding);
+
+/// A finding about these transactions, for a [`Report`], which puts it at the right node.
+fn about(check: Invariant, statement: String, ids: impl IntoIterator<Item = TxnId>) -> Finding {
+    let finding = check.finding(NodeId(0), statement);
+    ids.into_iter().fold(finding, |finding, id| finding.key(format_args!("T{id}")))
+}
 
 impl Invariants {
     pub(super) fn judgement(&self, config: &Config, check: u8) -> Judgement {
@@ -152,14 +156,14 @@ impl Invariants {
                 let Version { key, writer, .. } = row;
                 let statement =
                     format!("T{writer} committed a write to {key}, but T{id} later missed it.");
-                report(Invariant::Durability, statement);
+                report(about(Invariant::Durability, statement, [*writer, id]).key(key));
             }
         }
         if let (Some(outcome), Some(entry)) = (transaction.outcome, self.ledger.get(id))
             && (outcome == Outcome::Committed) != entry.commit().is_some()
         {
             let statement = format!("T{id} was reported as {outcome}, but the log disagrees.");
-            report(Invariant::Atomicity, statement);
+            report(about(Invariant::Atomicity, statement, [id]).value(outcome));
         }
     }
 
@@ -191,7 +195,7 @@ impl Invariants {
                     if let Some((_, shard)) = self.uninstalled.iter().find(|it| it.0 == id) {
                         let shard = server_name(*shard);
                         let statement = format!("T{id} committed, but {shard} dropped its writes.");
-                        report(Invariant::Atomicity, statement);
+                        report(about(Invariant::Atomicity, statement, [id]));
                     }
                 }
                 Effect::Mark(mark) => {
@@ -264,10 +268,8 @@ impl Invariants {
         self.uninstalled.retain(|waiting| *waiting != (id, node));
         let shard = server_name(node);
         if self.ledger.get(id).is_none_or(|entry| entry.commit().is_none()) {
-            report(
-                Invariant::Atomicity,
-                format!("{shard} applied T{id}, which has not committed."),
-            );
+            let statement = format!("{shard} applied T{id}, which has not committed.");
+            report(about(Invariant::Atomicity, statement, [id]));
         }
         if !server.config.control.reads_snapshot() {
             return;
@@ -283,7 +285,7 @@ impl Invariants {
                 let statement = format!(
                     "{shard} discarded the version of {key} that T{reader}'s snapshot needs."
                 );
-                report(Invariant::Versions, statement);
+                report(about(Invariant::Versions, statement, [*reader]).key(key));
             }
         }
     }

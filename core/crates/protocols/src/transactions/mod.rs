@@ -87,35 +87,46 @@ impl Protocol for Transactions {
     type Machine = request::Database;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&[
+        "transaction",
+        "isolation",
+        "isolation-levels",
+        "concurrency-control",
+        "2pl",
+        "two-phase-locking",
+    ])
+    .modes(&[
+        Mode::new(
+            "transactions",
+            "control",
+            "optimistic",
+            &["optimistic-concurrency-control", "occ"],
+        ),
+        Mode::new("transactions", "control", "read-committed", &["read-committed"]),
+        Mode::new("transactions", "control", "snapshot", &["snapshot-isolation", "mvcc"]),
+        Mode::new(
+            "transactions",
+            "control",
+            "serializable-snapshot",
+            &["serializable-snapshot-isolation", "ssi"],
+        ),
+    ]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Request> {
-        Request::parse(call, fresh)
-    }
-
-    fn adjust_random_run(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
-        random::adjust(draft, latency_us, rng);
+    hooks! {
+        config = Config::new,
+        request = Request::parse,
+        judgement = |view, check| view.checker().judgement(view.config(), check),
+        conclude = conclude,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = |view, _, _, history| picture::observe(view, history),
+        label = picture::label,
+        adjust_random_run = random::adjust,
     }
 
     /// Shards are not replicated, so all of them must be up.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() >= usize::from(servers)
-    }
-
-    fn judgement(view: &View, check: u8) -> Judgement {
-        view.checker().judgement(view.config(), check)
-    }
-
-    fn final_judgement(view: &View, check: u8) -> Result<Judgement, Violation> {
-        if check == declare::Invariant::DeadlockEnds.index()
-            && let Some(violation) = view.checker().deadlocks.overdue(view.kernel(), view.now_us())
-        {
-            return Err(violation);
-        }
-        Ok(Self::judgement(view, check))
     }
 
     fn why_not(view: &View, question: Question) -> Vec<Reason> {
@@ -124,20 +135,13 @@ impl Protocol for Transactions {
             Question::Leader => Vec::new(),
         }
     }
+}
 
-    fn diagram(view: &View, past: &Past) -> Diagram {
-        picture::diagram(view, past)
+fn conclude(view: &View, check: u8) -> Result<Judgement, Finding> {
+    if check == declare::Invariant::DeadlockEnds.index()
+        && let Some(violation) = view.checker().deadlocks.overdue(view.kernel(), view.now_us())
+    {
+        return Err(violation);
     }
-
-    fn observe(view: &View, _: NodeId, _: &[TraceEvent], history: &mut History) {
-        picture::observe(view, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+    Ok(Transactions::judgement(view, check))
 }

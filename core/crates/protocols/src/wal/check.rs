@@ -76,7 +76,7 @@ impl Observed {
         node: NodeId,
         server: &Server,
         examined: &mut Examined,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         examined.add(Invariant::Durable.index(), self.acknowledged.saturating_sub(self.recovered));
         examined.add(Invariant::Repeatable.index(), (self.last_found > Some(0)).into());
@@ -87,13 +87,24 @@ impl Observed {
         self.lost = lost.map(|(_, command)| command.clone()).collect();
         if let Some(command) = self.lost.first() {
             let statement = format!("{name} acknowledged “{command}”, but has lost it.");
-            found.push(Invariant::Durable.violated_at(node, statement));
+            found.push(
+                Invariant::Durable
+                    .finding(node, statement)
+                    .value(command)
+                    .cite(Event::Recover.cited().at(node)),
+            );
         }
         if let Some(before) = self.last_found.filter(|&before| before > 0 && before != last) {
             let statement = format!(
                 "{name}'s recovery reached record {last}, but the last one found {before}."
             );
-            found.push(Invariant::Repeatable.violated_at(node, statement));
+            found.push(
+                Invariant::Repeatable
+                    .finding(node, statement)
+                    .value(last)
+                    .expected(before)
+                    .cite(Event::Recover.cited().at(node)),
+            );
         }
         (self.last_found, self.acknowledged) = (Some(last), self.acknowledged.min(last));
         self.writes.truncate(self.writes.len().min(last as usize));
@@ -110,11 +121,13 @@ impl Observed {
         self.is_recovery_unchecked = true;
     }
 
-    fn check_recovered(&self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_recovered(&self, node: NodeId, server: &Server, found: &mut Findings) {
         if server.memory.values != self.model.values {
             let (name, lsn) = (server_name(node), server.memory.lsn);
             let statement = format!("{name}'s memory is not the result of writes 1 to {lsn}.");
-            found.push(Invariant::Prefix.violated_at(node, statement));
+            found.push(
+                Invariant::Prefix.finding(node, statement).cite(Event::Recover.cited().at(node)),
+            );
         }
     }
 
@@ -138,12 +151,12 @@ impl Observed {
 }
 
 /// Compares a refusal with the records that are really on the disk.
-fn check_refusal(node: NodeId, config: &Config, records: u64) -> Option<Violation> {
+fn check_refusal(node: NodeId, config: &Config, records: u64) -> Option<Finding> {
     let needed = records + config.other_files + config.reserve + 1;
     (config.disk_size == 0 || needed <= config.disk_size).then(|| {
         let statement =
             format!("{} refuses a write, although its disk has room.", server_name(node));
-        Invariant::Refusals.violated_at(node, statement)
+        Invariant::Refusals.finding(node, statement)
     })
 }
 
@@ -187,13 +200,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else {
             for effect in fresh {
@@ -238,7 +251,12 @@ impl Checker<Node> for Invariants {
                         let (name, command) = (server_name(node), &request.1);
                         let statement =
                             format!("{name} wrongly answers “{command}” with {answer}.");
-                        found.push(Invariant::Replies.violated_at(node, statement));
+                        found.push(
+                            Invariant::Replies
+                                .finding(node, statement)
+                                .value(answer)
+                                .operation(*id),
+                        );
                     }
                 }
                 _ => {}
@@ -250,12 +268,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         let Some(observed) = self.servers.get_mut(node.index()) else { return };
         let Observed { disk, deleted, discarded, .. } = observed;

@@ -95,9 +95,15 @@ impl Protocol for WriteAheadLog {
     type Machine = NoHistory;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["write-ahead-log", "write-ahead-logging"]);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        judgement = |view, check| view.checker().judgement(check),
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = |message| Some(picture::label(message)),
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Call> {
@@ -147,10 +153,6 @@ impl Protocol for WriteAheadLog {
         }
     }
 
-    fn judgement(view: &WorldView<Self>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
     fn explain(violation: &Violation, _: &[TraceEvent], _: &[String]) -> Cause {
         let rule = match Invariant::at(violation.check) {
             Some(Invariant::Durable) => {
@@ -171,21 +173,5 @@ impl Protocol for WriteAheadLog {
             _ => return Cause::default(),
         };
         crate::common::explain::evidence::rule_only(rule)
-    }
-
-    fn diagram(view: &WorldView<WriteAheadLog>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Self>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        Some(picture::label(message))
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

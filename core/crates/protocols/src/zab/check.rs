@@ -2,11 +2,12 @@
 //! judged against one reference history: whatever any server delivered first at each position.
 
 use super::database::{Database, Txn};
-use super::declare::Invariant;
+use super::declare::{Event, Invariant};
 use super::log::{Log, Record};
 use super::server::{Phase, Server};
 use super::{Message, Node, Zab, Zxid};
 use crate::common::checks::survival::first_lost;
+use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
@@ -38,8 +39,8 @@ pub struct Invariants {
     examined: Examined,
 }
 
-fn at_cell(check: Invariant, node: NodeId, index: u64, statement: String) -> Violation {
-    Violation { cells: alloc::vec![(node, index)], index, ..check.violated_at(node, statement) }
+fn at_cell(check: Invariant, node: NodeId, index: u64, statement: String) -> Finding {
+    check.finding(node, statement).cells([(node, index)]).index(index)
 }
 
 impl Invariants {
@@ -59,7 +60,7 @@ impl Invariants {
     }
 
     /// A committed transaction must still be on some server, even if none restarts.
-    pub(super) fn find_loss(&self, view: &WorldView<Zab>) -> Option<Violation> {
+    pub(super) fn find_loss(&self, view: &WorldView<Zab>) -> Option<Finding> {
         let mut logs = Vec::new();
         for (id, server) in view.servers().zip(&self.servers) {
             let mut written = server.disk.clone();
@@ -75,7 +76,14 @@ impl Invariants {
         })?;
         let zxid = self.history.get(index as usize - 1)?.zxid;
         let statement = format!("No server has the committed transaction {zxid} any more.");
-        Some(Violation { index, ..Invariant::Durability.violated_at(NodeId(0), statement) })
+        Some(
+            Invariant::Durability
+                .finding(NodeId(0), statement)
+                .because(kept_nowhere())
+                .value(zxid)
+                .cite(Event::Commit.cited().epoch(zxid.epoch).index(zxid.counter))
+                .index(index),
+        )
     }
 
     fn check_deliveries(
@@ -83,7 +91,7 @@ impl Invariants {
         node: NodeId,
         server: &Server,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let snapshot = &server.log.snapshot;
         let (mut index, mut previous) = self.servers[node.index()].delivered;
@@ -122,7 +130,7 @@ impl Invariants {
         node: NodeId,
         txn: &Rc<Txn>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.history.push(txn.clone());
         self.database.apply(txn);
@@ -149,14 +157,15 @@ impl Invariants {
         }
     }
 
-    fn check_leader(&mut self, node: NodeId, server: &Server, found: &mut Vec<Violation>) {
+    fn check_leader(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let epoch = server.log.current_epoch;
         let known = self.leaders.iter().rev().find(|(known, _)| *known == epoch);
         match known.map(|(_, leader)| *leader) {
             Some(other) if other != node => {
+                let first = Event::Leader.cited().at(other).epoch(epoch);
                 let (other, name) = (server_name(other), server_name(node));
                 let statement = format!("{other} and {name} have both led epoch {epoch}.");
-                found.push(Invariant::OneLeader.violated_at(node, statement));
+                found.push(Invariant::OneLeader.finding(node, statement).cite(first));
             }
             Some(_) => {}
             None => {
@@ -183,7 +192,7 @@ impl Invariants {
 
     /// The history only grows, and a write enters it after it was requested. So the history is a
     /// linearization if each write is in it, with the same answer, by the time it is answered.
-    fn check_client(&mut self, node: NodeId, effect: &EffectOf<Node>, found: &mut Vec<Violation>) {
+    fn check_client(&mut self, node: NodeId, effect: &EffectOf<Node>, found: &mut Findings) {
         match effect {
             Effect::Send { message: Message::Request(id, command), .. } => {
                 self.writes.retain(|open| open.client != node);
@@ -195,7 +204,12 @@ impl Invariants {
                     let statement = format!(
                         "A write returned “{response}”, which the history does not explain."
                     );
-                    found.push(Invariant::Writes.violated_at(node, statement));
+                    found.push(
+                        Invariant::Writes
+                            .finding(node, statement)
+                            .value(response)
+                            .operation(*request),
+                    );
                 }
             }
             _ => {}
@@ -204,7 +218,7 @@ impl Invariants {
 }
 
 /// A server must deliver each epoch's transactions from the first on, and epochs in order.
-fn check_order(node: NodeId, index: u64, previous: Zxid, zxid: Zxid, found: &mut Vec<Violation>) {
+fn check_order(node: NodeId, index: u64, previous: Zxid, zxid: Zxid, found: &mut Findings) {
     let check = if zxid.epoch < previous.epoch {
         Invariant::GlobalOrder
     } else if zxid.epoch == previous.epoch && zxid.counter != previous.counter + 1
@@ -224,13 +238,13 @@ impl Checker<Node> for Invariants {
         Invariants { servers, ..Invariants::default() }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Server(server) = process else {
             return fresh.iter().for_each(|effect| self.check_client(node, effect, found));
@@ -241,12 +255,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         _: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         if let Some(server) = self.servers.get_mut(node.index()) {
             let known = server.synced as usize + server.unsynced.len();

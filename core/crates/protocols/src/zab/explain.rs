@@ -1,18 +1,18 @@
 //! Explains a violation by the step of the run that led to it.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::common::explain::local_read;
 use crate::kit::*;
 use alloc::format;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let is_read = |event: &TraceEvent| Event::of(event) == Some(Event::LocalRead);
     let rule = match Invariant::at(violation.check) {
         Some(Invariant::Linearizable) => {
-            if let Some(read) = local_read::behind_reply(violation, evidence.events, is_read) {
-                let fact = evidence.fact(read, "answered the read from its own copy");
+            if let Some(read) = local_read::behind_reply(violation, prior.events, is_read) {
+                let fact = prior.fact(read, "answered the read from its own copy");
                 return cause(Some(fact), "A local read can miss writes that are committed.");
             }
             "Every server must deliver the same history."
@@ -27,6 +27,6 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
         Some(Invariant::Assertions) | None => return Cause::default(),
         Some(_) => "Recovery must keep all committed transactions and align every log.",
     };
-    let began = evidence.last(|event| Event::of(event) == Some(Event::NewEpoch));
-    cause(began.map(|event| evidence.fact(event, &format!("proposed epoch {}", event.a))), rule)
+    let began = prior.last(|event| Event::of(event) == Some(Event::NewEpoch));
+    cause(began.map(|event| prior.fact(event, &format!("proposed epoch {}", event.a))), rule)
 }

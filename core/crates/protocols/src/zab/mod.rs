@@ -22,7 +22,6 @@ pub(crate) use log::Record;
 pub(crate) use message::{Message, Packet};
 pub(crate) use server::Server;
 
-use crate::common::checks::survival::explain_loss;
 use crate::common::checks::survival::judge_survival;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
@@ -76,13 +75,23 @@ impl Protocol for Zab {
     type Machine = KeyValue;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["zookeeper-atomic-broadcast"]).related(&[
+        "consensus",
+        "log-replication",
+        "state-machine-replication",
+    ]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
-    }
-
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    hooks! {
+        config = Config::new,
+        request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
+        judgement = |view, check| view.checker().judgement(check),
+        explain = explain::explain,
+        conclude = conclude,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn election_timer() -> Option<Timer> {
@@ -106,36 +115,10 @@ impl Protocol for Zab {
             draft.put(format!("at {until_us}us heal"));
         }
     }
+}
 
-    fn judgement(view: &WorldView<Zab>, check: u8) -> Judgement {
-        view.checker().judgement(check)
-    }
-
-    fn final_judgement(view: &WorldView<Zab>, check: u8) -> Result<Judgement, Violation> {
-        judge_survival(view, check, declare::Invariant::Durability, || {
-            view.checker().find_loss(view)
-        })
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain_loss(violation).unwrap_or_else(|| explain::explain(violation, trace, names))
-    }
-
-    fn diagram(view: &WorldView<Zab>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(view: &WorldView<Zab>, id: NodeId, events: &[TraceEvent], history: &mut History) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
-    }
+fn conclude(view: &WorldView<Zab>, check: u8) -> Result<Judgement, Finding> {
+    judge_survival(view, check, declare::Invariant::Durability, || view.checker().find_loss(view))
 }
 
 /// Makes a random run end at this time, with faults from the first election until shortly before.

@@ -69,13 +69,13 @@ impl Invariants {
     }
 
     /// Takes in the transactions that this server is the first to deliver.
-    fn check_deliveries(&mut self, server: &Server, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn check_deliveries(&mut self, server: &Server, kernel: &Kernel, found: &mut Findings) {
         while let Some(txn) = server.zab.delivered(self.history.index + 1) {
             self.check_transaction(txn, kernel, found);
         }
     }
 
-    fn check_transaction(&mut self, txn: &Txn, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn check_transaction(&mut self, txn: &Txn, kernel: &Kernel, found: &mut Findings) {
         match &txn.change {
             Change::Tree(TreeChange::Close { session, .. }) => {
                 let mut znodes = self.tree().parents.iter().flat_map(|parent| &parent.children);
@@ -96,30 +96,40 @@ impl Invariants {
                 if !tree.is_open(znode.session) {
                     let statement =
                         format!("{name}'s session has ended, but {path}/{} stays.", znode.sequence);
-                    found.push(Invariant::Ephemeral.violated_at(owner, statement));
+                    found.push(
+                        Invariant::Ephemeral
+                            .finding(owner, statement)
+                            .key(path)
+                            .cite(Event::Expire.cited().peer(owner)),
+                    );
                 }
                 if parent.children[..place].iter().any(|it| it.session == znode.session) {
                     let statement = format!("{name} has two znodes under {path}.");
-                    found.push(Invariant::OneZnode.violated_at(owner, statement));
+                    found.push(
+                        Invariant::OneZnode
+                            .finding(owner, statement)
+                            .key(path)
+                            .cite(Event::Created.cited().at(owner)),
+                    );
                 }
             }
         }
     }
 
     /// No watch may still be waiting for a change that precedes the state that its client has seen.
-    fn check_watches(&self, client: &Client, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn check_watches(&self, client: &Client, kernel: &Kernel, found: &mut Findings) {
         let (node, seen) = (client.session.id.owner, client.session.seen);
         let is_overdue = |watch: &&Watch| self.history.trigger(watch).is_some_and(|it| it <= seen);
         if let Some(watch) = client.session.watches.iter().find(is_overdue) {
             let (name, path) = (kernel.node(node).name, &watch.path);
             let statement = format!("{name} has seen zxid {seen}, but missed a change to {path}.");
-            found.push(Invariant::WatchOrder.violated_at(node, statement));
+            found.push(Invariant::WatchOrder.finding(node, statement).key(path).value(seen));
         }
     }
 
     /// A holder whose session has expired does not count. Nothing can tell it in time, which is why
     /// the store checks tokens. Holders that disagree about the permits are held to the fewest.
-    fn check_holders(&mut self, client: &Client, found: &mut Vec<Violation>) {
+    fn check_holders(&mut self, client: &Client, found: &mut Findings) {
         let session = client.session.id;
         self.holders.retain(|holder| holder.session.owner != session.owner);
         let Some((path, _)) = client.held() else { return };
@@ -129,11 +139,11 @@ impl Invariants {
         let count = self.holders.iter().filter(counts).count();
         if self.holders.iter().filter(counts).any(|holder| count > holder.permits) {
             let statement = format!("{count} clients with open sessions hold {path}.");
-            found.push(Invariant::Holders.violated_at(session.owner, statement));
+            found.push(Invariant::Holders.finding(session.owner, statement).key(path).value(count));
         }
     }
 
-    fn check_wake(&mut self, client: &Client, sequence: u64) -> Option<Violation> {
+    fn check_wake(&mut self, client: &Client, sequence: u64) -> Option<Finding> {
         let (node, (path, _)) = (client.session.id.owner, client.claim.as_ref()?);
         self.examined.note(Invariant::NoHerd.index());
         if !self.woken.contains_key(path) {
@@ -150,11 +160,11 @@ impl Invariants {
         let count = woken.len();
         (count > client.config.permits(path)).then(|| {
             let statement = format!("Deleting {path}/{sequence} has woken {count} clients.");
-            Invariant::NoHerd.violated_at(node, statement)
+            Invariant::NoHerd.finding(node, statement).key(path).value(count)
         })
     }
 
-    fn check_client_event(&mut self, client: &Client, event: u8, index: u64) -> Option<Violation> {
+    fn check_client_event(&mut self, client: &Client, event: u8, index: u64) -> Option<Finding> {
         match Event::at(event)? {
             Event::Wake => return self.check_wake(client, index),
             Event::Acquire => self.examined.note(Invariant::Holders.index()),
@@ -165,13 +175,13 @@ impl Invariants {
         None
     }
 
-    fn check_write(&mut self, store: NodeId, path: &Text, token: Zxid) -> Option<Violation> {
+    fn check_write(&mut self, store: NodeId, path: &Text, token: Zxid) -> Option<Finding> {
         self.examined.note(Invariant::Fencing.index());
         let highest = self.tokens.highest(path);
         self.tokens.note(path, token);
         (token < highest).then(|| {
             let statement = format!("The store accepted token {token} after {highest}.");
-            Invariant::Fencing.violated_at(store, statement)
+            Invariant::Fencing.finding(store, statement).key(path).value(token).value(highest)
         })
     }
 }
@@ -191,13 +201,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Server(server) => self.check_deliveries(server, kernel, found),
@@ -220,12 +230,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         if self.store == Some(node) {
             let (tokens, count) = &mut self.synced;

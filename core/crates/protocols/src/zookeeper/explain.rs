@@ -1,15 +1,15 @@
 //! Explains a violation by the step of the run that led to it.
 
 use super::declare::{Event, Invariant};
-use crate::common::explain::evidence::{Evidence, cause};
+use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let last = |kind: Event, did: &str, is_own: bool| {
         let is_subject = |it: &TraceEvent| !is_own || violation.nodes.contains(&it.node);
-        let event = evidence.last(|it| Event::of(it) == Some(kind) && is_subject(it));
-        event.map(|event| evidence.fact(event, did))
+        let event = prior.last(|it| Event::of(it) == Some(kind) && is_subject(it));
+        event.map(|event| prior.fact(event, did))
     };
     match Invariant::at(violation.check) {
         Some(Invariant::Ephemeral) => cause(

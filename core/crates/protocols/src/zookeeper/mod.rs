@@ -65,9 +65,16 @@ impl Protocol for Registry {
     type Machine = NoMachine;
     type Check = check::Invariants;
     const DECLARATION: &'static Declaration = &declare::DECLARATION;
+    const NAMES: Names = Names::aliases(&["zookeeper", "service-registry", "service-discovery"]);
+    const HANGING_DISK: Option<HangingDisk> = Some(HangingDisk::MAJORITY);
 
-    fn config(setup: &Setup) -> Config {
-        Config::new(setup)
+    hooks! {
+        config = Config::new,
+        explain = explain::explain,
+        narration = include_str!("narration.txt"),
+        diagram = picture::diagram,
+        observe = picture::observe,
+        label = picture::label,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {
@@ -99,30 +106,5 @@ impl Protocol for Registry {
             return Judgement::not_judged("there is no store; add “set stores 1”");
         }
         view.checker().judgement(check)
-    }
-
-    fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        explain::explain(violation, trace, names)
-    }
-
-    fn diagram(view: &WorldView<Registry>, past: &Past) -> Diagram {
-        picture::diagram(view, past)
-    }
-
-    fn observe(
-        view: &WorldView<Registry>,
-        id: NodeId,
-        events: &[TraceEvent],
-        history: &mut History,
-    ) {
-        picture::observe(view, id, events, history);
-    }
-
-    fn label(message: &Message) -> Option<Chip> {
-        picture::label(message)
-    }
-
-    fn narration() -> &'static str {
-        include_str!("narration.txt")
     }
 }

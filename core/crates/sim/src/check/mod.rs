@@ -1,9 +1,11 @@
 //! Checks: the properties that a run must satisfy. They observe a run and never change it.
 //!
-//! A protocol's own invariants are in its [`Checker`], which reports each [`Violation`]. A check
+//! A protocol's own invariants are in its [`Checker`], which reports each [`Violation`] with
+//! its [`Evidence`]. A check
 //! without a violation has a [`Judgement`]. The submodules check recorded histories of client
 //! operations, from the simulator or from other systems.
 
+mod evidence;
 mod judgement;
 mod linearization;
 mod live;
@@ -12,6 +14,8 @@ mod witness;
 
 #[doc(hidden)]
 pub use crate::released::check::*;
+pub(crate) use evidence::evidence_among;
+pub use evidence::{Citation, Evidence, Finding, Findings};
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
 pub use judgement::{Examined, Judgement};
 pub(crate) use linearization::{Linearization, Recorded};
@@ -71,7 +75,7 @@ impl Violation {
 /// so that steps do not get slower as the run gets longer.
 ///
 /// Only [`new`](Checker::new) is required, and most checkers add just
-/// [`handled`](Checker::handled). A protocol without invariants of its own uses `()`.
+/// [`after_handler`](Checker::after_handler). A protocol without invariants of its own uses `()`.
 ///
 /// Finding no violation is not enough for a check to hold:
 /// [`Protocol::judgement`](crate::world::Protocol::judgement) must also say what it has examined.
@@ -82,7 +86,7 @@ impl Violation {
 ///
 /// ```
 /// # use happens_before_sim as happens_before;
-/// use happens_before::check::{Checker, Examined, Violation};
+/// use happens_before::check::{Checker, Examined, Finding, Findings};
 /// use happens_before::process::{EffectOf, NodeId, Process};
 /// use happens_before::world::Kernel;
 ///
@@ -100,20 +104,20 @@ impl Violation {
 ///         Epochs { latest: vec![0; servers.into()], examined: Examined::default() }
 ///     }
 ///
-///     fn handled(
+///     fn after_handler(
 ///         &mut self,
 ///         node: NodeId,
 ///         process: &P,
 ///         _: &[EffectOf<P>],
 ///         _: &Kernel,
-///         found: &mut Vec<Violation>,
+///         found: &mut Findings,
 ///     ) {
 ///         let Some(latest) = self.latest.get_mut(node.index()) else { return }; // not a server
 ///         let epoch = process.status().epoch;
 ///         self.examined.note(EPOCHS_GROW);
 ///         if epoch < *latest {
 ///             let statement = format!("The epoch fell from {latest} to {epoch}.");
-///             found.push(Violation::at_node(EPOCHS_GROW, node, statement));
+///             found.push(Finding::new(EPOCHS_GROW, node, statement).value(epoch));
 ///         }
 ///         *latest = epoch;
 ///     }
@@ -123,16 +127,41 @@ pub trait Checker<P: Process>: Clone {
     /// The checker for a run with this many servers.
     fn new(servers: u16) -> Self;
     /// Called when a process has started. `records` is everything on its disk, including records
-    /// that were compacted. A call to [`handled`](Checker::handled) with the boot's effects
+    /// that were compacted. A call to [`after_handler`](Checker::after_handler) with the boot's effects
     /// follows.
     fn booted(&mut self, node: NodeId, process: &P, records: &Chunked<P::Record>) {
         let _ = (node, process, records);
     }
-    /// Called after every handler, before its `effects` are carried out. Push violations to
+    /// Called after every handler, before its `effects` are carried out. Push findings to
     /// `found`. `kernel` has the true time, and the state of all links, disks and clocks.
     ///
     /// An effect that waits for the disk appears twice: when the handler asks for it, and again
     /// when the sync releases it.
+    #[inline]
+    fn after_handler(
+        &mut self,
+        node: NodeId,
+        process: &P,
+        effects: &[EffectOf<P>],
+        kernel: &Kernel,
+        found: &mut Findings,
+    ) {
+        found.ask_released(|found| self.handled(node, process, effects, kernel, found));
+    }
+    /// Called after a handler's effects have been carried out. `records` is the node's disk with
+    /// the new writes, and `kernel` says how much of it is synced.
+    #[inline]
+    fn after_effects(
+        &mut self,
+        node: NodeId,
+        records: &Chunked<P::Record>,
+        kernel: &Kernel,
+        found: &mut Findings,
+    ) {
+        found.ask_released(|found| self.released(node, records, kernel, found));
+    }
+    /// [`after_handler`](Checker::after_handler) without evidence. Implement one of the two.
+    #[inline]
     fn handled(
         &mut self,
         node: NodeId,
@@ -141,10 +170,10 @@ pub trait Checker<P: Process>: Clone {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let _ = (node, process, effects, kernel, found);
+        Findings::for_released(found, |it| self.after_handler(node, process, effects, kernel, it));
     }
-    /// Called after a handler's effects have been carried out. `records` is the node's disk with
-    /// the new writes, and `kernel` says how much of it is synced.
+    /// [`after_effects`](Checker::after_effects) without evidence. Implement one of the two.
+    #[inline]
     fn released(
         &mut self,
         node: NodeId,
@@ -152,7 +181,7 @@ pub trait Checker<P: Process>: Clone {
         kernel: &Kernel,
         found: &mut Vec<Violation>,
     ) {
-        let _ = (node, records, kernel, found);
+        Findings::for_released(found, |it| self.after_effects(node, records, kernel, it));
     }
     /// Called when a node has gone down or its disk was wiped. `records` is what is left on the
     /// disk.

@@ -5,6 +5,7 @@ mod events;
 mod guarantees;
 mod operations;
 mod parameters;
+mod vocabulary;
 
 #[doc(hidden)]
 pub use crate::released::declare::*;
@@ -20,8 +21,9 @@ pub use operations::{
     AdminCommand, Argument, CommandArgument, KEY_VALUE_OPERATIONS, Operation, REGISTER_OPERATIONS,
 };
 pub use parameters::{Given, OFF_ON, Parameter, Unit, choice, parameter};
+pub use vocabulary::{Mode, Names, Suffix, Vocabulary};
 
-use crate::scenario::ast::Name;
+use crate::language::Name;
 
 /// A protocol's description of itself: names, limits and sentences, but no behaviour.
 ///
@@ -34,7 +36,7 @@ use crate::scenario::ast::Name;
 /// ```
 /// # use happens_before_sim as happens_before;
 /// use happens_before::declare::{Declaration, Symbol, message};
-/// use happens_before::scenario::parse;
+/// use happens_before::language::parse;
 ///
 /// const PING: Declaration = Declaration {
 ///     title: "Ping",

@@ -30,8 +30,10 @@ pub struct Parameter {
     pub default: (u64, u64),
     /// The smallest and the largest value allowed. Durations are in microseconds.
     pub range: (u64, u64),
-    /// A description in one sentence. If a count's description says "percent", "per second" or
-    /// "parts per million", a scenario may write the value with `%`, `/s` or `ppm`.
+    /// A description in one sentence.
+    ///
+    /// Without a [vocabulary](super::Vocabulary) that declares units, a scenario may write a count
+    /// with `%`, `/s` or `ppm` if this says "percent", "per second" or "parts per million".
     pub about: &'static str,
 }
 

@@ -10,16 +10,19 @@ mod metrics;
 mod roster;
 mod settings;
 mod steps;
+pub(crate) mod syntax;
 mod text;
 
-pub use crate::scenario::design::{Threshold, check_name};
 pub use graph::Call;
 pub use instances::{Duty, Instance};
 pub use metrics::{Diagnosis, Metric, Period, Subject};
 pub use roster::Roster;
-pub(crate) use roster::spell;
 pub use settings::{Setting, Settings, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
+pub use syntax::{
+    Assignment, DesignLine, OnLine, RequestLine, Target, Threshold, Word, WrittenThreshold,
+    check_name,
+};
 
 use alloc::string::String;
 use alloc::vec::Vec;

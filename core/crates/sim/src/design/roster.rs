@@ -1,83 +1,36 @@
 //! The names by which a scenario refers to a design's nodes.
-//!
-//! A [`Name`] has room for only a letter and a number. So a design's name is held as its hash, with
-//! a private-use character as the letter. Like `n3`, it stays the same when other nodes are added
-//! or removed, and so do the node's random numbers. On its own it prints as a placeholder, which
-//! the parser accepts and [`Roster::spell`] replaces with the author's name.
 
 use super::{Design, Duty, Instance, PartId, PartKind, Setting};
-use crate::draw::mix;
+use crate::language::NodeName;
 use crate::process::NodeId;
-use crate::scenario::Name;
 use alloc::rc::Rc;
-use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use core::fmt::Display;
 use happens_before_primitives::order::CompactSort;
-
-/// The first character of the two private-use planes, which hold 17 bits of a hash.
-const FIRST_PREFIX: u32 = 0xf_0000;
-const HASH_BITS: u32 = 33;
-/// The length of a placeholder: `@` and nine hexadecimal digits.
-const PLACEHOLDER_BYTES: usize = 10;
-
-impl Name {
-    /// The name of a design's part, region or instance. [`Scenario::spell`] prints it.
-    ///
-    /// [`Scenario::spell`]: crate::scenario::Scenario::spell
-    pub fn in_design(text: &str) -> Name {
-        let hash = || text.bytes().fold(1, |hash, byte| mix(hash ^ u64::from(byte)));
-        Name::of_placeholder(text).unwrap_or_else(|| Name::of_hash(hash()))
-    }
-
-    fn of_hash(hash: u64) -> Name {
-        let high = (hash % (1 << HASH_BITS)) >> u16::BITS;
-        let prefix = char::from_u32(FIRST_PREFIX + high as u32).unwrap_or(char::MAX);
-        // The number 0 would make it a wildcard.
-        Name { prefix, number: (hash as u16).max(1) }
-    }
-
-    pub(crate) fn of_placeholder(text: &str) -> Option<Name> {
-        let digits = text.strip_prefix('@').filter(|_| text.len() == PLACEHOLDER_BYTES)?;
-        u64::from_str_radix(digits, 16).ok().map(Name::of_hash)
-    }
-
-    /// How it prints, if it is a design's name.
-    pub(crate) fn placeholder(self) -> Option<String> {
-        let high = u32::from(self.prefix).checked_sub(FIRST_PREFIX)?;
-        Some(alloc::format!("@{high:05x}{:04x}", self.number))
-    }
-}
-
-/// Replaces each placeholder for which `lookup` has a name.
-pub(crate) fn spell<'a>(text: &str, lookup: impl Fn(Name) -> Option<&'a str>) -> String {
-    let (mut out, mut rest) = (String::new(), text);
-    while let Some((before, after)) = rest.find('@').map(|at| rest.split_at(at)) {
-        let name = after.get(..PLACEHOLDER_BYTES).and_then(Name::of_placeholder).and_then(&lookup);
-        out.extend([before, name.unwrap_or("@")]);
-        rest = after.split_at(if name.is_some() { PLACEHOLDER_BYTES } else { 1 }).1;
-    }
-    out + rest
-}
 
 /// A design with its nodes, and what each of its names stands for.
 #[derive(Clone, Debug)]
 pub struct Roster {
     design: Rc<Design>,
     instances: Vec<Instance>,
-    /// Every name with its [ID](Roster::id_of), in ascending order.
-    ids: Vec<(Name, u16)>,
+    /// Every [ID](Roster::id_of), in the order of the names.
+    ids: Vec<NodeId>,
 }
 
 impl Roster {
     /// The roster of a design.
     pub fn new(design: Design) -> Roster {
-        let instances = design.instances();
-        let parts = design.parts.iter().map(|part| &part.name);
-        let texts = instances.iter().map(|instance| &instance.name).chain(parts);
-        let mut ids: Vec<_> = texts.map(|text| Name::in_design(text)).zip(0..).collect();
-        ids.order();
-        Roster { design: Rc::new(design), instances, ids }
+        let mut roster =
+            Roster { instances: design.instances(), design: design.into(), ids: Vec::new() };
+        let mut names: Vec<(&str, u16)> = roster.all_names().zip(0..).collect();
+        names.order();
+        roster.ids = names.into_iter().map(|(_, id)| NodeId(id)).collect();
+        roster
+    }
+
+    /// The names of all nodes and then of all parts, by [ID](Roster::id_of).
+    pub(crate) fn all_names(&self) -> impl Iterator<Item = &str> {
+        let parts = self.design.parts.iter().map(|part| part.name.as_str());
+        self.instances.iter().map(|instance| instance.name.as_str()).chain(parts)
     }
 
     /// The design, with its settings at time 0.
@@ -91,8 +44,8 @@ impl Roster {
     }
 
     /// The names of the nodes, by ID.
-    pub fn names(&self) -> Vec<Name> {
-        self.instances.iter().map(|instance| Name::in_design(&instance.name)).collect()
+    pub fn node_names(&self) -> Vec<NodeName> {
+        self.instances.iter().map(|instance| NodeName::part(&instance.name)).collect()
     }
 
     /// How many nodes are not users.
@@ -103,9 +56,10 @@ impl Roster {
 
     /// The ID of the node with this name. A region or a part with several nodes has an ID past
     /// those of the nodes, which only [`covers`](Roster::covers) understands.
-    pub(crate) fn id_of(&self, name: Name) -> Option<NodeId> {
-        let (found, id) = self.ids.get(self.ids.partition_point(|(it, _)| *it < name))?;
-        (*found == name).then_some(NodeId(*id))
+    pub(crate) fn id_of(&self, name: &str) -> Option<NodeId> {
+        let name = crate::scenario::convert::placeholder_name(self, name).unwrap_or(name);
+        let id = *self.ids.get(self.ids.partition_point(|id| self.entry(*id).0 < name))?;
+        (self.entry(id).0 == name).then_some(id)
     }
 
     /// Whether an [ID](Roster::id_of) is that of this node, of its part or of its region. A
@@ -118,7 +72,7 @@ impl Roster {
     }
 
     /// The nodes that a name stands for, in order.
-    pub fn nodes(&self, name: Name) -> Vec<NodeId> {
+    pub fn nodes_of(&self, name: &str) -> Vec<NodeId> {
         let Some(id) = self.id_of(name) else { return Vec::new() };
         let all = (0..self.instances.len() as u16).map(NodeId);
         all.filter(|node| self.covers(id, *node)).collect()
@@ -130,7 +84,7 @@ impl Roster {
         let instance = &self.instances[node.index()];
         let whole = instance.region.into_iter().chain([instance.part]).find_map(|group| {
             let name = self.design.parts[group].name.as_str();
-            let nodes = self.nodes(Name::in_design(name));
+            let nodes = self.nodes_of(name);
             (nodes.contains(&node) && nodes.iter().all(|it| passes(*it)))
                 .then_some((name, nodes.len()))
         });
@@ -145,16 +99,10 @@ impl Roster {
         }
     }
 
-    /// Prints an action, a line or any other text, with the author's names for its placeholders.
-    pub fn spell(&self, text: &dyn Display) -> String {
-        spell(&text.to_string(), |name| Some(self.entry(self.id_of(name)?).0))
-    }
-
     /// Two [entries](Roster::entry) that a scenario could not tell apart.
     pub(crate) fn clash(&self) -> Option<[(&str, PartId); 2]> {
-        let alike = self.ids.windows(2).filter(|pair| pair[0].0 == pair[1].0);
-        let mut entries = alike.map(|pair| [0, 1].map(|k| self.entry(NodeId(pair[k].1))));
-        entries.find(|[one, other]| one != other)
+        let mut neighbours = self.ids.windows(2).map(|pair| [0, 1].map(|k| self.entry(pair[k])));
+        neighbours.find(|[one, other]| one.0 == other.0 && one.1 != other.1)
     }
 
     /// What a message between two nodes takes in addition, because they are in different regions.

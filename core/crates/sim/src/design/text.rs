@@ -1,7 +1,7 @@
 //! Writes a design's values, steps and subjects as a scenario spells them.
 
 use super::{Design, PartId, PartKind, Setting, Stage, Subject, Unit};
-use crate::scenario::{Percent, Span};
+use crate::language::{Percent, Span};
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -57,6 +57,6 @@ impl Design {
 
     /// Steps as they follow the colon of an `on` line.
     pub fn stages_text(&self, stages: &[Stage]) -> String {
-        crate::scenario::design::stages_text(self, stages)
+        crate::design::syntax::stages_text(self, stages)
     }
 }

@@ -10,8 +10,8 @@ mod progress;
 mod tests;
 
 use crate::chunks::Chunked;
+use crate::language::Span;
 use crate::process::NodeId;
-use crate::scenario::Span;
 use alloc::collections::VecDeque;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -1,126 +1,53 @@
-//! The scenario language, in which a run is described: its protocol, nodes and network, what
-//! happens when, and what must hold.
+//! The scenario language in the form in which it was first released. Programs that use it keep
+//! working, but its syntax tree cannot grow. New code should use [`language`](crate::language),
+//! which has the same functions and a variant for every kind of line.
 //!
-//! [`parse`](parse()) turns source code into a [`Scenario`], or into a [`Diagnostic`] for each
-//! error. The scenario's methods look up its settings, and `Display` prints it in canonical form.
+//! Everything here converts its arguments, calls `language` and converts the result. `From`
+//! converts a whole scenario in either direction, and loses nothing:
 //!
 //! ```
 //! use happens_before_sim::declare::Declaration;
-//! use happens_before_sim::scenario::{Action, Kind, Selector, parse};
+//! use happens_before_sim::{language, scenario};
 //!
-//! // A scenario is validated against the declaration of the protocol that it names.
 //! const ECHO: Declaration = Declaration::minimal("echo", &[]);
 //!
-//! let source = "protocol echo\nnodes 5\nat 1.5s   crash leader\nend 4 seconds\n";
-//! let scenario = parse(source, &[&ECHO]).expect("the scenario is valid");
-//!
-//! // Times are in microseconds, and a setting without a line has its default.
-//! assert_eq!(scenario.nodes(), 5);
-//! assert_eq!(scenario.end_us(), Some(4_000_000));
-//! assert_eq!(scenario.seed(), 1);
-//!
-//! // There is one statement for each line.
-//! let crash = Kind::At { time_us: 1_500_000, action: Action::Crash(Selector::Leader) };
-//! assert_eq!(scenario.statements[2].kind, crash);
-//!
-//! // Printing normalises spaces and units.
-//! assert_eq!(scenario.to_string(), "protocol echo\nnodes 5\nat 1500ms crash leader\nend 4s\n");
-//!
-//! // An error has a position, a message and a hint.
-//! let errors = parse("protocol echo\nat 1s crsh n1\n", &[&ECHO]).unwrap_err();
-//! assert_eq!((errors[0].line, errors[0].column), (2, 7));
-//! assert_eq!(errors[0].message, "unknown action “crsh”.");
-//! assert_eq!(errors[0].hint, "Did you mean crash?");
+//! let released = scenario::parse("protocol echo\nat 1s crash n1\n", &[&ECHO]).unwrap();
+//! let typed = language::Scenario::from(&released);
+//! assert_eq!(scenario::Scenario::from(&typed), released);
 //! ```
-//!
-//! | Task | Use |
-//! |---|---|
-//! | Inspect or build a scenario | The syntax tree in [`ast`], which is re-exported here |
-//! | Edit the source and keep its formatting | [`insert_action`], [`set_time`], [`set_seed`] |
-//! | Generate source line by line | [`Draft`] |
-//! | List or write out the faults of a `chaos` line | [`expand`], [`freeze_chaos`] |
-//! | Run the same faults under another protocol | [`switch`](switch()) |
-//! | Complete a line in an editor | [`completions`] |
-//! | Look up the keywords and limits | [`reference`](mod@reference) |
 
-mod action;
 pub mod ast;
-mod button;
-mod chaos;
 mod comparison;
-mod complete;
-mod cursor;
-pub(crate) mod design;
-mod diagnose;
-mod draft;
-mod edit;
-mod former_names;
-mod hints;
-mod lex;
-mod limits;
-mod live;
-mod model;
-mod module;
-mod network;
-mod parse;
-mod picture_note;
-mod print;
-mod program;
-mod property;
-mod protocol_names;
-mod quantity;
+pub(crate) mod convert;
+pub(crate) mod former_checks;
+pub(crate) mod functions;
+mod methods;
 #[cfg(test)]
-mod random;
-mod read;
-pub mod reference;
-mod retime;
-mod run_note;
-#[cfg(test)]
-mod sample;
-mod services;
-mod setting;
-mod switch;
-#[cfg(test)]
-mod tests;
-mod units;
-mod validate;
-mod words;
+pub(crate) mod random;
+pub(crate) mod script;
+mod vocabulary;
 
+pub use crate::declare::Mode;
+#[doc(hidden)]
+pub use crate::language::{
+    Button, ButtonEffect, CHAOS_ACTIONS_MAX, LABEL_CHARS_MAX, PictureNote, ScenarioChange, Total,
+    is_same_time, shorten, token_ranges,
+};
+pub use crate::language::{
+    CAPTIONS_MAX, CHAOS, ClientLine, Completion, Completions, Diagnostic, DisabledLine, Draft,
+    LINE_BYTES_MAX, LINEARIZABLE, ModuleLine, NEVER_DRAWN, RUN_WORDS, RunNote, Runs,
+    SCENARIO_LINES_MAX, Shift, Span, Switched, TEXT_BYTES_MAX, TRAITOR, check_called, check_index,
+    check_words, comment_out, counting_parameter, event, name, reference, remove_line, set_program,
+    span_us, suggest,
+};
 #[doc(hidden)]
 pub use crate::released::scenario::*;
 pub use ast::*;
 #[doc(hidden)]
-pub use button::{Button, ButtonEffect, ScenarioChange};
-#[doc(hidden)]
-pub use chaos::CHAOS_ACTIONS_MAX;
-pub use chaos::{NEVER_DRAWN, expand};
-#[doc(hidden)]
-pub use comparison::{Comparison, MessageCount, Total, is_same_time, is_value};
-pub use complete::{Completion, Completions, completions};
-#[doc(hidden)]
-pub use diagnose::shorten;
-pub use diagnose::{Diagnostic, suggest};
-pub use draft::Draft;
-pub use edit::{
-    comment_out, freeze_chaos, insert_action, parse_action, remove_bug, set_chaos, set_seed,
+pub use comparison::{Comparison, MessageCount, is_value};
+pub use convert::split_parameter;
+pub use functions::{
+    completions, expand, freeze_chaos, insert_action, is_caption, parse, parse_action, remove_bug,
+    set_chaos, set_figure, set_seed, set_time, suggest_protocol, switch,
 };
-pub use lex::LINE_BYTES_MAX;
-#[doc(hidden)]
-pub use lex::token_ranges;
-pub use module::ModuleLine;
-pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
-#[doc(hidden)]
-pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
-pub(crate) use print::Percent;
-pub use print::{Shift, Span};
-pub use program::set_program;
-pub use protocol_names::{Mode, other_names, protocol_of_alias, suggest_protocol};
-pub use quantity::span_us;
-pub use read::{ClientLine, split_parameter};
-pub use retime::{remove_line, set_time};
-pub use run_note::{RUN_WORDS, RunNote, Runs, is_caption};
-pub use services::counting_parameter;
-pub use switch::{DisabledLine, Switched, switch};
-pub use words::{
-    CHAOS, LINEARIZABLE, TRAITOR, check_called, check_index, check_words, event, name,
-};
+pub use vocabulary::{other_names, protocol_of_alias};

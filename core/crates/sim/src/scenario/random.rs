@@ -3,17 +3,17 @@
 //! failure.
 
 use super::ast::*;
-use super::sample::RAFT;
-use super::words::check_words;
+use crate::language::check_words;
+use crate::language::sample::RAFT;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 
-pub(super) struct Random(pub u64);
+pub(crate) struct Random(pub u64);
 
 impl Random {
-    pub(super) fn next(&mut self) -> u64 {
+    pub(crate) fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut z = self.0;
         z = (z ^ (z >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
@@ -22,15 +22,15 @@ impl Random {
     }
 
     /// A number in `0..bound`.
-    pub(super) fn below(&mut self, bound: usize) -> usize {
+    pub(crate) fn below(&mut self, bound: usize) -> usize {
         (self.next() % bound as u64) as usize
     }
 
-    pub(super) fn coin(&mut self) -> bool {
+    pub(crate) fn coin(&mut self) -> bool {
         self.below(2) == 0
     }
 
-    pub(super) fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
+    pub(crate) fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
         &items[self.below(items.len())]
     }
 
@@ -161,7 +161,7 @@ impl Random {
         }
     }
 
-    pub(super) fn action(&mut self) -> Action {
+    pub(crate) fn action(&mut self) -> Action {
         match self.below(29) {
             0 => Action::Crash(self.selector()),
             1 => Action::Kill(self.selector()),
@@ -287,7 +287,7 @@ impl Random {
     }
 
     fn chaos(&mut self) -> Chaos {
-        let mut kinds: Vec<ChaosKind> = super::words::CHAOS.iter().map(|(_, kind)| *kind).collect();
+        let mut kinds: Vec<ChaosKind> = super::CHAOS.iter().map(|(_, kind)| *kind).collect();
         kinds.retain(|_| self.coin());
         let (one, other) = (self.us(), self.us());
         Chaos {
@@ -372,7 +372,7 @@ impl Random {
     }
 
     /// A scenario that the parser must accept.
-    pub(super) fn scenario(&mut self) -> Scenario {
+    pub(crate) fn scenario(&mut self) -> Scenario {
         let mut kinds = self.header();
         for _ in 0..self.below(30) {
             let at = self.below(kinds.len() + 1);
@@ -390,7 +390,7 @@ impl Random {
     }
 
     /// Applies one to six small mutations to the text.
-    pub(super) fn mutate(&mut self, text: &str) -> String {
+    pub(crate) fn mutate(&mut self, text: &str) -> String {
         let mut chars: Vec<char> = text.chars().collect();
         for _ in 0..1 + self.below(6) {
             self.mutate_once(&mut chars);

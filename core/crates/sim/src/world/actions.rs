@@ -11,13 +11,13 @@ mod nodes;
 
 use super::{
     Command, Input, LineClass, NO_NODE, Raised, SLEW, SLOW, STEP, Skip, TraceEvent, TraceEventKind,
-    World, find,
+    World,
 };
 use crate::declare::Family;
 use crate::draw::{Purpose, below, draw};
+use crate::language::{Action, CommandCall, CommandValue, DiskFault, Selector};
 use crate::process::NodeId;
 use crate::quorum::majority;
-use crate::scenario::ast::{Action, CommandCall, CommandValue, DiskFault, Selector};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Explanations, Operations, Pictures};
 use alloc::rc::Rc;
@@ -35,7 +35,7 @@ impl World {
     /// Executes one action. `index` is the position of its line among the lines of that class.
     pub(super) fn execute(&mut self, action: &Action, class: LineClass, index: u32) -> Outcome {
         let line = (class, index);
-        self.permitted(action)?;
+        self.model_allows(action)?;
         match action {
             Action::Crash(selector) => self.for_each_selected(selector, line, |world, id| {
                 world.stop(id, TraceEventKind::Crash)
@@ -76,28 +76,22 @@ impl World {
                 self.for_each_selected(selector, line, World::force_timeout)
             }
             Action::Adversary(adversary) => self.set_adversary(*adversary),
-            Action::Tell(..) if action.assignment_text().is_some() => {
-                self.change_design(action, line)
-            }
-            Action::Tell(..) if let Some((node, name, value)) = action.setting() => {
-                self.set_parameter((node, &name, &value), line)
-            }
+            Action::ChangeDesign(assignment) => self.change_design(assignment, line),
+            Action::Set { node, name, value } => self.set_parameter((*node, name, value), line),
             Action::Tell(selector, call) => self.give_command(selector, call, line),
             Action::Drift(selector, ppm) => self.for_each_selected(selector, line, |world, id| {
                 world.drift(id, *ppm);
                 Ok(())
             }),
-            Action::Network(link, setting) => self.change_link_setting(*link, *setting),
-            Action::Clog { a, b, both, span_us } => self.clog(*a, *b, *both, *span_us),
-            Action::Cut { a, b, both } => self.cut(*a, *b, *both),
-            Action::Heal(link) => self.heal(*link),
+            Action::Network(link, setting) => self.change_link_setting(link.as_ref(), *setting),
+            Action::Clog { a, b, both, span_us } => self.clog(a, b, *both, *span_us),
+            Action::Cut { a, b, both } => self.cut(a, b, *both),
+            Action::Heal(link) => self.heal(link.as_ref()),
             Action::HealCore => self.heal_core(line),
-            Action::Partition(groups) if groups.len() == 1 && self.kernel.roster().is_some() => {
-                self.isolate(&groups[0], line)
-            }
+            Action::Isolate(selector) => self.isolate(selector, line),
             Action::Partition(groups) => self.partition(groups, line),
             Action::Request(client, call) => {
-                let id = find(self.names(), *client).ok_or((Skip::Nobody, None))?;
+                let id = self.kernel.find(&(*client).into()).ok_or((Skip::Nobody, None))?;
                 if self.kernel.node(id).effective_status() == Status::Down {
                     return Err((Skip::IsDown, Some(id)));
                 }
@@ -106,7 +100,7 @@ impl World {
                 }
                 Ok(())
             }
-            Action::Fate(_, message) if message.is_whole_kind() => self.cut_kind(message),
+            Action::CutMessages(link, kind) => self.cut_kind(link, kind),
             Action::Fate(fate, message) => self.apply_fate(*fate, message, line),
             Action::Deliver(message) => self.deliver(message),
             Action::Say(..) => Ok(()),
@@ -115,7 +109,7 @@ impl World {
 
     /// The nodes that a selector matches now, in order. `line` is the class and index of the line
     /// that it is in, which keys the choice of a random node.
-    pub fn select(&self, selector: &Selector, line: LineId) -> Vec<NodeId> {
+    pub fn selected(&self, selector: &Selector, line: LineId) -> Vec<NodeId> {
         let servers = (0..self.kernel.servers).map(NodeId);
         let is_up = |id: &NodeId| self.kernel.node(*id).effective_status() != Status::Down;
         let leads = |id: &NodeId| {
@@ -127,7 +121,7 @@ impl World {
         let leader = servers.clone().filter(|id| leads(id).is_some()).max_by_key(epoch);
         match selector {
             Selector::Names(names) => {
-                names.iter().flat_map(|name| self.kernel.nodes_named(*name)).collect()
+                names.iter().flat_map(|name| self.kernel.nodes_of(name)).collect()
             }
             Selector::Leader => leader.into_iter().collect(),
             Selector::OldLeader => {
@@ -154,10 +148,9 @@ impl World {
         let declared = self.members.declaration().orders;
         let command = declared.iter().position(|command| command.name == call.name);
         let command = command.ok_or((Skip::Nobody, None))? as u8;
-        let names = self.names.clone();
         let value = |word: &CommandValue| match word {
             CommandValue::Number(number) => Some(*number),
-            CommandValue::Node(name) => find(&names, *name).map(|id| u64::from(id.0)),
+            CommandValue::Node(name) => self.kernel.find(&(*name).into()).map(|id| u64::from(id.0)),
         };
         let arguments: Option<Rc<[u64]>> = call.arguments.iter().map(value).collect();
         let arguments = arguments.ok_or((Skip::Nobody, None))?;
@@ -189,7 +182,7 @@ impl World {
         if class != LineClass::At {
             return u64::from(index);
         }
-        let before = self.script.at.iter().take(index as usize).rev();
+        let before = self.plan.at.iter().take(index as usize).rev();
         before.take_while(|other| other.time_us == self.kernel.now_us).count() as u64
     }
 
@@ -208,7 +201,7 @@ impl World {
     ) -> Outcome {
         let mut result = Err((Skip::Nobody, None));
         let cause = self.kernel.cause;
-        for id in self.select(selector, line) {
+        for id in self.selected(selector, line) {
             // At each node the cause is the line, not what happened at the previous node.
             self.kernel.cause = cause;
             let outcome = action(self, id);

@@ -9,7 +9,7 @@
 
 use super::actions::Skipped;
 use super::{NONE, Node, Skip, TraceEvent, TraceEventKind, World};
-use crate::scenario::ast::Adversary;
+use crate::language::Adversary;
 use crate::world::jobs::Checks;
 
 /// The time between two attempts to deliver a message that is held back.

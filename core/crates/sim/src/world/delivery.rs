@@ -1,8 +1,8 @@
 //! Turns queue entries into inputs: a message arrives, a sync completes, a workload ticks.
 
 use super::{Flight, INBOX_MAX, Input, Loss, NONE, Pending, TraceEvent, TraceEventKind, World};
+use crate::language::Adversary;
 use crate::process::NodeId;
-use crate::scenario::ast::Adversary;
 use crate::view::Status;
 use crate::world::jobs::{Operations, Stepping};
 
@@ -89,8 +89,8 @@ impl World {
 
     #[inline(never)]
     pub(super) fn tick(&mut self, index: u16) {
-        let script = self.script.clone();
-        let workload = &script.workloads[usize::from(index)];
+        let plan = self.plan.clone();
+        let workload = &plan.workloads[usize::from(index)];
         let next_us = self.kernel.now_us + workload.every_us;
         self.kernel.schedule(next_us, Pending::Tick { workload: index });
         let client = workload.client;

@@ -4,13 +4,12 @@
 use super::actions::{LineId, Skipped};
 use super::jobs::Designs;
 use super::{Kernel, Skip, World};
-use crate::design::{Design, Roster};
+use crate::design::{Assignment, Design, Roster};
+use crate::language::{Name, NodeName};
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, Name};
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use core::fmt::Display;
 
 /// Among [`Kernel::orders`], a change to the design. No declaration lists it.
 const DESIGN_CHANGE: u8 = u8::MAX;
@@ -43,39 +42,47 @@ impl Kernel {
     }
 
     /// A node's name in scenarios, such as `n3` or `app-2`.
-    pub fn name_of(&self, id: NodeId) -> String {
+    pub fn node_name(&self, id: NodeId) -> NodeName {
         match self.roster() {
-            Some(roster) => roster.instances()[id.index()].name.clone(),
-            None => self.node(id).name.to_string(),
+            Some(roster) => NodeName::part(&roster.instances()[id.index()].name),
+            None => self.node(id).name.into(),
         }
     }
 
-    /// Like [`Scenario::spell`](crate::scenario::Scenario::spell), but cheaper.
-    pub fn spell(&self, text: impl Display) -> String {
-        self.roster().map_or_else(|| text.to_string(), |roster| roster.spell(&text))
+    /// The same as text.
+    pub fn name_of(&self, id: NodeId) -> String {
+        self.node_name(id).to_string()
     }
 
     /// The nodes that a name stands for, in order.
-    pub fn nodes_named(&self, name: Name) -> Vec<NodeId> {
-        match self.roster() {
-            Some(roster) => roster.nodes(name),
-            None => self.ids().filter(|id| name.selects(self.node(*id).name)).collect(),
+    pub fn nodes_of(&self, name: &NodeName) -> Vec<NodeId> {
+        match (self.roster(), name) {
+            (Some(roster), NodeName::Part(name)) => roster.nodes_of(name),
+            _ => self.ids().filter(|id| name.selects(&self.node(*id).name.into())).collect(),
         }
     }
 
+    /// The node with this name. A wildcard, a region or a part with several nodes has none.
+    pub fn find(&self, name: &NodeName) -> Option<NodeId> {
+        self.source_of(name).filter(|id| id.index() < self.nodes.len())
+    }
+
     /// The links from the nodes of one name to those of another, in ascending order.
-    pub fn links_named(&self, from: Name, to: Name) -> Vec<(NodeId, NodeId)> {
-        let (senders, receivers) = (self.nodes_named(from), self.nodes_named(to));
+    pub fn links_between(&self, from: &NodeName, to: &NodeName) -> Vec<(NodeId, NodeId)> {
+        let (senders, receivers) = (self.nodes_of(from), self.nodes_of(to));
         let pairs = senders.iter().flat_map(|from| receivers.iter().map(|to| (*from, *to)));
         pairs.filter(|(from, to)| from != to).collect()
     }
 
     /// Resolves the name after `of`, for [`is_from`](Kernel::is_from).
     #[doc(hidden)]
-    pub fn source_named(&self, name: Name) -> Option<NodeId> {
-        match self.roster() {
-            Some(roster) => roster.id_of(name),
-            None => self.ids().find(|id| self.node(*id).name == name),
+    pub fn source_of(&self, name: &NodeName) -> Option<NodeId> {
+        match (self.roster(), name) {
+            (Some(roster), NodeName::Part(name)) => roster.id_of(name),
+            _ => {
+                let key = Name::from(name);
+                self.ids().find(|id| self.node(*id).name == key)
+            }
         }
     }
 
@@ -89,14 +96,18 @@ impl Kernel {
 
 impl World {
     /// Executes `set PART SETTING VALUE`. Nodes that are down start with the new value.
-    pub(super) fn change_design(&mut self, action: &Action, line: LineId) -> Result<(), Skipped> {
+    pub(super) fn change_design(
+        &mut self,
+        assignment: &Assignment,
+        line: LineId,
+    ) -> Result<(), Skipped> {
         const NOBODY: Skipped = (Skip::Nobody, None);
         let mut design = self.members.design().ok_or(NOBODY)?;
-        let change = action.change_in(&design).ok_or(NOBODY)?;
+        let change = assignment.change_in(&design).ok_or(NOBODY)?;
         change.apply(Rc::make_mut(&mut design));
         self.members.set_design(design);
         self.kernel.design_changes.push((self.kernel.now_us, change));
-        self.kernel.digest(&action.assignment_text().unwrap_or_default());
+        self.kernel.digest(&assignment.to_string());
         self.reconfigure(None, (DESIGN_CHANGE, Rc::new([])), line);
         Ok(())
     }

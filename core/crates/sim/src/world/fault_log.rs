@@ -2,8 +2,8 @@
 //! events have left the trace. Other protocols keep no such log.
 
 use super::{Kernel, Links, Node, World};
+use crate::language::DiskFault;
 use crate::process::NodeId;
-use crate::scenario::ast::DiskFault;
 use crate::view::Status;
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -1,22 +1,15 @@
 //! What Maelstrom's tests of guest nodes need from the world: direct links, exponential latencies,
 //! turns for clients, injected faults and a recovery phase.
 
-use super::{Kernel, LineClass, LinkSettings, Links, Pending, World};
+use super::kernel::Queued;
+use super::{Kernel, LineClass, LinkSettings, Links, World};
 use crate::draw::Purpose;
+use crate::language::{Action, Range, Selector, Spread};
 use crate::process::NodeId;
 use crate::rng::Rng;
-use crate::scenario::ast::{Action, Range, Selector, Spread};
 use crate::view::Status;
 use crate::world::jobs::{Configuration, Operations};
 use alloc::vec::Vec;
-
-/// `Pending` is public and cannot gain variants, so the recovery is queued as the tick of a
-/// workload that cannot exist.
-pub(super) const RECOVERY: u16 = u16::MAX;
-/// A client's turn is queued in the same way.
-pub(super) const TURN: u16 = u16::MAX - 1;
-/// So is an injected action.
-pub(super) const INJECTION: u16 = u16::MAX - 2;
 
 /// The settings of a link that takes no time and never fails at random.
 pub(super) const DIRECT: LinkSettings = LinkSettings {
@@ -44,20 +37,20 @@ impl Kernel {
     /// Schedules the recovery, in which the network heals and servers that are down or paused come
     /// back.
     pub fn schedule_recovery(&mut self, time_us: u64) {
-        self.schedule(time_us, Pending::Tick { workload: RECOVERY });
+        self.enqueue(time_us, Queued::Recovery);
     }
 
     /// Schedules a turn, which fires the first timer of a random client that is not waiting for a
     /// reply.
     pub fn schedule_turn(&mut self, time_us: u64) {
-        self.schedule(time_us, Pending::Tick { workload: TURN });
+        self.enqueue(time_us, Queued::Turn);
     }
 
     /// Schedules an action for this instant, after the present handler's messages have left. A test
     /// can thus aim a fault at what a program has just done.
-    pub fn inject(&mut self, action: Action) {
+    pub fn schedule_action(&mut self, action: Action) {
         self.injected.push(action);
-        self.schedule(self.now_us, Pending::Tick { workload: INJECTION });
+        self.enqueue(self.now_us, Queued::Injection);
     }
 
     /// The counted work that guest programs have really done. It tells a caller when to take a

@@ -78,7 +78,7 @@ impl World {
     fn finish_handler(&mut self, id: NodeId) {
         let now_us = self.kernel.now_us;
         let node = self.kernel.node_mut(id);
-        if !self.script.when.is_empty() || !node.parting.is_empty() || node.slow.0 > 0 {
+        if !self.plan.when.is_empty() || !node.parting.is_empty() || node.slow.0 > 0 {
             return self.finish_handler_slowly(id);
         }
         node.busy_until_us = now_us;

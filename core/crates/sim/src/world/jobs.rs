@@ -23,14 +23,15 @@ use super::{
 };
 #[cfg(doc)]
 use crate::check::Checker;
-use crate::check::{Judgement, Verdict, Violation};
+use crate::check::{Finding, Judgement, Verdict, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
+use crate::language::OperationCall;
 use crate::measure::Meter;
 use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus};
-use crate::scenario::ast::{OperationCall, Scenario};
+use crate::scenario::Scenario;
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -170,6 +171,13 @@ pub trait Checks {
         check: u8,
         now_us: u64,
     ) -> Result<Judgement, Violation>;
+    /// See [`Protocol::conclude`].
+    ///
+    /// # Errors
+    /// A violation of the check, with its evidence.
+    fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {
+        self.final_judgement(world, check, now_us).map_err(Finding::from)
+    }
 }
 
 /// Describes nodes and messages for pictures. A node that is down has no process to describe.
@@ -209,6 +217,10 @@ pub trait Pictures {
 pub trait Explanations {
     /// See [`Protocol::explain`].
     fn explain(&self, violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause;
+    /// Makes [`explain`](Explanations::explain) give this cause for the violation of a check.
+    fn set_cause(&mut self, check: u8, cause: Cause) {
+        let _ = (check, cause);
+    }
     /// See [`Protocol::why_not`].
     fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason>;
     /// See [`Protocol::waits`].

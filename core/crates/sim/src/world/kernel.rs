@@ -13,12 +13,12 @@ use super::network::{Links, PlannedFate};
 use super::queue::Queue;
 use super::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use super::traffic::{NODES_MAX, Traffic};
-use crate::check::Violation;
+use crate::check::Finding;
 use crate::design::Roster;
+use crate::design::syntax::Change;
 use crate::draw::StableHasher;
+use crate::language::{Adversary, Range};
 use crate::process::NodeId;
-use crate::scenario::ast::{Adversary, Range};
-use crate::scenario::design::Change;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
@@ -27,6 +27,7 @@ pub use input::{ANY_GENERATION, INBOX_MAX, Input};
 use litemap::LiteMap;
 pub use node::Node;
 pub use schedule::Pending;
+pub(super) use schedule::Queued;
 pub use timers::TimerSlot;
 
 /// An event that `when` lines can react to.
@@ -72,12 +73,12 @@ pub struct Kernel {
     /// Events of this step that `when` lines have not seen yet.
     pub raised: Vec<(Raised, NodeId)>,
     /// Violations that checks have found in this step.
-    pub(super) found: Vec<Violation>,
+    pub(super) found: Vec<Finding>,
     /// The first limit that the run has reached.
     pub(super) limit: Option<super::Limit>,
     pub(super) guest_work: u64,
     /// The actions that [`inject`](Kernel::inject) has scheduled.
-    pub(super) injected: Vec<crate::scenario::ast::Action>,
+    pub(super) injected: Vec<crate::language::Action>,
     pub(super) fault_log: Vec<Rc<super::FaultState>>,
     /// One step may have many faults, so they are logged together at its end.
     pub(super) has_unlogged_faults: bool,
@@ -91,7 +92,7 @@ pub struct Kernel {
     expiries: u32,
     digest: StableHasher,
     sequence: u64,
-    queue: Queue<Pending>,
+    queue: Queue<Queued>,
     pub(super) flights: Flights,
     pub(super) traffic: Traffic,
     /// The last instant at which a message was sent, and how many were sent then on each link.

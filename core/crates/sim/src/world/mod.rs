@@ -25,12 +25,12 @@ mod location;
 mod model;
 mod network;
 mod no_reply;
+mod plan;
 mod processes;
 mod protocol;
 mod queue;
 mod random_runs;
 mod reasons;
-mod script;
 mod settings;
 mod step;
 mod trace;
@@ -44,6 +44,8 @@ mod world_events;
 pub use crate::released::members::Members;
 #[doc(hidden)]
 pub use crate::released::world::*;
+#[doc(hidden)]
+pub use crate::scenario::script::{Script, WhenLine, find};
 pub use clock::{Clock, WALL_START_US, WallClock};
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
 pub use fault_log::{FaultState, Impairment};
@@ -54,11 +56,11 @@ pub use location::{Location, Transit};
 pub use model::Model;
 pub use network::{Flight, Held, LinkSettings, Links, MessageHeader, OutgoingHeader, PlannedFate};
 pub use no_reply::NoReply;
+pub use plan::{MessageFault, Plan, TimedAction, Trigger, Workload, raised_by};
 pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Operation, Processes};
 pub use protocol::{Cause, MachineOf, Protocol, Registered, Setup, role_at};
-pub use random_runs::{Pace, RandomRuns};
+pub use random_runs::{HangingDisk, Pace, RandomRuns};
 pub use reasons::{Question, Reason, WhyNot};
-pub use script::{Script, WhenLine, Workload, find, raised_by};
 #[doc(hidden)]
 pub use trace::{DISK_WORDS, LINK_SETTING_WORDS};
 pub use trace::{
@@ -68,9 +70,9 @@ pub use view::{Exchange, WorldView};
 #[doc(hidden)]
 pub use world_events::*;
 
-use crate::check::Violation;
+use crate::check::{Evidence, Violation};
 use crate::process::{NodeId, NodeStatus};
-use crate::scenario::ast::Name;
+use crate::scenario::script::ReleasedForms;
 use crate::view::Status;
 use crate::world::jobs::{Checkpoints, Operations, Stepping};
 use alloc::boxed::Box;
@@ -87,8 +89,8 @@ pub struct World {
     pub kernel: Kernel,
     /// The processes. The traits in [`jobs`] have their methods.
     pub members: Box<dyn Members>,
-    script: Rc<Script>,
-    names: Rc<[Name]>,
+    plan: Rc<Plan>,
+    pub(crate) released: ReleasedForms,
     /// The links as they were before any line changed them.
     initial_links: model::InitialLinks,
     /// The index of the next `at` line.
@@ -98,6 +100,8 @@ pub struct World {
     /// The status of each node as the trace last recorded it.
     traced_statuses: Vec<(Option<NodeStatus>, Status)>,
     violations: Vec<Violation>,
+    /// One for each violation.
+    evidence: Vec<Evidence>,
     /// The last instant at which `when` lines were considered, and how often they acted then.
     triggers: (u64, u32),
     /// One for each of [`Kernel::orders`].
@@ -123,11 +127,10 @@ pub struct Command {
 impl World {
     /// A world at time 0, with its nodes booted. `logs` gives the terms of the entries that disks
     /// start with.
-    pub fn new(
+    pub fn boot(
         kernel: Kernel,
         members: Box<dyn Members>,
-        script: Script,
-        names: Rc<[Name]>,
+        plan: Plan,
         logs: &[(NodeId, Vec<u64>)],
     ) -> World {
         let nodes = kernel.nodes.len();
@@ -136,12 +139,13 @@ impl World {
             kernel,
             initial_links,
             members,
-            names,
+            released: ReleasedForms::default(),
             next_line: 0,
-            fired: alloc::vec![false; script.when.len()],
+            fired: alloc::vec![false; plan.when.len()],
             traced_statuses: alloc::vec![(None, Status::Down); nodes],
-            script: Rc::new(script),
+            plan: Rc::new(plan),
             violations: Vec::new(),
+            evidence: Vec::new(),
             triggers: (0, 0),
             commands: Vec::new(),
             is_powered_off: alloc::vec![false; nodes],
@@ -155,7 +159,7 @@ impl World {
         for id in world.kernel.ids() {
             world.start(id);
         }
-        for (index, workload) in world.script.clone().workloads.iter().enumerate() {
+        for (index, workload) in world.plan.clone().workloads.iter().enumerate() {
             let tick = Pending::Tick { workload: index as u16 };
             world.kernel.schedule(workload.every_us, tick);
         }
@@ -164,9 +168,9 @@ impl World {
     }
 
     fn plan_fates(&mut self) {
-        let script = self.script.clone();
-        for (rank, line) in script.fates.iter().enumerate() {
-            if let Some(message) = self.message_key(&line.message) {
+        let plan = self.plan.clone();
+        for (rank, line) in plan.fates.iter().enumerate() {
+            if let Some(message) = self.key_of_message(&line.message) {
                 let index = (LineClass::Fate as u8, rank as u32);
                 let (from, to, kind, count) = message;
                 let used = self.kernel.sent(from, to, kind) >= count;
@@ -181,13 +185,14 @@ impl World {
         Some(World {
             kernel: self.kernel.clone(),
             members: self.members.copy()?,
-            script: self.script.clone(),
-            names: self.names.clone(),
+            plan: self.plan.clone(),
+            released: ReleasedForms::default(),
             initial_links: self.initial_links.clone(),
             next_line: self.next_line,
             fired: self.fired.clone(),
             traced_statuses: self.traced_statuses.clone(),
             violations: self.violations.clone(),
+            evidence: self.evidence.clone(),
             triggers: self.triggers,
             commands: self.commands.clone(),
             is_powered_off: self.is_powered_off.clone(),
@@ -223,11 +228,12 @@ impl World {
         self.members.as_any().downcast_ref::<Processes<P>>()?.process(node)
     }
 
-    /// Replaces the scenario's lines. Both scripts must agree on the past: a line that only one of
+    /// Replaces the scenario's lines. Both plans must agree on the past: a line that only one of
     /// them has must not have acted, and neither must any line after it in its list.
-    pub fn set_script(&mut self, script: Rc<Script>) {
-        self.fired.resize(script.when.len(), false);
-        self.script = script;
+    pub fn set_plan(&mut self, plan: Rc<Plan>) {
+        self.fired.resize(plan.when.len(), false);
+        self.plan = plan;
+        self.released.script.take();
         let by_action = |fate: &PlannedFate| fate.line.0 != LineClass::Fate as u8;
         let planned_later: Vec<_> = self.kernel.fates.drain(..).filter(by_action).collect();
         self.plan_fates();
@@ -235,13 +241,8 @@ impl World {
     }
 
     /// The scenario's lines.
-    pub fn script(&self) -> &Script {
-        &self.script
-    }
-
-    /// The nodes' names.
-    pub fn names(&self) -> &[Name] {
-        &self.names
+    pub fn plan(&self) -> &Plan {
+        &self.plan
     }
 
     /// The operations that clients are waiting for, newest first. A client that has restarted has
@@ -260,6 +261,11 @@ impl World {
     /// Violations so far, the first of each check.
     pub fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    /// What the checker knows about one of these violations. It is empty for any other.
+    pub fn evidence(&self, violation: &Violation) -> &Evidence {
+        crate::check::evidence_among(&self.violations, &self.evidence, violation)
     }
 
     /// Whether the run has reached a [limit](World::limit), so that it should stop.

@@ -13,9 +13,9 @@ use super::{
     TraceEventKind, World,
 };
 use crate::draw::{Purpose, draw};
+use crate::language::{Action, DiskFault, Failures, Fate, LinkSetting, Timing};
 use crate::measure::Meter;
 use crate::process::NodeId;
-use crate::scenario::ast::{Action, DiskFault, Failures, Fate, LinkSetting, Timing};
 use crate::view::Status;
 use crate::world::jobs::{Explanations, Operations, Pictures};
 use alloc::rc::Rc;
@@ -64,6 +64,8 @@ impl Model {
             | Action::Cut { .. }
             | Action::Clog { .. }
             | Action::Partition(_)
+            | Action::Isolate(_)
+            | Action::CutMessages(..)
             | Action::Drift(..)
             | Action::Fate(Fate::Drop | Fate::Hold, _)
             | Action::Disk(_, DiskFault::Slow(_), _) => true,
@@ -109,7 +111,7 @@ impl World {
 
     /// Checks that the system model allows this action now.
     #[doc(hidden)]
-    pub fn permitted(&self, action: &Action) -> Result<(), Skipped> {
+    pub fn model_allows(&self, action: &Action) -> Result<(), Skipped> {
         self.kernel
             .model
             .forbids(action, self.kernel.now_us)

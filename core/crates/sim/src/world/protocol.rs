@@ -4,19 +4,20 @@
 use super::Members;
 use super::kernel::Kernel;
 use super::processes::{Activity, Processes};
-use super::random_runs::RandomRuns;
+use super::random_runs::{HangingDisk, RandomRuns};
 use super::trace::TraceEvent;
 use super::{Question, Reason, WhyNot, WorldView};
-use crate::check::{Checker, Judgement, Violation};
-use crate::declare::Declaration;
+use crate::check::{Checker, Finding, Judgement, Violation};
+use crate::declare::{Declaration, Names};
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
+use crate::language::Draft;
+use crate::language::OperationCall;
 use crate::machine::Machine;
 use crate::process::{Cells, NodeId, Process, Role};
 use crate::quorum::majority;
 use crate::rng::Rng;
-use crate::scenario::Draft;
-use crate::scenario::ast::{OperationCall, Scenario};
+use crate::scenario::Scenario;
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -71,7 +72,7 @@ pub struct Setup {
 /// # }
 /// use happens_before::declare::{Declaration, Symbol, Unit, message, parameter};
 /// use happens_before::machine::{Command, KeyValue};
-/// use happens_before::scenario::{OperationCall, parse};
+/// use happens_before::language::{OperationCall, parse};
 /// use happens_before::world::{Protocol, Registered, Setup};
 /// # use happens_before::{machine::Answer, process::*};
 /// # #[derive(Clone, Debug, Hash)]
@@ -152,13 +153,13 @@ pub struct Setup {
 ///
 /// | Purpose | Methods |
 /// |---|---|
-/// | Judge invariants | [`judgement`](Self::judgement), [`final_judgement`](Self::final_judgement) |
-/// | Support more of the scenario language | [`starting_log`](Self::starting_log), [`election_timer`](Self::election_timer), [`connection_refused`](Self::connection_refused) |
+/// | Judge invariants | [`judgement`](Self::judgement), [`conclude`](Self::conclude) |
+/// | Support more of the scenario language | [`NAMES`](Self::NAMES), [`starting_log`](Self::starting_log), [`election_timer`](Self::election_timer), [`connection_refused`](Self::connection_refused) |
 /// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules) |
 /// | Use quorums other than a majority | [`suffices`](Self::suffices), [`relies_on`](Self::relies_on), [`can_commit`](Self::can_commit) |
 /// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
 /// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces), [`cells_while_down`](Self::cells_while_down) |
-/// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
+/// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`HANGING_DISK`](Self::HANGING_DISK), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
 /// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
 /// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
 pub trait Protocol: 'static {
@@ -186,6 +187,9 @@ pub trait Protocol: 'static {
     fn request(call: &OperationCall, fresh: u64) -> Option<<Self::Machine as Machine>::Command>;
 
     // Scenarios
+
+    /// The protocol's aliases and modes. They count where it is listed by the kit's `Profile`.
+    const NAMES: Names = Names::NONE;
 
     /// The records of a disk whose log starts with entries of these terms, for a line such as
     /// `log n1 1 1 4`. Scenarios may use that line only if [`Declaration::starting_log`] is set.
@@ -253,6 +257,17 @@ pub trait Protocol: 'static {
     /// # Errors
     /// A violation of this check, which is recorded at the end's time. It must be one that no
     /// continuation of the run could undo; anything else is [`Judgement::TooEarly`].
+    fn conclude(view: &WorldView<'_, Self>, check: u8) -> Result<Judgement, Finding>
+    where
+        Self: Sized,
+    {
+        Self::final_judgement(view, check).map_err(Finding::from)
+    }
+
+    /// [`conclude`](Self::conclude) without evidence. Implement one of the two.
+    ///
+    /// # Errors
+    /// A violation of this check.
     fn final_judgement(view: &WorldView<'_, Self>, check: u8) -> Result<Judgement, Violation>
     where
         Self: Sized,
@@ -392,6 +407,10 @@ pub trait Protocol: 'static {
 
     /// Hints for generating the protocol's random scenarios. Without them it gets generic ones.
     const RANDOM_RUNS: Option<&'static RandomRuns> = None;
+
+    /// Whether the protocol makes progress while one server's disk hangs. If so, some of its liveness
+    /// tests have that fault.
+    const HANGING_DISK: Option<HangingDisk> = None;
 
     /// Adjusts a generic random scenario before its `chaos` line is drawn, for a protocol that
     /// needs its own workload or has settings that depend on each other. `latency_us` is the

@@ -53,6 +53,41 @@ impl RandomRuns {
     };
 }
 
+/// A protocol's promise to make progress while one server's disk hangs. Unlike a server that is down
+/// or cut off, that one goes on sending, receiving and voting.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct HangingDisk {
+    /// How many more servers the protocol needs to tolerate one more faulty one.
+    pub servers_per_fault: u16,
+    /// Whether it has a leader. A test crashes that as well, or else a random server.
+    pub has_leader: bool,
+    /// The promise holds while these parameters have their defaults. With other values, a quorum
+    /// might need the server whose disk hangs.
+    pub quorum_parameters: &'static [&'static str],
+}
+
+impl HangingDisk {
+    /// The promise of a protocol with a leader and majority quorums.
+    pub const MAJORITY: HangingDisk =
+        HangingDisk { servers_per_fault: 2, has_leader: true, quorum_parameters: &[] };
+
+    /// Changes [`servers_per_fault`](Self::servers_per_fault).
+    pub const fn servers_per_fault(self, servers_per_fault: u16) -> HangingDisk {
+        HangingDisk { servers_per_fault, ..self }
+    }
+
+    /// For a protocol without a leader.
+    pub const fn leaderless(self) -> HangingDisk {
+        HangingDisk { has_leader: false, ..self }
+    }
+
+    /// Sets the [`quorum_parameters`](Self::quorum_parameters).
+    pub const fn unless_set(self, quorum_parameters: &'static [&'static str]) -> HangingDisk {
+        HangingDisk { quorum_parameters, ..self }
+    }
+}
+
 /// What a random scenario has drawn before the protocol's parameters. Times are in microseconds.
 #[non_exhaustive]
 pub struct Pace {

@@ -1,10 +1,10 @@
 //! The parameters' values, which a scenario may change during a run.
 
 use super::actions::Skipped;
-use super::{Input, LineClass, Setup, Skip, World, find};
+use super::{Input, LineClass, Setup, Skip, World};
 use crate::design::Design;
+use crate::language::{Name, Value};
 use crate::process::NodeId;
-use crate::scenario::ast::{Name, Value};
 use crate::view::Status;
 use crate::world::jobs::Configuration;
 use alloc::rc::Rc;
@@ -62,7 +62,7 @@ impl World {
         let command = declaration.orders.iter().position(|it| it.is_setting() && it.name == name);
         let parameter = declaration.parameters.iter().position(|it| it.name == name);
         let (command, parameter) = command.zip(parameter).ok_or(NOBODY)?;
-        let node = node.map(|name| find(self.names(), name).ok_or(NOBODY)).transpose()?;
+        let node = node.map(|name| self.kernel.find(&name.into()).ok_or(NOBODY)).transpose()?;
         let (low, high) = value.numbers(&declaration.parameters[parameter]);
         self.members.set_parameter(node, parameter, (low, high));
         self.reconfigure(node, (command as u8, Rc::new([low, high])), line);

@@ -1,12 +1,15 @@
 //! The main loop: picks the next line or queue entry, and records violations after each step.
 
-use super::{Input, LineClass, NO_NODE, NONE, Pending, TraceEventKind, World, guests, take_first};
+use super::jobs::Explanations;
+use super::kernel::Queued;
+use super::{Input, LineClass, NO_NODE, NONE, Pending, TraceEventKind, World, take_first};
+use crate::check::Finding;
 use crate::process::NodeId;
 
 impl World {
     /// When the next step is due.
     pub fn next_time(&mut self) -> Option<u64> {
-        let line = self.script.at.get(self.next_line).map(|line| line.time_us);
+        let line = self.plan.at.get(self.next_line).map(|line| line.time_us);
         let next_us = earlier(line, self.kernel.next_time());
         if self.is_past_end(next_us) { self.conclude().or(next_us) } else { next_us }
     }
@@ -20,20 +23,25 @@ impl World {
     /// Handles the next line or queue entry. Returns false if nothing is left.
     pub fn step(&mut self) -> bool {
         let entry = self.kernel.next();
-        let line = self.script.at.get(self.next_line).map(|line| line.time_us);
+        let line = self.plan.at.get(self.next_line).map(|line| line.time_us);
         self.kernel.cause = NONE;
         let next_us = earlier(line, entry.map(|(entry_us, _)| entry_us));
         match (line, entry) {
             _ if self.is_past_end(next_us) && self.conclude().is_some() => self.record_conclusion(),
             (Some(line_us), entry) if entry.is_none_or(|(entry_us, _)| line_us <= entry_us) => {
                 self.kernel.now_us = line_us;
-                let (script, index) = (self.script.clone(), self.next_line);
+                let (plan, index) = (self.plan.clone(), self.next_line);
                 self.next_line += 1;
-                self.act(&script.at[index].action, LineClass::At, index as u32);
+                self.act(&plan.at[index].action, LineClass::At, index as u32);
             }
-            (_, Some((time_us, pending))) => {
-                self.kernel.take_next(time_us, pending);
-                self.handle_pending(pending);
+            (_, Some((time_us, entry))) => {
+                self.kernel.take_next(time_us, entry);
+                match entry {
+                    Queued::Pending(pending) => self.handle_pending(pending),
+                    Queued::Recovery => self.recover(),
+                    Queued::Turn => self.give_turn(),
+                    Queued::Injection => self.execute_injected(),
+                }
             }
             _ => return false,
         }
@@ -55,7 +63,7 @@ impl World {
 
     #[cold]
     fn record_violations(&mut self) {
-        while let Some(mut violation) = take_first(&mut self.kernel.found) {
+        while let Some(Finding { mut violation, evidence }) = take_first(&mut self.kernel.found) {
             if self.violations.iter().any(|known| known.check == violation.check) {
                 continue;
             }
@@ -64,7 +72,11 @@ impl World {
             event.sub = violation.check;
             violation.time_us = self.kernel.now_us;
             violation.event = self.kernel.emit(event);
+            if let Some(cause) = &evidence.cause {
+                self.members.set_cause(violation.check, cause.clone());
+            }
             self.violations.push(violation);
+            self.evidence.push(*evidence);
         }
     }
 
@@ -78,9 +90,6 @@ impl World {
                 self.arrive(id, Input::Timer { slot, generation });
             }
             Pending::Sync { node, .. } => self.end_sync(NodeId(node)),
-            Pending::Tick { workload: guests::RECOVERY } => self.recover(),
-            Pending::Tick { workload: guests::TURN } => self.give_turn(),
-            Pending::Tick { workload: guests::INJECTION } => self.execute_injected(),
             Pending::Tick { workload } => self.tick(workload),
             Pending::Wake { node, .. } => self.wake(NodeId(node)),
             Pending::Resume { node, .. } => self.resume(NodeId(node)),

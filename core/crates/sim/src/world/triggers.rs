@@ -1,7 +1,7 @@
 //! Carries out the scenario's lines, and finds the `when` lines that an event triggers.
 
 use super::{Limit, LineClass, NO_NODE, Raised, TraceEventKind, World, take_first};
-use crate::scenario::ast::Action;
+use crate::language::Action;
 use crate::world::jobs::Stepping;
 
 /// A run stops when `when` lines act more often than this at one instant, as in an endless chain.
@@ -10,7 +10,7 @@ const TRIGGERS_PER_INSTANT_MAX: u32 = 1_000;
 impl World {
     #[inline]
     pub(super) fn fire_triggers(&mut self) {
-        if self.script.when.is_empty() {
+        if self.plan.when.is_empty() {
             self.kernel.raised.clear();
         } else {
             self.fire_raised();
@@ -20,8 +20,8 @@ impl World {
     #[inline(never)]
     fn fire_raised(&mut self) {
         while let Some((raised, id)) = take_first(&mut self.kernel.raised) {
-            let script = self.script.clone();
-            for (rank, line) in script.when.iter().enumerate() {
+            let plan = self.plan.clone();
+            for (rank, line) in plan.when.iter().enumerate() {
                 let now_us = self.kernel.now_us;
                 let due = line.event == raised
                     && self.kernel.is_from(line.of, id)

@@ -8,7 +8,6 @@ use crate::view::Status;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
 
 pub(super) struct UntypedView<'a> {
     pub kernel: &'a Kernel,
@@ -28,12 +27,7 @@ impl UntypedView<'_> {
     }
 
     pub fn list(&self, nodes: &mut dyn Iterator<Item = NodeId>) -> String {
-        let names: Vec<String> = nodes.map(|id| self.name(id)).collect();
-        match names.split_last() {
-            None => String::new(),
-            Some((only, [])) => only.clone(),
-            Some((last, before)) => format!("{} and {last}", before.join(", ")),
-        }
+        crate::language::listed(nodes.map(|id| self.name(id)))
     }
 
     pub fn clocks_us(&self, id: NodeId) -> (u64, u64) {

@@ -4,7 +4,7 @@
 //! leaves the digest alone.
 
 use super::World;
-use crate::check::{Judgement, Violation};
+use crate::check::{Finding, Judgement};
 use crate::declare::CheckKind;
 use crate::world::jobs::{Checks, Configuration};
 use alloc::format;
@@ -19,7 +19,7 @@ pub(super) struct Ending {
     /// One for each check, once the final judgement is made.
     judgements: Vec<Judgement>,
     /// Violations that the final judgement has found, until the step that records them.
-    found: Vec<Violation>,
+    found: Vec<Finding>,
 }
 
 impl Ending {
@@ -32,7 +32,7 @@ impl Ending {
 
 impl World {
     /// Sets the end of the run. After the last step up to that time, the checks make their [final
-    /// judgement](super::Protocol::final_judgement). Call it again after changing the script.
+    /// judgement](super::Protocol::conclude). Call it again after changing the plan.
     pub fn set_end(&mut self, end_us: u64) {
         self.ending = if self.kernel.now_us <= end_us { Ending::at(end_us) } else { Ending::NEVER };
     }
@@ -89,8 +89,8 @@ impl World {
     pub(super) fn conclude(&mut self) -> Option<u64> {
         if self.ending.judgements.is_empty() {
             for check in 0..self.members.declaration().checks.len() as u8 {
-                let judgement = self.final_judgement(check).unwrap_or_else(|violation| {
-                    self.ending.found.push(violation);
+                let judgement = self.final_judgement(check).unwrap_or_else(|finding| {
+                    self.ending.found.push(finding);
                     Judgement::Unreported
                 });
                 self.ending.judgements.push(judgement);
@@ -103,13 +103,13 @@ impl World {
         Some(self.ending.end_us)
     }
 
-    fn final_judgement(&self, check: u8) -> Result<Judgement, Violation> {
+    fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
         if self.violations.iter().any(|violation| violation.check == check) {
             return Ok(Judgement::Unreported);
         }
         match self.simulator_judgement(check) {
             Some(judgement) => Ok(judgement),
-            None => self.members.final_judgement(self, check, self.ending.end_us),
+            None => self.members.conclude(self, check, self.ending.end_us),
         }
     }
 

@@ -6,7 +6,7 @@ use super::{
     ConfigOf, Flight, Kernel, Location, MessageOf, NoReply, Operation, Processes, Protocol, Reason,
     TimerOf, TraceEvent, Transit, World,
 };
-use crate::check::Violation;
+use crate::check::{Evidence, Violation, evidence_among};
 use crate::chunks::Chunked;
 use crate::measure::Meter;
 use crate::process::{NodeId, RequestId, Wire, WriteId};
@@ -21,6 +21,7 @@ pub struct WorldView<'a, P: Protocol> {
     processes: &'a Processes<P>,
     untyped: UntypedView<'a>,
     violations: &'a [Violation],
+    evidence: &'a [Evidence],
 }
 
 /// A request that one node sends to others, and their replies. See [`WorldView::why_no_reply`].
@@ -44,7 +45,7 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     ) -> Self {
         let history = processes.client_history();
         let untyped = UntypedView { kernel, history, trace, now_us: kernel.now_us };
-        WorldView { processes, untyped, violations: &[] }
+        WorldView { processes, untyped, violations: &[], evidence: &[] }
     }
 
     pub(super) fn of_world(
@@ -55,7 +56,7 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     ) -> Self {
         let (kernel, history) = (&world.kernel, processes.client_history());
         let untyped = UntypedView { kernel, history, trace, now_us };
-        WorldView { processes, untyped, violations: world.violations() }
+        WorldView { processes, untyped, violations: world.violations(), evidence: &world.evidence }
     }
 
     /// All servers.
@@ -176,6 +177,11 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     /// The first violation of each check so far. Only the views of diagrams and judgements have them.
     pub fn violations(&self) -> &'a [Violation] {
         self.violations
+    }
+
+    /// What the checker knows about one of these violations.
+    pub fn evidence(&self, violation: &Violation) -> &'a Evidence {
+        evidence_among(self.violations, self.evidence, violation)
     }
 
     /// Whether one node has emitted its `response` event about a peer since that peer last emitted

@@ -3,10 +3,10 @@
 
 use super::*;
 use crate::explore::exhaust::{Count, Search};
+use crate::language::parse;
 use crate::protocols::find;
 use crate::protocols::raft::Raft;
 use crate::run::world_of;
-use crate::scenario::parse;
 
 /// One term, with one request and one crash, and no reductions.
 const ONE_TERM: Bounds = Bounds {

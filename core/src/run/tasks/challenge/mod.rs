@@ -7,9 +7,9 @@ mod work;
 
 use super::Change;
 use crate::design::{Design, PartKind, Setting};
+use crate::language::Draft;
+use crate::language::{Goal, Kind, Scenario};
 use crate::run::{Run, Verdict, VerdictStatus};
-use crate::scenario::Draft;
-use crate::scenario::ast::{Goal, Kind, Scenario};
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -38,7 +38,7 @@ impl Challenge {
     /// Plays the answer with each seed, and reports the first expectation that it does not meet.
     /// The expectations are the original's, whatever the answer has done with its own.
     pub fn shortfall(self, goal: &Goal, original: &Scenario, answer: &Run) -> Option<String> {
-        let mut draft = Draft::new(&answer.scenario().to_string());
+        let mut draft = Draft::new(&answer.parsed().to_string());
         for keyword in ["expect", "always", "never", "goal"] {
             draft.remove(keyword);
         }
@@ -48,11 +48,11 @@ impl Challenge {
                 Kind::Goal(other) if other == goal => {}
                 _ => continue,
             }
-            draft.put(original.spell(kind));
+            draft.put(kind);
         }
         (0..self.seeds).map(|index| original.seed().wrapping_add(index)).find_map(|seed| {
             draft.put(format!("seed {seed}"));
-            let why = match Run::among(&draft.to_string(), answer.known) {
+            let why = match Run::among(&draft.to_string(), &answer.known) {
                 Ok(run) => first_unmet(run)?,
                 Err(_) => return Some("The goals name a part or a call that is gone.".into()),
             };
@@ -77,7 +77,7 @@ pub(super) fn objection(original: &Scenario, answer: &Run, changes: &[Change]) -
     let old = original.design()?;
     let why = match changes.iter().find(|change| !is_design_decision(change, &old)) {
         Some(change) => change.refusal(),
-        None => work::left_out(&old, &answer.scenario().design()?)?,
+        None => work::left_out(&old, &answer.parsed().design()?)?,
     };
     Some(format!("This task {why}."))
 }

@@ -85,7 +85,7 @@ fn one_lucky_seed_is_not_enough() {
     let count = run.measure_design(Subject::Whole, Metric::Requests, Period::Run).expect("load");
     let lucky = format!("{SHOP}expect requests = {count}\n");
     assert!(assess(&lucky.replace("3 seeds", "1 seed"), SOLUTION).reached.is_some());
-    let second = run.scenario().seed() + 1;
+    let second = run.parsed().seed() + 1;
     assert!(assess(&lucky, SOLUTION).objection.starts_with(&format!("With seed {second}, ")));
 }
 

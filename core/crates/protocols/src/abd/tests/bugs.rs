@@ -2,6 +2,7 @@
 
 use super::{play, violated};
 use crate::abd::Rule;
+use crate::testing::play_unjudged;
 use alloc::format;
 
 #[test]
@@ -14,7 +15,7 @@ fn each_bug_violates_the_expected_checks() {
         for verdict in run.verdicts() {
             assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
         }
-        let fixed = play(&text.replace(&format!(" with bug {name}"), ""));
+        let fixed = play_unjudged(&text.replace(&format!(" with bug {name}"), ""));
         assert_eq!(violated(&fixed), [""; 0], "without {name}");
     }
 }

@@ -53,13 +53,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in effects {
             match (effect, process) {
@@ -77,12 +77,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(read) = self.records_read.get_mut(node.index()) else { return };
         let durable = kernel.node(node).disk.durable;
@@ -129,7 +129,7 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    fn stored(&mut self, node: NodeId, record: &Record, now_us: u64, found: &mut Vec<Violation>) {
+    fn stored(&mut self, node: NodeId, record: &Record, now_us: u64, found: &mut Findings) {
         match record {
             Record::Changed(_, change) => {
                 let before = self.policy.clone();
@@ -149,7 +149,9 @@ impl Invariants {
                     || !self.older_codes.insert((user.clone(), *period))
                 {
                     let statement = format!("One code of {user} is accepted for a second login.");
-                    found.push(Invariant::CodeOnce.violated_at(id.client, statement));
+                    found.push(
+                        Invariant::CodeOnce.finding(id.client, statement).key(user).operation(*id),
+                    );
                 }
             }
             Record::Decided(decision) => {
@@ -178,7 +180,7 @@ impl Invariants {
         Decision { call, answer, .. }: &Decision,
         config: &Config,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (claims, wanted, name) = (&call.token.claims, &call.wanted, server_name(service));
         let user = &claims.subject;
@@ -191,7 +193,7 @@ impl Invariants {
             return;
         }
         let mut report = |check: Invariant, statement| {
-            found.push(Violation { index: claims.number, ..check.violated_at(service, statement) });
+            found.push(check.finding(service, statement).key(user).index(claims.number));
         };
         if claims.audience != service {
             let (number, audience) = (claims.number, server_name(claims.audience));
@@ -219,10 +221,10 @@ impl Invariants {
     }
 }
 
-fn missing(service: NodeId, number: u64) -> Violation {
+fn missing(service: NodeId, number: u64) -> Finding {
     let statement =
         format!("Decision {number} of {} is missing from the audit log.", server_name(service));
-    Invariant::Logged.violated_at(AUTHORITY, statement)
+    Invariant::Logged.finding(AUTHORITY, statement).value(number)
 }
 
 /// A decision is lost for good if the audit log lacks it, no message carries it, and its service
@@ -230,7 +232,7 @@ fn missing(service: NodeId, number: u64) -> Violation {
 pub(super) fn final_judgement(
     view: &WorldView<AccessControl>,
     check: u8,
-) -> Result<Judgement, Violation> {
+) -> Result<Judgement, Finding> {
     if let (Some(Invariant::Logged), Some(Node::Authority(authority))) =
         (Invariant::at(check), view.process(AUTHORITY))
     {

@@ -4,19 +4,9 @@
 mod bugs;
 mod promises;
 
-use crate::testing::{play, violated};
+use crate::testing::passes;
+use crate::testing::violated;
 use alloc::string::String;
-use alloc::vec::Vec;
-use happens_before::run::Run;
-
-/// Plays a text whose expectations must all be met.
-fn holds(text: &str) -> Run {
-    let run = play(text);
-    let failed: Vec<_> = run.verdicts().into_iter().filter(|verdict| verdict.fails).collect();
-    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
-    assert!(run.without_effect().is_empty(), "{:?} in\n{text}", run.without_effect());
-    run
-}
 
 #[test]
 fn a_group_forms_works_and_survives_its_primary() {
@@ -37,13 +27,13 @@ expect committed 15"
         )
     };
     for mode in ["sync", "semi-sync", "async"] {
-        holds(&text(mode));
+        passes(&text(mode));
     }
 }
 
 #[test]
 fn who_was_down_comes_back_up_to_date() {
-    holds(
+    passes(
         "protocol primary-backup
 nodes 3
 latency 20ms..40ms
@@ -64,7 +54,7 @@ expect answered 15",
 #[test]
 fn after_a_total_failure_the_last_to_work_leads() {
     // n2 and n3 go first, n1 works alone, then all are down; n2 and n3 come back before n1.
-    holds(
+    passes(
         "protocol primary-backup
 nodes 3
 latency 20ms..40ms

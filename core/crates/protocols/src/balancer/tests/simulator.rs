@@ -2,6 +2,7 @@
 
 use super::super::message::Kind;
 use super::*;
+use crate::testing::play_unjudged;
 use happens_before::export::{Still, View, mermaid, shiviz, still};
 
 fn workers(run: &Run) -> [String; 3] {
@@ -107,7 +108,7 @@ fn a_refusal_is_drawn_and_exported() {
 
 /// Why the scenario's only expectation fails; `None` if it is met.
 fn failure(text: &str) -> Option<String> {
-    play(text).verdicts().into_iter().find(|it| it.fails).map(|it| it.detail)
+    play_unjudged(text).verdicts().into_iter().find(|it| it.fails).map(|it| it.detail)
 }
 
 #[test]

@@ -33,7 +33,7 @@ struct Review<'a> {
     now_us: u64,
     kernel: &'a Kernel,
     examined: &'a mut Examined,
-    found: &'a mut Vec<Violation>,
+    found: &'a mut Findings,
 }
 
 impl Review<'_> {
@@ -46,7 +46,7 @@ impl Review<'_> {
     }
 
     fn report(&mut self, check: Invariant, what: &str) {
-        self.found.push(check.violated_at(self.node, format!("{} {what}", self.name(self.node))));
+        self.found.push(check.finding(self.node, format!("{} {what}", self.name(self.node))));
     }
 }
 
@@ -60,13 +60,13 @@ impl Checker<Node> for Invariants {
         self.servers.get_mut(node.index()).map(core::mem::take);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         Node::Member(member): &Node,
         _: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Some(Server { calls, breakers }) = self.servers.get_mut(node.index()) {
             let (config, service) = (&*member.config, &member.service);
@@ -97,11 +97,11 @@ impl Config {
 
 impl Invariants {
     /// A server that waits without a timeout may take no more steps, so this looks at all of them.
-    fn overdue_call(&self, kernel: &Kernel, now_us: u64) -> Option<Violation> {
+    fn overdue_call(&self, kernel: &Kernel, now_us: u64) -> Option<Finding> {
         (0..).map(NodeId).zip(&self.servers).find_map(|(id, server)| {
             let node = kernel.node(id);
             let what = server.calls.overdue(node.clock.local_us(now_us), kernel)?;
-            Some(Invariant::Timeout.violated_at(id, format!("{} {what}", node.name)))
+            Some(Invariant::Timeout.finding(id, format!("{} {what}", node.name)))
         })
     }
 }
@@ -144,7 +144,7 @@ pub(super) fn judgement(view: &WorldView<CircuitBreaker>, check: u8) -> Judgemen
 pub(super) fn final_judgement(
     view: &WorldView<CircuitBreaker>,
     check: u8,
-) -> Result<Judgement, Violation> {
+) -> Result<Judgement, Finding> {
     let overdue = view.checker().overdue_call(view.kernel(), view.now_us());
     overdue.filter(|it| it.check == check).map_or_else(|| Ok(judgement(view, check)), Err)
 }

@@ -6,6 +6,7 @@ use super::declare::{Invariant, Rule};
 use super::{CircuitBreaker, Node};
 use crate::common::traffic::service::testing::run_until;
 use crate::kit::*;
+use crate::testing::play_unjudged;
 use crate::testing::{assert_within_percent, field, play, process, random_runs_find};
 use alloc::format;
 
@@ -49,7 +50,7 @@ fn by_default_it_opens_after_100_calls_and_sends_10_probes_a_minute_later() {
 fn with_its_own_breaker_the_healthy_shard_goes_on_serving() {
     let text =
         happens_before::catalogue::find("one-breaker-for-all-shards").expect("it exists").text;
-    let run = play(&text.replace(" with bug one-breaker-for-all-shards", ""));
+    let run = play_unjudged(&text.replace(" with bug one-breaker-for-all-shards", ""));
     assert_eq!(field(&run, "n1", "database-breaker"), "closed open");
 }
 
@@ -71,7 +72,7 @@ fn isolation_is_not_judged_once_a_dependency_has_held_every_worker_without_a_bul
 #[test]
 fn only_a_successful_request_that_began_after_the_event_is_progress() {
     let progress = |lines: &str| {
-        let run = play(&format!(
+        let run = play_unjudged(&format!(
             "protocol breaker\nnodes 1\nlatency 1ms\nset database-time 300ms\n\
              set service-times constant\nclient c1\nat 1s heal core\n{lines}\nend 4s\n\
              expect progress within 2s of core"

@@ -96,7 +96,7 @@ pub(super) fn observe(
                 let Some(one) = one else { continue };
                 let is_wrong = view.violations().iter().any(|it| {
                     (it.time_us, it.nodes.first()) == (event.time_us, Some(&id))
-                        && it.statement.contains(&said(one))
+                        && view.evidence(it).values.contains(&said(one))
                 });
                 if is_wrong {
                     history.sample(WRONG, id, event.a.into());

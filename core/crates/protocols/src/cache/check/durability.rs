@@ -5,12 +5,12 @@ use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::format;
 
-pub(super) fn lost_write(node: NodeId, key: &str, value: &Value) -> Violation {
+pub(super) fn lost_write(node: NodeId, key: &str, value: &Value) -> Finding {
     let statement = format!(
         "The write {key} = {} was acknowledged, but is in neither cache nor database.",
         value.text
     );
-    Invariant::Durability.violated_at(node, statement)
+    Invariant::Durability.finding(node, statement).key(key).value(&value.text)
 }
 
 /// The version of each key that a restart would find on this disk.

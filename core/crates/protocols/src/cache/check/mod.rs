@@ -6,7 +6,7 @@ use super::application::Finished;
 use super::declare::{Config, Event, Invariant, Writes};
 use super::message::{Message, Record, Value};
 use super::{Caching, Node};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::tally::Tally;
 use crate::kit::*;
@@ -131,13 +131,19 @@ impl Invariants {
         key: &str,
         value: &Value,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(known) = self.keys.get(key) else { return };
         let served = || format!("{} served {key} = {}", server_name(cache), value.text);
         if let Some(newer) = known.acknowledged_after(value.version) {
             let statement = format!("{} after the write of {} had finished.", served(), newer.text);
-            found.push(Invariant::Coherence.violated_at(cache, statement));
+            found.push(
+                Invariant::Coherence
+                    .finding(cache, statement)
+                    .key(key)
+                    .value(&value.text)
+                    .expected(&newer.text),
+            );
         }
         let next = known.stored.partition_point(|&(version, _)| version <= value.version);
         let stale_us = known.stored.get(next).map_or(0, |&(_, since_us)| now_us - since_us);
@@ -146,12 +152,12 @@ impl Invariants {
             let (stale, ttl) = (rounded(stale_us), rounded(ttl_us));
             let statement =
                 format!("{}, which has been stale for {stale}. The TTL is {ttl}.", served());
-            found.push(Invariant::Expiry.violated_at(cache, statement));
+            found.push(Invariant::Expiry.finding(cache, statement).key(key).value(&value.text));
         }
     }
 
     /// A node has just shown that nothing newer than `version` exists.
-    fn check_kept(&self, node: NodeId, key: &str, version: u64) -> Option<Violation> {
+    fn check_kept(&self, node: NodeId, key: &str, version: u64) -> Option<Finding> {
         let lost = self.keys.get(key)?.acknowledged_after(version)?;
         Some(lost_write(node, key, lost))
     }
@@ -163,7 +169,7 @@ impl Invariants {
         key: &Text,
         config: &Config,
         now_us: u64,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         self.examined.note(Invariant::OneFill.index());
         let earlier = self.fills.insert((cache, key.clone()), (client, now_us + config.lease_us));
         let (filler, _) = earlier.filter(|&(_, ends_us)| now_us < ends_us)?;
@@ -172,7 +178,7 @@ impl Invariants {
         let statement = format!(
             "{cache_name} let c{client} fetch {key} while a fill by c{filler} was still open."
         );
-        Some(Invariant::OneFill.violated_at(cache, statement))
+        Some(Invariant::OneFill.finding(cache, statement).key(key))
     }
 
     fn stored_version(&self, key: &str) -> u64 {
@@ -186,13 +192,13 @@ impl Checker<Node> for Invariants {
         Invariants { caches, lifetimes, ..Invariants::default() }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.follow_disk(kernel);
         let now_us = kernel.now_us;
@@ -249,12 +255,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         if node.0 != self.caches {
             return;
@@ -306,10 +312,7 @@ pub(super) fn judgement(view: &WorldView<Caching>, check: u8) -> Judgement {
 }
 
 /// A write is lost even if nobody has read its key since.
-pub(super) fn final_judgement(
-    view: &WorldView<Caching>,
-    check: u8,
-) -> Result<Judgement, Violation> {
+pub(super) fn final_judgement(view: &WorldView<Caching>, check: u8) -> Result<Judgement, Finding> {
     if check == Invariant::Durability.index()
         && let Some((key, value)) =
             missing_writes(view).find(|(key, it)| !may_arrive(view, key, it))
@@ -322,11 +325,11 @@ pub(super) fn final_judgement(
 }
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     let last = |kind: Event, did: &str| {
-        let event = evidence
-            .last(|it| Event::of(it) == Some(kind) && violation.nodes.contains(&it.node))?;
-        Some(evidence.fact(event, &format!("{did} {}", evidence.name(event.peer))))
+        let event =
+            prior.last(|it| Event::of(it) == Some(kind) && violation.nodes.contains(&it.node))?;
+        Some(prior.fact(event, &format!("{did} {}", prior.name(event.peer))))
     };
     match Invariant::at(violation.check) {
         Some(Invariant::Coherence) => cause(
@@ -337,7 +340,7 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
             rule_only("If an invalidation is lost, only a fixed expiry removes the stale value.")
         }
         Some(Invariant::Durability) => cause(
-            violation.nodes.first().and_then(|&node| evidence.restart(node)),
+            violation.nodes.first().and_then(|&node| prior.restart(node)),
             "A write must be on a disk before it is acknowledged.",
         ),
         Some(Invariant::OneFill) => rule_only(

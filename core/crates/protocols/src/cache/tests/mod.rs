@@ -3,6 +3,7 @@ use super::picture::load::predicted_hit_percent;
 use super::server::Server;
 use super::{Caching, Node};
 use crate::kit::*;
+use crate::testing::play_unjudged;
 use crate::testing::{field, play, process, random_runs_find, violated, world};
 use alloc::format;
 use happens_before::run::Run;
@@ -81,7 +82,10 @@ fn losing_a_cache_that_hits_nine_in_ten_multiplies_the_load_by_ten() {
 fn leases_reduce_a_stampede_to_one_query() {
     let text = happens_before::catalogue::find("cache-stampede").expect("in the catalogue").text;
     assert!(number(&play(text), "d1", "requests") > 40);
-    assert_eq!(number(&play(&text.replace(" with bug no-lease", "")), "d1", "requests"), 1);
+    assert_eq!(
+        number(&play_unjudged(&text.replace(" with bug no-lease", "")), "d1", "requests"),
+        1
+    );
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl Audit {
                 if may_share && matches!(process, Node::Cache(_)) {
                     let open = self.fetching.entry(step.node).or_default();
                     let is_alone = open.insert(request.key.clone(), *id).is_none();
-                    step.judge(Invariant::OneFetch, is_alone, || {
+                    step.judge_object(Invariant::OneFetch, Some(&request.key), is_alone, || {
                         let key = shortened(&request.key, NAME_MAX);
                         format!("A cache fetches {key} while its last fetch is unanswered.")
                     });
@@ -126,21 +126,32 @@ impl Audit {
             let has_failed = self.last_failure_us >= Some(asked.sent_us);
             let until_us = if has_failed { lifetime.after_error_us } else { lifetime.usable_us };
             let now_us = step.now_us;
-            step.judge(Invariant::Lifetime, asked.sent_us <= until_us, || {
-                format!("{}, which expired {} ago.", served(), duration_text(now_us - until_us))
-            });
+            step.judge_object(
+                Invariant::Lifetime,
+                Some(&asked.request.key),
+                asked.sent_us <= until_us,
+                || format!("{}, which expired {} ago.", served(), duration_text(now_us - until_us)),
+            );
         }
         if let Some(purge) = asked.purge {
-            step.judge(Invariant::Purge, content.serial > purge, || {
-                format!("{} from before a finished purge.", served())
-            });
+            step.judge_object(
+                Invariant::Purge,
+                Some(&asked.request.key),
+                content.serial > purge,
+                || format!("{} from before a finished purge.", served()),
+            );
         }
         if let Some(owner) = &content.owner {
-            step.judge(Invariant::Private, content.owner == asked.request.user, || {
-                let other = asked.request.user.as_deref().unwrap_or("a stranger");
-                let [owner, other] = [owner, other].map(|it| shortened(it, NAME_MAX));
-                format!("A cache serves {owner}'s {} to {other}.", key())
-            });
+            step.judge_object(
+                Invariant::Private,
+                Some(&asked.request.key),
+                content.owner == asked.request.user,
+                || {
+                    let other = asked.request.user.as_deref().unwrap_or("a stranger");
+                    let [owner, other] = [owner, other].map(|it| shortened(it, NAME_MAX));
+                    format!("A cache serves {owner}'s {} to {other}.", key())
+                },
+            );
         }
     }
 }

@@ -78,14 +78,25 @@ struct Step<'a> {
     node: NodeId,
     now_us: u64,
     examined: &'a mut Examined,
-    found: &'a mut Vec<Violation>,
+    found: &'a mut Findings,
 }
 
 impl Step<'_> {
     fn judge(&mut self, check: Invariant, holds: bool, statement: impl FnOnce() -> String) {
+        self.judge_object(check, None, holds, statement);
+    }
+
+    /// The same for a check of the object with this key.
+    fn judge_object(
+        &mut self,
+        check: Invariant,
+        key: Option<&Text>,
+        holds: bool,
+        statement: impl FnOnce() -> String,
+    ) {
         self.examined.note(check.index());
         if !holds {
-            self.found.push(check.violated_at(self.node, statement()));
+            self.found.push(key.iter().fold(check.finding(self.node, statement()), Finding::key));
         }
     }
 }
@@ -111,13 +122,13 @@ impl Checker<Node> for Invariants {
         self.content.abandon_fetches(node);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let step = &mut Step { node, now_us: kernel.now_us, examined: &mut self.examined, found };
         for effect in effects {

@@ -1,7 +1,7 @@
 //! Hit ratios and ages under Poisson load, against the formulas.
 
 use super::*;
-use crate::scenario::span_us;
+use crate::language::span_us;
 use crate::testing::assert_within_percent;
 
 fn regions(edges: u64, bug: &str, settings: &str) -> Run {

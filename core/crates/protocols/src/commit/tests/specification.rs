@@ -91,13 +91,13 @@ impl Checker<Node> for Mapping {
         Mapping(TwoPhase::default())
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         let state = &mut self.0;
         if let Node::Coordinator(coordinator) = process
@@ -115,12 +115,12 @@ impl Checker<Node> for Mapping {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         for record in records.iter().take(kernel.node(node).disk.durable as usize) {
             let rm_state = match record {

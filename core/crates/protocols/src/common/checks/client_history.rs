@@ -11,7 +11,7 @@ mod sequential;
 mod tests;
 
 use crate::kit::*;
-use crate::scenario::shorten;
+use crate::language::shorten;
 use alloc::format;
 use causal::{Anomaly, CausalOrder};
 use litemap::LiteMap;
@@ -139,7 +139,7 @@ impl ClientHistory {
         seen: Option<Seen>,
         checks: Checks,
         kernel: &Kernel,
-    ) -> Vec<Violation> {
+    ) -> Vec<Finding> {
         let value = seen.as_ref().map(|seen| seen.value);
         let read = || describe_read(client, key, value, kernel);
         let [_, was_sequential] = self.open_models();
@@ -156,11 +156,11 @@ impl ClientHistory {
                     format!("{}, which fits no causal order of the writes.", read())
                 }
             };
-            found.push(Violation::at_node(checks.causal, client, statement));
+            found.push(Finding::new(checks.causal, client, statement).key(key));
         }
         if was_sequential && !self.open_models()[1] {
             let statement = format!("{}, which fits no single order of operations.", read());
-            found.push(Violation::at_node(checks.sequential, client, statement));
+            found.push(Finding::new(checks.sequential, client, statement).key(key));
         }
         found
     }
@@ -183,7 +183,7 @@ impl ClientHistory {
         &self,
         checks: Checks,
         kernel: &Kernel,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         let Verdict::Open(order) = &self.sequential else { return Ok(self.causal_judgement()) };
         match order.conclude(&self.ops) {
             Progress::Ordered => Ok(self.causal_judgement()),
@@ -195,7 +195,7 @@ impl ClientHistory {
                     "The reads up to {}'s last one fit no single order of operations.",
                     kernel.node(client).name
                 );
-                Err(Violation::at_node(checks.sequential, client, statement))
+                Err(Finding::new(checks.sequential, client, statement))
             }
         }
     }

@@ -122,9 +122,9 @@ impl EpochHistory {
 }
 
 /// Points a violation at an entry in the log of each node that it concerns.
-pub(crate) fn at_entry(violation: Violation, index: u64, epoch: u64) -> Violation {
-    let cells = violation.nodes.iter().map(|&node| (node, index)).collect();
-    Violation { cells, epoch, index, ..violation }
+pub(crate) fn at_entry(violation: Finding, index: u64, epoch: u64) -> Finding {
+    let cells: Vec<_> = violation.nodes.iter().map(|&node| (node, index)).collect();
+    violation.cells(cells).epoch(epoch).index(index)
 }
 
 /// The nodes of a violation that two servers share. They can be the same server.

@@ -4,14 +4,14 @@
 use crate::common::explain::evidence::rule_only;
 use crate::kit::*;
 
-/// A `Protocol::final_judgement` in which the check `survival` also fails if `find_loss` finds a
+/// A `Protocol::conclude` in which the check `survival` also fails if `find_loss` finds a
 /// write that no server has. All else is left to `Protocol::judgement`.
 pub(crate) fn judge_survival<P: Protocol>(
     view: &WorldView<P>,
     check: u8,
     survival: impl Declared<Row = CheckInfo>,
-    find_loss: impl FnOnce() -> Option<Violation>,
-) -> Result<Judgement, Violation> {
+    find_loss: impl FnOnce() -> Option<Finding>,
+) -> Result<Judgement, Finding> {
     if check == survival.position()
         && let Some(loss) = find_loss()
     {
@@ -23,8 +23,8 @@ pub(crate) fn judge_survival<P: Protocol>(
 /// Fails with the loss, unless a message that has not been handled yet could bring the write back.
 pub(crate) fn confirm_loss<P: Protocol>(
     view: &WorldView<P>,
-    loss: Violation,
-) -> Result<Judgement, Violation> {
+    loss: Finding,
+) -> Result<Judgement, Finding> {
     let may_carry_write = view.flights().any(|(flight, _)| {
         let sign = P::DECLARATION.messages[usize::from(flight.face.kind)].sign;
         let is_from_server = view.servers().any(|server| server == flight.from);
@@ -49,8 +49,6 @@ pub(crate) fn first_lost(length: usize, survives: impl Fn(usize) -> bool) -> Opt
 }
 
 /// The cause of such a loss, in place of a protocol's account of a failover that never happened.
-/// The statement of every such loss ends in "any more."
-pub(crate) fn explain_loss(violation: &Violation) -> Option<Cause> {
-    let rule = "A write survives only as long as some server keeps it in memory or on disk.";
-    violation.statement.ends_with(" any more.").then(|| rule_only(rule))
+pub(crate) fn kept_nowhere() -> Cause {
+    rule_only("A write survives only as long as some server keeps it in memory or on disk.")
 }

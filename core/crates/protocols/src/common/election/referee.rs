@@ -77,7 +77,7 @@ impl Referee {
         belief: Belief,
         has_started: bool,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         // This step may end an overlap that has already lasted too long.
         let overlap = self.two_leaders(kernel.now_us);
@@ -133,17 +133,17 @@ impl Referee {
         (0..).zip(&self.members).filter_map(|(place, it)| Some((NodeId(place), it.as_ref()?)))
     }
 
-    fn two_leaders(&self, now_us: u64) -> Option<Violation> {
+    fn two_leaders(&self, now_us: u64) -> Option<Finding> {
         let mut leaders = self.live().filter_map(|(node, member)| {
             (member.leads_since_us? + self.limits.handover_us <= now_us).then_some(node)
         });
         let (a, b) = (leaders.next()?, leaders.next()?);
         let statement = format!("{} and {} both act as leader.", server_name(a), server_name(b));
-        Some(Violation { nodes: vec![a, b], ..Violation::at_node(0, a, statement) })
+        Some(Finding::new(0, a, statement).nodes([a, b]))
     }
 
     /// A node that restarted during the election may have missed it, so it does not count.
-    fn wrong_winner(&self, node: NodeId, kernel: &Kernel) -> Option<Violation> {
+    fn wrong_winner(&self, node: NodeId, kernel: &Kernel) -> Option<Finding> {
         let winner = self.members[node.index()]?;
         winner.leads_since_us.filter(|&since_us| since_us == kernel.now_us)?;
         let started_us = winner.started_us?;
@@ -157,7 +157,7 @@ impl Referee {
             server_name(node),
             server_name(higher)
         );
-        Some(Violation::at_node(1, node, statement))
+        Some(Finding::new(1, node, statement).key(server_name(higher)))
     }
 
     /// A node that does not follow the highest node that it can reach, and that highest node.
@@ -169,7 +169,7 @@ impl Referee {
         })
     }
 
-    fn uninformed(&mut self, kernel: &Kernel) -> Option<Violation> {
+    fn uninformed(&mut self, kernel: &Kernel) -> Option<Finding> {
         let mistaken = self.mistaken(kernel);
         let since_us = self.unsettled_since_us.unwrap_or(kernel.now_us);
         self.unsettled_since_us = mistaken.map(|_| since_us);
@@ -180,7 +180,7 @@ impl Referee {
         } else {
             format!("{} still does not follow {}.", server_name(node), server_name(highest))
         };
-        Some(Violation::at_node(2, node, statement))
+        Some(Finding::new(2, node, statement).expected(server_name(highest)))
     }
 }
 

@@ -15,7 +15,7 @@ pub(crate) struct Fact {
 
 /// The events that preceded a violation, with the nodes' names.
 #[derive(Clone, Copy)]
-pub(crate) struct Evidence<'a> {
+pub(crate) struct PriorEvents<'a> {
     /// A prefix of the trace, so an event's position is also its ID.
     pub events: &'a [TraceEvent],
     names: &'a [String],
@@ -30,9 +30,9 @@ pub(crate) fn events_before<'a>(
     trace.get(..violation.event as usize).unwrap_or(trace)
 }
 
-impl<'a> Evidence<'a> {
+impl<'a> PriorEvents<'a> {
     pub fn new(violation: &Violation, trace: &'a [TraceEvent], names: &'a [String]) -> Self {
-        Evidence { events: events_before(violation, trace), names }
+        PriorEvents { events: events_before(violation, trace), names }
     }
 
     pub fn name(&self, node: NodeId) -> &'a str {
@@ -51,7 +51,7 @@ impl<'a> Evidence<'a> {
 
     /// Only the events before a position.
     pub fn until(&self, position: usize) -> Self {
-        Evidence { events: &self.events[..position], ..*self }
+        PriorEvents { events: &self.events[..position], ..*self }
     }
 
     /// The latest event that matches, and everything before it.
@@ -146,6 +146,6 @@ mod tests {
         let mut trace = run.events()[..=violation.event as usize].to_vec();
         let last = trace[violation.event as usize];
         trace.push(TraceEvent { what: TraceEventKind::Restart, ..last });
-        assert!(Evidence::new(violation, &trace, run.names()).restart(last.node).is_none());
+        assert!(PriorEvents::new(violation, &trace, run.names()).restart(last.node).is_none());
     }
 }

@@ -1,12 +1,12 @@
 //! The answers to "Why?" that the lock protocols share. A trace does not name files or locks, so
 //! these sentences report what each client did and when.
 
-use crate::common::explain::evidence::{Evidence, since, time};
+use crate::common::explain::evidence::{PriorEvents, since, time};
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
 
-impl Evidence<'_> {
+impl PriorEvents<'_> {
     /// The position at which the latest message that a node received was sent.
     fn last_sent_to(&self, node: NodeId) -> Option<usize> {
         let received =
@@ -28,11 +28,8 @@ impl Evidence<'_> {
         let mut nodes: Vec<NodeId> = nodes.collect();
         nodes.order();
         nodes.dedup();
-        let names: Vec<&str> = nodes.into_iter().map(|node| self.name(node)).collect();
-        Some(match names.split_last()? {
-            (only, []) => (*only).to_string(),
-            (last, rest) => format!("{} and {last}", rest.join(", ")),
-        })
+        (!nodes.is_empty())
+            .then(|| crate::language::listed(nodes.iter().map(|node| self.name(*node))))
     }
 
     /// One sentence for each node and kind of fault that can upset a lock, at its latest occurrence.
@@ -88,7 +85,7 @@ impl Evidence<'_> {
         &self,
         violation: &Violation,
         is_hold: impl Fn(&TraceEvent) -> bool,
-        origin: impl Fn(Evidence, &TraceEvent) -> Option<String>,
+        origin: impl Fn(PriorEvents, &TraceEvent) -> Option<String>,
         ending: impl Fn(&TraceEvent, NodeId) -> Option<String>,
     ) -> Option<Cause> {
         let hold_of = |client: &NodeId| self.locate(|it| it.node == *client && is_hold(it));

@@ -1,8 +1,8 @@
 //! Files and names, as the clients of a lock service believe that they see them.
 
 use crate::kit::{Argument, Operation, operation, operations};
+use crate::language::OperationCall;
 use crate::machine::{Machine, Text};
-use crate::scenario::ast::OperationCall;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -39,7 +39,7 @@ impl Behaviour {
 
     /// Its word in a scenario.
     pub fn word(self) -> &'static str {
-        self.command("").name.trim_start_matches(crate::scenario::TRAITOR)
+        self.command("").name.trim_start_matches(crate::language::TRAITOR)
     }
 }
 

@@ -38,7 +38,7 @@ pub struct Load {
 
 pub const fn rate(default: u64) -> Param {
     let about = "How many new requests each client starts per second, without waiting for replies.";
-    count("rate", default, 0..=100_000, about).live()
+    count("rate", default, 0..=100_000, about).per_second().live()
 }
 
 pub const fn arrivals() -> Param {

@@ -13,7 +13,7 @@ pub struct Quota {
 
 pub const fn limit(default: u64) -> Param {
     let about = "How many requests per second each client may send in the long run.";
-    count("limit", default, 1..=100_000, about).live()
+    count("limit", default, 1..=100_000, about).per_second().live()
 }
 
 pub const fn burst(default: u64) -> Param {

@@ -59,7 +59,7 @@ impl Clients {
         &mut self,
         id: RequestId,
         reply: &Reply,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) -> Option<Dot> {
         let request = self.requests.iter().find(|request| request.id == id)?.clone();
         match reply {
@@ -70,7 +70,7 @@ impl Clients {
         request.dot
     }
 
-    fn check_read(&mut self, read: &Request, value: i64, found: &mut Vec<Violation>) {
+    fn check_read(&mut self, read: &Request, value: i64, found: &mut Findings) {
         let (key, certain) = (&read.call.key, read.certain);
         let requested = self.sums_of(key, None);
         self.counter_reads += u64::from(requested != [0; 2]);
@@ -85,7 +85,13 @@ impl Clients {
         for wrong in counter(&history) {
             let (least, most) = (wrong.least, wrong.most);
             let statement = format!("A read of {key} returned {value}, outside {least} to {most}.");
-            found.push(Invariant::Bounds.violated_at(read.id.client, statement));
+            found.push(
+                Invariant::Bounds
+                    .finding(read.id.client, statement)
+                    .key(key)
+                    .value(value)
+                    .operation(read.id),
+            );
         }
     }
 

@@ -55,7 +55,7 @@ impl Model {
     }
 
     /// Compares a replica's value of a key with the specified one.
-    pub fn check(&self, node: NodeId, key: &Text, actual: &Value, found: &mut Vec<Violation>) {
+    pub fn check(&self, node: NodeId, key: &Text, actual: &Value, found: &mut Findings) {
         let known = self.0.get(key).cloned().unwrap_or_default();
         let (mut values, mut elements) = (Vec::new(), Vec::new());
         for update in &known.latest {
@@ -76,11 +76,19 @@ impl Model {
         if *actual != expected {
             let statement =
                 format!("{}, but its updates give {}.", state(), expected.with_braces());
-            found.push(Invariant::Specification.violated_at(node, statement));
+            found.push(
+                Invariant::Specification
+                    .finding(node, statement)
+                    .key(key)
+                    .value(actual.with_braces())
+                    .expected(expected.with_braces()),
+            );
         }
         if !known.has_decrement && actual.counter.is_some_and(|balance| balance < 0) {
             let statement = format!("{}, although every withdrawal was checked.", state());
-            found.push(Invariant::Overdraft.violated_at(node, statement));
+            found.push(
+                Invariant::Overdraft.finding(node, statement).key(key).value(actual.with_braces()),
+            );
         }
     }
 

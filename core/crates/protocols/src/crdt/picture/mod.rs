@@ -64,7 +64,7 @@ fn violation<'a>(view: &'a View, id: NodeId, key: &Text) -> Option<&'a Violation
     view.violations().iter().find(|it| {
         [Invariant::Specification.index(), Invariant::Overdraft.index()].contains(&it.check)
             && it.nodes.contains(&id)
-            && it.statement.split(' ').next() == Some(key)
+            && view.evidence(it).keys.iter().any(|it| **it == **key)
     })
 }
 
@@ -190,8 +190,8 @@ impl Chart<'_> {
         let at = own().find(|&at| self.steps[at].time_us >= found.time_us).or(own().next_back())?;
         let is_overdraft = found.check == Invariant::Overdraft.index();
         let title = if is_overdraft { "Overdrawn" } else { "Wrong value" };
-        let expected = found.statement.split_once(", but its updates give ");
-        let text = expected.map_or(String::new(), |(_, value)| format!("It should be {value}"));
+        let expected = self.view.evidence(found).expected.as_ref();
+        let text = expected.map_or(String::new(), |value| format!("It should be {value}."));
         Some(Note::new(self.name(at), title, text).wrong_if(true))
     }
 

@@ -108,7 +108,7 @@ fn no_acknowledged_add_is_lost_under_chaos() {
         for element in 1..=30 {
             text += &format!("at {}ms c{} add s {element}\n", 60 * element, 1 + element % 3);
         }
-        let run = passes(&text);
+        let run = crate::testing::holds(&text);
         let number = |word: &str| word.parse::<i64>().expect("elements are numbers");
         let history = run.world().members.history().iter();
         let adds = history.map(|it| Add {

@@ -56,16 +56,11 @@ pub(super) fn worst(view: &View, subject: NodeId) -> Belief {
 
 /// Whether a check has failed for this pair, and the belief that failed it is still held.
 pub(super) fn is_wrong(view: &View, observer: NodeId, subject: NodeId, belief: Belief) -> bool {
-    let mut own = view.violations().iter().filter(|it| it.nodes.contains(&observer));
-    own.any(|violation| {
-        let persists = match Invariant::at(violation.check) {
-            Some(Invariant::Completeness) => belief == Belief::Alive && !view.is_running(subject),
-            Some(Invariant::Accuracy) => belief != Belief::Alive && view.is_running(subject),
-            Some(Invariant::NoResurrection) => belief == Belief::Suspect,
-            _ => belief == Belief::Dead,
-        };
-        // Only the statement names the subject.
-        let mut words = violation.statement.split(|letter: char| !letter.is_alphanumeric());
-        persists && subject != observer && words.any(|word| word == server_name(subject))
+    let mut own = view.violations().iter().filter(|it| it.nodes == [observer, subject]);
+    own.any(|violation| match Invariant::at(violation.check) {
+        Some(Invariant::Completeness) => belief == Belief::Alive && !view.is_running(subject),
+        Some(Invariant::Accuracy) => belief != Belief::Alive && view.is_running(subject),
+        Some(Invariant::NoResurrection) => belief == Belief::Suspect,
+        _ => belief == Belief::Dead,
     })
 }

@@ -16,7 +16,7 @@ impl Invariants {
         client: &Client,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         // An answer comes before the next question.
         for effect in fresh {
@@ -53,7 +53,7 @@ impl Invariants {
         id: RequestId,
         client: &Client,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let before = self.begun.remove(&id).unwrap_or_default();
         let config = &client.config;
@@ -83,7 +83,7 @@ impl Invariants {
         place: usize,
         config: &Config,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (key, last) = (self.writes[place].key.clone(), config.last_write_wins);
         self.examined.note(Invariant::Durability.index());
@@ -108,7 +108,13 @@ impl Invariants {
             let text = &write.version.text;
             let statement =
                 format!("The value {text} was acknowledged on only {disks} of W = {w} disks.");
-            found.push(Invariant::Durability.violated_at(node, statement));
+            found.push(
+                Invariant::Durability
+                    .finding(node, statement)
+                    .key(&write.key)
+                    .value(text)
+                    .operation(write.version.request),
+            );
         }
         self.writes[place].is_acknowledged = true;
         self.check_kept(node, last, found);
@@ -139,7 +145,7 @@ fn check_shown(
     object: &Object,
     before: &[Version],
     last: bool,
-    found: &mut Vec<Violation>,
+    found: &mut Findings,
 ) {
     let shows = |write: &Version| {
         let dot: Dot = write.dot();
@@ -149,6 +155,8 @@ fn check_shown(
     if let Some(missed) = before.iter().find(|write| !shows(write)) {
         let text = &missed.text;
         let statement = format!("A read missed the value {text}, which was already acknowledged.");
-        found.push(Invariant::Regular.violated_at(node, statement));
+        found.push(
+            Invariant::Regular.finding(node, statement).value(text).operation(missed.request),
+        );
     }
 }

@@ -99,7 +99,7 @@ impl Comparisons {
         node: NodeId,
         server: &Server,
         effects: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.key_cache.clear();
         let mut event = None;
@@ -117,13 +117,7 @@ impl Comparisons {
         }
     }
 
-    fn note_event(
-        &mut self,
-        node: NodeId,
-        server: &Server,
-        mark: &Mark,
-        found: &mut Vec<Violation>,
-    ) {
+    fn note_event(&mut self, node: NodeId, server: &Server, mark: &Mark, found: &mut Findings) {
         let (round, event) = (mark.index, Event::at(mark.event));
         match (event, mark.peer) {
             (Some(Event::Compare), Some(peer)) => {
@@ -159,7 +153,7 @@ impl Comparisons {
         server: &Server,
         event: Option<&Mark>,
         message: &wire::Message,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (round, objects) = match message {
             wire::Message::Hashes(hashes) if event.is_some() => (hashes.round, None),
@@ -247,7 +241,7 @@ impl Comparison {
         level: u64,
         is_pursued: &dyn Fn(Place) -> bool,
         examined: &mut Examined,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let is_next =
             |it: &&mut Rc<Level>| u64::from(it.sent.level) == level && it.compared.is_none();
@@ -267,13 +261,20 @@ impl Comparison {
             }
             if differs && !is_pursued(place) {
                 let statement = format!("{a} and {b} have equal hashes, but their data differs.");
-                found.push(Invariant::EqualHashes.violated_at(node, statement));
+                found.push(
+                    Invariant::EqualHashes.finding(node, statement).cite(Event::Compare.cited()),
+                );
             } else if !differs && is_pursued(place) && sent.level == sent.depth {
                 let statement = format!(
                     "{a} and {b} exchange leaf {}, although it is equal on both.",
                     place.index
                 );
-                found.push(Invariant::OnlyDifferences.violated_at(node, statement));
+                found.push(
+                    Invariant::OnlyDifferences
+                        .finding(node, statement)
+                        .value(place.index)
+                        .cite(Event::Compare.cited()),
+                );
             }
         }
         last.is_wrong = found.len() > known;

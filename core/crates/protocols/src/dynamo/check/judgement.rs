@@ -29,8 +29,8 @@ impl Invariants {
         &self,
         view: &WorldView<Dynamo>,
         check: u8,
-    ) -> Result<Judgement, Violation> {
-        let mut found = Vec::new();
+    ) -> Result<Judgement, Finding> {
+        let mut found = Findings::default();
         if check == Invariant::Survives.index() && self.is_less {
             self.clone().check_kept(NodeId(0), view.config().last_write_wins, &mut found);
         }

@@ -18,7 +18,7 @@ impl Invariants {
         server: &Server,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let config = &server.config;
         self.servers[node.index()].config.get_or_insert_with(|| config.clone());
@@ -65,7 +65,7 @@ impl Invariants {
         key: &Text,
         object: &Object,
         fresh: &[EffectOf<Node>],
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for version in object.versions() {
             match self.writer_of(key, version.dot()) {
@@ -74,7 +74,14 @@ impl Invariants {
                     let dot = format!("{}:{}", server_name(dot.replica), dot.count);
                     let statement =
                         format!("Two different writes to {key} have the same dot, {dot}.");
-                    found.push(Invariant::Dots.violated_at(node, statement));
+                    found.push(
+                        Invariant::Dots
+                            .finding(node, statement)
+                            .key(key)
+                            .value(dot)
+                            .operation(first)
+                            .operation(version.request),
+                    );
                 }
                 Some(_) => {}
                 None => self.issue(key, version.clone()),
@@ -125,7 +132,7 @@ impl Invariants {
         key: &Text,
         object: &Object,
         config: &Config,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) -> bool {
         let homes = self.homes(key, config);
         let others = homes.iter().filter(|&&home| home != node);
@@ -145,7 +152,9 @@ impl Invariants {
         if !object.context().descends(&before.context()) || back {
             let (who, was, is) = (server_name(node), before.short(), object.short());
             let statement = format!("{who} forgot a write: {key} went back from {was} to {is}.");
-            found.push(Invariant::Monotonic.violated_at(node, statement));
+            found.push(
+                Invariant::Monotonic.finding(node, statement).key(key).value(is).expected(was),
+            );
         }
         let stays = |version: &Version| object.versions().any(|v| v.is(version));
         !before.versions().all(stays)
@@ -158,7 +167,7 @@ impl Invariants {
         home: NodeId,
         key: &Text,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let own = self.servers.get(node.index()).and_then(|known| known.objects.get(key));
         let (Some(own), Some(there)) = (own, self.servers.get(home.index())) else { return };
@@ -167,7 +176,12 @@ impl Invariants {
         if !there.has_all(key, &own.context(), on_disk) {
             let (who, whom) = (server_name(node), server_name(home));
             let statement = format!("{who} deleted its hint before {whom} had the write to {key}.");
-            found.push(Invariant::Handoff.violated_at(node, statement));
+            found.push(
+                Invariant::Handoff
+                    .finding(node, statement)
+                    .key(key)
+                    .cite(Event::Hint.cited().at(node).peer(home)),
+            );
         }
     }
 
@@ -194,12 +208,12 @@ impl Invariants {
     }
 
     /// A key's replicas must agree once each has compared with each other since its last change.
-    fn check_agreement(&self, node: NodeId, config: &Config, found: &mut Vec<Violation>) {
+    fn check_agreement(&self, node: NodeId, config: &Config, found: &mut Findings) {
         let is_compared = |key: &&Text| self.rounds.all_among(&self.homes(key, config), key);
         if let Some(key) = self.differing.iter().find(is_compared) {
             let replicas = self.describe_replicas(key, config);
             let statement = format!("{key} differs after anti-entropy: {replicas}.");
-            found.push(Invariant::Convergence.violated_at(node, statement));
+            found.push(Invariant::Convergence.finding(node, statement).key(key));
         }
     }
 }

@@ -130,7 +130,7 @@ fn sides(view: &View, holders: &[Holder], key: &Text) -> Part {
     Part::flow().spaced_for("store 1").with_all(groups.iter().enumerate().map(side))
 }
 
-fn violation(view: &View, holders: &[Holder]) -> Option<Note> {
+fn violation(view: &View, holders: &[Holder], key: &Text) -> Option<Note> {
     if let Some(violation) = violation_of(view, Invariant::Handoff) {
         let note = Note::new(
             *violation.nodes.first()?,
@@ -140,9 +140,11 @@ fn violation(view: &View, holders: &[Holder]) -> Option<Note> {
         return Some(note.wrong_if(true));
     }
     if let Some(violation) = violation_of(view, Invariant::Survives) {
+        let Evidence { keys, values, .. } = view.evidence(violation);
+        let lost = values.first().filter(|_| keys.iter().any(|it| **it == **key))?;
         let mut replaced =
             holders.iter().flat_map(|it| it.replaced.iter().map(move |old| (it.id, &old.0)));
-        let (id, value) = replaced.find(|(_, value)| violation.statement.contains(*value))?;
+        let (id, value) = replaced.find(|(_, value)| value.as_str() == lost)?;
         let title = format!("{} is lost", brief(value));
         return Some(Note::new(id, title, "Its write was acknowledged.").wrong_if(true));
     }
@@ -188,7 +190,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     });
     let figure = Figure::new(RING, lead)
         .arrows(handoffs)
-        .notes(violation(view, &holders).or_else(|| remark(view, &holders)))
+        .notes(violation(view, &holders, &key).or_else(|| remark(view, &holders)))
         .quiet(
             [Kind::Put, Kind::Get, Kind::Taken, Kind::Fetch, Kind::Compare, Kind::Differ]
                 .map(Kind::index),

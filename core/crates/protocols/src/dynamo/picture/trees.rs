@@ -45,7 +45,7 @@ struct Round<'a> {
 }
 
 /// What a round has shown about one node of the trees.
-struct Finding {
+struct Outcome {
     /// The first digits of each replica's hash, as far as they have been sent or compared.
     digits: [Option<String>; 2],
     differs: Option<bool>,
@@ -53,7 +53,7 @@ struct Finding {
 }
 
 impl Round<'_> {
-    fn finding(&self, level: u8, index: u16) -> Option<Finding> {
+    fn finding(&self, level: u8, index: u16) -> Option<Outcome> {
         let comparison = self.comparison?;
         let known = comparison.levels.get(usize::from(level))?;
         let place = Place { index, ..self.leaf };
@@ -65,7 +65,7 @@ impl Round<'_> {
         if comparison.servers[usize::from(level % 2)] != self.keys.servers[0] {
             digits.reverse();
         }
-        Some(Finding { digits, differs: own.map(|own| own != sent), is_wrong: known.is_wrong })
+        Some(Outcome { digits, differs: own.map(|own| own != sent), is_wrong: known.is_wrong })
     }
 
     /// The node on a level that is above the listed leaf.
@@ -88,7 +88,7 @@ impl Round<'_> {
     fn hash(&self, side: usize, level: u8, index: u16) -> Part {
         let finding = self.finding(level, index);
         let chip = match &finding {
-            Some(Finding { digits, differs, is_wrong }) if digits[side].is_some() => {
+            Some(Outcome { digits, differs, is_wrong }) if digits[side].is_some() => {
                 let (fill, colour) = match differs {
                     Some(true) => (Fill::Settled, DIFFERS),
                     Some(false) => (Fill::Outlined, 0),
@@ -207,7 +207,7 @@ impl Round<'_> {
     fn note(&self) -> Option<Note> {
         let differing = self.keys.differing;
         let key = format!("{}-key", self.view.name(self.keys.servers[1]));
-        let is_equal = |it: &Finding| it.differs == Some(false);
+        let is_equal = |it: &Outcome| it.differs == Some(false);
         let mut levels = (0..=self.depth).filter_map(|level| {
             let nodes = [self.above_leaf(level), self.above_leaf(level) ^ 1].into_iter();
             let found = nodes.filter_map(|it| Some((level, it, self.finding(level, it)?)));

@@ -3,6 +3,7 @@
 use super::{play, violated};
 use crate::dynamo::Rule;
 use crate::dynamo::declare::Invariant;
+use crate::testing::play_unjudged;
 use alloc::format;
 
 #[test]
@@ -15,7 +16,7 @@ fn each_bug_violates_the_expected_checks() {
         for verdict in run.verdicts() {
             assert!(!verdict.fails, "{name}: {} {}", verdict.plain, verdict.detail);
         }
-        let fixed = play(&text.replace(&format!(" with bug {name}"), ""));
+        let fixed = play_unjudged(&text.replace(&format!(" with bug {name}"), ""));
         // Linearizability is not promised, even without a bug.
         let mut checks = violated(&fixed);
         checks.retain(|check| *check != Invariant::Linearizable.row().formal);

@@ -4,16 +4,10 @@ use super::{play, violated};
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;
 use crate::testing::field;
+use crate::testing::passes;
 use alloc::format;
 use happens_before::run::Run;
 use happens_before_sim::diagram::Panel;
-
-fn passes(text: &str) -> Run {
-    let mut run = play(text);
-    let unmet: alloc::vec::Vec<_> = run.finish().into_iter().filter(|it| it.fails).collect();
-    assert_eq!(unmet, [], "in\n{text}");
-    run
-}
 
 /// n2 misses a write to x, and then n1 starts one round.
 fn one_round(lines: &str) -> Run {

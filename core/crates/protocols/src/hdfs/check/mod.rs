@@ -5,7 +5,7 @@ mod disks;
 mod replication;
 
 use super::client::Job;
-use super::declare::{Invariant, Op};
+use super::declare::{Event, Invariant, Op};
 use super::namespace::{Edit, Lease};
 use super::replica::{BlockId, Extent};
 use super::request::Piece;
@@ -38,7 +38,7 @@ pub struct Invariants {
     /// By client.
     begun: LiteMap<NodeId, Begun>,
     /// Violations that were found when a node went down, where none can be reported.
-    unreported: Vec<Violation>,
+    unreported: Vec<Finding>,
     restart: replication::Restart,
     examined: Examined,
 }
@@ -61,15 +61,15 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
-        found.append(&mut self.unreported);
+        found.extend(self.unreported.drain(..));
         match process {
             Node::Name(own) => found.extend(self.needless_copy(node, &own.config, effects, kernel)),
             Node::Client(own) => {
@@ -84,12 +84,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let durable = kernel.node(node).disk.durable as usize;
         self.read_records(node, records, durable, kernel.now_us, found);
@@ -97,14 +97,14 @@ impl Checker<Node> for Invariants {
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         let Some(read) = self.records_read.get_mut(node.index()) else { return };
-        let mut found = Vec::new();
+        let mut found = Findings::default();
         if *read > records.len() {
             *read = records.len();
             self.disks.reload(node, records);
             found.extend(self.acked.keys().find_map(|block| self.loss(*block, node)));
         }
         self.read_records(node, records, records.len(), 0, &mut found);
-        self.unreported.append(&mut found);
+        self.unreported.extend(found);
     }
 
     fn heap_size(&self, _: Option<&Self>) -> usize {
@@ -112,8 +112,8 @@ impl Checker<Node> for Invariants {
     }
 }
 
-fn violation(check: Invariant, at: NodeId, block: BlockId, statement: String) -> Violation {
-    Violation { index: block, ..check.violated_at(at, statement) }
+fn violation(check: Invariant, at: NodeId, block: BlockId, statement: String) -> Finding {
+    check.finding(at, statement).cite(Event::Allocate.cited().index(block)).index(block)
 }
 
 impl Invariants {
@@ -123,7 +123,7 @@ impl Invariants {
         records: &Chunked<Record>,
         upto: usize,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(read) = self.records_read.get_mut(node.index()).filter(|it| **it < upto) else {
             return;
@@ -143,13 +143,13 @@ impl Invariants {
         }
     }
 
-    fn edited(&mut self, node: NodeId, edit: &Edit, found: &mut Vec<Violation>) {
+    fn edited(&mut self, node: NodeId, edit: &Edit, found: &mut Findings) {
         let namespace = &mut self.disks.namespace;
         if let Edit::Lease(file, Some(Lease::Held(_))) | Edit::Delete(file) = edit
             && namespace.lease(file).is_some()
         {
             let statement = format!("{file} is opened for writing while it still has a writer.");
-            found.push(Invariant::OneWriter.violated_at(node, statement));
+            found.push(Invariant::OneWriter.finding(node, statement).key(file));
         }
         match edit {
             Edit::Lease(_, Some(Lease::Held(_))) => {
@@ -170,7 +170,7 @@ impl Invariants {
     }
 
     /// The violation, if some acknowledged bytes of a block are gone.
-    fn loss(&self, block: BlockId, at: NodeId) -> Option<Violation> {
+    fn loss(&self, block: BlockId, at: NodeId) -> Option<Finding> {
         let acked = self.acked.get(&block)?;
         let end = acked.iter().map(|it| it.end).max()?;
         let is_kept =
@@ -215,7 +215,7 @@ impl Invariants {
         self.begun.insert(id.client, begun);
     }
 
-    fn answered(&mut self, id: RequestId, answer: &Answer, found: &mut Vec<Violation>) {
+    fn answered(&mut self, id: RequestId, answer: &Answer, found: &mut Findings) {
         let Some(begun) = self.begun.remove(&id.client).filter(|it| it.id == id) else { return };
         match answer {
             Answer::Done(written) => {
@@ -237,12 +237,12 @@ impl Invariants {
         begun: &Begun,
         block: BlockId,
         extent: Extent,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Begun { id, file, lease, .. } = begun;
         if extent.writer != *id && matches!(lease, Some(Lease::Held(it)) if *it != extent.writer) {
             let statement = format!("A client writes {file} after its lease has gone to another.");
-            found.push(Invariant::OneWriter.violated_at(id.client, statement));
+            found.push(Invariant::OneWriter.finding(id.client, statement).key(file).operation(*id));
         }
         // The answer may arrive after somebody else has deleted or replaced the file.
         if self.disks.namespace.files.get(file).is_some_and(|it| block > it.created_after) {
@@ -254,7 +254,7 @@ impl Invariants {
     }
 
     /// A read must return every byte that was acknowledged before it began.
-    fn bad_read(&self, begun: &Begun, pieces: &[Piece]) -> Option<Violation> {
+    fn bad_read(&self, begun: &Begun, pieces: &[Piece]) -> Option<Finding> {
         let report = |piece: &Piece, what| {
             let (block, name) = (piece.block, server_name(piece.from));
             let statement =
@@ -294,7 +294,7 @@ pub(super) fn judgement(view: &WorldView<FileSystem>, check: u8) -> Judgement {
 pub(super) fn final_judgement(
     view: &WorldView<FileSystem>,
     check: u8,
-) -> Result<Judgement, Violation> {
+) -> Result<Judgement, Finding> {
     let unreported = view.checker().unreported.iter().find(|it| it.check == check).cloned();
     let at_rest = || replication::at_rest(view).filter(|it| it.check == check);
     unreported.or_else(at_rest).map_or_else(|| Ok(judgement(view, check)), Err)

@@ -49,7 +49,7 @@ impl Invariants {
         config: &Config,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let local_us = kernel.node(node).clock.local_us(kernel.now_us);
         let age_us = local_us - *self.restart.local_us.get_or_insert(local_us);
         if age_us >= config.extension_us.max(config.heartbeat_us) {
@@ -95,7 +95,7 @@ pub(super) fn judgement(view: &WorldView<FileSystem>) -> Judgement {
 
 /// A block will never get what it lacks if the name node knows the truth about it and about the
 /// data nodes, has a replica to copy, and still sees nothing to do.
-pub(super) fn at_rest(view: &WorldView<FileSystem>) -> Option<Violation> {
+pub(super) fn at_rest(view: &WorldView<FileSystem>) -> Option<Finding> {
     let id = NodeId(view.kernel().servers);
     let Some(Node::Name(own)) = view.process(id) else { return None };
     if view.servers().any(|it| view.is_running(it) != (own.health(it) == Health::Live)) {

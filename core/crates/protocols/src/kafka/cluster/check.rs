@@ -55,7 +55,7 @@ impl Ledger {
     fn quote(&self, offset: u64) -> String {
         let command = self.records.get(offset as usize).and_then(|(it, _)| it.command.as_ref());
         let text = command.map_or(String::new(), |(_, command)| record_text(command));
-        crate::scenario::shorten(&text, 16)
+        crate::language::shorten(&text, 16)
     }
 
     /// The change that a disk record makes to this log.
@@ -91,13 +91,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         match process {
             Node::Server(server) => {
@@ -113,12 +113,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         _: &Kernel,
-        _: &mut Vec<Violation>,
+        _: &mut Findings,
     ) {
         for Ledger { log, replication, .. } in &mut self.ledgers {
             replication.follow_disk(node, records, |record| Ledger::change(*log, record));
@@ -191,7 +191,7 @@ impl Invariants {
     }
 
     /// An acknowledged record must still be on some broker, even if none leads again.
-    pub(in crate::kafka) fn find_loss(&self, config: &Config) -> Option<Violation> {
+    pub(in crate::kafka) fn find_loss(&self, config: &Config) -> Option<Finding> {
         self.ledgers.iter().find_map(|ledger| {
             ledger.replication.find_loss(config.is_partitioned().then(|| ledger.log.to_string()))
         })
@@ -236,7 +236,7 @@ impl Invariants {
         server: &Server,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for replica in &server.replicas {
             let (Some(broker), log) = (replica.broker(), replica.log) else { continue };
@@ -272,7 +272,7 @@ impl Invariants {
         log: LogId,
         offset: u64,
         entry: &Entry,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let stamp = Stamp::of(entry)?;
         self.examined.note(Invariant::KeyOrder.index());
         self.examined.note(Invariant::NoDuplicates.index());
@@ -305,10 +305,10 @@ impl Invariants {
             }
         };
         self.blame(check, log, offset);
-        Some(check.violated_at(node, statement))
+        Some(check.finding(node, statement).key(log).value(record))
     }
 
-    fn check_offset(&mut self, entry: &Entry, kernel: &Kernel) -> Option<Violation> {
+    fn check_offset(&mut self, entry: &Entry, kernel: &Kernel) -> Option<Finding> {
         let GroupRecord::Offset { consumer, log, offset, .. } = GroupRecord::decode(entry)? else {
             return None;
         };
@@ -318,7 +318,11 @@ impl Invariants {
             let name = kernel.node(consumer).name;
             let statement =
                 format!("{name} moved {log}'s committed offset back from {before} to {offset}.");
-            Invariant::OffsetsAdvance.violated_at(consumer, statement)
+            Invariant::OffsetsAdvance
+                .finding(consumer, statement)
+                .key(log)
+                .value(offset)
+                .expected(before)
         })
     }
 
@@ -328,7 +332,7 @@ impl Invariants {
         node: NodeId,
         server: &Server,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let known = &mut self.rebalances[node.index()];
         let group = server.coordinator().filter(|it| matches!(it.phase, Phase::Joining { .. }));
@@ -343,7 +347,11 @@ impl Invariants {
         if now_us - since_us > 2 * server.config.rebalance_timeout_us {
             let (name, waited) = (server_name(node), duration_text(now_us - since_us));
             let statement = format!("{name} has been waiting {waited} for the group to rejoin.");
-            found.push(Invariant::RebalanceEnds.violated_at(node, statement));
+            found.push(
+                Invariant::RebalanceEnds
+                    .finding(node, statement)
+                    .cite(Event::Rebalance.cited().at(node)),
+            );
         }
     }
 
@@ -353,7 +361,7 @@ impl Invariants {
         consumer: &Consumer,
         fresh: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         for effect in fresh {
             let Effect::Mark(mark) = effect else { continue };
@@ -379,7 +387,7 @@ impl Invariants {
                 let statement = format!(
                     "{name} starts {log} at offset {position}, but nobody has processed {record}."
                 );
-                found.push(Invariant::NoSkips.violated_at(node, statement));
+                found.push(Invariant::NoSkips.finding(node, statement).key(log).value(record));
                 self.blame(Invariant::NoSkips, log, skipped);
             }
         }
@@ -390,7 +398,7 @@ impl Invariants {
         node: NodeId,
         consumer: &Consumer,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let generation = consumer.subscription.generation;
         for log in consumer.cursors.iter().map(|cursor| cursor.log) {
@@ -402,8 +410,12 @@ impl Invariants {
                 let (first, second) = (kernel.node(rival).name, kernel.node(node).name);
                 let statement =
                     format!("{first} and {second} both own {log} in generation {generation}.");
-                let violation = Invariant::OneOwner.violated_at(node, statement);
-                found.push(Violation { nodes: alloc::vec![node, rival], ..violation });
+                let violation = Invariant::OneOwner
+                    .finding(node, statement)
+                    .key(log)
+                    .cite(Event::Assign.cited().at(rival))
+                    .cite(Event::Assign.cited().at(node));
+                found.push(violation.nodes([node, rival]));
             }
         }
     }
@@ -417,7 +429,7 @@ impl Invariants {
         offset: u64,
         config: &Config,
         kernel: &Kernel,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         self.deliveries.push((node, log, offset));
         self.examined.note(Invariant::NoSkips.index());
         let ledger = self.ledger(log);
@@ -434,6 +446,6 @@ impl Invariants {
         let (name, record) = (kernel.node(node).name, ledger.quote(offset));
         self.blame(Invariant::KeyOrder, log, offset);
         let statement = format!("{name} processed {record} before the earlier record {overtaken}.");
-        Some(Invariant::KeyOrder.violated_at(node, statement))
+        Some(Invariant::KeyOrder.finding(node, statement).key(log).value(record).value(overtaken))
     }
 }

@@ -1,8 +1,9 @@
 //! The checks catch each bug in its scenario in `bugs/`, and also errors that no bug produces.
 
-use super::{holds, play, violated};
+use super::{passes, violated};
 use crate::kafka::{Kafka, Node, Rule};
 use crate::process::NodeId;
+use crate::testing::play_unjudged;
 use crate::testing::{self, Witness};
 use crate::world::World;
 use alloc::format;
@@ -13,8 +14,8 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
     // The later bugs are those of producers and consumers, and the gallery has their scenarios.
     for bug in Rule::TABLE[..=Rule::Deduplicate as usize].iter().map(|bug| bug.name) {
         let text = std::fs::read_to_string(format!("{folder}/{bug}.hb")).expect(bug);
-        holds(&text);
-        let fixed = play(&text.replace(&format!(" with bug {bug}"), ""));
+        passes(&text);
+        let fixed = play_unjudged(&text.replace(&format!(" with bug {bug}"), ""));
         // Unclean elections lose records even without a bug.
         let left: &[&str] = if bug == "one-epoch-lookup" {
             &["Acknowledged survives", "Replica consistency"]

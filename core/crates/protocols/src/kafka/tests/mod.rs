@@ -3,22 +3,12 @@
 mod bugs;
 mod promises;
 
-use crate::testing::{play, violated};
-use alloc::vec::Vec;
-use happens_before::run::Run;
-
-/// Plays a text whose expectations must all be met.
-pub(super) fn holds(text: &str) -> Run {
-    let run = play(text);
-    let failed: Vec<_> = run.verdicts().into_iter().filter(|verdict| verdict.fails).collect();
-    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
-    assert!(run.without_effect().is_empty(), "{:?} in\n{text}", run.without_effect());
-    run
-}
+use crate::testing::passes;
+use crate::testing::violated;
 
 #[test]
 fn a_partition_takes_records_and_survives_its_leader() {
-    holds(
+    passes(
         "protocol kafka
 nodes 4
 latency 20ms..40ms
@@ -37,7 +27,7 @@ expect answered 20",
 
 #[test]
 fn with_too_few_in_sync_nothing_is_taken() {
-    holds(
+    passes(
         "protocol kafka
 nodes 3
 latency 20ms..40ms
@@ -67,20 +57,20 @@ at 1001ms c1 put x 1
 expect n2 isr n2 at 2500ms
 expect n2 x 1 at 2500ms
 ";
-    let run = holds(&alloc::format!("{ALONE}never answered 1\nend 2500ms"));
+    let run = passes(&alloc::format!("{ALONE}never answered 1\nend 2500ms"));
     let because = run.why_not().swap_remove(0).because.swap_remove(0);
     assert_eq!(
         because.sentence,
         "n2 has the record, but cannot acknowledge it: it needs 2 in-sync replicas and has 1."
     );
-    holds(&alloc::format!(
+    passes(&alloc::format!(
         "{ALONE}at 2500ms restart n3\nend 5s\nexpect answered 1\nexpect linearizable"
     ));
 }
 
 #[test]
 fn while_the_controller_is_down_nobody_is_elected_and_nothing_is_lost() {
-    holds(
+    passes(
         "protocol kafka
 nodes 3
 latency 20ms..40ms
@@ -108,13 +98,13 @@ fn a_dead_broker_is_not_readmitted_to_the_in_sync_replicas() {
         for at_ms in (610..1_000).step_by(10) {
             text += &alloc::format!("expect n1 isr {isr} at {at_ms}ms\n");
         }
-        holds(&text);
+        passes(&text);
     }
 }
 
 #[test]
 fn a_follower_that_lost_power_does_not_become_the_leader() {
-    holds(
+    passes(
         "protocol kafka
 nodes 4
 seed 4

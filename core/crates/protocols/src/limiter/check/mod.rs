@@ -6,7 +6,7 @@ use super::declare::{Config, Event, Invariant, Layout, Sharing};
 use super::gateway::Gateway;
 use super::message::{Message, Outcome};
 use super::{Limiter, Node};
-use crate::common::explain::evidence::{Evidence, cause, rule_only};
+use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::common::traffic::picture::rounded;
 use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::tally::Tally;
@@ -159,7 +159,7 @@ impl Invariants {
         config: &Config,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let now_us = kernel.now_us;
         self.follow(node, config, kernel);
@@ -171,7 +171,11 @@ impl Invariants {
                     self.forwarded.add(now_us);
                     self.accounts[usize::from(request.client)].passed += 1;
                     let excess = self.check_pass(request.client, waited_us, now_us);
-                    found.extend(excess.map(|it| Invariant::Limit.violated_at(node, it)));
+                    found.extend(excess.map(|it| {
+                        Invariant::Limit
+                            .finding(node, it)
+                            .key(format_args!("c{}", request.client + 1))
+                    }));
                     (request.client, true)
                 }
                 Message::Refusal { outcome: Outcome::Limited { .. }, .. } => {
@@ -189,7 +193,9 @@ impl Invariants {
             if is_decider {
                 let refusal =
                     self.check_decision(client, is_allowed, config.quota.per_second, now_us);
-                found.extend(refusal.map(|it| Invariant::NoFalseRefusal.violated_at(node, it)));
+                found.extend(refusal.map(|it| {
+                    Invariant::NoFalseRefusal.finding(node, it).key(format_args!("c{}", client + 1))
+                }));
             }
         }
     }
@@ -215,13 +221,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let now_us = kernel.now_us;
         match process {
@@ -265,11 +271,11 @@ pub(super) fn judgement(view: &WorldView<Limiter>, check: u8) -> Judgement {
 }
 
 pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-    let evidence = Evidence::new(violation, trace, names);
+    let prior = PriorEvents::new(violation, trace, names);
     if violation.check == Invariant::Assertions.index() {
         return Cause::default();
     }
-    if let Some(fact) = evidence.clock_change(|it| violation.nodes.contains(&it.node)) {
+    if let Some(fact) = prior.clock_change(|it| violation.nodes.contains(&it.node)) {
         return cause(Some(fact), "A limiter needs a clock that measures elapsed time.");
     }
     if violation.check == Invariant::NoFalseRefusal.index() {
@@ -279,13 +285,13 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
     }
     let is_link_change =
         |it: &TraceEvent| matches!(Event::of(it), Some(Event::Isolated | Event::Reconnected));
-    match evidence.last(is_link_change).filter(|it| Event::of(it) == Some(Event::Isolated)) {
+    match prior.last(is_link_change).filter(|it| Event::of(it) == Some(Event::Isolated)) {
         Some(event) => cause(
-            Some(evidence.fact(event, "lost the counter")),
+            Some(prior.fact(event, "lost the counter")),
             "A gateway that is cut off cannot know what the others have passed.",
         ),
         None => cause(
-            violation.nodes.first().and_then(|&node| evidence.restart(node)),
+            violation.nodes.first().and_then(|&node| prior.restart(node)),
             "In any span of t seconds, at most burst + limit × t requests may pass.",
         ),
     }

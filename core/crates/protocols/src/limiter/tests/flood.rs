@@ -2,6 +2,7 @@
 
 use super::number;
 use crate::common::testing::pictures::diagram_at;
+use crate::testing::play_unjudged;
 use crate::testing::{play, violated};
 use alloc::format;
 
@@ -9,7 +10,7 @@ const FLOOD: &str = include_str!("../scenarios/distributed-flood.hb");
 
 #[test]
 fn a_flood_passes_every_limit_and_starves_an_ordinary_client() {
-    let run = play(&format!("{FLOOD}set arrivals even\n"));
+    let run = play_unjudged(&format!("{FLOOD}set arrivals even\n"));
     for client in 1..=13 {
         assert_eq!(number(&run, &format!("c{client}"), "limited"), 0);
     }
@@ -19,7 +20,7 @@ fn a_flood_passes_every_limit_and_starves_an_ordinary_client() {
 
 #[test]
 fn priority_protects_that_client_and_a_lower_limit_does_not() {
-    let served = |text: &str| number(&play(text), "c1", "served-per-second");
+    let served = |text: &str| number(&play_unjudged(text), "c1", "served-per-second");
     assert!(served(&format!("{FLOOD}set shedding priority\n")) >= 18);
     for limit in [15, 4] {
         assert!(served(&FLOOD.replace("\nset limit 30", &format!("\nset limit {limit}"))) < 10);

@@ -1,6 +1,7 @@
 //! DDIA's figures 8-4 and 8-5, event for event.
 
 use super::{catalogue, play, told, violated};
+use crate::testing::play_unjudged;
 
 const EVENTS: &[&str] = &["grant", "expire", "write", "fence"];
 
@@ -54,7 +55,7 @@ fn figure_8_5() {
 fn figure_8_4_with_tokens_is_figure_8_5() {
     let mended = catalogue("two-holders").replace(" with bug ignore-tokens", "");
     let until_the_late_write = |text: &str| {
-        let mut told = told(&play(text), EVENTS);
+        let mut told = told(&play_unjudged(text), EVENTS);
         told.truncate(8);
         told
     };

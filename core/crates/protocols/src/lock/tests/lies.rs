@@ -1,8 +1,9 @@
 //! A client that invents a fencing token.
 
-use super::super::signature::{attempt_of, is_unsigned, without_signature};
+use super::super::signature::Attempt;
 use super::{catalogue, told};
 use crate::test_seeds::random_seeds;
+use crate::testing::play_unjudged;
 use crate::testing::{field, play, violated};
 use alloc::format;
 use alloc::vec::Vec;
@@ -10,7 +11,7 @@ use happens_before::run::Run;
 
 #[test]
 fn storage_rejects_an_invented_token_if_tokens_are_signed() {
-    let run = play(&catalogue("invented-token").replace(" with bug unsigned-tokens", ""));
+    let run = play_unjudged(&catalogue("invented-token").replace(" with bug unsigned-tokens", ""));
     let events = told(&run, &["write", "unsigned"]);
     let decisions = events.iter().filter(|it| it.starts_with(['w', 'u']));
     assert!(decisions.eq(["write c2 34", "unsigned c1 133", "write c1 35"]), "{events:?}");
@@ -45,9 +46,9 @@ fn signed_tokens_keep_every_edit_whenever_a_client_lies() {
 fn no_attempt_number_looks_unsigned() {
     let with_tries = |tries| Run::new(&format!("protocol lock\nset client-tries {tries}"));
     assert!(with_tries(1_000).is_ok() && with_tries(1_001).is_err());
-    for attempt in 1..=1_000 {
-        assert!(!is_unsigned(attempt) && is_unsigned(without_signature(attempt)));
-        assert_eq!(attempt_of(without_signature(attempt)), attempt);
+    for (number, is_signed) in (1..=1_000).flat_map(|it| [(it, true), (it, false)]) {
+        let attempt = Attempt { number, is_signed };
+        assert_eq!(Attempt::from(u64::from(attempt)), attempt);
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::{catalogue, play};
 use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
+use crate::testing::play_unjudged;
 use crate::world::jobs::Checks;
 use happens_before::explore::System;
 
@@ -48,7 +49,7 @@ fn a_cycle_is_broken_or_stays() {
     let text = catalogue("deadlock");
     assert_eq!(play(text).world().members.history_status().answers, 2);
     let ignored = text.replace("set lease 10s", "set leases off\nset deadlocks ignore");
-    assert_eq!(play(&ignored).world().members.history_status().answers, 0);
+    assert_eq!(play_unjudged(&ignored).world().members.history_status().answers, 0);
     let ordered = ignored.replace("both b a two", "both a b two");
     assert_eq!(play(&ordered).world().members.history_status().answers, 2);
 }

@@ -31,7 +31,5 @@ fn play(protocol: &str, story: &str) -> Run {
     let end = if story.contains("\nend ") { "" } else { "\nend 1s" };
     let text: String =
         alloc::format!("protocol multipaxos{protocol}\n{}\n{story}{end}", header.join("\n"));
-    let mut run = Run::new(&text).unwrap_or_else(|wrong| panic!("{wrong:#?} in\n{text}"));
-    run.finish();
-    run
+    crate::testing::play(&text)
 }

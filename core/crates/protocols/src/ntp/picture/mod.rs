@@ -13,7 +13,8 @@ pub(super) use history::observe;
 
 use super::declare::Invariant;
 use super::message::Message;
-use super::strata::{Header, UNSYNCHRONISED};
+use super::reply::Reply;
+use super::strata::UNSYNCHRONISED;
 use super::{Duty, Host, NetworkTime, Node, Server};
 use crate::kit::figure::{Figure, Note, Part, PartName};
 use crate::kit::*;
@@ -75,10 +76,10 @@ fn shown_host(view: &View) -> NodeId {
 pub(super) fn label(message: &Message) -> Option<Chip> {
     match message {
         Message::Poll { .. } => Some(Chip::outlined("poll").colour(HOST)),
-        Message::Stamps { number, origin, .. } => Some(match Header::of(*number, *origin) {
-            Header { stratum: 1, .. } => Chip::outlined("reply").colour(SOURCE),
-            Header { stratum: UNSYNCHRONISED, .. } => Chip::outlined("not in sync").colour(HOST),
-            Header { .. } => Chip::outlined("reply").colour(HOST),
+        Message::Stamps { .. } => Some(match Reply::of(message)?.stratum {
+            1 => Chip::outlined("reply").colour(SOURCE),
+            UNSYNCHRONISED => Chip::outlined("not in sync").colour(HOST),
+            _ => Chip::outlined("reply").colour(HOST),
         }),
         Message::Ask(..) | Message::Told(..) => None,
     }

@@ -4,7 +4,8 @@ use super::{field, play, violated, wrong_us};
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::{NodeId, TraceEvent, TraceEventKind};
 use crate::ntp::Message;
-use crate::ntp::strata::{Header, Root};
+use crate::ntp::reply::Reply;
+use crate::ntp::strata::Root;
 use alloc::format;
 use alloc::string::String;
 
@@ -85,9 +86,11 @@ fn the_picture_shows_each_error_beside_its_bound() {
 
 #[test]
 fn a_reply_prints_its_header_apart_and_a_source_keeps_the_whole_origin() {
-    let header = Header { stratum: 2, root: Root { delay_us: 40, dispersion_us: 3 } };
+    let root = Root { delay_us: 40, dispersion_us: 3 };
+    let reply = Reply { number: 7, origin: 100, received: 120, transmitted: 120, stratum: 2, root };
+    assert_eq!(Reply::of(&reply.into()), Some(reply));
     assert_eq!(
-        format!("{:?}", header.reply(7, 100, 120)),
+        format!("{:?}", Message::from(reply)),
         "Stamps { number: 7, origin: 100, received: 120, transmitted: 120, stratum: 2, \
          root: Root { delay_us: 40, dispersion_us: 3 } }"
     );

@@ -52,13 +52,13 @@ impl Checker<Node> for Invariants {
         self.rest.allow_for(&watcher.config);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Node::Machine(agent) = process {
             if self.actual[node.index()] != agent.containers {
@@ -76,12 +76,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Commit>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         while node == Plane::Store.id(kernel.servers)
             && self.stored.revision < kernel.node(node).disk.durable
@@ -144,7 +144,7 @@ impl Invariants {
         node.id(self.actual.len() as u16)
     }
 
-    fn overcommitted(&self, machine: NodeId, capacity: Resources) -> Option<Violation> {
+    fn overcommitted(&self, machine: NodeId, capacity: Resources) -> Option<Finding> {
         let used = self.used(machine);
         let amounts = [
             ("CPU", used.cpu, capacity.cpu),
@@ -154,10 +154,10 @@ impl Invariants {
         let (resource, used, most) = amounts.into_iter().find(|(_, used, most)| used > most)?;
         let name = server_name(machine);
         let statement = format!("The pods on {name} request {used} {resource}, but it has {most}.");
-        Some(Invariant::Capacity.violated_at(machine, statement))
+        Some(Invariant::Capacity.finding(machine, statement).key(resource).value(used))
     }
 
-    fn started(&mut self, machine: NodeId, pod: &Pod, found: &mut Vec<Violation>) {
+    fn started(&mut self, machine: NodeId, pod: &Pod, found: &mut Findings) {
         let name = &pod.template.name;
         self.examined.note(Invariant::Capacity.index());
         if pod.template.is_stateful {
@@ -167,7 +167,7 @@ impl Invariants {
                 let (here, there) =
                     (server_name(machine), server_name(twin.machine.unwrap_or(machine)));
                 let statement = format!("{} runs on both {there} and {here}.", pod.name());
-                found.push(Invariant::AtMostOne.violated_at(machine, statement));
+                found.push(Invariant::AtMostOne.finding(machine, statement).key(pod.name()));
             }
         }
         if pod.release.is_bad {
@@ -182,7 +182,7 @@ impl Invariants {
                 let statement = format!(
                     "A bad configuration reaches {hit} pods, but the first stage is {most}."
                 );
-                found.push(Invariant::Contained.violated_at(machine, statement));
+                found.push(Invariant::Contained.finding(machine, statement).key(name).value(hit));
             }
         }
     }
@@ -192,7 +192,7 @@ impl Invariants {
         change: &Change,
         source: Source,
         now_us: u64,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.rest.disturb();
         self.moves.note(change, &self.stored, now_us);
@@ -213,7 +213,7 @@ impl Invariants {
                     let name = server_name(*id);
                     let statement =
                         format!("{name} loses its pods, although it fell silent in a mass outage.");
-                    found.push(Invariant::Restraint.violated_at(*id, statement));
+                    found.push(Invariant::Restraint.finding(*id, statement).key(name));
                 }
             }
             (Change::Machine(id, _), Source::Controller(_)) => {
@@ -229,15 +229,20 @@ impl Invariants {
     }
 
     /// A controller cannot know of a scale-down after its cache's revision, so that is no fault.
-    fn created(&mut self, workload: &Text, basis: u64) -> Option<Violation> {
+    fn created(&mut self, workload: &Text, basis: u64) -> Option<Finding> {
         self.examined.note(Invariant::NoSurplus.index());
         let history = self.desired.get(workload)?;
         let then = history.get(history.partition_point(|it| it.0 <= basis).saturating_sub(1))?;
         let (pods, desired) = (self.stored.active(workload).count(), then.1.max(history.last()?.1));
         let statement =
             format!("A new pod makes {pods} of {workload}, whose desired count is {desired}.");
-        (pods > desired)
-            .then(|| Invariant::NoSurplus.violated_at(self.id(Plane::Controller), statement))
+        (pods > desired).then(|| {
+            Invariant::NoSurplus
+                .finding(self.id(Plane::Controller), statement)
+                .key(workload)
+                .value(pods)
+                .expected(desired)
+        })
     }
 
     /// Whether so many machines are unreachable that no more of them may be tainted.

@@ -95,17 +95,17 @@ impl Invariants {
         &self,
         kernel: &Kernel,
         now_us: u64,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         self.difference_at_rest()
             .filter(|_| self.rest.clone().has_lasted(&self.stored, kernel, now_us))
     }
 
-    pub(super) fn difference_at_rest(&self) -> Option<Violation> {
+    pub(super) fn difference_at_rest(&self) -> Option<Finding> {
         let is_complete = self.stored.machines.len() == self.actual.len();
         let difference =
             self.difference().filter(|_| is_complete && self.stored.unreachable() == 0)?;
         let statement = format!("The cluster is at rest, but {difference}.");
-        Some(Invariant::Converges.violated_at(self.id(Plane::Controller), statement))
+        Some(Invariant::Converges.finding(self.id(Plane::Controller), statement))
     }
 
     fn difference(&self) -> Option<String> {

@@ -9,6 +9,7 @@ mod scheduling;
 use super::declare::Invariant;
 use super::rules::Rule;
 use crate::declare::CheckKind;
+use crate::testing;
 use crate::testing::{play, random_runs_find};
 use alloc::format;
 use alloc::vec::Vec;
@@ -22,16 +23,7 @@ const FAST: &str = "set heartbeat 200ms\nset monitor-period 100ms\nset grace-per
 /// Plays these lines with one operator, and asserts that every check and expectation holds.
 #[track_caller]
 fn passes(lines: &str) -> Run {
-    passes_as_written(&format!("protocol orchestrator\nlatency 10ms\nclient c1\n{lines}"))
-}
-
-#[track_caller]
-fn passes_as_written(text: &str) -> Run {
-    let run = play(text);
-    for verdict in run.verdicts() {
-        assert!(!verdict.fails, "{}: {} in\n{text}", verdict.plain, verdict.detail);
-    }
-    run
+    testing::passes(&format!("protocol orchestrator\nlatency 10ms\nclient c1\n{lines}"))
 }
 
 #[test]
@@ -55,7 +47,7 @@ fn random_runs_judge_every_check_often() {
 #[test]
 fn the_examples_in_the_readme_pass() {
     let blocks = include_str!("../README.md").split("```text\n").skip(1);
-    let runs = blocks.map(|it| passes_as_written(it.split("```").next().unwrap_or_default()));
+    let runs = blocks.map(|it| testing::passes(it.split("```").next().unwrap_or_default()));
     assert_eq!(runs.count(), 2);
 }
 

@@ -21,12 +21,7 @@ fn change_in(record: &Record) -> Option<u32> {
 }
 
 impl Invariants {
-    pub(super) fn read_record(
-        &mut self,
-        config: &Config,
-        record: &Record,
-        found: &mut Vec<Violation>,
-    ) {
+    pub(super) fn read_record(&mut self, config: &Config, record: &Record, found: &mut Findings) {
         match *record {
             Record::Commit { ref entry, has_row, has_event } => {
                 self.on_commit(config, entry, has_row, has_event, found);
@@ -65,7 +60,7 @@ impl Invariants {
         Entry { id, version, change }: &Entry,
         has_row: bool,
         has_event: bool,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (number, key, item) = (change.number, &change.key, self.source.after(change));
         self.examined
@@ -113,7 +108,7 @@ impl Invariants {
         }
     }
 
-    fn on_effect(&mut self, config: &Config, item: &Item, found: &mut Vec<Violation>) {
+    fn on_effect(&mut self, config: &Config, item: &Item, found: &mut Findings) {
         let fate = Fate { applied_as: item.version, ..self.reopen(item.number, &item.key) };
         self.count_effect(item.number, fate);
         self.check_order(config, item.number, found);
@@ -127,7 +122,7 @@ impl Invariants {
         config: &Config,
         item: &Item,
         sends_email: bool,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (number, fate, node) = (item.number, self.fate(item.number), config.nodes.consumer);
         let expected = self.log.get(self.projected);
@@ -148,7 +143,7 @@ impl Invariants {
     }
 
     /// Once a change is both committed and applied, the two orders must agree about it.
-    fn check_order(&mut self, config: &Config, number: u32, found: &mut Vec<Violation>) {
+    fn check_order(&mut self, config: &Config, number: u32, found: &mut Findings) {
         let Fate { key, version, applied_as, .. } = self.fate(number);
         if version == 0 || applied_as == 0 {
             return;

@@ -2,6 +2,7 @@
 
 use super::super::declare::Invariant;
 use super::Invariants;
+use crate::common::checks::deferred::ensure_none;
 use crate::kit::*;
 use alloc::format;
 
@@ -55,19 +56,17 @@ impl Invariants {
         &self,
         check: u8,
         kernel: &Kernel,
-    ) -> Result<Judgement, Violation> {
+    ) -> Result<Judgement, Finding> {
         let needs_rest = [Invariant::NotLost, Invariant::NotInvented, Invariant::Converges];
         let config =
             self.config.as_ref().filter(|_| needs_rest.iter().any(|it| it.index() == check));
         let Some(config) = config else { return Ok(self.judgement(check)) };
-        let (mut audit, mut found) = (self.clone(), Vec::new());
+        let (mut audit, mut found) = (self.clone(), Findings::default());
         for &number in self.open.iter().filter(|number| self.is_at_rest(**number, kernel)) {
             audit.close(config, number, &mut found);
         }
         audit.keys.iter().for_each(|key| audit.compare_row(config, key, 0, &mut found));
-        found
-            .into_iter()
-            .find(|it| it.check == check)
-            .map_or_else(|| Ok(self.judgement(check)), Err)
+        ensure_none(found, check)?;
+        Ok(self.judgement(check))
     }
 }

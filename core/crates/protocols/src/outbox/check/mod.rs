@@ -7,7 +7,7 @@ mod judgement;
 
 use super::Node;
 use super::data::{Answer, Item, Items};
-use super::declare::{Config, Invariant};
+use super::declare::{Config, Event, Invariant};
 use super::message::Record;
 use crate::check::tallies::{Add, Outcome, total_queue};
 use crate::common::parts::numbered::is_in_transit;
@@ -88,8 +88,11 @@ pub struct Invariants {
     pub(super) recent: Vec<(u32, bool)>,
 }
 
-fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> Violation {
-    Violation { index: number.into(), ..check.violated_at(node, statement) }
+fn violation(check: Invariant, node: NodeId, number: u32, statement: String) -> Finding {
+    check
+        .finding(node, statement)
+        .cite(Event::Commit.cited().index(number.into()))
+        .index(number.into())
 }
 
 impl Invariants {
@@ -126,7 +129,7 @@ impl Invariants {
     }
 
     /// Judges one event's history. Until it `is_at_rest`, only a repeat is final.
-    fn tally(&self, config: &Config, number: u32, is_at_rest: bool, found: &mut Vec<Violation>) {
+    fn tally(&self, config: &Config, number: u32, is_at_rest: bool, found: &mut Findings) {
         let (fate, nodes) = (self.fate(number), config.nodes);
         let outcome = if fate.version > 0 { Outcome::Ok } else { Outcome::Info };
         let put = Add { value: number.into(), called: 0, returned: 0, outcome };
@@ -157,7 +160,7 @@ impl Invariants {
             && !is_in_transit(kernel, number)
     }
 
-    fn close(&mut self, config: &Config, number: u32, found: &mut Vec<Violation>) {
+    fn close(&mut self, config: &Config, number: u32, found: &mut Findings) {
         let fate = self.fate(number);
         self.set_fate(number, Fate { is_open: false, ..fate });
         self.tally(config, number, true, found);
@@ -166,7 +169,7 @@ impl Invariants {
     }
 
     /// Once no change to a row is under way, the copy must have the source's value.
-    fn compare_row(&self, config: &Config, key: &Key, number: u32, found: &mut Vec<Violation>) {
+    fn compare_row(&self, config: &Config, key: &Key, number: u32, found: &mut Findings) {
         let Key { name, open_changes, .. } = key;
         let [source, copy] = [&self.source, &self.copy].map(|it| it.get(name).map(|it| &*it.value));
         if *open_changes == 0 && source != copy {
@@ -207,13 +210,13 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         id: NodeId,
         node: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         self.records_read.resize(kernel.nodes.len(), 0);
         self.in_memory.retain(|(node, _)| *node != id);
@@ -234,7 +237,13 @@ impl Checker<Node> for Invariants {
                         let statement = format!(
                             "{name} wrote version {written} of {key}, but then read version {version}."
                         );
-                        found.push(Invariant::OwnWrites.violated_at(id, statement));
+                        found.push(
+                            Invariant::OwnWrites
+                                .finding(id, statement)
+                                .key(key)
+                                .value(version)
+                                .expected(written),
+                        );
                     }
                 }
             }
@@ -242,12 +251,12 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         id: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Some(config) = self.config.clone() else { return };
         let (read, synced) = (self.records_read[id.index()], kernel.node(id).disk.durable as usize);

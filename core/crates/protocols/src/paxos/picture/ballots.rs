@@ -6,7 +6,7 @@ use super::{HELD, LATEST, PHASE, PROMISED, View, label};
 use crate::common::pictures::operations;
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
-use crate::scenario::ast::Adversary;
+use crate::language::Adversary;
 use crate::world::Flight;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;

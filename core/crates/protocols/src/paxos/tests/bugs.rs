@@ -13,7 +13,7 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
         let run = testing::play(&text);
         assert!(run.verdicts().iter().all(|verdict| !verdict.fails), "{bug}: {:?}", run.verdicts());
         assert_eq!(run.without_effect(), [], "{bug}");
-        let fixed = testing::play(&text.replace(&format!(" with bug {bug}"), ""));
+        let fixed = testing::play_unjudged(&text.replace(&format!(" with bug {bug}"), ""));
         assert_eq!(violated(&fixed), [""; 0], "without {bug}");
     }
 }

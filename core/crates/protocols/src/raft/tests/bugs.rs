@@ -1,6 +1,6 @@
 //! The shortest scenarios for bugs that the catalogue does not show.
 
-use super::stories::{play, violated};
+use super::stories::{passes, violated};
 
 const SCENARIOS: &[&str] = &[
     include_str!("bugs/ignore-prev-term.hb"),
@@ -15,8 +15,8 @@ const SCENARIOS: &[&str] = &[
 #[test]
 fn each_bug_violates_the_expected_checks_and_its_fix_none() {
     for text in SCENARIOS {
-        play(text);
-        assert_eq!(violated(&play(&without_bug(text))), [""; 0], "{text}");
+        passes(text);
+        assert_eq!(violated(&passes(&without_bug(text))), [""; 0], "{text}");
     }
 }
 

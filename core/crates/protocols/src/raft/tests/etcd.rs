@@ -1,7 +1,7 @@
 //! etcd's interaction tests (`testdata` of etcd-io/raft), rebuilt as scenario texts: each says at
 //! its head which file it rebuilds, and what is different here.
 
-use super::stories::{play, violated};
+use super::stories::{passes, violated};
 
 const TEXTS: &[&str] = &[
     include_str!("etcd/async_storage_writes.hb"),
@@ -30,7 +30,7 @@ fn what_etcd_shows_step_by_step() {
     for text in TEXTS {
         assert!(text.starts_with("# Rebuilds etcd-io/raft testdata/"), "{text}");
         assert!(text.contains("\nexpect "), "{text}");
-        let run = play(text);
+        let run = passes(text);
         assert_eq!(violated(&run), [""; 0], "{text}");
     }
 }

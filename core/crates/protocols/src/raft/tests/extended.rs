@@ -2,7 +2,7 @@
 //! stickiness (§4.2.3), check-quorum (§6.2), leadership transfer (§3.10), reads (§6.4), windows
 //! (§10.2.2). Cases R16, R19 and R22, and how partial connectivity deposes a leader for ever.
 
-use super::stories::{field, number, play, violated};
+use super::stories::{field, number, passes, violated};
 use super::*;
 use happens_before::run::Run;
 
@@ -149,7 +149,7 @@ fn a_leader_ignores_candidates_and_learns_a_higher_term_all_the_same() {
 
 #[test]
 fn r16_a_leader_without_a_majority_steps_down_within_one_timeout() {
-    let run = play(
+    let run = passes(
         "protocol raft
 nodes 5
 latency 5ms
@@ -164,7 +164,7 @@ end 2s",
     );
     assert_eq!(violated(&run), [""; 0]);
     // With a majority it stays, with the slowest answers that are in time.
-    play(
+    passes(
         "protocol raft
 nodes 5
 latency 5ms
@@ -244,7 +244,7 @@ fn r22_a_read_waits_for_an_own_entry_and_for_a_round_begun_after_it() {
 #[test]
 fn r22_an_isolated_old_leader_answers_nothing() {
     for reads in ["log", "index", "lease"] {
-        let run = play(&alloc::format!(
+        let run = passes(&alloc::format!(
             "protocol raft
 nodes 3
 latency 5ms
@@ -351,7 +351,7 @@ fn r25_partial_connectivity_deposes_a_leader_for_ever_unless_it_is_left_in_peace
 #[test]
 fn entries_gather_while_others_are_under_way() {
     let clients: String = (1..=5).map(|k| alloc::format!("client c{k} at n1\n")).collect();
-    let run = play(&alloc::format!(
+    let run = passes(&alloc::format!(
         "protocol raft\nnodes 3\nseed 1\nlatency 5ms\ndisk 1ms\nset no-op on\nset gather 3\n\
          set client-timeout 10s\n{clients}at 10ms timeout n1\n\
          at 110ms c1 put x 1\nat 111ms c2 put x 2\nat 112ms c3 put x 3\nat 113ms c4 put x 4\n\

@@ -2,7 +2,7 @@
 //! consensus, leaders that leave. Case R19.
 
 use super::Event;
-use super::stories::{field, play};
+use super::stories::{field, passes};
 use crate::process::{NodeId, Process};
 use crate::raft::Raft;
 use crate::test_seeds::random_seeds;
@@ -24,7 +24,7 @@ at 5ms timeout n1
 ";
 
 fn quiet(lines: &str) -> Run {
-    play(&format!("{QUIET}{lines}"))
+    passes(&format!("{QUIET}{lines}"))
 }
 
 fn marks(run: &Run, which: Event) -> Vec<(NodeId, u32)> {
@@ -64,7 +64,7 @@ end 1s",
 
 #[test]
 fn a_new_server_that_does_not_answer_is_not_added() {
-    let run = play(
+    let run = passes(
         "protocol raft
 nodes 4
 latency 5ms
@@ -84,7 +84,7 @@ end 3s",
 
 #[test]
 fn who_is_no_member_never_asks_for_votes() {
-    let run = play(
+    let run = passes(
         "protocol raft
 nodes 5
 set members 3
@@ -238,7 +238,7 @@ at 400ms kill n1
 at 500ms timeout n4
 end 1s"
         );
-        let elected = play(&text);
+        let elected = passes(&text);
         let led = marks(&elected, Event::Leader).len() > 1;
         assert_eq!(led, committed > 1, "{lost}");
         assert!(marks(&run, Event::Joint).len() == 1);
@@ -335,7 +335,7 @@ expect leader n2 at 650ms
 expect linearizable
 ";
     for seed in random_seeds(0..5) {
-        let run = play(&format!("seed {seed}\n{told}"));
+        let run = passes(&format!("seed {seed}\n{told}"));
         assert_eq!(marks(&run, Event::Busy).len(), 1, "seed {seed}: the change is refused");
     }
 }
@@ -346,7 +346,7 @@ fn a_removed_server_disturbs_those_that_do_not_ignore_it() {
     let elected = |set: &str| {
         let text = "protocol raft\nnodes 4\nseed 1\nclient c1 every 50ms put x\n\
                     at 1s tell leader remove n4\nend 6s\n";
-        let run = play(&format!("{text}{set}"));
+        let run = passes(&format!("{text}{set}"));
         let late = |event: &&crate::world::TraceEvent| {
             Event::of(event) == Some(Event::Leader) && event.time_us > 1_000_000
         };

@@ -263,10 +263,7 @@ at 150ms c1 put x 2
 ";
 
 fn play(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
-    let failed: Vec<_> = run.finish().into_iter().filter(|verdict| verdict.fails).collect();
-    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
-    assert!(run.without_effect().is_empty(), "{:?} in\n{text}", run.without_effect());
+    let run = crate::testing::passes(text);
     assert!(violated(&run).is_empty());
     run
 }

@@ -2,28 +2,11 @@
 
 use super::Event;
 use crate::process::NodeId;
-pub(super) use crate::testing::{field, violated};
+pub(super) use crate::testing::{field, passes, violated};
 use crate::world::jobs::Pictures;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 use happens_before::run::Run;
-
-/// Plays a text to its end; whatever it expects must hold.
-pub(super) fn play(text: &str) -> Run {
-    let run = play_unjudged(text);
-    let failed: Vec<_> = run.verdicts().into_iter().filter(|verdict| verdict.fails).collect();
-    assert!(failed.is_empty(), "{failed:#?} in\n{text}");
-    run
-}
-
-/// Plays a text to its end; only each of its lines must act.
-fn play_unjudged(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
-    run.finish();
-    let idle = run.without_effect();
-    assert!(idle.is_empty(), "{idle:?} in\n{text}");
-    run
-}
 
 pub(super) fn number(run: &Run, node: &str, name: &str) -> u64 {
     field(run, node, name).parse().unwrap_or_else(|_| panic!("{node} has no number {name}"))
@@ -73,7 +56,7 @@ end 1500ms
 
 #[test]
 fn r13_an_entry_of_an_earlier_term_is_not_committed_by_counting() {
-    let run = play(&alloc::format!(
+    let run = passes(&alloc::format!(
         "protocol raft{FIGURE_8}{FIGURE_8_D}
 expect n1 match 2 2 2 0 0 at 200ms
 expect n1 commit 0 at 200ms
@@ -90,14 +73,14 @@ expect n2 commit 0"
 
     // The same with the rule off: entry 2 counts as committed and is overwritten.
     let text = alloc::format!("protocol raft with bug commit-earlier-term{FIGURE_8}{FIGURE_8_D}");
-    let run = play_unjudged(&text);
+    let run = crate::testing::play(&text);
     assert!(violated(&run).contains(&"Leader completeness"), "{:?}", violated(&run));
 }
 
 #[test]
 fn r13_an_entry_of_the_own_term_commits_what_is_before_it() {
     // (e): the entry of term 4 reaches n2 and n3 before n1 dies.
-    let run = play(&alloc::format!(
+    let run = passes(&alloc::format!(
         "protocol raft{FIGURE_8}
 at 205ms c1 put x 4
 expect n1 commit 3 at 290ms
@@ -201,7 +184,7 @@ end 3250ms",
 
 #[test]
 fn r16_a_node_one_entry_behind_is_refused_by_both() {
-    let run = play(
+    let run = passes(
         "protocol raft
 nodes 3
 latency 5ms
@@ -237,11 +220,11 @@ expect answered 2
 #[test]
 fn r21_a_retried_command_is_applied_once() {
     for story in [include_str!("bugs/apply-twice.hb"), ANSWER_LOST] {
-        let run = play(&(super::bugs::without_bug(story) + "expect linearizable"));
+        let run = passes(&(super::bugs::without_bug(story) + "expect linearizable"));
         let answers: Vec<_> = run.operations().into_iter().map(|o| o.answer).collect();
         assert_eq!(answers, ["ok", "a"], "{story}");
 
-        let run = play(story);
+        let run = passes(story);
         let answers: Vec<_> = run.operations().into_iter().map(|o| o.answer).collect();
         assert_eq!(answers, ["ok", "aa"], "{story}");
         assert_eq!(violated(&run), ["Linearizable"]);
@@ -260,7 +243,7 @@ fn a_stale_read_is_explained_by_what_its_leader_had_missed() {
             "as of index 1, but n1 had committed index 2",
         ),
     ] {
-        let sentence = play(text).violation().expect("a stale read").1.sentence;
+        let sentence = passes(text).violation().expect("a stale read").1.sentence;
         assert!(sentence.contains(cause), "{sentence}");
     }
 }

@@ -61,7 +61,7 @@ impl Amplification {
     }
 
     /// The violation that has happened and is not reported yet.
-    pub(super) fn violation(&self, kernel: &Kernel) -> Option<Violation> {
+    pub(super) fn violation(&self, kernel: &Kernel) -> Option<Finding> {
         let (origin @ (client, _), layer) = self.retried?;
         let name = |id| kernel.node(id).name;
         let counts = self.requests.get(&origin).map(|it| (it.by_client.len(), it.at_servers.len()));
@@ -72,13 +72,13 @@ impl Amplification {
                      instead of {made}.",
                     name(client)
                 );
-                Invariant::Amplification.violated_at(client, statement)
+                Invariant::Amplification.finding(client, statement).value(caused).expected(made)
             }
             None => {
                 let (layer_name, client) = (name(layer), name(client));
                 let statement =
                     format!("{layer_name} retried a request that only {client} should retry.");
-                Invariant::Amplification.violated_at(layer, statement)
+                Invariant::Amplification.finding(layer, statement)
             }
         })
     }

@@ -29,7 +29,7 @@ struct Review<'a> {
     config: &'a Config,
     kernel: &'a Kernel,
     examined: &'a mut Examined,
-    found: &'a mut Vec<Violation>,
+    found: &'a mut Findings,
 }
 
 impl Review<'_> {
@@ -39,7 +39,7 @@ impl Review<'_> {
 
     fn report(&mut self, check: Invariant, what: &str) {
         let name = self.kernel.node(self.node).name;
-        self.found.push(check.violated_at(self.node, format!("{name} {what}")));
+        self.found.push(check.finding(self.node, format!("{name} {what}")));
     }
 
     fn is_client(&self) -> bool {
@@ -62,13 +62,13 @@ impl Checker<Node> for Invariants {
         self.storms.forget(node);
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (config, log) = match process {
             Node::Member(member) => (&*member.config, &member.service.log),
@@ -178,10 +178,7 @@ pub(super) fn judgement(view: &WorldView<Retries>, check: u8) -> Judgement {
     doubt.map_or_else(|| audit.examined.judgement(check, singular, plural), Judgement::TooEarly)
 }
 
-pub(super) fn final_judgement(
-    view: &WorldView<Retries>,
-    check: u8,
-) -> Result<Judgement, Violation> {
+pub(super) fn final_judgement(view: &WorldView<Retries>, check: u8) -> Result<Judgement, Finding> {
     let unreported = view.checker().amplification.violation(view.kernel());
     unreported.filter(|it| it.check == check).map_or_else(|| Ok(judgement(view, check)), Err)
 }

@@ -130,7 +130,7 @@ impl Storms {
                 "In {seconds} s, {wasted} expired requests were served; {successes} of {requests} \
                  new ones succeeded."
             );
-            review.found.push(Invariant::Recovery.violated_at(NodeId(0), statement));
+            review.found.push(Invariant::Recovery.finding(NodeId(0), statement).value(wasted));
         }
     }
 

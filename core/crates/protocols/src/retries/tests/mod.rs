@@ -7,6 +7,7 @@ use super::{Node, Retries};
 use crate::common::traffic::service::testing::run_until;
 use crate::kit::*;
 use crate::test_seeds::{fixed_seeds, random_seeds};
+use crate::testing::play_unjudged;
 use crate::testing::{assert_within_percent, field, play, process, random_runs_find, violated};
 use alloc::format;
 
@@ -119,7 +120,7 @@ fn the_writes_of_the_contention_workload_are_progress() {
 fn only_the_client_retries_unless_the_bug_is_on() {
     let text = happens_before::catalogue::find("retry-amplification").expect("it exists").text;
     assert_eq!(field(&play(text), "n1", "requests"), "64");
-    let fixed = play(&text.replace(" with bug retry-at-every-layer", ""));
+    let fixed = play_unjudged(&text.replace(" with bug retry-at-every-layer", ""));
     assert_eq!(field(&fixed, "n1", "requests"), "4");
 }
 

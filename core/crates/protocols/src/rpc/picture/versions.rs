@@ -58,7 +58,7 @@ fn client_part(view: &View, id: NodeId) -> Option<Part> {
     Some(frame.with(cells))
 }
 
-fn is_violated_at(view: &View, check: Invariant, id: NodeId) -> bool {
+fn is_finding(view: &View, check: Invariant, id: NodeId) -> bool {
     violation_of(view, check).is_some_and(|it| it.nodes.contains(&id))
 }
 
@@ -66,13 +66,13 @@ fn server_part(view: &View, past: &Past, id: NodeId) -> Option<Part> {
     let (schema, server) = (view.config_of(id).schema()?, server(view, id));
     let name = |part| storage::name(view, id, part);
     let addition = server.and_then(|it| it.received).map(|packed| schema.read(packed));
-    let is_misread = is_violated_at(view, Invariant::SameMeaning, id);
+    let is_misread = is_finding(view, Invariant::SameMeaning, id);
     let cells = Part::row().with_all(fields(schema, addition.as_ref(), is_misread));
     let request = Part::area("Last request").named(name("request")).with(cells);
     let tips = schema.tip.map(|_| {
         let chip = server.and_then(|it| Some(Chip::new(storage::counter(it).fill, it.tips()?)));
         let chip = chip.unwrap_or(Chip::pending("?"));
-        let is_wrong = is_violated_at(view, Invariant::FieldsSurvive, id);
+        let is_wrong = is_finding(view, Invariant::FieldsSurvive, id);
         Part::cell(chip.wrong_if(is_wrong)).named(name("tips")).large().title("Tips")
     });
     let totals =
@@ -101,7 +101,7 @@ fn note(view: &View, id: NodeId) -> Option<Note> {
         (Invariant::Accepted, "request", "Rejected", "It is valid in the other version."),
         (Invariant::FieldsSurvive, "tips", "A tip is lost", "Version 1 did not store field 2."),
     ];
-    let (_, part, title, text) = notes.into_iter().find(|it| is_violated_at(view, it.0, id))?;
+    let (_, part, title, text) = notes.into_iter().find(|it| is_finding(view, it.0, id))?;
     let is_drawn = part != "tips" || view.config_of(id).version > 1;
     let at = storage::name(view, id, if is_drawn { part } else { "records" });
     Some(Note::new(at, title, text).wrong_if(true))

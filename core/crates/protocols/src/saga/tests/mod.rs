@@ -29,14 +29,14 @@ impl Checker<Node> for Collector {
         Collector(Invariants::new(servers))
     }
 
-    fn released(
+    fn after_effects(
         &mut self,
         node: NodeId,
         records: &Chunked<Record>,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
-        self.0.released(node, records, kernel, found);
+        self.0.after_effects(node, records, kernel, found);
         for order in self.0.orders.iter().filter(|it| matches!(it.phase, Some(Phase::Ended(_)))) {
             let effects = order.effects().map(|(step, status)| {
                 format!("{}{}", if status == Status::Done { 'T' } else { 'C' }, step as u8 + 1)

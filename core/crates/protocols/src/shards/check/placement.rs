@@ -22,7 +22,7 @@ pub struct Census {
 
 impl Invariants {
     /// Counts the keys that a new plan moves. Only a node that joins or leaves may gain or lose any.
-    pub(super) fn judge_plan(&mut self, map: &Map) -> Option<Violation> {
+    pub(super) fn judge_plan(&mut self, map: &Map) -> Option<Finding> {
         let (from, to) = (&map.plan.from, &map.plan.to);
         let is_needless =
             |old, new| old != new && to.members.contains(&old) && from.members.contains(&new);
@@ -50,11 +50,11 @@ impl Invariants {
         let (what, old, new) = needless.filter(|_| !matches!(to.shape, Shape::Modulo))?;
         let (a, b) = (server_name(old), server_name(new));
         let statement = format!("{what} moves from {a} to {b}, although both stay.");
-        Some(Invariant::Monotone.violated_at(old, statement))
+        Some(Invariant::Monotone.finding(old, statement).value(b).expected(a))
     }
 
     /// No machine has two replicas of one arc.
-    pub(super) fn judge_placement(&mut self, config: &Config) -> Option<Violation> {
+    pub(super) fn judge_placement(&mut self, config: &Config) -> Option<Finding> {
         let groups = self.planned.as_ref()?.groups.as_ref()?;
         self.examined.add(Invariant::ReplicasApart.index(), groups.arcs.len() as u64);
         let keys = config.space().initial.iter().map(|key| (&*key.name, groups.of(key.point)));
@@ -64,7 +64,7 @@ impl Invariants {
             let node = placed[(0..count).find(|&at| placed[..at].contains(&placed[at]))?];
             let name = server_name(node);
             let statement = format!("{name} has more than one of the {count} replicas of {what}.");
-            Some(Invariant::ReplicasApart.violated_at(node, statement))
+            Some(Invariant::ReplicasApart.finding(node, statement))
         })
     }
 

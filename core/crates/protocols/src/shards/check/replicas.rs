@@ -33,13 +33,13 @@ impl Replicas {
     }
 
     /// `seen` is the highest version of the key that a client has seen, or 0 for an initial key.
-    pub fn judge(&self, key: &Key, seen: u64, group: &Group) -> impl Iterator<Item = Violation> {
+    pub fn judge(&self, key: &Key, seen: u64, group: &Group) -> impl Iterator<Item = Finding> {
         let lacks =
             move |node: &NodeId| self.0.get(node).is_some_and(|it| it.get(key) < Some(&seen));
         let fault = if seen == 0 { "does not have it" } else { "lacks its latest write" };
         let violation = move |check: Invariant, node: NodeId, role: &str| {
             let statement = format!("{} is {role} {}, but {fault}.", server_name(node), key.name);
-            check.violated_at(node, statement)
+            check.finding(node, statement).key(&key.name)
         };
         let stale = group.in_sync.iter().find(lacks);
         let stale = stale.map(|node| violation(Invariant::InSync, node, "in sync for"));

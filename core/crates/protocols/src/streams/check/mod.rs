@@ -33,8 +33,8 @@ pub struct Invariants {
     pub(super) recent: Recent,
 }
 
-fn violation(check: Invariant, statement: String) -> Violation {
-    check.violated_at(AGGREGATOR, statement)
+fn violation(check: Invariant, statement: String) -> Finding {
+    check.finding(AGGREGATOR, statement)
 }
 
 impl Invariants {
@@ -94,7 +94,7 @@ impl Invariants {
         own: &Aggregator,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let local_us = kernel.node(AGGREGATOR).clock.local_us(kernel.now_us);
         if self.is_booting {
@@ -107,7 +107,7 @@ impl Invariants {
         if read != accounted {
             let statement =
                 format!("n1 has consumed {read} readings, but accounts for {accounted}.");
-            found.push(violation(Invariant::Once, statement));
+            found.push(violation(Invariant::Once, statement).value(accounted).expected(read));
         }
         self.check_watermark(own, &before, local_us, kernel, found);
 
@@ -160,13 +160,13 @@ impl Checker<Node> for Invariants {
         self.is_booting = true;
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         if let Node::Aggregator(own) = process {
             return self.check_step(own, effects, kernel, found);
@@ -184,7 +184,7 @@ impl Checker<Node> for Invariants {
                     if let Some(it) = self.streams.forwarded(input_of(node), *first, entries) {
                         let name = server_name(node);
                         let statement = format!("{name} forwards the reading {} twice.", it.value);
-                        found.push(Invariant::Once.violated_at(node, statement));
+                        found.push(Invariant::Once.finding(node, statement).value(it.value));
                     }
                 }
                 Effect::Reply { request, .. } => {
@@ -199,10 +199,7 @@ impl Checker<Node> for Invariants {
 }
 
 /// At the end, a reading that has been acknowledged and not consumed must still be at its gateway.
-pub(super) fn final_judgement(
-    view: &WorldView<Streams>,
-    check: u8,
-) -> Result<Judgement, Violation> {
+pub(super) fn final_judgement(view: &WorldView<Streams>, check: u8) -> Result<Judgement, Finding> {
     let checker = view.checker();
     for id in view.servers().filter(|_| check == Invariant::Once.index()) {
         let Some(Node::Gateway(gateway)) = view.process(id) else { continue };
@@ -213,7 +210,7 @@ pub(super) fn final_judgement(
         let lost = owed.iter().filter(|reading| !held.contains(reading)).count();
         if lost > 0 {
             let statement = format!("{} has lost {lost} of the readings it stored.", view.name(id));
-            return Err(Invariant::Once.violated_at(id, statement));
+            return Err(Invariant::Once.finding(id, statement).value(lost));
         }
     }
     Ok(checker.judgement(check))

@@ -14,7 +14,7 @@ impl Invariants {
         results: &[(WindowResult, bool)],
         windowing: Windowing,
         now_us: u64,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let mut wrong = None;
         for (result, _) in results {
             wrong = wrong.or(self.compare(*result, now_us).map(|fault| (result.start_ms, fault)));
@@ -24,7 +24,7 @@ impl Invariants {
         let (start_ms, fault) =
             wrong.or(missing.map(|it| (it, "is complete, but its result is missing".into())))?;
         let statement = format!("The window from {} {fault}.", windowing.text(start_ms));
-        Some(violation(Invariant::Batch, statement))
+        Some(violation(Invariant::Batch, statement).key(windowing.text(start_ms)))
     }
 
     /// What is wrong with a result, as the rest of a sentence about its window.

@@ -16,7 +16,7 @@ impl Invariants {
         before: &[Input],
         local_us: u64,
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (old_ms, new_ms) = (self.ledger.watermark_ms, own.state.valve.watermark_ms);
         let (timeout_us, windowing) = (own.config.idle_us, own.config.windowing());
@@ -35,7 +35,7 @@ impl Invariants {
         if new_ms < old_ms {
             let (old, new) = (text(old_ms), text(new_ms));
             let statement = format!("The watermark goes back from {old} to {new}.");
-            return found.push(violation(Invariant::Monotonic, statement));
+            return found.push(violation(Invariant::Monotonic, statement).value(new).expected(old));
         }
 
         // An input that was behind the watermark has been given up on, until it catches up.
@@ -49,7 +49,7 @@ impl Invariants {
                 let (new, name) = (text(new_ms), name(input));
                 let statement =
                     format!("The watermark moves to {new}, ahead of the active input {name}.");
-                found.push(violation(Invariant::Slowest, statement));
+                found.push(violation(Invariant::Slowest, statement).key(name).value(new));
             }
         }
 
@@ -69,7 +69,7 @@ impl Invariants {
                 let (name, due) = (name(input), text(due_ms));
                 let statement =
                     format!("The watermark waits for the idle {name}. It should be at {due}.");
-                found.push(violation(Invariant::Unblocked, statement));
+                found.push(violation(Invariant::Unblocked, statement).key(name).expected(due));
             }
         }
     }

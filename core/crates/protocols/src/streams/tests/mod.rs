@@ -8,6 +8,7 @@ mod recovery;
 use super::rules::Rule;
 use super::time;
 use crate::kit::*;
+use crate::testing::play_unjudged;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use happens_before::run::Run;
@@ -94,7 +95,7 @@ fn partial_sums_give_the_true_mean_and_a_mean_of_means_does_not() {
     let text = include_str!("../scenarios/average-of-averages.hb");
     assert_eq!(field(&play(text), "n1", "means"), "60");
     assert_eq!(
-        field(&play(&text.replace(" with bug average-of-averages", "")), "n1", "means"),
+        field(&play_unjudged(&text.replace(" with bug average-of-averages", "")), "n1", "means"),
         "40"
     );
 }
@@ -134,7 +135,10 @@ fn a_quiet_gateway_flushes_its_partial_sum() {
 #[test]
 fn a_capped_watermark_ignores_a_fast_sensor_clock() {
     let text = include_str!("../scenarios/fast-sensor-clock.hb");
-    assert_eq!(field(&play(&format!("{text}set watermarks capped")), "n1", "dropped"), "0");
+    assert_eq!(
+        field(&play_unjudged(&format!("{text}set watermarks capped")), "n1", "dropped"),
+        "0"
+    );
 }
 
 #[test]

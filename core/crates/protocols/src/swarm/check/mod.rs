@@ -74,7 +74,7 @@ impl Account {
         node: NodeId,
         slots: usize,
         receiver: Option<NodeId>,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         let unchoked = self.contacts.values().filter(|it| **it).count();
         let fault = if unchoked > slots {
             format!("has unchoked {unchoked} peers. The limit is {slots}")
@@ -82,7 +82,7 @@ impl Account {
             let choked = receiver.filter(|it| self.contacts.get(it) != Some(&true))?;
             format!("starts an upload to {}, which it has choked", server_name(choked))
         };
-        Some(Invariant::Slots.violated_at(node, format!("{} {fault}.", server_name(node))))
+        Some(Invariant::Slots.finding(node, format!("{} {fault}.", server_name(node))))
     }
 }
 
@@ -118,13 +118,13 @@ impl Checker<Node> for Invariants {
         self.watchdog.restart();
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         effects: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let Node::Peer(peer) = process else { return };
         self.follow(node, peer, kernel, found);
@@ -162,8 +162,8 @@ impl Checker<Node> for Invariants {
     }
 }
 
-fn about_piece(check: Invariant, node: NodeId, piece: Piece, statement: String) -> Violation {
-    Violation { index: piece.into(), ..check.violated_at(node, statement) }
+fn about_piece(check: Invariant, node: NodeId, piece: Piece, statement: String) -> Finding {
+    check.finding(node, statement).index(piece.into())
 }
 
 impl Invariants {
@@ -181,7 +181,7 @@ impl Invariants {
     }
 
     /// Brings a peer's account up to date, and judges its file if that is now complete.
-    fn follow(&mut self, node: NodeId, peer: &Peer, kernel: &Kernel, found: &mut Vec<Violation>) {
+    fn follow(&mut self, node: NodeId, peer: &Peer, kernel: &Kernel, found: &mut Findings) {
         let account = &mut self.accounts[node.index()];
         let is_source = !peer.is_away && peer.uploads() && peer.conduct == Conduct::Honest;
         if (account.is_present, account.is_source) != (!peer.is_away, is_source) {
@@ -212,7 +212,7 @@ impl Invariants {
         peer: &Peer,
         to: NodeId,
         message: &Message,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let account = &mut self.accounts[node.index()];
         match *message {

@@ -7,7 +7,7 @@ use super::super::pieces::Bitfield;
 use super::{Account, about_piece};
 use crate::common::pictures::text::counted;
 use crate::kit::*;
-use crate::scenario::ast::Spread;
+use crate::language::Spread;
 use crate::view::Status;
 use alloc::format;
 
@@ -55,7 +55,7 @@ impl Watchdog {
         accounts: &[Account],
         kernel: &Kernel,
         is_rechoke: bool,
-    ) -> Option<Violation> {
+    ) -> Option<Finding> {
         self.planned_faults = self.planned_faults.max(kernel.fates.len() as u64);
         let delay_us = longest_delay_us(kernel);
         let is_late = |limit_us| {

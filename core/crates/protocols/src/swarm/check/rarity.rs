@@ -24,7 +24,7 @@ pub fn skipped(account: &Account, peer: &Peer, of: NodeId, chosen: Piece) -> Bit
 }
 
 /// Looks for a skipped piece whose last copy has gone.
-pub fn lost_piece(accounts: &[Account]) -> Option<Violation> {
+pub fn lost_piece(accounts: &[Account]) -> Option<Finding> {
     downloaders(accounts).find_map(|(id, account)| {
         let piece = (account.skipped - held(accounts, id, |it| it.is_present)).first()?;
         let name = server_name(id);

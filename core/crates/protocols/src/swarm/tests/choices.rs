@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::test_seeds::fixed_seeds;
+use crate::testing::play_unjudged;
 use alloc::collections::BTreeSet;
 
 /// The whole seconds at which n1 has had this event, and the other node.
@@ -50,7 +51,7 @@ fn a_free_rider_gains_less_than_the_average_peer() {
     let (mut own, mut others) = (0, 0);
     for seed in fixed_seeds(0..4) {
         let text = include_str!("../scenarios/free-rider.hb").replace("end 58s", "end 35s");
-        let run = play(&text.replace("\nseed 4", &format!("\nseed {seed}")));
+        let run = play_unjudged(&text.replace("\nseed 4", &format!("\nseed {seed}")));
         own += number(&run, 9, "downloaded");
         others += (2..=8).map(|node| number(&run, node, "downloaded")).sum::<u64>();
     }
@@ -101,7 +102,8 @@ fn the_first_pieces_are_picked_whatever_their_availability() {
 fn the_endgame_saves_ten_seconds_behind_a_slow_peer() {
     let last_s = |endgame| {
         let text = include_str!("../scenarios/endgame-mode.hb");
-        events(&play(&format!("{text}set endgame {endgame}")), Event::Finish)[2].time_us / secs(1)
+        events(&play_unjudged(&format!("{text}set endgame {endgame}")), Event::Finish)[2].time_us
+            / secs(1)
     };
     assert_eq!([last_s("on"), last_s("off")], [12, 22]);
 }

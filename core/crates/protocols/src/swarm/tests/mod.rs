@@ -9,20 +9,13 @@ use super::declare::Event;
 use super::rules::Rule;
 use crate::kit::*;
 use crate::test_seeds::fixed_seeds;
+use crate::testing::passes;
 use crate::testing::{field, play, random_runs_find, violated};
 use alloc::format;
 use happens_before::run::Run;
 
 /// Messages and syncs take almost no time.
 const IDEAL: &str = "protocol swarm\nlatency 1us\ndisk 0ms\n";
-
-/// Plays a scenario that must meet its expectations and violate nothing.
-fn passes(text: &str) -> Run {
-    let run = play(text);
-    let unmet: Vec<_> = run.verdicts().into_iter().filter(|it| it.fails).collect();
-    assert_eq!(unmet, [], "in\n{text}");
-    run
-}
 
 fn events(run: &Run, kind: Event) -> Vec<TraceEvent> {
     run.events().iter().filter(|it| Event::of(it) == Some(kind)).copied().collect()

@@ -37,12 +37,11 @@ pub fn diagram(view: &View) -> Diagram {
     }
     map.violation = view.violations().first().map(|violation| {
         let check = DECLARATION.checks[usize::from(violation.check)].plain;
-        let names: Vec<_> = survey.plan.instances.iter().map(|it| it.name.clone()).collect();
-        let cause = super::watch::explain(violation, &names).map(|it| it.sentence);
+        let cause = view.evidence(violation).cause.as_ref().map(|it| &*it.sentence);
         let text = format!("{} {}", violation.statement, cause.unwrap_or_default());
         Note::new("", format!("{check}: violated"), text.trim_end()).wrong_if(true)
     });
     map.is_violation_traced =
-        map.violation.as_ref().is_some_and(|it| it.text.contains("(request "));
+        view.violations().first().is_some_and(|it| !view.evidence(it).keys.is_empty());
     plots::plots(survey).into_iter().fold(Diagram::of_map(map), Diagram::panel)
 }

@@ -29,11 +29,7 @@ fn scenario(base: &str, lines: &str) -> String {
 fn passes(base: &str, lines: &str) -> Run {
     let text = scenario(base, lines);
     assert!(text.contains("expect "), "the design expects nothing");
-    let run = play(&text);
-    let failed = run.verdicts().into_iter().filter(|it| it.fails);
-    let failed: Vec<String> = failed.map(|it| format!("{}: {}", it.plain, it.detail)).collect();
-    assert!(failed.is_empty(), "{failed:#?}");
-    run
+    crate::testing::holds(&text)
 }
 
 #[test]

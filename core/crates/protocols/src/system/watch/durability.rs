@@ -1,7 +1,7 @@
 //! Checks that each shard's newest primary has every write that the database has acknowledged, or a
 //! later value of its key.
 
-use super::{Case, Finding};
+use super::{Anomaly, Case};
 use crate::common::parts::paged_map::PagedMap;
 use crate::kit::{NodeId, String};
 use crate::system::declare::Invariant;
@@ -112,7 +112,7 @@ impl Shard {
         let Some(primary) = self.primary.filter(|_| self.data.get(key) < write.stamp) else {
             return;
         };
-        case.violate(Finding {
+        case.violate(Anomaly {
             check: Invariant::Durability,
             stamp: write.stamp,
             node: primary,

@@ -1,6 +1,6 @@
 //! Checks that third parties carry out each effect of a user's request at most once.
 
-use super::{Case, Finding};
+use super::{Anomaly, Case};
 use crate::common::parts::paged_map::PagedMap;
 use crate::kit::NodeId;
 use crate::system::declare::Invariant;
@@ -23,7 +23,7 @@ impl Effects {
         };
         let (check, node) = (Invariant::EffectsOnce, case.node);
         let statement = format!("{} repeated an effect", case.plan.node_name(node));
-        case.violate(Finding { check, stamp, node, earlier, statement });
+        case.violate(Anomaly { check, stamp, node, earlier, statement });
     }
 
     pub fn heap_size(&self, later: Option<&Effects>) -> usize {

@@ -1,15 +1,14 @@
 //! The run's observer. It passes the nodes' reports to the measurements, the traces and the checks.
 
+mod anomaly;
 mod durability;
 mod effects;
-mod finding;
 mod ledger;
 mod processing;
 mod reads;
 mod series;
 mod traces;
 
-pub use finding::explain;
 pub use ledger::share;
 pub use series::{Count, Window};
 pub use traces::waterfalls;
@@ -22,7 +21,7 @@ use super::plan::Plan;
 use super::report::Report;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
-use finding::Finding;
+use anomaly::Anomaly;
 use happens_before_sim::design::PartId;
 
 #[derive(Clone, Default)]
@@ -37,7 +36,7 @@ pub struct Watch {
     processing: processing::Processing,
     examined: Examined,
     /// The first finding of each check.
-    findings: Vec<Finding>,
+    findings: Vec<Anomaly>,
     /// The nodes that have gone down since the last handler.
     stopped: Vec<NodeId>,
     queues: BTreeMap<NodeId, PartId>,
@@ -50,7 +49,7 @@ struct Case<'a> {
     node: NodeId,
     now_us: u64,
     examined: &'a mut Examined,
-    findings: &'a mut Vec<Finding>,
+    findings: &'a mut Vec<Anomaly>,
 }
 
 impl Case<'_> {
@@ -59,7 +58,7 @@ impl Case<'_> {
         self.config.promises(check) && self.findings.iter().all(|it| it.check != check)
     }
 
-    fn violate(&mut self, finding: Finding) {
+    fn violate(&mut self, finding: Anomaly) {
         if self.is_open(finding.check) {
             self.findings.push(finding);
         }
@@ -67,8 +66,8 @@ impl Case<'_> {
 }
 
 impl Watch {
-    fn violation(&self, finding: &Finding, plan: &Plan) -> Violation {
-        finding.violation(self.traces.name(finding.stamp, plan))
+    fn finding(&self, anomaly: &Anomaly, plan: &Plan, now_us: u64) -> Finding {
+        anomaly.finding(self.traces.name(anomaly.stamp, plan), plan, now_us)
     }
 }
 
@@ -88,13 +87,13 @@ impl Checker<Node> for Watch {
         }
     }
 
-    fn handled(
+    fn after_handler(
         &mut self,
         node: NodeId,
         process: &Node,
         _: &[EffectOf<Node>],
         kernel: &Kernel,
-        found: &mut Vec<Violation>,
+        found: &mut Findings,
     ) {
         let (config, plan, now_us) = (&*process.config, &process.config.plan, kernel.now_us);
         while let Some(stopped) = self.stopped.pop() {
@@ -129,7 +128,7 @@ impl Checker<Node> for Watch {
         self.processing.report_loss(case);
         for finding in &self.findings[known..] {
             self.traces.pin(finding.stamp);
-            found.push(self.violation(finding, plan));
+            found.push(self.finding(finding, plan, now_us));
         }
     }
 
@@ -178,12 +177,12 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
     }
 }
 
-pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Violation> {
+pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Finding> {
     let watch = view.checker();
     if check == Invariant::Processing.index()
         && let Some(finding) = watch.processing.abandoned(view)
     {
-        return Err(watch.violation(&finding, &view.config().plan));
+        return Err(watch.finding(&finding, &view.config().plan, view.now_us()));
     }
     Ok(judgement(view, check))
 }

@@ -1,6 +1,6 @@
 //! Checks that each message that a queue has acknowledged is processed by each of its workers.
 
-use super::{Case, Finding};
+use super::{Anomaly, Case};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Judgement, NodeId, Vec, duration_text};
 use crate::system::View;
@@ -116,7 +116,7 @@ impl Processing {
         }
     }
 
-    fn finding(&self, key: Key, plan: &Plan) -> Option<Finding> {
+    fn finding(&self, key: Key, plan: &Plan) -> Option<Anomaly> {
         let (message, (queue, worker)) = (self.messages.get(key)?, parts(key));
         let loss = match message.loss? {
             Loss::Restart => "was lost with its queue",
@@ -125,7 +125,7 @@ impl Processing {
         };
         let statement = format!("A message for {} {loss}", plan.part_name(worker));
         let (check, node) = (Invariant::Processing, plan.parts[queue].node(0));
-        Some(Finding { check, stamp: message.stamp, node, earlier: (node, key.0), statement })
+        Some(Anomaly { check, stamp: message.stamp, node, earlier: (node, key.0), statement })
     }
 
     fn acknowledged(&self) -> impl Iterator<Item = (Key, &Unprocessed)> {
@@ -133,7 +133,7 @@ impl Processing {
     }
 
     /// A message that is neither in its queue, nor on its way to a worker, nor at one.
-    pub(super) fn abandoned(&self, view: &View) -> Option<Finding> {
+    pub(super) fn abandoned(&self, view: &View) -> Option<Anomaly> {
         let plan = &view.config().plan;
         let is_somewhere = |key: Key| {
             let (queue, worker) = (plan.parts[parts(key).0].node(0), &plan.parts[parts(key).1]);

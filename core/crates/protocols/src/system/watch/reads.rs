@@ -1,6 +1,6 @@
 //! Compares what users read with the writes that users had been told of before the read began.
 
-use super::{Case, Finding};
+use super::{Anomaly, Case};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
@@ -83,7 +83,7 @@ impl Reads {
         let is_overdue = |it: &Saved| it.time_us + case.config.max_staleness_us < began_us;
         let first_missed = saved.partition_point(|it| it.highest <= stamp);
         let missed = || saved.iter_from(first_missed).take_while(|it| it.time_us < began_us);
-        let finding = |check, write: &Saved, statement| Finding {
+        let finding = |check, write: &Saved, statement| Anomaly {
             check,
             stamp: read,
             node: source,

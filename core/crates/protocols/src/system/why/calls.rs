@@ -1,6 +1,6 @@
 //! Follows failures and waiting from a caller to its callees, until it reaches their origin.
 
-use super::{Finding, faults, load};
+use super::{Explanation, faults, load};
 use crate::common::pictures::text::thousands;
 use crate::common::traffic::picture::rounded;
 use crate::kit::{String, secs};
@@ -12,7 +12,7 @@ use happens_before_sim::design::{Metric, PARTS_MAX, PartKind, Setting};
 
 /// Why a link's attempts fail or take long. Returns `None` if nothing is wrong at or behind it.
 /// `depth` ends the search in a cycle, which a purge of a CDN can close.
-pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Finding> {
+pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Explanation> {
     if depth > PARTS_MAX {
         return None;
     }
@@ -28,7 +28,7 @@ pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Finding> 
     let ended = survey.get(link, Metric::ErrorRate) * survey.ended_with(link, outcome);
     let share = percent(ended / survey.get(link, Metric::Errors));
     let of_callee = |what: &str, verb: &str| {
-        Finding::new(
+        Explanation::new(
             callee,
             format!("{to} {what}"),
             format!("It {verb} {share} of the calls from {from}."),
@@ -50,8 +50,8 @@ pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Finding> 
             let evidence = format!("The {guard} refuses {share} of those calls.");
             let has_errors = is_breaker && survey.ended_with(link, Outcome::Error) > 0;
             match behind().or_else(|| has_errors.then(own_errors)) {
-                Some(found) => Finding { evidence, ..found.so(format!("the {effect}")) },
-                None => Finding::new(link, format!("The {effect}"), evidence),
+                Some(found) => Explanation { evidence, ..found.so(format!("the {effect}")) },
+                None => Explanation::new(link, format!("The {effect}"), evidence),
             }
         }
         Outcome::Full | Outcome::Shed => behind()
@@ -107,7 +107,7 @@ fn slowest_link<'a>(survey: &Survey<'a>, tier: Tier) -> Option<&'a LinkPlan> {
 }
 
 /// Why a tier answers late or turns requests away, if it or anything that it waits for is in trouble.
-pub fn slowness(survey: &Survey, tier: Tier, depth: usize) -> Option<Finding> {
+pub fn slowness(survey: &Survey, tier: Tier, depth: usize) -> Option<Explanation> {
     if survey.outage(&survey.nodes_in_use(tier)).is_some_and(|it| it.is_total) {
         return faults::on_tier(survey, tier);
     }
@@ -126,7 +126,7 @@ pub fn slowness(survey: &Survey, tier: Tier, depth: usize) -> Option<Finding> {
 }
 
 /// A tier's workers are all taken by calls to a part that is healthy, but takes its time.
-fn starved(survey: &Survey, tier: Tier, link: &LinkPlan) -> Finding {
+fn starved(survey: &Survey, tier: Tier, link: &LinkPlan) -> Explanation {
     let onward = core::iter::successors(Some(link), |it| slowest_link(survey, survey.callee(it)));
     let last = onward.take(PARTS_MAX).last().unwrap_or(link);
     let (name, slow) = (survey.name(tier), survey.name(survey.callee(last)));
@@ -143,7 +143,7 @@ fn starved(survey: &Survey, tier: Tier, link: &LinkPlan) -> Finding {
     let effect = format!("{name} runs out of workers");
     match faults::on_tier(survey, tier).or_else(|| faults::on_link(survey, last)) {
         Some(fault) => fault.so(effect),
-        None => Finding::new(
+        None => Explanation::new(
             survey.callee(last),
             format!("Calls to {slow} take so long that {effect}"),
             evidence,
@@ -152,7 +152,7 @@ fn starved(survey: &Survey, tier: Tier, link: &LinkPlan) -> Finding {
 }
 
 /// Attempts time out although nothing is overloaded or broken.
-fn timeout(survey: &Survey, link: &LinkPlan, share: String) -> Finding {
+fn timeout(survey: &Survey, link: &LinkPlan, share: String) -> Explanation {
     let callee = survey.callee(link);
     let (from, to) = (survey.plan.part_name(link.from), survey.name(callee));
     let timeout_us = survey.design.call_setting(link.from, link.to, Setting::Timeout);
@@ -175,7 +175,7 @@ fn timeout(survey: &Survey, link: &LinkPlan, share: String) -> Finding {
     };
     let own =
         p99_us.map_or(String::new(), |us| format!(", and the p99 of {to} is {}", rounded(us)));
-    Finding::new(
+    Explanation::new(
         link,
         cause,
         format!("With a timeout of {}, {share} of the calls time out{own}.", rounded(timeout_us)),

@@ -1,6 +1,6 @@
 //! Trouble that fails no request: a queue's backlog, and stale reads.
 
-use super::{Finding, calls, faults};
+use super::{Explanation, calls, faults};
 use crate::common::pictures::text::{counted, thousands};
 use crate::common::traffic::picture::rounded;
 use crate::kit::String;
@@ -16,12 +16,12 @@ const BACKLOG_MIN: u64 = 20;
 /// Caches and replicas always cause some stale reads. More than one in this many is trouble.
 const STALE_ONE_IN: u64 = 10;
 
-pub fn backlog(survey: &Survey) -> Option<Finding> {
+pub fn backlog(survey: &Survey) -> Option<Explanation> {
     let queues = survey.tiers().filter(|it| survey.kind(it.part) == PartKind::Queue);
     backlog_of(survey, queues.max_by_key(|it| survey.get(*it, Metric::QueueLength))?.part, 0)
 }
 
-pub fn backlog_of(survey: &Survey, part: PartId, depth: usize) -> Option<Finding> {
+pub fn backlog_of(survey: &Survey, part: PartId, depth: usize) -> Option<Explanation> {
     let (queue, name) = (Tier::of(part), survey.plan.part_name(part));
     let [before, after] = [survey.from_us, survey.to_us].map(|end_us| {
         let sample = Period::Between(end_us.saturating_sub(SAMPLE_US), end_us);
@@ -41,11 +41,15 @@ pub fn backlog_of(survey: &Survey, part: PartId, depth: usize) -> Option<Finding
         "{name} is offered {added}/s, {worker_name} finishes {done}/s, and the backlog is {waiting}."
     );
     if after < before && !is_full {
-        return Some(Finding::new(queue, format!("The backlog in {name} is shrinking"), evidence));
+        return Some(Explanation::new(
+            queue,
+            format!("The backlog in {name} is shrinking"),
+            evidence,
+        ));
     }
     let found = faults::on_tier(survey, queue).or_else(|| calls::cause(survey, link, depth + 1));
     let found = found.unwrap_or_else(|| {
-        Finding::new(worker, format!("{worker_name} cannot keep up"), String::new())
+        Explanation::new(worker, format!("{worker_name} cannot keep up"), String::new())
     });
     let effect = match is_full {
         true => format!("{name} is full"),
@@ -53,10 +57,10 @@ pub fn backlog_of(survey: &Survey, part: PartId, depth: usize) -> Option<Finding
             format!("the backlog in {name} {}", if after > before { "grows" } else { "remains" })
         }
     };
-    Some(Finding { evidence, ..found.so(effect) })
+    Some(Explanation { evidence, ..found.so(effect) })
 }
 
-pub fn stale_reads(survey: &Survey) -> Option<Finding> {
+pub fn stale_reads(survey: &Survey) -> Option<Explanation> {
     let sources = survey.tiers().filter(|it| survey.kind(it.part) != PartKind::Users);
     let counts = sources.map(|tier| (tier, survey.get(tier, Metric::StaleReads)));
     let (tier, count) = counts.filter(|it| it.1 > 0).max_by_key(|it| it.1)?;
@@ -86,5 +90,5 @@ pub fn stale_reads(survey: &Survey) -> Option<Finding> {
         counted(count as usize, "stale answer"),
         detail.unwrap_or_default()
     );
-    Some(Finding::new(tier, format!("{name} {cause}"), evidence).so("users read stale data"))
+    Some(Explanation::new(tier, format!("{name} {cause}"), evidence).so("users read stale data"))
 }

@@ -1,6 +1,6 @@
 //! Blames a part, region or link that is down, paused, slow or cut off, and says what follows.
 
-use super::{Finding, load, time_text};
+use super::{Explanation, load, time_text};
 use crate::common::pictures::text::thousands;
 use crate::common::traffic::picture::rounded;
 use crate::kit::{NodeId, String, Vec, secs};
@@ -11,18 +11,18 @@ use alloc::format;
 use happens_before_sim::design::{Metric, PartKind, Setting, Subject};
 use happens_before_sim::world::Impairment;
 
-fn of_outage(subject: Tier, who: String, outage: &Outage) -> Finding {
+fn of_outage(subject: Tier, who: String, outage: &Outage) -> Explanation {
     let evidence = match outage.fault {
         Impairment::Slow(us) => format!("Each event takes {} longer.", rounded(us)),
         Impairment::SlowDisk(us) => format!("Each disk sync takes {} longer.", rounded(us)),
         _ => format!("The fault began at {}.", time_text(outage.since_us)),
     };
-    Finding::new(subject, format!("{who} {}", outage.adjective()), evidence)
+    Explanation::new(subject, format!("{who} {}", outage.adjective()), evidence)
 }
 
-fn on_nodes(survey: &Survey, tier: Tier, nodes: &[NodeId], name: &str) -> Option<Finding> {
+fn on_nodes(survey: &Survey, tier: Tier, nodes: &[NodeId], name: &str) -> Option<Explanation> {
     let cut_off =
-        |tier, name: &str| Finding::new(tier, format!("{name} is cut off"), String::new());
+        |tier, name: &str| Explanation::new(tier, format!("{name} is cut off"), String::new());
     let outage = survey.outage(nodes);
     if let Some(region) = survey.region_of(nodes) {
         let name = format!("The region {}", survey.plan.part_name(region));
@@ -54,19 +54,19 @@ fn on_nodes(survey: &Survey, tier: Tier, nodes: &[NodeId], name: &str) -> Option
 }
 
 /// A fault of a tier or of its region, without its effect.
-pub fn on_tier(survey: &Survey, tier: Tier) -> Option<Finding> {
+pub fn on_tier(survey: &Survey, tier: Tier) -> Option<Explanation> {
     on_nodes(survey, tier, &survey.nodes_in_use(tier), &survey.name(tier))
 }
 
 /// A fault of the callee or of the network on the way to it, without its effect.
-pub fn between(survey: &Survey, from: Tier, to: Tier, subject: Subject) -> Option<Finding> {
+pub fn between(survey: &Survey, from: Tier, to: Tier, subject: Subject) -> Option<Explanation> {
     let Some(fault) = survey.fault_between(from, to) else {
         return survey.outage(&survey.nodes_in_use(to)).and_then(|_| on_tier(survey, to));
     };
     let caller = || on_tier(survey, from).filter(|_| survey.outage(&survey.nodes(from)).is_none());
     on_tier(survey, to).or_else(caller).or_else(|| {
         let ends = [from, to].map(|tier| survey.name(tier)).join(" and ");
-        Some(Finding::new(
+        Some(Explanation::new(
             subject,
             format!("The link between {ends} is {}", fault.adjective()),
             String::new(),
@@ -75,12 +75,12 @@ pub fn between(survey: &Survey, from: Tier, to: Tier, subject: Subject) -> Optio
 }
 
 /// A fault that keeps writes from a database's replicas.
-pub fn on_replication(survey: &Survey, part: usize) -> Option<Finding> {
+pub fn on_replication(survey: &Survey, part: usize) -> Option<Explanation> {
     let replicas = survey.has_replicas(part).then_some(Tier::replicas(part))?;
     between(survey, Tier::of(part), replicas, replicas.into())
 }
 
-fn on_controller(survey: &Survey, part: usize) -> Option<Finding> {
+fn on_controller(survey: &Survey, part: usize) -> Option<Explanation> {
     let node = survey.plan.parts[part].controller?;
     on_nodes(survey, Tier::of(part), &[node], survey.plan.node_name(node))
 }
@@ -102,7 +102,7 @@ fn has_failed_over(survey: &Survey, link: &LinkPlan) -> bool {
 }
 
 /// A fault that affects a link's attempts, and what it does to them.
-pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
+pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Explanation> {
     let (callee, from) = (survey.callee(link), survey.plan.part_name(link.from));
     let failures = survey.get(link, Metric::ErrorRate);
     let Some(mut found) = between(survey, Tier::of(link.from), callee, link.into()) else {
@@ -110,7 +110,8 @@ pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
             let cause = format!("{} has just failed over", survey.plan.part_name(link.to));
             let evidence = format!("Of those calls, {} fail.", percent(failures));
             return Some(
-                Finding::new(callee, cause, evidence).so(format!("some calls from {from} fail")),
+                Explanation::new(callee, cause, evidence)
+                    .so(format!("some calls from {from} fail")),
             );
         }
         let is_synchronous = survey.setting(link.to, Setting::Replication) > 0 && failures > 0;
@@ -127,10 +128,13 @@ pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
         let is_waiting = survey.main_failure(link) == Some(Outcome::Timeout);
         if is_waiting && load::is_saturated(survey, caller) && !load::is_saturated(survey, other) {
             let effect = format!("{from} waits for timeouts and runs out of workers");
-            return Some(Finding { evidence: load::supply(survey, caller), ..found.so(effect) });
+            return Some(Explanation {
+                evidence: load::supply(survey, caller),
+                ..found.so(effect)
+            });
         }
         let effect = load::diverted(survey, callee, other);
-        return Some(Finding { evidence: load::supply(survey, other), ..found.so(effect) });
+        return Some(Explanation { evidence: load::supply(survey, other), ..found.so(effect) });
     }
     let calls = format!("calls from {from}");
     Some(match survey.duration(link, Metric::P99) {
@@ -143,14 +147,14 @@ pub fn on_link(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
         }
         Some(p99) => {
             found.evidence += &format!(" Those calls have a p99 of {p99}.");
-            Finding { effect: format!(", but no {calls} fail"), ..found }
+            Explanation { effect: format!(", but no {calls} fail"), ..found }
         }
         None => found,
     })
 }
 
 /// A fault that has ended so recently that the attempts which it hit are still failing.
-pub fn aftermath(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
+pub fn aftermath(survey: &Survey, link: &LinkPlan) -> Option<Explanation> {
     let timeout_us = survey.design.call_setting(link.from, link.to, Setting::Timeout);
     let since_us = survey.from_us.saturating_sub(timeout_us.max(secs(1)));
     let mut ends = survey.faults.iter().rev().map(|it| it.since_us).take_while(|&it| it > since_us);
@@ -165,14 +169,14 @@ pub fn aftermath(survey: &Survey, link: &LinkPlan) -> Option<Finding> {
             thousands(survey.get(link, Metric::Errors))
         );
         Some(
-            Finding::new(found.subject, cause + " a moment ago", evidence)
+            Explanation::new(found.subject, cause + " a moment ago", evidence)
                 .so(format!("calls from {from} still fail")),
         )
     })
 }
 
 /// The fault that fails the most calls, or any other.
-pub fn any(survey: &Survey) -> Option<Finding> {
+pub fn any(survey: &Survey) -> Option<Explanation> {
     let found = survey.plan.links.iter().filter_map(|link| {
         Some((
             on_link(survey, link)?,

@@ -1,6 +1,6 @@
 //! Explains an overload: too many requests, retries, a cache that is down or cold, or a hot shard.
 
-use super::{Finding, faults, time_text};
+use super::{Explanation, faults, time_text};
 use crate::common::pictures::text::thousands;
 use crate::kit::{NodeId, String, Vec, secs};
 use crate::system::message::Outcome;
@@ -123,7 +123,7 @@ fn leads_to(survey: &Survey, from: Tier, to: Tier) -> bool {
 }
 
 /// A cache or CDN that misses far more often than it did before it lost its entries.
-pub fn cold_cache(survey: &Survey, part: PartId) -> Option<Finding> {
+pub fn cold_cache(survey: &Survey, part: PartId) -> Option<Explanation> {
     let (tier, name) = (Tier::of(part), survey.plan.part_name(part));
     let (hits, nodes) = (survey.measure(tier, Metric::HitRatio)?, survey.nodes(tier));
     let mut faults =
@@ -132,19 +132,19 @@ pub fn cold_cache(survey: &Survey, part: PartId) -> Option<Finding> {
     let earlier = Period::Between(down_us.saturating_sub(secs(1)), down_us);
     let before = survey.readings.measure(tier.into(), Metric::HitRatio, earlier)?;
     let evidence = format!("Its hit ratio is {}, down from {}.", percent(hits), percent(before));
-    let found = Finding::new(tier, format!("{name} is cold after its restart"), evidence);
+    let found = Explanation::new(tier, format!("{name} is cold after its restart"), evidence);
     (hits + 15 * PERCENT < before && survey.outage(&nodes).is_none()).then_some(found)
 }
 
 /// A part that should keep requests away from a tier, but is faulty or cold.
-fn lost_shield(survey: &Survey, tier: Tier, counts_cold: bool) -> Option<Finding> {
+fn lost_shield(survey: &Survey, tier: Tier, counts_cold: bool) -> Option<Explanation> {
     survey.plan.links.iter().find_map(|link| {
         let shield = Some(survey.callee(link)).filter(|it| *it != tier)?;
         let is_failing = survey.get(link, Metric::Errors) > 0;
         let fault =
             is_failing.then(|| faults::between(survey, Tier::of(link.from), shield, link.into()));
         let found = match fault.flatten() {
-            Some(fault) => Finding { evidence: String::new(), ..fault },
+            Some(fault) => Explanation { evidence: String::new(), ..fault },
             None => cold_cache(survey, shield.part).filter(|_| counts_cold)?,
         };
         let origin = (survey.kind(shield.part) == PartKind::Cdn).then_some(shield);
@@ -178,7 +178,7 @@ fn past_trigger(survey: &Survey, tier: Tier) -> Option<String> {
 }
 
 /// Why a tier has more work of its own than it can do, if it has.
-pub fn overload(survey: &Survey, tier: Tier) -> Option<Finding> {
+pub fn overload(survey: &Survey, tier: Tier) -> Option<Explanation> {
     if !is_saturated(survey, tier) {
         return None;
     }
@@ -208,7 +208,7 @@ pub fn overload(survey: &Survey, tier: Tier) -> Option<Finding> {
         None => supply(survey, tier),
     };
     if let Some(found) = lost_shield(survey, tier, !is_storm).or_else(own_fault) {
-        return Some(Finding { evidence: format!("{} {evidence}", found.evidence), ..found });
+        return Some(Explanation { evidence: format!("{} {evidence}", found.evidence), ..found });
     }
     let cause = match hot {
         Some((node, _)) => format!("{name} has a hot shard, {}", survey.plan.node_name(node)),
@@ -221,17 +221,17 @@ pub fn overload(survey: &Survey, tier: Tier) -> Option<Finding> {
         }
         None => format!("{name} is overloaded"),
     };
-    Some(Finding::new(tier, cause, evidence))
+    Some(Explanation::new(tier, cause, evidence))
 }
 
-pub fn rate_limit(survey: &Survey, tier: Tier) -> Finding {
+pub fn rate_limit(survey: &Survey, tier: Tier) -> Explanation {
     let (name, limit) =
         (survey.name(tier), thousands(survey.setting(tier.part, Setting::RateLimit)));
     let each = if survey.nodes_in_use(tier).len() > 1 { " at each instance" } else { "" };
     let evidence = format!("{name} accepts {limit}/s{each} and {}", demand_text(survey, tier));
     let cause = format!("{name} refuses the requests above its rate limit");
     match lost_shield(survey, tier, true) {
-        Some(found) => Finding { evidence, ..found.so(cause) },
-        None => Finding::new(tier, cause, evidence),
+        Some(found) => Explanation { evidence, ..found.so(cause) },
+        None => Explanation::new(tier, cause, evidence),
     }
 }

@@ -26,7 +26,7 @@ use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
 const PHASE_MAX_US: u64 = secs(5);
 
 /// A cause.
-struct Finding {
+struct Explanation {
     subject: Subject,
     /// What is wrong, as a clause.
     cause: String,
@@ -35,13 +35,13 @@ struct Finding {
     evidence: String,
 }
 
-impl Finding {
-    fn new(subject: impl Into<Subject>, cause: String, evidence: String) -> Finding {
-        Finding { subject: subject.into(), cause, effect: String::new(), evidence }
+impl Explanation {
+    fn new(subject: impl Into<Subject>, cause: String, evidence: String) -> Explanation {
+        Explanation { subject: subject.into(), cause, effect: String::new(), evidence }
     }
 
-    fn so(self, effect: impl core::fmt::Display) -> Finding {
-        Finding { effect: format!(", so {effect}"), ..self }
+    fn so(self, effect: impl core::fmt::Display) -> Explanation {
+        Explanation { effect: format!(", so {effect}"), ..self }
     }
 
     fn into_diagnosis(self, survey: &Survey, is_trouble: bool) -> Diagnosis {
@@ -99,7 +99,7 @@ fn severity(survey: &Survey) -> [u64; 3] {
 }
 
 /// What is wrong in a phase, starting with whatever users notice most.
-fn trouble(survey: &Survey, noise: u64) -> Option<Finding> {
+fn trouble(survey: &Survey, noise: u64) -> Option<Explanation> {
     let failing = |of_users: bool, noise: u64| {
         let links = survey
             .plan
@@ -122,7 +122,7 @@ fn trouble(survey: &Survey, noise: u64) -> Option<Finding> {
         .or_else(|| data::stale_reads(survey))
 }
 
-fn calm(survey: &Survey) -> Finding {
+fn calm(survey: &Survey) -> Explanation {
     let whole = |metric| survey.get(Subject::Whole, metric);
     let verdict = match whole(Metric::Throughput) {
         _ if whole(Metric::Requests) == 0 => "No requests arrive",
@@ -133,7 +133,7 @@ fn calm(survey: &Survey) -> Finding {
     };
     let busy = survey.tiers().map(|tier| (tier, survey.get(tier, Metric::Utilisation)));
     let Some((tier, share)) = busy.filter(|it| it.1 > 0).max_by_key(|it| it.1) else {
-        return Finding::new(Subject::Whole, verdict.into(), String::new());
+        return Explanation::new(Subject::Whole, verdict.into(), String::new());
     };
     let stale = match whole(Metric::StaleReads) {
         0 => String::new(),
@@ -141,7 +141,7 @@ fn calm(survey: &Survey) -> Finding {
         count => format!(" {} reads are stale.", thousands(count)),
     };
     let cause = format!("{verdict}, and the busiest part is {}", survey.name(tier));
-    Finding::new(
+    Explanation::new(
         tier,
         cause,
         format!("Its workers are busy {} of the time.{stale}", percent(share)),

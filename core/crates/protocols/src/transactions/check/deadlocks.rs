@@ -1,6 +1,7 @@
 //! Follows the true wait-for graph, which no node knows, and judges how deadlocks are handled.
 
 use super::Report;
+use super::about;
 use super::history::Ledger;
 use crate::kit::*;
 use crate::transactions::data::{TxnId, names};
@@ -62,7 +63,7 @@ impl Deadlocks {
     }
 
     /// A deadlock that has lasted too long for the slowest of its shards.
-    pub fn overdue(&self, kernel: &Kernel, now_us: u64) -> Option<Violation> {
+    pub fn overdue(&self, kernel: &Kernel, now_us: u64) -> Option<Finding> {
         self.known.iter().find_map(|deadlock| {
             let age_us = now_us - deadlock.since_us?;
             let shards = deadlock.waits.iter().map(|(_, ticket)| ticket.shard);
@@ -73,7 +74,7 @@ impl Deadlocks {
             (age_us > limit_us).then(|| {
                 let (names, age) = (deadlock.names(), duration_text(age_us));
                 let statement = format!("{names} have been deadlocked for {age}.");
-                Invariant::DeadlockEnds.violated_at(slowest, statement)
+                Invariant::DeadlockEnds.finding(slowest, statement).value(age)
             })
         })
     }
@@ -127,7 +128,7 @@ impl Deadlocks {
             let first = loser.first_attempt;
             let retry = if first == id { String::new() } else { format!(", a retry of T{first},") };
             let statement = format!("T{id}{retry} was aborted for T{winner}, which started later.");
-            report(Invariant::NoStarvation, statement);
+            report(about(Invariant::NoStarvation, statement, [id, winner]));
         }
     }
 
@@ -142,14 +143,14 @@ impl Deadlocks {
         match (own.next(), own.next()) {
             (None, _) => {
                 let statement = format!("T{id} was aborted for a deadlock that never existed.");
-                report(Invariant::RealDeadlock, statement);
+                report(about(Invariant::RealDeadlock, statement, [id]));
             }
             (Some(only), None) if only.edges == only.waits.len() => {
                 self.examined.note(Invariant::OneVictim.index());
                 if let Some(earlier) = only.victim.replace(id) {
                     let statement =
                         format!("T{earlier} and T{id} were both aborted for one cycle.");
-                    report(Invariant::OneVictim, statement);
+                    report(about(Invariant::OneVictim, statement, [earlier, id]));
                 }
             }
             _ => {}

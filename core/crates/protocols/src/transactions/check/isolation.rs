@@ -2,6 +2,7 @@
 //! checks, so a run in which they all hold is serializable.
 
 use super::Report;
+use super::about;
 use super::cycles::{Found, Search};
 use super::dependencies::{Dependencies, Link, Read};
 use super::history::{Dependency, Entry, Fate, Ledger};
@@ -147,7 +148,9 @@ impl Isolation {
 
     fn note(&mut self, anomaly: Anomaly, statement: String, report: Report) {
         if !self.is_violated(anomaly.check) {
-            report(anomaly.check, statement);
+            let finding =
+                about(anomaly.check, statement, anomaly.links.iter().map(|link| link.from));
+            report(anomaly.links.iter().fold(finding, |finding, link| finding.key(&link.key)));
             self.anomalies.push(anomaly);
         }
     }

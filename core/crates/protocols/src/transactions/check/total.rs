@@ -2,6 +2,7 @@
 //! changes what the sum must be.
 
 use super::Report;
+use super::about;
 use super::history::{Entry, Ledger};
 use crate::kit::*;
 use crate::transactions::client::Step;
@@ -73,15 +74,11 @@ impl Total {
             entry.steps.iter().filter(is_audit).map(|it| total(&it.rows)).collect();
         self.examined += u64::from(!audits.is_empty() || entry.steps.iter().any(is_transfer));
         if sum != expected {
-            report(
-                Invariant::Total,
-                format!("The accounts add up to {sum} instead of {expected}."),
-            );
+            let statement = format!("The accounts add up to {sum} instead of {expected}.");
+            report(about(Invariant::Total, statement, [entry.id]).value(sum).expected(expected));
         } else if let Some(sum) = audits.iter().find(|sum| **sum != expected) {
-            report(
-                Invariant::Total,
-                format!("T{} saw a total of {sum} instead of {expected}.", entry.id),
-            );
+            let statement = format!("T{} saw a total of {sum} instead of {expected}.", entry.id);
+            report(about(Invariant::Total, statement, [entry.id]).value(sum).expected(expected));
         }
     }
 }

@@ -8,7 +8,7 @@ use super::history::syncing_lsns;
 use super::{View, brief, colour, pairs, part_name, server};
 use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
-use crate::scenario::ast::DiskFault;
+use crate::language::DiskFault;
 use alloc::format;
 
 const RECORDS_MAX: usize = 12;

@@ -3,7 +3,7 @@
 use super::{View, part_name, server};
 use crate::kit::figure::{Note, Part};
 use crate::kit::*;
-use crate::scenario::ast::DiskFault;
+use crate::language::DiskFault;
 use alloc::format;
 
 /// A larger disk is drawn as one bar.

@@ -6,6 +6,7 @@ use super::{Message, Zab, Zxid};
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use crate::test_seeds::random_seeds;
+use crate::testing::play_unjudged;
 use crate::testing::{Witness, field, play, violated, world};
 use alloc::{format, vec};
 use happens_before::run::Run;
@@ -33,7 +34,7 @@ fn count(run: &Run, event: &str) -> usize {
 fn votes_compare_by_epoch_then_zxid_then_server() {
     // n1 has the higher epoch, and n3 the higher zxid.
     let text = include_str!("../scenarios/zab-vote-without-epoch.hb");
-    let run = play(&text.replace(" with bug vote-without-epoch", ""));
+    let run = play_unjudged(&text.replace(" with bug vote-without-epoch", ""));
     assert_eq!(field(&run, "n3", "vote"), "n1");
     // With equal histories n3 wins, but n1 beats it with one more transaction.
     let run = play(
@@ -79,7 +80,7 @@ fn a_write_costs_three_messages_for_each_follower() {
 fn a_synced_read_is_not_stale() {
     let text = include_str!("../scenarios/zab-stale-read.hb");
     assert_eq!(violated(&play(text)), ["Linearizable"]);
-    let run = play(&format!("{text}set reads sync\n"));
+    let run = play_unjudged(&format!("{text}set reads sync\n"));
     assert_eq!((violated(&run), count(&run, "commit")), (vec![], 3));
 }
 

@@ -1,8 +1,8 @@
 //! Faults of a node's disk, and their repair.
 
 use super::Outcome;
+use crate::language::DiskFault;
 use crate::process::NodeId;
-use crate::scenario::ast::DiskFault;
 use crate::view::Status;
 use crate::world::jobs::Stepping;
 use crate::world::trace::disk_code;

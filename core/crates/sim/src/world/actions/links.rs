@@ -1,8 +1,8 @@
 //! Faults of links, and their repair: settings, cuts, clogs and partitions.
 
 use super::{LineId, Outcome, Skipped};
+use crate::language::{Link, LinkSetting, NodeName, Selector};
 use crate::process::NodeId;
-use crate::scenario::ast::{Link, LinkSetting, MessageName, Name, Selector};
 use crate::world::jobs::Configuration;
 use crate::world::trace::with_link_setting;
 use crate::world::{
@@ -14,8 +14,12 @@ use happens_before_primitives::order::CompactSort;
 
 impl World {
     /// The links that two names stand for. There are several if one is a design's part or region.
-    fn links_between(&self, from: Name, to: Name) -> Result<Vec<(NodeId, NodeId)>, Skipped> {
-        let links = self.kernel.links_named(from, to);
+    fn links_between(
+        &self,
+        from: &NodeName,
+        to: &NodeName,
+    ) -> Result<Vec<(NodeId, NodeId)>, Skipped> {
+        let links = self.kernel.links_between(from, to);
         if links.is_empty() { Err((Skip::Nobody, None)) } else { Ok(links) }
     }
 
@@ -26,7 +30,7 @@ impl World {
         self.record_fault(event, (!is_repeat).then_some(raised));
     }
 
-    pub(super) fn cut(&mut self, a: Name, b: Name, both: bool) -> Outcome {
+    pub(super) fn cut(&mut self, a: &NodeName, b: &NodeName, both: bool) -> Outcome {
         let links = self.links_between(a, b)?;
         let mut outcome = Err((Skip::IsCut, Some(links[0].0)));
         for (a, b) in links {
@@ -40,11 +44,11 @@ impl World {
     }
 
     /// One direction of a link stops carrying one kind of message.
-    pub(super) fn cut_kind(&mut self, name: &MessageName) -> Outcome {
+    pub(super) fn cut_kind(&mut self, link: &Link, name: &str) -> Outcome {
         let kinds = self.members.declaration().messages;
-        let kind = kinds.iter().position(|kind| kind.name == name.kind);
+        let kind = kinds.iter().position(|kind| kind.name == name);
         let kind = kind.ok_or((Skip::Nobody, None))? as u8;
-        let links = self.links_between(name.link.from, name.link.to)?;
+        let links = self.links_between(&link.from, &link.to)?;
         let mut outcome = Err((Skip::IsCut, Some(links[0].0)));
         for (from, to) in links {
             if self.kernel.links.cut_kind(from, to, kind) {
@@ -63,13 +67,13 @@ impl World {
     /// Changes a link setting for the messages that are sent from now on.
     pub(super) fn change_link_setting(
         &mut self,
-        link: Option<Link>,
+        link: Option<&Link>,
         setting: LinkSetting,
     ) -> Outcome {
         let event = with_link_setting(self.kernel.event(TraceEventKind::Law, NO_NODE), setting);
         let links = match link {
             None => alloc::vec![(NO_NODE, NO_NODE)],
-            Some(link) => self.links_between(link.from, link.to)?,
+            Some(link) => self.links_between(&link.from, &link.to)?,
         };
         for &ends in &links {
             self.kernel.links.set(link.map(|_| ends), setting);
@@ -84,7 +88,13 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn clog(&mut self, a: Name, b: Name, both: bool, span_us: Option<u64>) -> Outcome {
+    pub(super) fn clog(
+        &mut self,
+        a: &NodeName,
+        b: &NodeName,
+        both: bool,
+        span_us: Option<u64>,
+    ) -> Outcome {
         let mut links = self.links_between(a, b)?;
         if both {
             links.extend(self.links_between(b, a)?);
@@ -124,7 +134,7 @@ impl World {
     }
 
     /// Ends all cuts and clogs and the partition, or only the cuts and clogs between two nodes.
-    pub(super) fn heal(&mut self, link: Option<(Name, Name)>) -> Outcome {
+    pub(super) fn heal(&mut self, link: Option<&(NodeName, NodeName)>) -> Outcome {
         let links = &mut self.kernel.links;
         let healed = match link {
             None => {
@@ -154,7 +164,7 @@ impl World {
     pub(super) fn partition(&mut self, groups: &[Selector], line: LineId) -> Outcome {
         let mut group_of = alloc::vec![0u16; self.kernel.nodes.len()];
         for (group, selector) in groups.iter().enumerate() {
-            for id in self.select(selector, line) {
+            for id in self.selected(selector, line) {
                 if group_of[id.index()] == 0 {
                     group_of[id.index()] = group as u16 + 1;
                 }
@@ -170,7 +180,7 @@ impl World {
 
     /// Cuts some nodes off from all others, in addition to any partition that is in force.
     pub(super) fn isolate(&mut self, selector: &Selector, line: LineId) -> Outcome {
-        let isolated = self.select(selector, line);
+        let isolated = self.selected(selector, line);
         let mut group_of = self.kernel.links.groups.clone();
         group_of.resize(self.kernel.nodes.len(), 1);
         // Each group splits in two. Users in no group go on reaching all other nodes.

@@ -1,18 +1,18 @@
 //! Faults of single messages: `drop`, `hold`, `delay` and `duplicate`, and `deliver` to end a hold.
 
 use super::{LineId, Outcome};
+use crate::language::{Fate, MessageName};
 use crate::process::NodeId;
-use crate::scenario::ast::{Fate, MessageName};
 use crate::world::jobs::{Configuration, Stepping};
-use crate::world::{Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World, find};
+use crate::world::{Held, Loss, PlannedFate, Skip, TraceEvent, TraceEventKind, World};
 use alloc::vec::Vec;
 
 impl World {
     /// The sender, receiver, kind and count of the message that a scenario names.
     #[doc(hidden)]
-    pub fn message_key(&self, name: &MessageName) -> Option<(u16, u16, u8, u32)> {
-        let from = find(self.names(), name.link.from)?;
-        let to = find(self.names(), name.link.to)?;
+    pub fn key_of_message(&self, name: &MessageName) -> Option<(u16, u16, u8, u32)> {
+        let from = self.kernel.find(&name.link.from)?;
+        let to = self.kernel.find(&name.link.to)?;
         let kinds = self.members.declaration().messages;
         let kind = kinds.iter().position(|kind| kind.name == name.kind)?;
         Some((from.0, to.0, kind as u8, name.count))
@@ -26,7 +26,7 @@ impl World {
 
     /// Applies a fate to a message in flight, or plans it for one that has not been sent yet.
     pub(super) fn apply_fate(&mut self, fate: Fate, name: &MessageName, line: LineId) -> Outcome {
-        let message = self.message_key(name).ok_or((Skip::NoMessage, None))?;
+        let message = self.key_of_message(name).ok_or((Skip::NoMessage, None))?;
         let slots = self.flights_matching(message);
         if slots.is_empty() {
             if self.kernel.sent(message.0, message.1, message.2) >= message.3 {
@@ -67,7 +67,7 @@ impl World {
 
     /// Releases a held message. It arrives now, or at its planned time if that is later.
     pub(super) fn deliver(&mut self, name: &MessageName) -> Outcome {
-        let message = self.message_key(name).ok_or((Skip::NoMessage, None))?;
+        let message = self.key_of_message(name).ok_or((Skip::NoMessage, None))?;
         let slots = self.flights_matching(message);
         if slots.is_empty() {
             return Err((Skip::NoMessage, Some(NodeId(message.1))));

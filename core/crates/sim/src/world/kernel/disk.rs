@@ -2,8 +2,8 @@
 
 use super::{Input, Kernel, Pending};
 use crate::draw::{Purpose, below, between, chance, draw};
+use crate::language::DiskFault;
 use crate::process::{NodeId, WriteId};
-use crate::scenario::ast::DiskFault;
 use crate::world::EventId;
 use alloc::vec::Vec;
 

@@ -1,8 +1,8 @@
 //! One simulated machine.
 
 use super::{DiskState, Input, TimerSlot};
+use crate::language::Name;
 use crate::process::{NodeStatus, Role};
-use crate::scenario::ast::Name;
 use crate::view::Status;
 use crate::world::{Clock, WallClock};
 use alloc::collections::VecDeque;
@@ -12,7 +12,8 @@ use alloc::vec::Vec;
 /// others, in [`Processes`](crate::world::Processes).
 #[derive(Clone, Debug)]
 pub struct Node {
-    /// Its name.
+    /// Its key: its name, unless it is a named service or part of a design. See
+    /// [`Kernel::node_name`](super::Kernel::node_name).
     pub name: Name,
     /// Whether it is a server, a service or a client.
     pub role: Role,

@@ -5,7 +5,21 @@ use crate::view::Status;
 use crate::world::EventId;
 use crate::world::queue::QueueKey;
 
-/// An entry of the event queue. It is skipped if what it refers to has changed by the time it comes
+/// An entry of the event queue.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::world) enum Queued {
+    /// Something that any run can have.
+    Pending(Pending),
+    /// The network heals, and guest nodes that are down or paused come back.
+    #[default]
+    Recovery,
+    /// An idle client of guest nodes makes a request.
+    Turn,
+    /// The oldest action of [`Kernel::schedule_action`] is carried out.
+    Injection,
+}
+
+/// An ordinary entry of the event queue. It is skipped if what it refers to has changed by the time it comes
 /// up.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pending {
@@ -32,7 +46,7 @@ pub enum Pending {
     },
     /// A workload invokes its next operation.
     Tick {
-        /// Its index in the script.
+        /// Its index in the plan.
         workload: u16,
     },
     /// A node releases its waiting effects, or handles its next input.
@@ -63,8 +77,13 @@ impl Kernel {
     /// Adds an entry to the event queue. Entries for the same time keep their order.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn schedule(&mut self, time_us: u64, pending: Pending) {
+        self.enqueue(time_us, Queued::Pending(pending));
+    }
+
+    #[cfg_attr(not(debug_assertions), inline(always))]
+    pub(in crate::world) fn enqueue(&mut self, time_us: u64, entry: Queued) {
         self.sequence += 1;
-        self.queue.push((time_us, self.sequence), pending);
+        self.queue.push((time_us, self.sequence), entry);
     }
 
     /// The time of the next entry that is not stale.
@@ -75,23 +94,22 @@ impl Kernel {
 
     /// The next entry that is not stale, and its time.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub(in crate::world) fn next(&mut self) -> Option<(u64, Pending)> {
+    pub(in crate::world) fn next(&mut self) -> Option<(u64, Queued)> {
         loop {
-            let (key, pending) = self.queue.peek()?;
-            if self.is_current(&pending, key) {
-                return Some((key.0, pending));
+            match self.queue.peek()? {
+                (key, Queued::Pending(it)) if !self.is_current(&it, key) => self.queue.take_first(),
+                (key, entry) => return Some((key.0, entry)),
             }
-            self.queue.take_first();
         }
     }
 
     /// Removes the entry that [`next`](Kernel::next) has just returned, and advances the time to
     /// it.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub(in crate::world) fn take_next(&mut self, time_us: u64, pending: Pending) {
+    pub(in crate::world) fn take_next(&mut self, time_us: u64, entry: Queued) {
         self.queue.take_first();
         self.now_us = time_us;
-        if let Pending::Timer { node, slot } = pending {
+        if let Queued::Pending(Pending::Timer { node, slot }) = entry {
             self.nodes[usize::from(node)].timers[usize::from(slot)].queued = None;
         }
     }

@@ -59,7 +59,7 @@ impl Kernel {
         timer.due = Some(key);
         if timer.queued.is_none_or(|queued| queued > key) {
             timer.queued = Some(key);
-            let pending = Pending::Timer { node: id.0, slot };
+            let pending = super::Queued::Pending(Pending::Timer { node: id.0, slot });
             self.queue.push(key, pending);
         }
     }
@@ -143,7 +143,7 @@ impl Kernel {
         }
         timer.queued = due;
         if let Some(due) = due {
-            self.queue.push(due, Pending::Timer { node, slot });
+            self.queue.push(due, super::Queued::Pending(Pending::Timer { node, slot }));
         }
         false
     }

@@ -1,7 +1,7 @@
 //! The state of the links: their settings, and which of them are cut, clogged or partitioned.
 
+use crate::language::{LinkSetting, Range, Spread};
 use crate::process::NodeId;
-use crate::scenario::ast::{LinkSetting, Range, Spread};
 use crate::world::guests;
 use alloc::vec::Vec;
 use core::cmp::Ordering;

@@ -4,8 +4,8 @@
 
 use super::{Flight, Held, LinkSettings, MessageHeader};
 use crate::draw::{Draws, Purpose, between, mix};
+use crate::language::{Fate, Range, Spread, Timing};
 use crate::process::NodeId;
-use crate::scenario::ast::{Fate, Range, Spread, Timing};
 use crate::world::{Kernel, Limit, Loss, Node, Pending, TraceEvent, TraceEventKind, guests};
 use litemap::LiteMap;
 

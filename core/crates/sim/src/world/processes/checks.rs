@@ -1,7 +1,7 @@
 //! The [`Checks`] job.
 
 use super::Processes;
-use crate::check::{Checker, Judgement, Verdict, Violation, search};
+use crate::check::{Checker, Finding, Judgement, Verdict, Violation, search};
 use crate::world::jobs::Checks;
 use crate::world::{HistoryStatus, MachineOf, Protocol, World, WorldView};
 use alloc::string::String;
@@ -39,5 +39,9 @@ impl<P: Protocol> Checks for Processes<P> {
         now_us: u64,
     ) -> Result<Judgement, Violation> {
         P::final_judgement(&WorldView::of_world(self, world, &[], now_us), check)
+    }
+
+    fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {
+        P::conclude(&WorldView::of_world(self, world, &[], now_us), check)
     }
 }

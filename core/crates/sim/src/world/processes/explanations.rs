@@ -10,7 +10,14 @@ use alloc::vec::Vec;
 
 impl<P: Protocol> Explanations for Processes<P> {
     fn explain(&self, violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
-        P::explain(violation, trace, names)
+        match self.runtime.causes.iter().find(|(check, _)| *check == violation.check) {
+            Some((_, cause)) => cause.clone(),
+            None => P::explain(violation, trace, names),
+        }
+    }
+
+    fn set_cause(&mut self, check: u8, cause: Cause) {
+        self.runtime.causes.push((check, cause));
     }
 
     fn why_not(&self, kernel: &Kernel, trace: &[TraceEvent], question: Question) -> Vec<Reason> {

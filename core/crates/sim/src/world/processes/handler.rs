@@ -178,7 +178,7 @@ impl<P: Protocol> Processes<P> {
     fn run_checker(&mut self, kernel: &mut Kernel, id: NodeId) {
         let node = &self.nodes[id.index()];
         let Some(process) = &node.process else { return };
-        self.checker.handled(id, process, &node.effects, kernel, &mut self.runtime.found);
+        self.checker.after_handler(id, process, &node.effects, kernel, &mut self.runtime.found);
         self.runtime.report_violations(kernel);
     }
 

@@ -1,9 +1,9 @@
 //! The history of client operations as text, and the limits on the memory that they may take.
 
 use crate::chunks::{Chunked, text_weight};
+use crate::language::OperationCall;
+use crate::language::shorten;
 use crate::process::{NodeId, RequestId};
-use crate::scenario::ast::OperationCall;
-use crate::scenario::shorten;
 use crate::world::{
     ANSWER, EventId, GIVE_UP, Input, Kernel, Limit, REQUEST, Raised, TraceEvent, TraceEventKind,
 };

@@ -5,11 +5,11 @@
 use super::Clients;
 use super::effects::UntypedEffect;
 use super::history::{History, QUOTED_CHARS_MAX};
-use crate::check::{Linearization, Recorded, Tags, Verdict, Violation, Witness, conflict, search};
+use crate::check::{Finding, Linearization, Recorded, Tags, Verdict, Witness, conflict, search};
 use crate::declare::{CheckKind, Declaration};
+use crate::language::shorten;
 use crate::machine::{Edit, Machine};
 use crate::process::{Effect, NodeId, RequestId};
-use crate::scenario::shorten;
 use crate::world::{HistoryStatus, Kernel};
 use alloc::format;
 use alloc::string::String;
@@ -120,8 +120,15 @@ impl<M: Machine> LinearizabilityChecker<M> {
             let edit = commands.get(other).and_then(|command| M::edit(command, answer));
             Conflict { index: other, is_read: matches!(edit, Some(Edit::Reads(_))) }
         });
-        if let Some(statement) = describe(kernel, history, index, conflict) {
-            kernel.found.push(Violation::at_node(check, node, statement));
+        let other = conflict.as_ref().and_then(|it| operations.get(it.index));
+        if let Some((statement, own)) =
+            describe(kernel, history, index, conflict).zip(operations.get(index))
+        {
+            let finding = Finding::new(check, node, statement).value(&own.answer).operation(own.id);
+            let key =
+                commands.get(index).map(|it| M::default().part(it)).filter(|it| !it.is_empty());
+            let finding = key.into_iter().fold(finding, Finding::key);
+            kernel.found.push(other.iter().fold(finding, |finding, it| finding.operation(it.id)));
         }
     }
 

@@ -2,9 +2,9 @@
 
 use super::{Processes, linearizability};
 use crate::chunks::Chunked;
+use crate::language::OperationCall;
 use crate::machine::Machine;
 use crate::process::{NodeId, RequestId};
-use crate::scenario::ast::OperationCall;
 use crate::world::jobs::Operations;
 use crate::world::{CommandOf, Input, Kernel, MachineOf, Operation, Protocol};
 

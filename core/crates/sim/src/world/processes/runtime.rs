@@ -3,13 +3,13 @@
 
 use super::Guard;
 use super::guests::GuestOutput;
-use crate::check::Violation;
+use crate::check::{Finding, Findings};
 use crate::declare::Declaration;
 use crate::host::Host;
 use crate::measure::Meter;
 use crate::process::NodeId;
 use crate::world::settings::Settings;
-use crate::world::{Kernel, Setup};
+use crate::world::{Cause, Kernel, Setup};
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
@@ -23,7 +23,9 @@ pub(super) struct Runtime {
     pub nodes: Vec<RuntimeNode>,
     pub guest_output: GuestOutput,
     /// Where the checker puts violations while it borrows the kernel. Empty between steps.
-    pub found: Vec<Violation>,
+    pub found: Findings,
+    /// The causes that the checker has given, by check.
+    pub causes: Vec<(u8, Cause)>,
     /// `None` if the protocol is trusted, so that its panics propagate.
     pub guard: Option<Guard>,
 }
@@ -50,7 +52,8 @@ impl Runtime {
             meter: Meter::default(),
             nodes: (0..setup.servers + setup.services + setup.clients).map(node).collect(),
             guest_output: GuestOutput::default(),
-            found: Vec::new(),
+            found: Findings::default(),
+            causes: Vec::new(),
             guard,
         }
     }
@@ -69,7 +72,7 @@ impl Runtime {
 
     #[cold]
     fn move_violations(&mut self, kernel: &mut Kernel) {
-        kernel.found.append(&mut self.found);
+        kernel.found.append(&mut self.found.all);
     }
 
     /// Halts a node, and reports that as a violation of the protocol's assertions.
@@ -77,8 +80,9 @@ impl Runtime {
     pub fn halt(&mut self, kernel: &mut Kernel, id: NodeId, failure: Failure) {
         self.report_violations(kernel);
         kernel.node_mut(id).halted = true;
-        let statement = format!("An assumption of the protocol is broken: {}.", failure.describe());
-        kernel.found.push(Violation::at_node(self.declaration.assertions(), id, statement));
+        let what = failure.describe();
+        let statement = format!("An assumption of the protocol is broken: {what}.");
+        kernel.found.push(Finding::new(self.declaration.assertions(), id, statement).value(what));
     }
 }
 

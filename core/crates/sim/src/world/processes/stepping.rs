@@ -43,7 +43,7 @@ impl<P: Protocol> Stepping for Processes<P> {
     fn release_effects(&mut self, kernel: &mut Kernel, id: NodeId) {
         self.apply_effects(kernel, id);
         let records = &self.nodes[id.index()].records;
-        self.checker.released(id, records, kernel, &mut self.runtime.found);
+        self.checker.after_effects(id, records, kernel, &mut self.runtime.found);
         self.runtime.report_violations(kernel);
         kernel.start_sync(id);
     }

@@ -132,10 +132,8 @@ pub(super) fn violation(view: &View) -> Option<Note> {
             .then(|| Note::new("group", "The rebalance is stuck", ""))
     };
     let rewound = || {
-        let violation = violation_of(view, Invariant::OffsetsAdvance)?;
-        let ledger =
-            partitions(view).find(|it| violation.statement.contains(&it.log.to_string()))?;
-        Some(Note::new(format!("{}-offset", ledger.log), "The offset went back", ""))
+        let log = view.evidence(violation_of(view, Invariant::OffsetsAdvance)?).keys.first()?;
+        Some(Note::new(format!("{log}-offset"), "The offset went back", ""))
     };
     blamed.or_else(stuck).or_else(rewound).map(|note| note.wrong_if(true))
 }

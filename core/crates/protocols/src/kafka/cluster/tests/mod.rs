@@ -5,7 +5,7 @@ mod producers;
 mod random;
 
 use crate::common::testing::pictures::diagram_at;
-use crate::kafka::tests::holds;
+use crate::testing::passes;
 use crate::testing::play;
 use alloc::format;
 use alloc::string::String;
@@ -14,7 +14,7 @@ use happens_before::run::Run;
 
 /// Plays these lines on three brokers, and requires their expectations to be met.
 fn cluster(lines: &str) -> Run {
-    holds(&format!("protocol kafka\nnodes 4\nlatency 10ms\ndisk 1ms\n{lines}"))
+    passes(&format!("protocol kafka\nnodes 4\nlatency 10ms\ndisk 1ms\n{lines}"))
 }
 
 fn answers(run: &Run) -> Vec<String> {

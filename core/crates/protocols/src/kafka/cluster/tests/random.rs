@@ -40,7 +40,7 @@ fn once_the_faults_end_the_group_commits_every_record() {
         };
         let text =
             demand_progress(parse(&trial.text(seed), DECLARATIONS).expect("valid")).to_string();
-        let mut draft = crate::scenario::Draft::new(&text);
+        let mut draft = crate::language::Draft::new(&text);
         let core = text.lines().find_map(|line| line.strip_suffix(" heal core")).expect("a core");
         draft.put(format!("{core} tell k* join"));
         let mut run = Run::new(&draft.to_string()).expect("valid");

@@ -1,0 +1,203 @@
+//! `set app instances 3` and `set app->db timeout 200ms`, as a line or as an action.
+
+use super::names::{Target, Word, is_a};
+use super::{Mistake, Origin};
+use crate::declare::Suffix;
+use crate::design::{Design, PartId, PartKind, Setting, Settings, Unit};
+use crate::language::cursor::{Cursor, Mention, Offer, ParseResult};
+use crate::language::diagnose::suggest;
+use crate::language::lex::TokenKind;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+use core::fmt::{self, Display};
+
+/// What follows `set` in a design, as it was written: `app instances 3`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Assignment {
+    /// The part or call.
+    pub target: Target,
+    /// The setting.
+    pub setting: Setting,
+    setting_origin: Origin,
+    /// The value in the setting's unit, unless it is a region.
+    pub number: u64,
+    region: Option<Word>,
+}
+
+impl Display for Assignment {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        write!(f, "{} {} {}", self.target, self.setting.word(), self.value_text())
+    }
+}
+
+/// After `set`, whether a part or a call follows rather than one of the protocol's parameters.
+pub(crate) fn is_assignment(cursor: &mut Cursor) -> bool {
+    cursor.offer(Offer::Part(None));
+    let is_setting = |word: &str| {
+        Setting::named(word).is_some()
+            || word.starts_with(char::is_alphabetic) && cursor.peek(2).is_some()
+    };
+    cursor.at_link() || cursor.peek_word(1).is_some_and(is_setting)
+}
+
+impl Assignment {
+    /// `is_live` is true in an action, where the setting changes during the run.
+    pub(crate) fn parse(cursor: &mut Cursor, is_live: bool) -> ParseResult<Assignment> {
+        let target = Target::parse(cursor)?;
+        cursor.offer(Offer::CallSetting);
+        let (word, setting_location) =
+            cursor.word("a setting", "For example: set app->db timeout 200ms")?;
+        let is_call = target.callee.is_some();
+        let fitting = || words(|setting| !is_call || setting.is_of_calls());
+        let refuse = |message, hint| Err(cursor.error(setting_location, message, hint));
+        let setting = match Setting::named(&word.replace("utilization", "utilisation")) {
+            None => {
+                let meant = if word == "retries" { Setting::Attempts.word() } else { word };
+                return refuse(format!("unknown setting “{word}”."), suggest(meant, &fitting()));
+            }
+            Some(setting) if is_call && !setting.is_of_calls() => {
+                return refuse(format!("a call has no setting “{word}”."), suggest("", &fitting()));
+            }
+            Some(setting) if is_live && !setting.is_live() => {
+                let hint = format!("Set it on a line of its own: set {target} {word} VALUE");
+                return refuse(format!("{word} cannot change during a run."), hint);
+            }
+            Some(setting) => setting,
+        };
+        cursor.take(TokenKind::Equals);
+        let (number, region) = value(cursor, setting)?;
+        let it = Assignment {
+            target,
+            setting,
+            setting_origin: Origin(setting_location),
+            number,
+            region,
+        };
+        cursor.mention(it.target.location(), Mention::Assignment(it.clone()));
+        Ok(it)
+    }
+
+    /// The change that it makes to a design, if it applies to that one.
+    pub(crate) fn change_in(&self, design: &Design) -> Option<Change> {
+        self.resolve(design).ok()
+    }
+
+    /// The value as a scenario writes it, such as `200ms`.
+    pub fn value_text(&self) -> String {
+        self.region.as_ref().map_or_else(|| self.setting.text(self.number), Word::to_string)
+    }
+
+    pub(super) fn resolve(&self, design: &Design) -> Result<Change, Mistake> {
+        let (part, callee) = self.target.resolve(design)?;
+        let (kind, word) = (design.parts[part].kind, self.setting.word());
+        if !self.setting.applies_to(kind) {
+            let message = format!("{}, so it has no setting “{word}”.", is_a(design, part));
+            let hint = if self.setting.is_of_calls() {
+                format!("It belongs to the caller: set CALLER->{} {word} VALUE", self.target.part)
+            } else {
+                suggest("", &words(|setting| setting.applies_to(kind)))
+            };
+            return Err(Mistake::new(self.setting_origin.0, message, hint));
+        }
+        let change = |value| Ok(Change { part, callee, setting: self.setting, value });
+        let Some(name) = &self.region else { return change(self.number) };
+        let region = name.part(design)?;
+        if design.parts[region].kind != PartKind::Region {
+            let message = format!("{}, not a region.", is_a(design, region));
+            return Err(name.mistake(message, "A region has a line such as: part eu region"));
+        }
+        change(region as u64 + 1)
+    }
+}
+
+/// An [`Assignment`] with its names resolved.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Change {
+    pub part: PartId,
+    /// The other end, if it is about a call.
+    pub callee: Option<PartId>,
+    pub setting: Setting,
+    pub value: u64,
+}
+
+impl Change {
+    pub(crate) fn apply(self, design: &mut Design) {
+        let Change { part, callee, setting, value } = self;
+        let calls = &mut design.call_settings;
+        let settings = match callee {
+            None => &mut design.parts[part].settings,
+            Some(callee) => {
+                let known = calls.iter().position(|(ends, _)| *ends == (part, callee));
+                let index = known.unwrap_or(calls.len());
+                calls.extend(known.is_none().then(|| ((part, callee), Settings::default())));
+                &mut calls[index].1
+            }
+        };
+        settings.set(setting, value);
+    }
+}
+
+fn words(fits: impl Fn(Setting) -> bool) -> Vec<&'static str> {
+    Setting::ALL.iter().filter(|setting| fits(**setting)).map(|setting| setting.word()).collect()
+}
+
+/// Parses a setting's value: a number, or else a region.
+fn value(cursor: &mut Cursor, setting: Setting) -> ParseResult<(u64, Option<Word>)> {
+    let (name, unit, (least, most)) = (setting.word(), setting.unit(), setting.range());
+    let location = cursor.location();
+    if let Unit::Choice(choices) = unit {
+        cursor.offer(Offer::Words(choices));
+        let (word, _) = cursor.word("a value", &suggest("", choices))?;
+        let Some(index) = choices.iter().position(|choice| *choice == word) else {
+            let message = format!("“{word}” is not a valid value for {name}.");
+            return Err(cursor.error(location, message, suggest(word, choices)));
+        };
+        return Ok((index as u64, None));
+    }
+    if least == 0 && cursor.take_word("off") {
+        return Ok((0, None));
+    }
+    if unit == Unit::Region {
+        cursor.offer(Offer::Region);
+        let hint = "For example: set app region eu";
+        return Ok((0, Some(Word::parse(cursor, "a region's name", hint)?)));
+    }
+    let range = format!("The range is {} to {}.", unit.text(least), unit.text(most));
+    let number = quantity(cursor, unit, &range)?;
+    if !(least..=most).contains(&number) {
+        let message = format!("{} is out of range for {name}.", unit.text(number));
+        return Err(cursor.error(location, message, range));
+    }
+    Ok((number, None))
+}
+
+/// Parses a count, a rate, a duration or a share. Zero needs no unit.
+pub(super) fn quantity(cursor: &mut Cursor, unit: Unit, hint: &str) -> ParseResult<u64> {
+    let ends = matches!(cursor.peek_word(1), None | Some("from" | "at" | "within" | "after"));
+    match unit {
+        _ if cursor.peek_word(0) == Some("0") && ends => cursor.number("a value", 0, 0),
+        Unit::Duration => cursor.time("a duration", 0),
+        Unit::Share => share(cursor),
+        _ => {
+            // A rate has up to three words, as in `600 per second`.
+            let parsed = (1..=3).rev().find_map(|count| {
+                let words: Option<Vec<&str>> = (0..count).map(|k| cursor.peek_word(k)).collect();
+                let text = words?.join(" ");
+                let rate = Suffix::split(&text)
+                    .filter(|(_, suffix)| unit == Unit::Rate && *suffix == Suffix::PerSecond);
+                Some((rate.map_or(text.as_str(), |(number, _)| number).parse().ok()?, count))
+            });
+            let what =
+                if unit == Unit::Rate { "a whole number per second" } else { "a whole number" };
+            let (number, count) = parsed.ok_or_else(|| cursor.expected(what, hint))?;
+            (0..count).for_each(|_| cursor.skip());
+            Ok(number)
+        }
+    }
+}
+
+/// Parses a percentage, and returns it in parts per million.
+pub(super) fn share(cursor: &mut Cursor) -> ParseResult<u64> {
+    cursor.share("a percentage").map(u64::from)
+}

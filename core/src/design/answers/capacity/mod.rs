@@ -1,0 +1,279 @@
+//! Finds the highest steady load at which a design meets its goals, and the part that limits it.
+//!
+//! A run's ID is its *level*: the rate, or under closed load the number of users, of the largest
+//! users part. The other users parts keep their proportion to that one.
+
+mod search;
+
+use super::goals::{self, Goal, Varied};
+use super::report::{Conclusion, Found, Report, Table, list, listing, quoted};
+use super::source::{Source, load_setting, request_rate};
+use super::trial::{Examined, Focus, Job, Observation};
+use super::verdicts::{self, GoalVerdict, Status};
+use super::{Question, Results, RunId, SECOND_US};
+use crate::design::{Metric, Part, PartKind, Setting};
+use crate::diagram::duration_text;
+use crate::language::{Draft, Span};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use search::Search;
+
+/// A run is measured for as long as the design's own, within these bounds.
+const MEASURED_US: (u64, u64) = (10 * SECOND_US, 60 * SECOND_US);
+/// A light load runs for longer, until it has about this many requests.
+const REQUESTS_MIN: u64 = 500;
+/// If the system keeps up, its busiest part is called the limit only from this utilisation on.
+const BUSY_PPM: u64 = 500_000;
+
+pub(super) struct Capacity {
+    steady: Draft,
+    goals: Vec<Goal>,
+    /// Each users part, with the value of its load at the level where the search starts.
+    users: Vec<(Part, u64)>,
+    search: Search,
+    warm_up_us: u64,
+    measured_us: u64,
+    notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub(super) struct Findings {
+    pub capacity: Option<Tried>,
+    pub violated_at: Option<Tried>,
+    /// The lowest load within the capacity at which a data check was violated.
+    pub data_violated_at: Option<Tried>,
+    pub limited_by: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub(super) struct Tried {
+    /// The requests per second of all open load.
+    pub rate: u64,
+    /// The users of all closed load.
+    pub users: u64,
+    pub throughput: Option<u64>,
+    pub goals: Vec<GoalVerdict>,
+}
+
+impl Capacity {
+    pub fn new(source: &Source) -> Capacity {
+        let mut notes = Vec::new();
+        let goals = goals::choose(&[source], Varied::Load, &mut notes);
+        let (mut steady, warm_up_us) = source.steady(&mut notes);
+        goals.iter().for_each(|goal| steady.put(&goal.line));
+        let own = |users: &Part| users.get(load_setting(users));
+        let is_idle = source.parts(PartKind::Users).all(|users| own(users) == 0);
+        let users = source.parts(PartKind::Users);
+        let users: Vec<_> = users.map(|it| (it.clone(), own(it).max(is_idle.into()))).collect();
+        let start = users.iter().map(|(_, value)| *value).max().unwrap_or(1) as u32;
+        let limit = Setting::Rate.range().1.min(Setting::UserCount.range().1) as u32;
+        let measured_us =
+            source.end_us.saturating_sub(warm_up_us).clamp(MEASURED_US.0, MEASURED_US.1);
+        let [measured, warm_up] = [measured_us, warm_up_us].map(duration_text);
+        let method = format!(
+            "Each load is measured for at least {measured} after a warm-up of {warm_up}, with seed \
+             {}.",
+            source.seed
+        );
+        notes.insert(0, method);
+        if users.len() > 1 {
+            let names: Vec<&str> = users.iter().map(|(part, _)| &*part.name).collect();
+            notes.push(format!("The loads of {} keep their proportions.", list(&names)));
+        }
+        let search = Search { start, limit, passed: None, failed: None };
+        Capacity { steady, goals, users, search, warm_up_us, measured_us, notes }
+    }
+
+    fn loads(&self, level: RunId) -> impl Iterator<Item = (&Part, u64)> {
+        let start = u64::from(self.search.start);
+        let scaled = move |own: u64| ((own * u64::from(level) + start / 2) / start).max(own.min(1));
+        self.users.iter().map(move |(part, own)| (part, scaled(*own)))
+    }
+
+    fn total(&self, level: RunId, setting: Setting) -> u64 {
+        self.loads(level).filter(|(part, _)| load_setting(part) == setting).map(|it| it.1).sum()
+    }
+
+    fn load_text(&self, level: RunId) -> String {
+        let phrase = |setting, noun: &str, rest: &str| match self.total(level, setting) {
+            0 => None,
+            1 => Some(format!("1 {noun}{rest}")),
+            count => Some(format!("{count} {noun}s{rest}")),
+        };
+        let both =
+            [phrase(Setting::Rate, "request", " a second"), phrase(Setting::UserCount, "user", "")];
+        list(&both.into_iter().flatten().collect::<Vec<_>>())
+    }
+
+    /// How far the results take the search, and the levels on its way.
+    fn follow(&self, results: &Results) -> (Search, Vec<RunId>) {
+        let (mut search, mut levels) = (self.search, Vec::new());
+        while let Some(level) = search.next()
+            && let Some(seen) = results.get(&level)
+        {
+            search = search.after(level, passes(seen));
+            levels.push(level);
+        }
+        (search, levels)
+    }
+
+    fn headline(&self, search: Search, findings: &Findings) -> String {
+        let is_over = search.next().is_none();
+        let Some((level, capacity)) = search.passed.zip(findings.capacity.as_ref()) else {
+            let lowest = search.failed.map(|level| self.load_text(level)).unwrap_or_default();
+            return match findings.violated_at {
+                Some(_) => format!("The goals are not met at any load tried, down to {lowest}."),
+                None => "The capacity is unknown, because no run reached its end.".into(),
+            };
+        };
+        let all_hold = capacity.goals.iter().all(|it| it.status == Status::Holds);
+        let claim = match findings.data_violated_at {
+            Some(_) => "The data can be wrong, but no other goal is violated",
+            None if all_hold => "The goals hold",
+            None => "No goal is violated",
+        };
+        let load = self.load_text(level);
+        match (&findings.violated_at, &findings.limited_by) {
+            _ if !is_over => format!("{claim} at {load}, and the capacity may be higher."),
+            (None, _) => format!("{claim} at {load}, which is the most that can be simulated."),
+            (_, Some(part)) => format!("{claim} up to {load}, and {part} is the limit."),
+            (_, None) => format!("{claim} up to {load}."),
+        }
+    }
+
+    fn details(&self, search: Search, results: &Results) -> Vec<String> {
+        let mut details = Vec::new();
+        if let Some(level) = search.passed {
+            let (seen, start) = (&results[&level], self.search.start);
+            let (times, own) = (f64::from(level) / f64::from(start), self.load_text(start));
+            if self.users.iter().any(|(part, _)| part.is_on(load_setting(part))) {
+                details.push(format!("That is {times:.2} times the design's load of {own}."));
+            }
+            if self.total(level, Setting::UserCount) > 0 {
+                let throughput = seen.whole.get(Metric::Throughput).unwrap_or(0);
+                details.push(format!("At that load, {throughput} requests succeed each second."));
+            }
+            let open =
+                [Status::Unknown, Status::NotJudged].map(|it| verdicts::named(&seen.goals, it));
+            details.extend(listing("That run could not judge", &open.concat()));
+        }
+        if let Some(level) = search.failed {
+            let (seen, load) = (&results[&level], self.load_text(level));
+            let violated = Vec::from_iter(violated(seen, false).map(|it| &*it.goal));
+            details.extend(seen.cut_short.iter().map(|why| format!("At {load}, the run {why}.")));
+            if !violated.is_empty() {
+                details.push(format!("At {load}, the design violates {}.", quoted(&violated)));
+                let Examined { sentence, evidence, subject, .. } = seen.telling();
+                let limit = limiting_part(seen, &self.goals);
+                if limit.is_none() || limit == *subject {
+                    details.push(format!("{sentence} {evidence}"));
+                }
+            }
+        }
+        details
+    }
+}
+
+/// The violated data checks, or the other violated goals.
+fn violated(seen: &Observation, is_data_check: bool) -> impl Iterator<Item = &GoalVerdict> {
+    seen.goals
+        .iter()
+        .filter(move |it| it.status == Status::Violated && it.is_data_check == is_data_check)
+}
+
+/// Data checks do not steer the search. A race is rarer under less load, but no load is safe from it.
+fn passes(seen: &Observation) -> bool {
+    seen.cut_short.is_none() && violated(seen, false).next().is_none()
+}
+
+/// The part whose own limit is exceeded, or else the one that the diagnosis names.
+fn limiting_part(seen: &Observation, goals: &[Goal]) -> Option<String> {
+    let is_violated =
+        |goal: &&Goal| violated(seen, false).any(|it| it.goal == verdicts::name_of(&goal.line));
+    let named = goals.iter().filter(is_violated).filter_map(Goal::limited_part);
+    let Examined { subject, is_trouble, measurements, .. } = seen.telling();
+    // Callers that wait for a saturated part are saturated too.
+    let named = named.max_by_key(|part| Some(*part) == subject.as_deref());
+    let diagnosed = measurements.iter().find(|it| Some(&it.subject) == subject.as_ref());
+    let is_busy = diagnosed.is_some_and(|it| it.get(Metric::Utilisation) >= Some(BUSY_PPM));
+    named.map(String::from).or_else(|| subject.clone().filter(|_| *is_trouble || is_busy))
+}
+
+impl Question for Capacity {
+    fn runs(&self, results: &Results) -> Vec<RunId> {
+        self.search.ahead(|level| results.get(&level).map(passes))
+    }
+
+    fn job(&self, level: RunId) -> Option<Job> {
+        let (mut draft, mut rate) = (self.steady.clone(), 0);
+        for (users, value) in self.loads(level) {
+            draft.put(format!("set {} {} {value}", users.name, load_setting(users).word()));
+            rate += request_rate(users, value);
+        }
+        let measured_us = self.measured_us.max(REQUESTS_MIN.div_ceil(rate.max(1)) * SECOND_US);
+        draft.put(format!("end {}", Span(self.warm_up_us + measured_us)));
+        Some(Job::new(&self.load_text(level), &draft, Focus::WorstFrom(self.warm_up_us)))
+    }
+
+    fn progress(&self, results: &Results) -> (usize, usize) {
+        let (search, levels) = self.follow(results);
+        (levels.len(), levels.len() + search.remaining())
+    }
+
+    fn report(&self, results: &Results) -> Report {
+        let mut report = Report { notes: self.notes.clone(), ..Report::default() };
+        let Some(own) = results.get(&self.search.start) else { return report };
+        let (search, mut levels) = self.follow(results);
+        let tried = |level: RunId| Tried {
+            rate: self.total(level, Setting::Rate),
+            users: self.total(level, Setting::UserCount),
+            throughput: results[&level].whole.get(Metric::Throughput),
+            goals: results[&level].goals.clone(),
+        };
+        levels.sort_unstable();
+        let mut passed = levels.iter().filter(|level| passes(&results[level]));
+        let wrong_data = passed.find_map(|it| Some((*it, violated(&results[it], true).next()?)));
+        let violated = search.failed.filter(|it| violated(&results[it], false).next().is_some());
+        let findings = Findings {
+            capacity: search.passed.map(tried),
+            data_violated_at: wrong_data.map(|(level, _)| tried(level)),
+            violated_at: violated.map(tried),
+            limited_by: search
+                .passed
+                .and(violated)
+                .and_then(|it| limiting_part(&results[&it], &self.goals)),
+        };
+        report.status = own.conclusion();
+        if violated != search.failed {
+            report.status = report.status.max(Conclusion::Unknown);
+        }
+        report.headline = self.headline(search, &findings);
+        report.details = self.details(search, results);
+        if let Some((level, GoalVerdict { goal, detail, .. })) = wrong_data {
+            let load = self.load_text(level);
+            report.status = Conclusion::Violated;
+            report.details.push(format!(
+                "“{goal}” is violated at {load}, and less load may only make that rarer. {detail}"
+            ));
+        }
+
+        let mut table =
+            Table::new("Loads tried", &["Load", "Throughput", "Availability", "p99", "Goals"]);
+        for level in levels {
+            let seen = &results[&level];
+            let [throughput, availability, p99] =
+                [Metric::Throughput, Metric::Availability, Metric::P99]
+                    .map(|it| seen.whole.cell(it));
+            let (load, goals) = (self.load_text(level).into(), verdicts::summary(&seen.goals));
+            table.add([load, throughput, availability, p99, goals], Some(level));
+        }
+        report.tables.push(table);
+        let goals: Vec<&str> = own.goals.iter().map(|it| &*it.goal).collect();
+        report.notes.splice(0..0, listing("The goals are", &goals));
+        report.findings.0 = Found::Capacity(findings);
+        report
+    }
+}

@@ -1,0 +1,218 @@
+//! Carries one design's load and faults over to another, and notes what cannot be carried over.
+
+use crate::design::answers::goals::{self, Varied};
+use crate::design::answers::report::{list, listing};
+use crate::design::answers::source::{Role, Source};
+use crate::design::{Design, Duty, Part, PartKind, Setting, Unit};
+use crate::language::{Draft, parse};
+use crate::protocols::VOCABULARIES;
+use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// The settings of users that make up the load. Their timeouts and retries belong to the design.
+const LOAD: &[Setting] = {
+    use Setting::*;
+    &[Rate, Load, UserCount, ThinkTime, Arrivals, Ramp, Keys, Popularity, ReadBack]
+};
+
+/// Two scenarios with the same load, faults and goals, as far as that is possible.
+pub struct Carried {
+    pub drafts: [Draft; 2],
+    /// What could not be carried over.
+    pub gaps: Vec<String>,
+    pub notes: Vec<String>,
+}
+
+struct Carrier<'a> {
+    sources: [&'a Source; 2],
+    names: [&'a str; 2],
+    /// The second design's names for the first one's users and instances.
+    renamed: BTreeMap<String, &'a str>,
+    carried: Carried,
+}
+
+pub fn carry(sources: [&Source; 2], names: [&str; 2]) -> Carried {
+    let mut drafts = sources.map(|source| source.draft(&[Role::Design]));
+    for line in sources[0].lines(Role::Conditions) {
+        drafts.iter_mut().for_each(|draft| draft.put(&line.text));
+    }
+    let method = format!(
+        "Unless stated otherwise, both runs have the load, faults, network, length and seed ({}) \
+         of {}. A small difference can be chance.",
+        sources[0].seed, names[0]
+    );
+    let carried = Carried { drafts, gaps: Vec::new(), notes: alloc::vec![method] };
+    let mut carrier = Carrier { sources, names, renamed: BTreeMap::new(), carried };
+    carrier.load();
+    carrier.events();
+    carrier.goals();
+    carrier.carried
+}
+
+impl Carrier<'_> {
+    /// Pairs the users parts by name, and the remaining ones in order.
+    fn load(&mut self) {
+        let [first, second] = self.sources.map(|it| Vec::from_iter(it.parts(PartKind::Users)));
+        let mut spare = second.iter().filter(|it| first.iter().all(|own| own.name != it.name));
+        for from in &first {
+            let Some(to) = second.iter().find(|it| it.name == from.name).or_else(|| spare.next())
+            else {
+                self.note_extra_users(0, from);
+                continue;
+            };
+            self.renamed.insert(from.name.clone(), &to.name);
+            for &setting in LOAD.iter().filter(|it| from.get(**it) != to.get(**it)) {
+                let value = self.sources[0].design.setting_text(setting, from.get(setting));
+                let line = format!("set {} {} {value}", to.name, setting.word());
+                let mut draft = self.carried.drafts[1].clone();
+                draft.put(&line);
+                if parse(&draft.to_string(), VOCABULARIES).is_ok() {
+                    self.carried.drafts[1] = draft;
+                } else {
+                    let gap =
+                        format!("The load differs: “{line}” does not apply to {}.", self.names[1]);
+                    self.carried.gaps.push(gap);
+                }
+            }
+            self.mix(from, to);
+        }
+        spare.for_each(|users| self.note_extra_users(1, users));
+    }
+
+    fn note_extra_users(&mut self, side: usize, users: &Part) {
+        let (design, users) = (self.names[side], &users.name);
+        self.carried.gaps.push(format!("The load differs: only {design} has the users “{users}”."));
+    }
+
+    fn mix(&mut self, from: &Part, to: &Part) {
+        let (wanted, own) =
+            (mix_of(&self.sources[0].design, from), mix_of(&self.sources[1].design, to));
+        if wanted == own {
+            return;
+        }
+        if !wanted.keys().eq(own.keys()) {
+            let [wanted, own] = [wanted, own].map(|mix| {
+                list(&Vec::from_iter(mix.iter().map(|(name, share)| format!("{share} {name}"))))
+            });
+            let [first, second] = self.names;
+            self.carried.gaps.push(format!(
+                "The types of request differ, so each design keeps its own mix: {wanted} in \
+                 {first}, and {own} in {second}."
+            ));
+            return;
+        }
+        let with_share = |line: &str| {
+            let (head, path) = line.split_once("->")?;
+            let request = head.strip_prefix(&format!("request {} ", to.name))?.split(' ').next()?;
+            Some(format!("request {} {request} {} ->{path}", to.name, wanted.get(request)?))
+        };
+        let text = self.carried.drafts[1].to_string();
+        let lines = text.lines().map(|line| with_share(line).unwrap_or_else(|| line.into()));
+        self.carried.drafts[1] = Draft::new(&Vec::from_iter(lines).join("\n"));
+    }
+
+    fn events(&mut self) {
+        let [own, replaced] = self
+            .sources
+            .map(|it| Vec::from_iter(it.lines(Role::Event).map(|line| line.text.clone())));
+        self.match_instances(&own);
+        let translated: Vec<String> = own.iter().map(|line| self.translate(line)).collect();
+        let refused = refused(&self.carried.drafts[1], &translated);
+        let Carried { drafts, gaps, notes } = &mut self.carried;
+        for index in (0..own.len()).filter(|index| !refused.contains(index)) {
+            drafts[0].put(&own[index]);
+            drafts[1].put(&translated[index]);
+        }
+        let second = self.names[1];
+        let why = format!("These lines do not apply to {second}, so both runs leave them out");
+        gaps.extend(listing(&why, &Vec::from_iter(refused.iter().map(|index| &own[*index]))));
+        let dropped = Vec::from_iter(replaced.iter().filter(|line| !translated.contains(line)));
+        notes.extend(listing(&format!("These lines of {second} are left out"), &dropped));
+    }
+
+    /// A fault of one instance hits the whole part where that has only one node, and the reverse
+    /// deserves a warning.
+    fn match_instances(&mut self, events: &[String]) {
+        let [first, second] = self.sources.map(|source| &source.design);
+        let faults = events.iter().filter(|line| !line.contains(" set "));
+        let words: BTreeSet<&str> = faults.flat_map(|line| words(line)).collect();
+        let (others, design) = (second.instances(), self.names[1]);
+        for node in first.instances().into_iter().filter(|it| words.contains(&*it.name)) {
+            let Some(id) = second.part_named(&first.parts[node.part].name) else { continue };
+            let count =
+                others.iter().filter(|it| it.part == id && it.duty != Duty::Controls).count();
+            let (name, part) = (&node.name, &second.parts[id].name);
+            let serves = matches!(node.duty, Duty::Serves(_) | Duty::Stores { copy: 0, .. });
+            if name == part && count > 1 {
+                self.carried
+                    .gaps
+                    .push(format!("In {design}, a fault of {part} hits all {count} of its nodes."));
+            } else if name != part && count == 1 && serves {
+                self.carried
+                    .notes
+                    .push(format!("In {design}, the faults of {name} hit {part}, its only node."));
+                self.renamed.insert(node.name, part);
+            }
+        }
+    }
+
+    /// Each design is judged by the goals of both, except those about parts that it lacks.
+    fn goals(&mut self) {
+        let goals = goals::choose(&self.sources, Varied::Design, &mut self.carried.notes);
+        let goals = Vec::from_iter(goals.into_iter().map(|goal| goal.line));
+        for draft in &mut self.carried.drafts {
+            let refused = refused(draft, &goals);
+            let accepted = goals.iter().enumerate().filter(|(index, _)| !refused.contains(index));
+            accepted.for_each(|(_, goal)| draft.put(goal));
+        }
+    }
+
+    fn translate(&self, line: &str) -> String {
+        let mut translated = String::new();
+        let mut rest = line;
+        let mut seen = Vec::new();
+        for word in words(line) {
+            let Some((before, after)) = rest.split_once(word) else { continue };
+            // In `set users users 50`, the second word is a setting.
+            let is_setting = matches!(seen[..], [.., "set", _]) && before == " ";
+            translated += before;
+            translated += self.renamed.get(word).filter(|_| !is_setting).unwrap_or(&word);
+            rest = after;
+            seen.push(word);
+        }
+        translated + rest
+    }
+}
+
+/// The words of a canonical line. The ends of a link count as two.
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split([' ', ':']).flat_map(|it| it.split("->")).flat_map(|it| it.split("--"))
+}
+
+/// The share of each type of request.
+fn mix_of<'a>(design: &'a Design, users: &Part) -> BTreeMap<&'a str, String> {
+    let routes = design.routes.iter().filter(|route| design.parts[route.users].name == users.name);
+    routes.map(|it| (&*design.types[it.request_type], Unit::Share.text(it.share_ppm))).collect()
+}
+
+/// The indexes of the lines that would be errors in this scenario.
+fn refused(draft: &Draft, lines: &[String]) -> BTreeSet<usize> {
+    let head = draft.to_string();
+    let first = head.lines().count() + 1;
+    let mut refused = BTreeSet::new();
+    // Some errors are only found once the others are gone.
+    loop {
+        let kept = lines.iter().enumerate();
+        let kept = kept.map(|(index, line)| if refused.contains(&index) { "" } else { &**line });
+        let text = head.clone() + &Vec::from_iter(kept).join("\n");
+        let errors = parse(&text, VOCABULARIES).err().unwrap_or_default();
+        let before = refused.len();
+        let indexes = errors.iter().filter_map(|it| (it.line as usize).checked_sub(first));
+        refused.extend(indexes.filter(|index| *index < lines.len()));
+        if refused.len() == before {
+            return refused;
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Answers questions about a [design](crate::design): why it behaves as it does, which single
+//! faults break it, how much load it takes, and how it compares with another.
+//!
+//! An [`Inquiry`] says which runs it needs, as ordinary scenarios, and makes a [`Report`] of their
+//! results. Its caller plays each run as a [`Trial`], on any number of threads or workers, and may
+//! stop at any time. A complete report does not depend on the order in which the runs finish.
+//!
+//! ```
+//! use happens_before::design::answers::{Inquiry, Source};
+//!
+//! let design = "protocol system
+//!               part shoppers users
+//!               part app service
+//!               request shoppers view 100% -> app";
+//! let source = Source::new(design).expect("a valid design");
+//! let report = Inquiry::failures(&source, None).finish();
+//! assert_eq!(report.headline, "app is a single point of failure.");
+//! ```
+
+mod capacity;
+mod compare;
+mod failures;
+mod goals;
+mod measurements;
+mod report;
+mod source;
+#[cfg(test)]
+mod tests;
+mod trial;
+mod verdicts;
+mod why;
+
+pub use measurements::{Measured, measure_all};
+pub use report::{Cell, Conclusion, Findings, Report, Row, Table};
+pub use source::Source;
+pub use trial::{Job, Observation, Trial};
+
+use alloc::boxed::Box;
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+
+const SECOND_US: u64 = 1_000_000;
+
+/// Identifies one of an inquiry's runs.
+pub type RunId = u32;
+
+type Results = BTreeMap<RunId, Observation>;
+
+/// One kind of question. All of its state is in the results.
+trait Question: Send {
+    /// The runs that may be needed, given these results, with the most urgent first.
+    fn runs(&self, results: &Results) -> Vec<RunId>;
+
+    fn job(&self, run: RunId) -> Option<Job>;
+
+    /// How many runs have counted so far, and about how many will in the end.
+    fn progress(&self, results: &Results) -> (usize, usize) {
+        (results.values().filter(|it| !it.is_stopped).count(), self.runs(results).len())
+    }
+
+    /// Whether it can report on a run that the user has stopped.
+    fn uses_stopped_runs(&self) -> bool {
+        false
+    }
+
+    fn report(&self, results: &Results) -> Report;
+}
+
+/// A question about a design, and the results so far.
+pub struct Inquiry {
+    question: Box<dyn Question>,
+    results: Results,
+}
+
+impl Inquiry {
+    /// Asks for the bottleneck or the cause of failures, in a period in µs or else in the run's
+    /// worst second.
+    pub fn why(source: &Source, period_us: Option<(u64, u64)>) -> Inquiry {
+        Inquiry::of(why::Why::new(source, period_us))
+    }
+
+    /// Asks what each single fault does. By default a fault lasts long enough for the design's
+    /// failovers and timeouts.
+    pub fn failures(source: &Source, fault_us: Option<u64>) -> Inquiry {
+        Inquiry::of(failures::Failures::new(source, fault_us))
+    }
+
+    /// Asks for the highest load at which the goals hold.
+    pub fn capacity(source: &Source) -> Inquiry {
+        Inquiry::of(capacity::Capacity::new(source))
+    }
+
+    /// Asks how two designs do under the load and faults of the first. The report calls them by
+    /// these names.
+    pub fn compare(sources: [&Source; 2], names: [&str; 2]) -> Inquiry {
+        Inquiry::of(compare::Comparison::new(sources, names))
+    }
+
+    fn of(question: impl Question + 'static) -> Inquiry {
+        Inquiry { question: Box::new(question), results: Results::new() }
+    }
+
+    /// The runs to play, with the most urgent first. A result can add runs to the list, and make
+    /// others unnecessary. The inquiry is over when the list is empty.
+    pub fn wanted(&self) -> Vec<RunId> {
+        let mut runs = self.question.runs(&self.results);
+        runs.retain(|run| self.results.get(run).is_none_or(|it| it.is_stopped));
+        runs
+    }
+
+    /// What to play for a run that is wanted, or that a report's row names.
+    pub fn job(&self, run: RunId) -> Option<Job> {
+        self.question.job(run)
+    }
+
+    /// Takes the result of a run, which may have been stopped before its end.
+    pub fn record(&mut self, run: RunId, observation: Observation) {
+        if !observation.is_stopped || self.question.uses_stopped_runs() {
+            self.results.insert(run, observation);
+        }
+    }
+
+    /// How many runs are done, and about how many there will be.
+    pub fn progress(&self) -> (usize, usize) {
+        self.question.progress(&self.results)
+    }
+
+    /// The answer, as far as it is known.
+    pub fn report(&self) -> Report {
+        let mut report = self.question.report(&self.results);
+        report.partial = !self.wanted().is_empty();
+        if report.partial {
+            report.status = report.status.max(Conclusion::Unknown);
+        }
+        report
+    }
+
+    /// Plays the remaining runs one after another, and returns the answer.
+    pub fn finish(&mut self) -> Report {
+        while let Some(&run) = self.wanted().first()
+            && let Some(job) = self.job(run)
+        {
+            self.record(run, Trial::new(job).finish());
+        }
+        self.report()
+    }
+}

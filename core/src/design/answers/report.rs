@@ -1,0 +1,145 @@
+//! An answer as sentences and tables, which the command and the page both show as they are.
+
+use super::{RunId, capacity, compare, failures, why};
+use crate::design::{Metric, Unit};
+use crate::diagram::duration_text;
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+/// The most lines that a note quotes.
+const QUOTED_MAX: usize = 8;
+
+/// What an answer amounts to, from best to worst.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "lowercase"))]
+#[non_exhaustive]
+pub enum Conclusion {
+    /// No goal is violated.
+    #[default]
+    Holds,
+    /// The work was stopped, a run reached a limit, or a goal could not be decided.
+    Unknown,
+    /// A goal is violated.
+    Violated,
+}
+
+/// The answer to a question.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Report {
+    /// What it amounts to.
+    pub status: Conclusion,
+    /// Whether runs are missing or were stopped.
+    pub partial: bool,
+    /// The answer in one sentence. It is empty if nothing is known yet.
+    pub headline: String,
+    /// The sentences that complete it.
+    pub details: Vec<String>,
+    /// The evidence.
+    pub tables: Vec<Table>,
+    /// What was tried, assumed and left out.
+    pub notes: Vec<String>,
+    /// The same answer for programs.
+    pub findings: Findings,
+}
+
+/// An answer as data, to be serialised. `docs/design-answers.md` lists its keys.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+pub struct Findings(pub(super) Found);
+
+#[derive(Clone, Debug, Default, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(untagged))]
+pub(super) enum Found {
+    #[default]
+    Nothing,
+    Why(why::Findings),
+    Failures(failures::Findings),
+    Capacity(capacity::Findings),
+    Comparison(compare::Findings),
+}
+
+/// A table whose first column names its rows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Table {
+    /// Its title.
+    pub title: String,
+    /// The headings of its columns.
+    pub columns: Vec<String>,
+    /// Its rows.
+    pub rows: Vec<Row>,
+}
+
+/// A row of a [`Table`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Row {
+    /// One for each column.
+    pub cells: Vec<Cell>,
+    /// The run that it is about. [`Inquiry::job`](super::Inquiry::job) has its scenario.
+    pub run: Option<RunId>,
+}
+
+/// A cell of a [`Table`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Cell {
+    /// Plain text.
+    pub text: String,
+    /// Whether it reports a violated goal.
+    pub violated: bool,
+}
+
+impl<T: Into<String>> From<T> for Cell {
+    fn from(text: T) -> Cell {
+        Cell { text: text.into(), violated: false }
+    }
+}
+
+impl Table {
+    pub(super) fn new(title: impl Into<String>, columns: &[&str]) -> Table {
+        let columns = columns.iter().map(ToString::to_string).collect();
+        Table { title: title.into(), columns, rows: Vec::new() }
+    }
+
+    pub(super) fn add(&mut self, cells: impl Into<Vec<Cell>>, run: Option<RunId>) {
+        self.rows.push(Row { cells: cells.into(), run });
+    }
+}
+
+/// A measurement for a reader. A share is never rounded to none or to all.
+pub(super) fn value_text(metric: Metric, value: u64) -> String {
+    match metric.unit() {
+        Unit::Duration => duration_text(value),
+        Unit::Rate => format!("{value}/s"),
+        Unit::Share if (10_000..=980_000).contains(&value) => {
+            Unit::Share.text((value + 500) / 1_000 * 1_000)
+        }
+        Unit::Share if (100..=999_900).contains(&value) => Unit::Share.text(value / 100 * 100),
+        unit => unit.text(value),
+    }
+}
+
+/// "a, b and c".
+pub(super) fn list(items: &[impl AsRef<str>]) -> String {
+    crate::language::listed(items.iter().map(AsRef::as_ref))
+}
+
+/// "“a”, “b” and 3 more".
+pub(super) fn quoted(items: &[impl AsRef<str>]) -> String {
+    let shown = items.iter().take(QUOTED_MAX);
+    let mut shown: Vec<String> = shown.map(|it| format!("“{}”", it.as_ref())).collect();
+    shown.extend((items.len() > QUOTED_MAX).then(|| format!("{} more", items.len() - QUOTED_MAX)));
+    list(&shown)
+}
+
+/// A sentence that quotes the items, if there are any.
+pub(super) fn listing(introduction: &str, items: &[impl AsRef<str>]) -> Option<String> {
+    (!items.is_empty()).then(|| format!("{introduction}: {}.", quoted(items)))
+}

@@ -1,0 +1,144 @@
+//! The verdicts on a run's goals, in a form that can be sent from a worker.
+
+use super::report::{Cell, Conclusion, value_text};
+use crate::design::Metric;
+use crate::diagram::duration_text;
+use crate::language::{Expectation, Kind};
+use crate::run::{Run, Verdict, VerdictStatus};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+pub(super) enum Status {
+    Holds,
+    Violated,
+    ViolatedAsExpected,
+    Unknown,
+    NotJudged,
+    /// Of a `goal` line, which fails no run.
+    NotReached,
+}
+
+impl Status {
+    pub fn word(self) -> &'static str {
+        match self {
+            Status::Holds => "holds",
+            Status::Violated => "violated",
+            Status::ViolatedAsExpected => "violated, as expected",
+            Status::Unknown => "unknown",
+            Status::NotJudged => "not judged",
+            Status::NotReached => "not reached",
+        }
+    }
+
+    pub fn conclusion(self) -> Conclusion {
+        match self {
+            Status::Violated => Conclusion::Violated,
+            Status::Unknown => Conclusion::Unknown,
+            _ => Conclusion::Holds,
+        }
+    }
+
+    pub fn cell(self) -> Cell {
+        let violated = matches!(self, Status::Violated | Status::ViolatedAsExpected);
+        Cell { text: self.word().into(), violated }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) struct GoalVerdict {
+    /// The line without its `expect`, or the name of a data check.
+    pub goal: String,
+    /// A limit on stale reads counts as one.
+    pub is_data_check: bool,
+    pub status: Status,
+    pub detail: String,
+}
+
+/// The verdicts on what the scenario's lines name, and on anything else that is violated. In a run
+/// that has not reached its end, a data check does not hold yet.
+pub(super) fn of(run: &Run, is_complete: bool) -> Vec<GoalVerdict> {
+    let convert = |verdict: Verdict| {
+        let is_data_check = !verdict.formal.is_empty();
+        let status = match verdict.status() {
+            VerdictStatus::Violated if verdict.expected => Status::ViolatedAsExpected,
+            VerdictStatus::Violated => Status::Violated,
+            _ if verdict.line == 0 => return None,
+            VerdictStatus::Holds if is_complete || !is_data_check => Status::Holds,
+            VerdictStatus::NotJudged => Status::NotJudged,
+            _ => Status::Unknown,
+        };
+        let checks = run.declaration().checks;
+        let mut violations = run.violations().iter();
+        let violation =
+            violations.find(|it| checks[usize::from(it.check)].formal == verdict.formal);
+        let statement = run.parsed().statements.get((verdict.line as usize).wrapping_sub(1));
+        let (property, is_final) = match statement.map(|it| &it.kind) {
+            // The check's own verdict says that it is violated as expected.
+            Some(Kind::Expect(Expectation::Violated(..))) if status == Status::Holds => {
+                return None;
+            }
+            Some(Kind::Expect(Expectation::Finally(property))) => (Some(property), is_complete),
+            Some(Kind::Always(property) | Kind::Never(property)) => (Some(property), false),
+            _ => (None, false),
+        };
+        let threshold = property.and_then(|it| it.threshold(&*run.design()?));
+        let value = threshold.filter(|_| is_final).and_then(|it| {
+            Some(value_text(it.metric, run.measure_design(it.subject, it.metric, it.period)?))
+        });
+        let has_no_value = is_final && threshold.is_some() && value.is_none();
+        Some(GoalVerdict {
+            goal: name_of(&verdict.plain).into(),
+            is_data_check: is_data_check
+                || threshold.is_some_and(|it| it.metric == Metric::StaleReads),
+            status: if has_no_value { Status::Unknown } else { status },
+            detail: match (violation, value) {
+                (Some(it), _) => format!("{} {}", it.statement, run.explain(it).sentence),
+                (_, Some(value)) => format!("The value is {value}."),
+                _ if has_no_value => "There was nothing to measure.".into(),
+                _ => verdict.reason().into(),
+            },
+        })
+    };
+    let challenges = run.goals().into_iter().map(|goal| GoalVerdict {
+        goal: goal.text,
+        is_data_check: false,
+        status: if goal.reached.is_some() { Status::Holds } else { Status::NotReached },
+        detail: goal
+            .reached
+            .map(|us| format!("reached at {}", duration_text(us)))
+            .unwrap_or_default(),
+    });
+    run.verdicts().into_iter().filter_map(convert).chain(challenges).collect()
+}
+
+/// What reports call the goal in this line.
+pub(super) fn name_of(line: &str) -> &str {
+    line.strip_prefix("expect ").unwrap_or(line)
+}
+
+/// The goals with this status.
+pub(super) fn named(verdicts: &[GoalVerdict], status: Status) -> Vec<&str> {
+    verdicts.iter().filter(|it| it.status == status).map(|it| &*it.goal).collect()
+}
+
+/// One cell for all of these verdicts. It says "all hold" only if each was judged.
+pub(super) fn summary(verdicts: &[GoalVerdict]) -> Cell {
+    let mut phrases = Vec::new();
+    for status in [Status::Violated, Status::Unknown, Status::NotJudged] {
+        let goals = named(verdicts, status);
+        phrases.extend(
+            (!goals.is_empty()).then(|| format!("{}: {}", status.word(), goals.join(", "))),
+        );
+    }
+    let text = match verdicts {
+        [] => "none judged".into(),
+        _ if phrases.is_empty() => "all hold".into(),
+        _ => phrases.join("; "),
+    };
+    Cell { text, violated: verdicts.iter().any(|it| it.status == Status::Violated) }
+}
