@@ -37,8 +37,8 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
     assert!(stored.len() > 500, "{}", stored.len());
     for path in stored {
         let (text, name) = (fs::read_to_string(&path).unwrap(), path.display().to_string());
-        // Users' own nodes are not built in. A test below has their lines.
-        if !text.contains("protocol maelstrom") {
+        // These two are not built in. A test below has the lines of users' own nodes.
+        if !text.contains("protocol maelstrom") && !text.contains("protocol ids") {
             assert_round_trip(&parse(&text, VOCABULARIES).expect(&name), &name);
         }
     }

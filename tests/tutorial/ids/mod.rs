@@ -211,8 +211,8 @@ impl Checker<Node> for Invariants {
                 && !self.0.insert(*id)
             {
                 let statement = alloc::format!("ID {id} was handed out twice.");
-                found
-                    .push(Invariant::Unique.finding(node, statement).value(id).operation(*request));
+                let finding = Invariant::Unique.finding(node, statement);
+                found.push(finding.value(id).operation(*request));
             }
         }
     }
