@@ -35,13 +35,16 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
     }
     let stored = files_under(&root().join("tests/compat"), "hb");
     assert!(stored.len() > 500, "{}", stored.len());
+    let mut unread = Vec::new();
     for path in stored {
-        let (text, name) = (fs::read_to_string(&path).unwrap(), path.display().to_string());
-        // These two are not built in. A test below has the lines of users' own nodes.
-        if !text.contains("protocol maelstrom") && !text.contains("protocol ids") {
-            assert_round_trip(&parse(&text, VOCABULARIES).expect(&name), &name);
+        match parse(&fs::read_to_string(&path).unwrap(), VOCABULARIES) {
+            Ok(scenario) => assert_round_trip(&scenario, &path.display().to_string()),
+            Err(_) => unread.push(path.file_name().unwrap().to_owned()),
         }
     }
+    // One is invalid on purpose, and the others name a protocol that is not built in.
+    unread.sort();
+    assert_eq!(unread, ["echo-node.hb", "invalid.hb", "program.hb", "same-id-twice.hb"]);
 }
 
 #[test]
