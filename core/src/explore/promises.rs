@@ -18,7 +18,7 @@ pub fn promises(scenario: &Scenario, declaration: &Declaration, check: usize) ->
     promises_under(scenario, declaration, check, timing, &failures)
 }
 
-/// Like [`is_promised`], but for the given timing and failure model. They are named as in a
+/// Like [`promises`], but for the given timing and failure model. They are named as in a
 /// `Promise`, such as `"partial"` and `"crash-stop"`.
 pub fn promises_under(
     scenario: &Scenario,
