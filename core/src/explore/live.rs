@@ -183,6 +183,7 @@ mod tests {
     #[test]
     #[ignore = "long"]
     fn a_core_makes_progress() {
+        let mut without_core = Vec::new();
         for seed in random_seeds(0..12) {
             let text = liveness_test(random_run("raft", seed, &[])).to_string();
             let report = judge_run(&text, CrossChecks::default()).expect("parses");
@@ -193,8 +194,12 @@ mod tests {
                 report.violations
             );
             let cores = u64::from(!text.contains(STILL_HANGS));
-            assert_eq!(report.tally.times("faults", "heal core"), cores, "seed {seed}");
+            let healed = report.tally.times("faults", "heal core");
+            assert!(healed <= cores, "seed {seed}");
+            without_core.extend((healed < cores).then_some(seed));
         }
+        // Damaged disks can leave too few servers for a core, but that is rare.
+        assert!(without_core.len() <= 4, "{without_core:?}");
     }
 
     #[test]

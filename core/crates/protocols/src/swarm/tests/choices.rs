@@ -114,7 +114,8 @@ fn the_file_usually_outlives_the_seed_under_rarest_first_and_never_in_order() {
     let survivals = |bug| {
         let text = include_str!("../scenarios/seed-leaves.hb").replace("end 24s", "end 40s");
         let text = text.replace("protocol swarm", &format!("protocol swarm{bug}"));
-        let finishes = |seed| events(&play(&format!("{text}seed {seed}")), Event::Finish).len();
+        let finishes =
+            |seed| events(&play_unjudged(&format!("{text}seed {seed}")), Event::Finish).len();
         (0..200).filter(|seed| finishes(*seed) == 6).count()
     };
     let [rarest, in_order] = ["", " with bug in-order"].map(survivals);

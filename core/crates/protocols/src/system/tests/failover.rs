@@ -49,6 +49,10 @@ fn these_faults_expose_the_bugs_in_failover() {
     for bug in [Rule::PromoteInSync, Rule::NeedLease].map(|rule| rule.row().name) {
         let protocol = format!("system with bug {bug}");
         let text = |seed| scenario(DESIGN, &faults(seed)).replacen("system", &protocol, 1);
-        assert!((0..300).any(|seed| !play(&text(seed)).violations().is_empty()), "{bug}");
+        assert!(
+            (0..300)
+                .any(|seed| !crate::testing::play_unjudged(&text(seed)).violations().is_empty()),
+            "{bug}"
+        );
     }
 }
