@@ -21,6 +21,8 @@ pub struct Clues {
     pub stale_read_us: BTreeMap<NodeId, u64>,
     /// What programs in a sandbox have printed since their last line feed.
     pub unfinished: BTreeMap<NodeId, Rc<str>>,
+    /// For each node and client, the requests that it has received minus the replies that it has sent.
+    pub open_requests: BTreeMap<(NodeId, NodeId), i64>,
     /// Whether a link was cut when some operation began.
     pub was_partitioned: bool,
     /// Whether a node has sent anything to a node or a service.
@@ -108,6 +110,15 @@ pub fn for_errors<'a>(
         OperationError::Timeout if let Some((node, text)) = clues.unfinished.first_key_value() => {
             format!(" {} {}.", config.name(*node), for_unfinished_line(text))
         }
+        OperationError::Timeout
+            if let Some(((node, client), _)) = clues.open_requests.iter().find(|it| *it.1 < 0) =>
+        {
+            let (node, client) = (config.name(*node), config.name(*client));
+            format!(
+                " {node} sent {client} more replies than {client} had sent it requests. Send each reply \
+                 to its own request's “src”."
+            )
+        }
         OperationError::Timeout if has_answered && clues.was_partitioned => {
             " Reply without waiting for nodes that a partition may have cut off.".to_string()
         }
@@ -156,8 +167,8 @@ pub fn for_result(
             }
             for_counter(history, uses("seq-kv") || uses("lin-kv") || uses("lww-kv"), config)?
         }
-        Workload::TxnRwRegister if reads_zero(history) => {
-            "Nobody writes 0: a missing key must be read as null."
+        Workload::TxnRwRegister if let Some(value) = default_read(history) => {
+            return Some(format!("Nobody writes {value}: a missing key must be read as null."));
         }
         Workload::LinKv if blamed.is_some_and(|line| is_default_value(line, history)) => {
             "A read of a key that does not exist must get error 20, and not the value 0."
@@ -207,11 +218,14 @@ fn for_counter(history: &History, uses_store: bool, config: &Config) -> Option<&
     }
 }
 
-/// Whether a transaction has read 0. The values that clients write begin at 1.
-fn reads_zero(history: &History) -> bool {
-    successes(history).any(|(_, result)| {
+/// A number below 1 that a transaction has read. The values that clients write begin at 1.
+fn default_read(history: &History) -> Option<i64> {
+    successes(history).find_map(|(_, result)| {
         let steps: Vec<Value> = serde_json::from_str(result).unwrap_or_default();
-        steps.iter().any(|step| step[0] == "r" && step[2] == 0)
+        steps
+            .iter()
+            .filter(|step| step[0] == "r")
+            .find_map(|step| step[2].as_i64().filter(|it| *it < 1))
     })
 }
 

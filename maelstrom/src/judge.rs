@@ -72,6 +72,11 @@ impl Checker<Member> for Invariants {
             if let Effect::Send { to, .. } = effect {
                 self.clues.contacted.extend(Some(*to).filter(|to| !config.is_client(*to)));
                 self.sent += u64::from(id.0 < config.nodes);
+                if config.is_client(id) {
+                    *self.clues.open_requests.entry((*to, id)).or_default() += 1;
+                } else if config.is_client(*to) {
+                    *self.clues.open_requests.entry((id, *to)).or_default() -= 1;
+                }
             }
         }
         if !self.is_finished {

@@ -69,10 +69,13 @@ pub fn verdict<'a>(
             Verdict::Invalid(statement, line)
         }
         // A node that stores nothing breaks no rule of the weakest levels.
-        "ok" if config.workload.has_transactions() && !has_read_a_value(history) => {
+        _ if (report.verdict == "ok" || report.nothing_to_check)
+            && config.workload.has_transactions()
+            && !has_read_a_value(history) =>
+        {
             Verdict::Unknown("no transaction read a value, so there is nothing to judge".into())
         }
-        "ok" if !report.nothing_to_check => Verdict::Valid,
+        "ok" => Verdict::Valid,
         _ => Verdict::Unknown(in_words(&report.reason)),
     }
 }

@@ -186,11 +186,38 @@ impl Operation {
             (Operation::Cas { from, to, .. }, Some(it)) if is_same(from, it) => {
                 stored("cas_ok", to)
             }
-            (Operation::Cas { from, .. }, Some(value)) => {
-                (error(22, &format!("expected {from}, but the value is {value}")), None)
-            }
+            (Operation::Cas { from, .. }, Some(value)) => (error(22, &mismatch(value, from)), None),
         }
     }
+}
+
+/// Maelstrom's text for a failed `cas`. Published programs read the current value from it.
+fn mismatch(current: &str, from: &str) -> String {
+    let from = match serde_json::from_str(from) {
+        // Clojure's `str` leaves out the quotes of a string, and prints nil as nothing.
+        Ok(Value::String(text)) => text,
+        Ok(Value::Null) => String::new(),
+        _ => as_clojure(from),
+    };
+    format!("current value {} is not {from}", as_clojure(current))
+}
+
+/// A JSON value as Clojure prints it.
+fn as_clojure(json: &str) -> String {
+    fn print(value: &Value) -> String {
+        match value {
+            Value::Null => "nil".to_string(),
+            Value::Array(items) => {
+                format!("[{}]", items.iter().map(print).collect::<Vec<_>>().join(" "))
+            }
+            Value::Object(fields) => {
+                let fields = fields.iter().map(|(key, value)| format!(":{key} {}", print(value)));
+                format!("{{{}}}", fields.collect::<Vec<_>>().join(", "))
+            }
+            other => other.to_string(),
+        }
+    }
+    serde_json::from_str(json).map_or_else(|_| json.to_string(), |value| print(&value))
 }
 
 fn is_same(one: &str, other: &str) -> bool {
@@ -200,4 +227,20 @@ fn is_same(one: &str, other: &str) -> bool {
 
 fn error(code: u32, text: &str) -> Reply {
     ("error", format!(r#","code":{code},"text":{}"#, json!(text)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::mismatch;
+
+    /// `PersistentKV` in Maelstrom's service.clj prints the current value with `pr-str`, and the other
+    /// with `str`.
+    #[test]
+    fn a_failed_cas_has_the_text_of_maelstrom() {
+        assert_eq!(mismatch("3", "0"), "current value 3 is not 0");
+        assert_eq!(mismatch(r#""a""#, r#""b""#), r#"current value "a" is not b"#);
+        assert_eq!(mismatch("null", "null"), "current value nil is not ");
+        let nested = mismatch(r#"{"a":[1,null],"b":"c"}"#, "[1, 2]");
+        assert_eq!(nested, r#"current value {:a [1 nil], :b "c"} is not [1 2]"#);
+    }
 }
