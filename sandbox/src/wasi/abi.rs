@@ -54,6 +54,12 @@ pub mod rights {
     pub const READ: u64 = 1 << 1;
     pub const WRITE: u64 = 1 << 6;
     pub const ALL: u64 = (1 << 30) - 1;
+    const SEEK: u64 = 1 << 2;
+    const TELL: u64 = 1 << 5;
+    const ALLOCATE: u64 = 1 << 8;
+    const SET_SIZE: u64 = 1 << 22;
+    /// All that a folder can have.
+    pub const FOLDER: u64 = ALL & !(WRITE | SEEK | TELL | ALLOCATE | SET_SIZE);
 }
 
 pub mod filetype {

@@ -66,7 +66,7 @@ impl Host {
             open(Target::Stdin, rights::ALL & !rights::WRITE),
             open(Target::Stdout, rights::ALL & !rights::READ),
             open(Target::Stderr, rights::ALL & !rights::READ),
-            open(Target::Folder(ROOT), rights::ALL),
+            open(Target::Folder(ROOT), rights::FOLDER),
         ];
         let store_limits = StoreLimitsBuilder::new()
             .memory_size(limits::MEMORY_BYTES)

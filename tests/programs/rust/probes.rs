@@ -27,7 +27,8 @@ pub fn run(name: &str) {
 /// Logs everything that could differ between machines.
 fn world() {
     eprintln!("{:?} {:?}", Vec::from_iter(std::env::args()), Vec::from_iter(std::env::vars()));
-    eprintln!("{:?}", list("/../.."));
+    assert!(fs::read_dir("/../..").is_err());
+    eprintln!("{:?}", list("/tmp/.."));
     eprintln!("{:x}", (black_box(0.0_f64) / black_box(0.0)).to_bits());
     eprintln!("{}", UNIX_EPOCH.elapsed().unwrap().as_nanos());
     let mut random = 0_u64;

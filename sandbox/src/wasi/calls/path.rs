@@ -28,7 +28,8 @@ fn folder(host: &mut Host, fd: u64) -> Outcome<Inode> {
 }
 
 fn look_up(host: &mut Host, fd: u64, path: &str) -> Outcome<Lookup> {
-    let mut lookup = Lookup::Found(folder(host, fd)?);
+    let base = folder(host, fd)?;
+    let mut lookup = Lookup::Found(base);
     if path.is_empty() {
         return Err(errno::NOENT);
     }
@@ -45,6 +46,7 @@ fn look_up(host: &mut Host, fd: u64, path: &str) -> Outcome<Lookup> {
         };
         lookup = match name {
             "" | "." => continue,
+            ".." if inode == base => return Err(errno::NOTCAPABLE),
             ".." => Lookup::Found(image.parent(inode).unwrap_or(inode)),
             _ if name.len() > NAME_BYTES => return Err(errno::NAMETOOLONG),
             _ if name.contains('\0') => return Err(errno::INVAL),
@@ -84,7 +86,7 @@ pub fn open(host: &mut Host, memory: &mut Memory, arguments: Arguments) -> Outco
         Lookup::Vacant(_) => return Err(errno::NOENT),
     };
     let target = target(host, inode);
-    let is_for_writing = has(TRUNCATE) || (rights & rights::WRITE != 0 && !has(DIRECTORY));
+    let is_for_writing = has(TRUNCATE) || rights & rights::WRITE != 0;
     match target {
         Target::Folder(_) if is_for_writing => return Err(errno::ISDIR),
         Target::Folder(_) => {}
@@ -96,6 +98,7 @@ pub fn open(host: &mut Host, memory: &mut Memory, arguments: Arguments) -> Outco
     }
     let lowest_free = (0..).zip(host.descriptors.keys()).take_while(|(a, b)| a == *b).count();
     let flags = flags & fdflags::ALL;
+    let rights = if matches!(target, Target::Folder(_)) { rights & rights::FOLDER } else { rights };
     let descriptor = Descriptor { target, rights, flags, position: 0, is_preopened: false };
     host.descriptors.insert(lowest_free as u64, descriptor);
     memory.write_u32(result, lowest_free)
@@ -158,11 +161,15 @@ pub fn readdir(host: &mut Host, memory: &mut Memory, arguments: Arguments) -> Ou
     let [fd, at, length, cookie, result, ..] = arguments;
     let folder = folder(host, fd)?;
     let mut listing = Vec::new();
-    for (inode, name) in host.disk.image().children(folder, cookie) {
+    let image = host.disk.image();
+    // Every inode in a folder is above the root's, which leaves the first two cookies free.
+    let dots = [(1, folder, "."), (2, image.parent(folder).unwrap_or(folder), "..")];
+    let children = image.children(folder, cookie).map(|(inode, name)| (inode + 1, inode, name));
+    for (next, inode, name) in dots.into_iter().filter(|it| it.0 > cookie).chain(children) {
         if listing.len() as u64 >= length {
             break;
         }
-        let header = [inode + 1, inode, name.len() as u64 | fd::type_of(target(host, inode)) << 32];
+        let header = [next, inode, name.len() as u64 | fd::type_of(target(host, inode)) << 32];
         listing.extend(header.map(u64::to_le_bytes).as_flattened());
         listing.extend(name.as_bytes());
     }

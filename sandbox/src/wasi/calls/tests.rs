@@ -38,3 +38,42 @@ fn random_calls_never_panic_and_leave_a_disk_that_survives_a_kill() {
         assert_eq!(dump(&recovered, ROOT), dump(&host.disk, ROOT));
     }
 }
+
+/// The expected results are those of the WASI test suite: `fd_readdir`, `path_open_preopen`,
+/// `directory_seek` and `interesting_paths`.
+#[test]
+fn folders_behave_as_the_test_suite_expects() {
+    use crate::wasi::abi::{errno, rights};
+    const DIRECTORY: u64 = 2;
+    const SEEK: u64 = 1 << 2;
+    let mut host = Host::new(&[]);
+    host.disk = Disk::recover(&[], 0).unwrap().0;
+    let mut open = |base, path: &str, mode, rights| {
+        let mut bytes = [&[0; 4], path.as_bytes()].concat();
+        let arguments = [base, 0, 4, path.len() as u64, mode, rights, 0, 0, 0];
+        path::open(&mut host, &mut Memory::new(&mut bytes), arguments)?;
+        let fd = u64::from(bytes[0]);
+        Ok((fd, host.descriptors[&fd].rights))
+    };
+    let reported = Host::new(&[]).descriptors[&3].rights;
+    assert_eq!(open(3, ".", 0, reported), Ok((4, reported)));
+    assert_eq!(open(3, ".", DIRECTORY, rights::READ | rights::WRITE), Err(errno::ISDIR));
+    assert_eq!(open(3, "tmp", DIRECTORY, SEEK), Ok((5, 0)));
+    assert_eq!(open(3, "tmp/../tmp", 0, 0), Ok((6, 0)));
+    assert_eq!(open(3, "tmp/../../tmp", 0, 0), Err(errno::NOTCAPABLE));
+    assert_eq!(open(5, "../tmp", 0, 0), Err(errno::NOTCAPABLE));
+
+    let mut names_from = |cookie| {
+        let mut bytes = [0; 204];
+        let arguments = [3, 4, 200, cookie, 0, 0, 0, 0, 0];
+        path::readdir(&mut host, &mut Memory::new(&mut bytes), arguments).unwrap();
+        let (mut rest, mut names) = (&bytes[4..4 + usize::from(bytes[0])], Vec::new());
+        while let Some((header, after)) = rest.split_at_checked(24) {
+            let name;
+            (name, rest) = after.split_at(header[16].into());
+            names.push(String::from_utf8_lossy(name).into_owned());
+        }
+        names.join(" ")
+    };
+    assert_eq!([0, 1, 2].map(&mut names_from), [". .. tmp", ".. tmp", "tmp"]);
+}
