@@ -251,7 +251,7 @@ pub fn report(judgement: Judgement, asked: &Asked) -> Report {
     match judgement.verdict {
         Verdict::Holds(reason) => report.reason = reason,
         Verdict::NothingToCheck => {
-            report.nothing_to_check = true;
+            (report.verdict, report.nothing_to_check) = ("unknown", true);
             report.reason = "nothing to check: no result says anything about the state".to_string();
         }
         Verdict::Inconclusive(reason) => {

@@ -164,7 +164,7 @@ fn explained(model: Model, left: &[&Operation], state: &State) -> bool {
 
 #[test]
 fn small_histories_are_judged_as_by_all_orders() {
-    let mut violated = 0;
+    let (mut violated, mut passed) = (0, 0);
     let models = [
         Model::Queue,
         Model::Stack,
@@ -184,14 +184,18 @@ fn small_histories_are_judged_as_by_all_orders() {
         let report = check(&text, &options).unwrap_or_else(|wrong| panic!("{wrong}: {text}"));
         let all: Vec<&Operation> = operations.iter().collect();
         let is_fine = explained(model, &all, &State::default());
-        let expected = match (is_fine, operations.iter().any(|it| it.returned.is_some())) {
+        // Only a result that could have been wrong makes a history pass.
+        let has_result = operations.iter().any(|it| it.returned.is_some());
+        let expected = match (is_fine, has_result && !report.nothing_to_check) {
             (false, _) => "violated",
             (true, true) => "ok",
             (true, false) => "unknown",
         };
         assert_eq!(report.verdict, expected, "{model:?} {is_fine}: {}\n{text}", report.reason);
         violated += usize::from(!is_fine);
+        passed += usize::from(expected == "ok");
     }
+    assert!(passed > violated, "{passed} pass");
     // About one history in ten is violated.
     assert!((200..2_000).contains(&violated), "{violated}");
 }

@@ -87,7 +87,7 @@ fn a_console_log_of_etcd() {
 #[test]
 fn an_empty_log_has_nothing_to_check() {
     let report = judged("").unwrap();
-    assert_eq!((report.format, report.verdict), ("etcd", "ok"));
+    assert_eq!((report.format, report.verdict), ("etcd", "unknown"));
     assert!(report.nothing_to_check);
 }
 
@@ -289,7 +289,7 @@ fn an_object_for_each_key_whatever_it_is() {
     ]);
     holds(&sets, Format::Edn, Model::Set, 4);
     let lost = found(&sets.replace("[2 [8]]", "[2 []]"), Format::Edn);
-    assert_eq!(lost.reason, "line 8: 2: lost: 1 added but missing from the final read: 8");
+    assert_eq!(lost.reason, "line 8: key 2: lost: 1 added but missing from the final read: 8");
 }
 
 #[test]
@@ -790,7 +790,7 @@ fn a_set_that_was_not_read_after_its_adds_is_unknown() {
         (0, "add", "[8 1]", "[8 1]"),
         (1, "read", "[7 nil]", "[7 [1]]"),
     ];
-    assert!(judged(&edn(&one_of_two)).unwrap().reason.starts_with("8: no read succeeded"));
+    assert!(judged(&edn(&one_of_two)).unwrap().reason.starts_with("key 8: no read succeeded"));
 }
 
 #[test]
@@ -805,5 +805,8 @@ fn the_violated_level_is_named_once() {
 #[test]
 fn repeated_adds_without_a_read_are_those_of_a_counter() {
     let report = judged(&edn(&[(0, "add", "1", "1"); 2])).unwrap();
-    assert_eq!((report.model, report.verdict, report.nothing_to_check), ("counter", "ok", true));
+    assert_eq!(
+        (report.model, report.verdict, report.nothing_to_check),
+        ("counter", "unknown", true)
+    );
 }

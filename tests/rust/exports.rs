@@ -78,9 +78,13 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
         let Some(outcome) = verdict.map(|it| it.outcome) else { continue };
         let history = jepsen(&run);
         let report = check(&history, &CheckOptions::default());
+        // A write that succeeds says nothing about the state.
+        let has_result = |line: &str| {
+            line.contains(":type :ok") && !line.contains(":f :put") && !line.contains(":f :append")
+        };
         let expected = match outcome {
             Outcome::Violated => "violated",
-            Outcome::Holds if !history.is_empty() && !history.contains(":type :ok") => "unknown",
+            Outcome::Holds if !history.lines().any(has_result) => "unknown",
             Outcome::Holds => "ok",
             Outcome::Unknown | Outcome::Pending => continue,
         };

@@ -85,7 +85,8 @@ describe("a verdict", () => {
     );
     const full = verdictOf(picture({ verdict: "unknown", out_of_memory: true }), false);
     expect(full.under).toMatch(/^The search ran out of memory after /);
-    expect(verdictOf(picture({ nothing_to_check: true }), false).tone).toBe("none");
+    const empty = picture({ verdict: "unknown", nothing_to_check: true });
+    expect(verdictOf(empty, false).tone).toBe("none");
   });
 });
 

@@ -39,12 +39,6 @@ export function verdictOf(
       under: texts.noOrderFoundYet(why, report.steps),
     };
   }
-  if (report.nothing_to_check)
-    return {
-      tone: "none",
-      title: texts.nothingToCheck,
-      under: texts.noReads,
-    };
   const shown = heading === "linearizable" ? texts.numberedLineIsOne : "";
   return {
     tone: "good",

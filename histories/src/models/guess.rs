@@ -117,8 +117,14 @@ fn repeats_an_amount(events: &[Event]) -> bool {
 /// Something is added, and read as a number or as a set; the set is read at the end or all along.
 fn added(events: &[Event]) -> Model {
     let reads = || events.iter().filter(|it| it.function == "read");
-    if reads().any(|it| it.kind == Kind::Ok && matches!(it.value, Value::Int(_) | Value::Number(_)))
-    {
+    // Under Jepsen's independent keys, every request is a pair of a key and a value.
+    let is_keyed = reads().any(|it| it.kind == Kind::Invoke)
+        && reads().all(|it| it.kind != Kind::Invoke || it.value.pair().is_some());
+    let is_number = |value: &Value| {
+        let value = value.pair().filter(|_| is_keyed).map_or(value, |(_, value)| value);
+        matches!(value, Value::Int(_) | Value::Number(_))
+    };
+    if reads().any(|it| it.kind == Kind::Ok && is_number(&it.value)) {
         return Model::Counter;
     }
     if reads().all(|it| it.kind != Kind::Ok) && repeats_an_amount(events) {

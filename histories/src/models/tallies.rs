@@ -29,7 +29,7 @@ pub fn judge(calls: &mut [Call], question: &Question) -> Result<Judgement, Unrea
     for (key, calls) in keys {
         let mut one = judge_one(&calls, question)?;
         if let (true, Some(key)) = (several, key) {
-            let named = |line: &String| format!("{key:#}: {line}");
+            let named = |line: &String| format!("key {key:#}: {line}");
             one.explanation = one.explanation.iter().map(named).collect();
             if let Verdict::Violated(Found { sentence, .. }) | Verdict::Inconclusive(sentence) =
                 &mut one.verdict

@@ -58,7 +58,7 @@ fn a_cas_that_states_its_error_saw_nothing() {
         let rows = rows.map(String::from).into_iter().chain([format!(":fail :cas [2 3]{error}")]);
         rows.map(|row| format!("INFO  jepsen.util - 0 {row}\n")).collect::<String>()
     };
-    assert_eq!(verdict(&etcd("\t[:unavailable \"not a leader\"]")), "ok");
+    assert_eq!(verdict(&etcd("\t[:unavailable \"not a leader\"]")), "unknown");
     let report = judged(&etcd("")).unwrap();
     assert_eq!(report.verdict, "violated");
     assert!(report.explanation[0].starts_with("Knossos"));

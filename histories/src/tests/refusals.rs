@@ -69,7 +69,7 @@ fn a_history_in_which_nothing_succeeded_is_unknown() {
         assert!(report.reason.contains("succeeded"), "{}", report.reason);
     }
     for text in ["", " \n", "[]", &edn(&[(0, "read", "nil", "[]"), (1, "read", "nil", "#{}")])] {
-        assert_eq!(verdict(text), "ok", "{text}");
+        assert_eq!(verdict(text), "unknown", "{text}");
     }
 }
 
@@ -78,7 +78,7 @@ fn an_option_that_cannot_apply_is_ignored_and_the_report_says_so() {
     let options = Options { init: Some("x".to_string()), every_key: true, ..Options::default() };
     let append = edn(&[(0, "txn", "[[:append 1 1]]", "[[:append 1 1]]")]);
     let report = check(&append, &options).unwrap();
-    assert_eq!((report.verdict, report.init.as_str()), ("ok", "nil"));
+    assert_eq!((report.verdict, report.init.as_str()), ("unknown", "nil"));
     let flags: Vec<_> = report.ignored_options().filter_map(|it| it.split(' ').next()).collect();
     assert_eq!(flags, ["--init", "--every-key"]);
 }

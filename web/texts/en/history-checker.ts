@@ -123,9 +123,6 @@ export const memorySpent = "The search ran out of memory";
 export const verdictUnknown = "Unknown: the checker could not decide";
 export const noOrderFoundYet = (why: string, steps: number) =>
   `${why} after ${counted(steps, "step", "steps")}. It found no order that explains every result, but one may still exist.`;
-export const nothingToCheck = "Nothing to check";
-export const noReads =
-  "This history has no reads, so none of its results says anything about the state.";
 export const noViolationFound = "no violation found";
 export const numberedLineIsOne = ", and the numbered line shows one such order";
 export const anotherKeyMayGoWrong =

@@ -5,6 +5,7 @@ use super::{Numbers, SHOWN, add};
 use crate::formats::{Format, Unreadable};
 use crate::models::calls::{Call, Ending};
 use crate::models::{Found, Judgement, Model, Question, Verdict};
+use crate::value::Value;
 use happens_before_consistency::tallies::{self, Add, CounterOp, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +26,9 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
                 ops.push(CounterOp::Add { amount, called, returned, outcome });
             }
             ("read", Some(answer), Some((_, returned))) => {
-                let value = answer.int().ok_or_else(|| call.strange_answer("an integer"))?;
+                // A store answers nil for a counter that nobody has added to.
+                let value = if *answer == Value::Nil { Some(start) } else { answer.int() };
+                let value = value.ok_or_else(|| call.strange_answer("an integer"))?;
                 if finals.as_ref().is_some_and(|finals| !finals.contains(&place)) {
                     continue;
                 }
@@ -41,7 +44,9 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
     let mut wrong: BTreeMap<usize, (&str, String)> = BTreeMap::new();
     for it in tallies::counter(&ops) {
         let (value, least, most) = (shown(it.value), shown(it.least), shown(it.most));
-        let words = format!("read {value}, but the counter was between {least} and {most}");
+        let bounds =
+            if least == most { most.to_string() } else { format!("between {least} and {most}") };
+        let words = format!("read {value}, but the counter was {bounds}");
         wrong.insert(it.op, ("out-of-bounds", words));
     }
     let sums = finals.as_ref().map(|_| possible_sums(&ops, question.budget.steps));
