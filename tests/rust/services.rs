@@ -210,5 +210,5 @@ fn chaos_strikes_it_too_and_a_wrong_name_is_told() {
     assert!(struck >= 10, "{struck}");
     let wrong = Run::among(&format!("{HEAD}at 1s crash s2"), KNOWN).err().expect("no s2");
     assert_eq!(wrong[0].message, "there is no s2.");
-    assert_eq!(wrong[0].hint, "Choose from: n1 to n3, s1, c1.");
+    assert_eq!(wrong[0].hint, "Choose from: n1 to n3, s1 (storage), c1.");
 }

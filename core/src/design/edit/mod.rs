@@ -125,6 +125,8 @@ type Refusable<T> = Result<T, String>;
 /// # Errors
 /// Says why, if the scenario is not a valid design or the edit would make it invalid.
 pub fn apply(text: &str, edit: &DesignEdit) -> Result<Edited, String> {
+    // Lines are searched for names, which must be spelled as the parser has read them.
+    let text = &text.split_inclusive('\n').map(crate::language::composed).collect::<String>();
     let scenario = parsed(text).map_err(|errors| {
         let line = errors.first().map_or(1, |error| error.line);
         format!("Fix line {line} of the scenario first: {}", explained(&errors))

@@ -187,7 +187,7 @@ fn selector_excluding(
         let hint = match word.and_then(|word| nearest(word, &choices)) {
             Some(near) => format!("Did you mean {near}?"),
             None if in_design => "Name a part, a region or an instance.".to_string(),
-            None => format!("Choose from: n1, {}.", choices.join(", ")),
+            None => super::hints::any_node(),
         };
         return Err(cursor.expected("a node", hint));
     }

@@ -2,9 +2,9 @@
 //! without `tell`, an operation without a client, or a program whose lines lack their `|`.
 
 use super::diagnose::{Diagnostic, Location, nearest};
-use super::lex::is_blank;
-use super::words::{self, ACTIONS, STATEMENTS};
-use crate::declare::{AdminCommand, CommandArgument, Declaration};
+use super::lex::{Token, TokenKind, is_blank, lex};
+use super::words::{self, ACTIONS, SELECTORS, STATEMENTS};
+use crate::declare::{AdminCommand, CommandArgument, Declaration, Family, NodeKind};
 use crate::design::syntax::with_parts;
 use crate::design::{PartKind, Setting};
 use alloc::format;
@@ -48,11 +48,17 @@ pub(crate) fn improve(
             return true;
         }
         let first = source.split(is_blank).find(|word| !word.is_empty()).unwrap_or_default();
-        let is_statement = !words::usage_of(STATEMENTS, first).is_empty();
+        let is_design = declaration.is_some_and(Declaration::runs_designs);
+        let is_statement = !words::usage_of(STATEMENTS, first).is_empty()
+            || is_design && matches!(first, "part" | "request" | "on");
         // Report only one error for the whole program.
         if !is_statement && !first.starts_with('|') && (has_program || is_code(source, first)) {
             *error = missing_bar(error.line, source, runs_program);
             return !core::mem::replace(&mut has_program, true);
+        }
+        if let Some(better) = misspelled_symbol(error, source) {
+            *error = better;
+            return true;
         }
         let (column, length) = (error.column, error.length);
         let word: String = source.chars().skip(column as usize - 1).take(length as usize).collect();
@@ -60,6 +66,7 @@ pub(crate) fn improve(
             Some(it) if it.runs_designs() => in_design(&word, error, it),
             Some(it) if error.message.starts_with(UNKNOWN_KEYWORD) => keyword(&word, it),
             Some(it) if error.message.starts_with(UNKNOWN_ACTION) => action(&word, &error.hint, it),
+            Some(it) if error.hint == any_node() => Some(nodes_with_roles(&word, it)),
             _ => None,
         };
         if let Some(hint) = hint {
@@ -68,6 +75,69 @@ pub(crate) fn improve(
         }
         true
     });
+}
+
+/// Names a comma in a number, or `=>` for an arrow, if the error is at one.
+fn misspelled_symbol(error: &Diagnostic, source: &str) -> Option<Diagnostic> {
+    let tokens = lex(error.line, source).ok()?.tokens;
+    let is_at = |location: Location| {
+        (location.column..location.column + location.length).contains(&error.column)
+    };
+    let touch = |left: &Token, right: &Token| left.end() == right.start;
+    let comma = tokens.array_windows().find_map(|[whole, comma, rest]| {
+        let digits = rest.raw.chars().take_while(char::is_ascii_digit).count();
+        let is_number = whole.raw.ends_with(|c: char| c.is_ascii_digit())
+            && !whole.raw.starts_with(char::is_alphabetic)
+            && digits > 0;
+        let location = whole.location.to(rest.location);
+        let fits = comma.kind == TokenKind::Comma && touch(whole, comma) && touch(comma, rest);
+        let (whole, rest) = (whole.raw, rest.raw);
+        let (message, hint) = match digits {
+            _ if !(is_number && fits && is_at(location)) => return None,
+            3 if whole != "0" => (
+                format!("the number “{whole},{rest}” has a comma."),
+                format!("Write {whole}{rest} for thousands, or {whole}.{rest} for a fraction."),
+            ),
+            _ => {
+                (format!("“{whole},{rest}” has a decimal comma."), format!("Write {whole}.{rest}."))
+            }
+        };
+        Some(Diagnostic::new(error.line, location, message, hint))
+    });
+    let arrow = || {
+        tokens.array_windows().find_map(|[equals, rest]| {
+            let location = Location { length: 2, ..equals.location };
+            let is_arrow = equals.kind == TokenKind::Equals && rest.raw.starts_with('>');
+            let message = "“=>” is neither an arrow nor a comparison here.";
+            let hint = "Write -> for an arrow, or >= for “at least”.";
+            (is_arrow && touch(equals, rest) && error.column <= location.column + 1)
+                .then(|| Diagnostic::new(error.line, location, message, hint))
+        })
+    };
+    comma.or_else(arrow)
+}
+
+/// The hint where a node is missing, until the protocol is known.
+pub(crate) fn any_node() -> String {
+    let selectors: Vec<&str> = SELECTORS.iter().map(|(word, _)| *word).collect();
+    format!("Choose from: n1, {}.", selectors.join(", "))
+}
+
+/// Lists the protocol's kinds of node, or names the one whose role is this word.
+fn nodes_with_roles(word: &str, declaration: &Declaration) -> String {
+    let (servers, clients) = declaration.roles.split_at(declaration.roles.len().min(1));
+    let kinds = || servers.iter().chain(declaration.services).chain(clients);
+    let letters = |name: &str| name.to_lowercase().replace([' ', '-', '_'], "");
+    if let Some(NodeKind { prefix, name }) = kinds().find(|it| letters(it.name) == letters(word)) {
+        return format!("Did you mean {prefix}1 ({name})?");
+    }
+    let has_leader = declaration.states.iter().any(|state| state.family == Family::Leads);
+    let selectors = SELECTORS.iter().map(|(word, _)| *word);
+    let selectors =
+        selectors.filter(|it| has_leader || !it.ends_with("leader") && *it != "follower");
+    let nodes = kinds().map(|NodeKind { prefix, name }| format!("{prefix}1 ({name})"));
+    let choices: Vec<String> = nodes.chain(selectors.map(String::from)).collect();
+    format!("Choose from: {}.", choices.join(", "))
 }
 
 /// Whether a line looks like JavaScript.
@@ -118,6 +188,10 @@ fn keyword(word: &str, declaration: &Declaration) -> Option<String> {
     if words::name(word).is_some() {
         return Some(format!("An action needs a time. For example: at 900ms {word} ..."));
     }
+    if matches!(word, "with" | "bug") {
+        let name = declaration.name;
+        return Some(format!("Put a bug on the protocol line: protocol {name} with bug NAME"));
+    }
     guessed(STATEMENT_GUESSES, word)
 }
 
@@ -133,9 +207,14 @@ fn action(word: &str, usual: &str, declaration: &Declaration) -> Option<String> 
     if own.is_some() || nearest(word, &words::keywords(ACTIONS)).is_some() {
         return own;
     }
+    commands(declaration).map(|commands| format!("{commands} {usual}"))
+}
+
+/// Lists the protocol's commands, if it has any.
+pub(crate) fn commands(declaration: &Declaration) -> Option<String> {
     let commands: Vec<String> = operator_commands(declaration).map(example).collect();
     (!commands.is_empty()).then(|| {
-        format!("The commands of {} need tell: {}. {usual}", declaration.title, commands.join(", "))
+        format!("The commands of {} need tell: {}.", declaration.title, commands.join(", "))
     })
 }
 

@@ -82,6 +82,7 @@ mod switch;
 #[cfg(test)]
 mod tests;
 mod tree;
+mod unicode;
 mod units;
 pub(crate) mod validate;
 mod values;
@@ -128,6 +129,9 @@ pub use run_note::{RUN_WORDS, RunNote, Runs};
 pub use services::counting_parameter;
 pub use switch::{DisabledLine, Switched, switch};
 pub use tree::*;
+#[doc(hidden)]
+pub use unicode::composed;
+pub(crate) use unicode::is_letter_or_digit;
 pub use words::{
     CHAOS, LINEARIZABLE, TRAITOR, check_called, check_index, check_words, event, name,
 };

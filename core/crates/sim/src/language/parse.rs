@@ -14,10 +14,12 @@ use super::property::{expect, goal, property};
 use super::protocol_line::{self, ImpliedSetting, ProtocolLine, written_protocol};
 use super::setting;
 use super::tree::*;
+use super::unicode::{composed, is_letter_or_digit, point_into_source};
 use super::validate::{self, Line};
 use super::words::{self, ACTIONS, STATEMENTS};
 use crate::declare::Vocabulary;
 use crate::design::syntax as design;
+use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -61,9 +63,11 @@ fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Dia
         return Err(alloc::vec![Diagnostic::new(1, location, message, hint)]);
     }
     let dialect = Dialect::among(text, protocols);
+    let sources: Vec<Cow<str>> = text.lines().take(SCENARIO_LINES_MAX + 1).map(composed).collect();
+    let sources: Vec<&str> = sources.iter().map(|source| &**source).collect();
     let mut lines = Vec::new();
     let mut errors = Vec::new();
-    for (k, source) in text.lines().enumerate() {
+    for (k, source) in sources.iter().copied().enumerate() {
         let number = k as u32 + 1;
         if k >= SCENARIO_LINES_MAX {
             let location = Location { column: 1, length: 1 };
@@ -84,8 +88,7 @@ fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Dia
     let protocol = resolve_protocol(&mut lines, protocols);
     let declaration = protocol.map(|it| it.declaration);
     if !errors.is_empty() {
-        let sources: Vec<&str> = text.lines().take(SCENARIO_LINES_MAX).collect();
-        hints::improve(&mut errors, &sources, declaration);
+        hints::improve(&mut errors, &sources[..lines.len()], declaration);
     }
     let design = validate::scenario(&lines, protocol, protocols, &mut errors);
     if let Some((design, declaration)) = design.zip(declaration) {
@@ -99,6 +102,10 @@ fn parse_among(text: &str, protocols: &[Vocabulary]) -> Result<Scenario, Vec<Dia
     if errors.is_empty() {
         let statements = lines.into_iter().map(|line| line.statement).collect();
         return Ok(Scenario { statements });
+    }
+    let sources: Vec<&str> = text.lines().take(SCENARIO_LINES_MAX).collect();
+    for error in &mut errors {
+        point_into_source(error, sources.get(error.line as usize - 1).unwrap_or(&""));
     }
     errors.order_by_key(|d| (d.line, d.column));
     Err(errors)
@@ -170,10 +177,20 @@ fn line(number: u32, source: &str, dialect: Dialect) -> ParseResult<Line> {
         ));
     }
     let comment = lexed.comment.map(String::from);
+    // In `/a//b` and `/page#top`, the end of the path would be taken for a comment.
+    let cut_path = lexed.tokens.last().filter(|it| {
+        it.kind == TokenKind::Word && is_path(it.raw) && source[it.end()..].starts_with(['/', '#'])
+    });
+    let cut_path = cut_path.map(|token| token.location);
     let mut cursor = Cursor::new(number, lexed, dialect);
     let head = cursor.location();
     let kind = if cursor.at_end() { code.unwrap_or(Kind::Blank) } else { kind(&mut cursor)? };
     cursor.finish()?;
+    let has_operation = cursor.mentions.iter().any(|it| matches!(it.1, Mention::Operation(_)));
+    if let Some(location) = cut_path.filter(|_| has_operation) {
+        let message = "a comment begins in the middle of this path.";
+        return Err(cursor.error(location, message, "Put the whole path in double quotes."));
+    }
     let statement = Statement { kind, comment };
     Ok(Line { statement, head, mentions: cursor.mentions, unparsed: None })
 }
@@ -346,7 +363,8 @@ fn argument(cursor: &mut Cursor) -> ParseResult<String> {
     // Histories and their exports separate arguments by spaces, and answers list values
     // with bars and commas.
     const SYMBOLS: &str = "_-.*#:/@+=";
-    if let Some(word) = cursor.peek_word(0).filter(|word| is_plain_argument(word)) {
+    if let Some(word) = cursor.peek_word(0).filter(|word| is_plain_argument(word) || is_path(word))
+    {
         cursor.skip();
         return Ok(word.to_string());
     }
@@ -356,13 +374,19 @@ fn argument(cursor: &mut Cursor) -> ParseResult<String> {
     }
     let token = cursor.quoted("a key or value")?;
     let content = token.content();
-    let message = match content.chars().find(|c| !c.is_alphanumeric() && !SYMBOLS.contains(*c)) {
+    let message = match content.chars().find(|c| !is_letter_or_digit(*c) && !SYMBOLS.contains(*c)) {
         None if !content.is_empty() => return Ok(content),
         None => "a key or value cannot be empty.".to_string(),
         Some(' ') => "a key or value cannot contain a space.".to_string(),
         Some(other) => format!("a key or value cannot contain “{other}”."),
     };
     Err(cursor.error(token.location, message, format!("Use letters, digits and these: {SYMBOLS}")))
+}
+
+/// Whether a word is a path or a file's name, such as `/img/logo.png`.
+fn is_path(word: &str) -> bool {
+    (word.contains('/') || word.contains('.') && word.contains(char::is_alphabetic))
+        && word.chars().all(|c| is_letter_or_digit(c) || "_-./@+".contains(c))
 }
 
 fn log(cursor: &mut Cursor) -> ParseResult<Kind> {

@@ -97,7 +97,7 @@ pub fn set_figure(text: &str, scenario: &Scenario, name: &str) -> String {
 /// Anything but a single word, such as "8 of the Raft paper", is prose.
 fn figure(word: &str) -> Option<Result<PictureNote, String>> {
     let is_word = word.starts_with(char::is_alphabetic)
-        && word.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_'));
+        && word.chars().all(|c| super::is_letter_or_digit(c) || matches!(c, '-' | '_'));
     is_word.then(|| Ok(PictureNote::Figure(word.to_string())))
 }
 

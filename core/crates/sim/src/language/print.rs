@@ -85,7 +85,7 @@ impl Display for Quoted<'_> {
 
 /// Whether an operation's argument needs no quotes.
 pub(crate) fn is_plain_argument(word: &str) -> bool {
-    let is_plain = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
+    let is_plain = |c: char| super::is_letter_or_digit(c) || c == '_' || c == '-';
     !word.is_empty() && word != "or" && !word.contains("--") && word.chars().all(is_plain)
 }
 

@@ -67,7 +67,10 @@ pub static RAFT: Declaration = Declaration {
     roles: &[NodeKind { prefix: 'n', name: "server" }, NodeKind { prefix: 'c', name: "client" }],
     services: &[],
     nodes: (1, 9),
-    states: &[StateKind { name: "follower", family: Family::Follows, shown: false }],
+    states: &[
+        StateKind { name: "follower", family: Family::Follows, shown: false },
+        StateKind { name: "leader", family: Family::Leads, shown: true },
+    ],
     messages: &[
         message("vote-request", Symbol::Ask),
         message("vote-granted", Symbol::Grant),

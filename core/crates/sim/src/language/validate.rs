@@ -8,7 +8,7 @@ use super::diagnose::{Diagnostic, Location, nearest, suggest};
 use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve, suggest_protocol};
 use super::tree::*;
 use super::words::{self, LINEARIZABLE, TRAITOR};
-use crate::declare::{Argument, CommandArgument, Declaration, Vocabulary, WORLD_EVENTS};
+use crate::declare::{Argument, CommandArgument, Declaration, NodeKind, Vocabulary, WORLD_EVENTS};
 use crate::design::syntax::{self as design, Checked};
 use crate::measure::Measure;
 use alloc::format;
@@ -343,7 +343,14 @@ fn validate_node(
         choices.push(servers);
     }
     if !matches!(mention, Mention::Server(_) | Mention::Client(_)) {
-        choices.extend(services.iter().map(NodeName::to_string));
+        choices.extend(services.iter().map(|service| {
+            let is_its =
+                |kind: &&NodeKind| service.numbered().is_some_and(|it| it.prefix == kind.prefix);
+            match declaration.services.iter().find(is_its) {
+                Some(kind) => format!("{service} ({})", kind.name),
+                None => service.to_string(),
+            }
+        }));
     }
     if !matches!(mention, Mention::Server(_)) {
         choices.extend(clients.iter().take(12).map(NodeName::to_string));
@@ -413,6 +420,10 @@ fn validate_operation(
             error.hint = "These clients generate their own requests. Write “client c1” and \
                           “set rate 100/s”."
                 .to_string();
+        } else if declaration.operations.is_empty() {
+            let commands = super::hints::commands(declaration).unwrap_or_default();
+            error.hint =
+                format!("This protocol has no client operations. {commands}").trim_end().into();
         }
         return Some(error);
     };

@@ -2,11 +2,11 @@
 
 use super::{Mistake, Origin};
 use crate::design::{Design, NAME_CHARS_MAX, PartId, PartKind};
-use crate::language::NodeName;
 use crate::language::cursor::{Cursor, Mention, Offer, ParseResult};
 use crate::language::diagnose::{Location, shorten, suggest};
 use crate::language::lex::TokenKind;
 use crate::language::words::SELECTORS;
+use crate::language::{NodeName, is_letter_or_digit};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -21,8 +21,7 @@ const RESERVED: &[&str] =
 /// # Errors
 /// Returns what is wrong, and a hint.
 pub fn check_name(name: &str) -> Result<(), (String, String)> {
-    let is_accent = |c: char| ('\u{300}'..='\u{36f}').contains(&c);
-    let is_allowed = |c: &char| c.is_alphanumeric() || matches!(c, '-' | '_') || is_accent(*c);
+    let is_allowed = |c: &char| is_letter_or_digit(*c) || matches!(c, '-' | '_');
     let problem = if RESERVED.contains(&name) || SELECTORS.iter().any(|(word, _)| *word == name) {
         let hint = format!("Choose another name, such as my-{name}.");
         return Err((format!("“{name}” is a keyword, so it cannot be a name."), hint));
