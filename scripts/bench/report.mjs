@@ -89,15 +89,19 @@ export function summary({ machine, lines, reports }, template) {
       `${number(median)} ${unit}`,
     ]),
   );
-  const scaling = select("scaling", "", (line) => line.unit === "times the time")
-    .map(({ median }) => median)
-    .toSorted((a, b) => a - b);
+  /** @param {string} unit */
+  const ratios = (unit) =>
+    select("scaling", "", (line) => line.unit === unit)
+      .map(({ median }) => median)
+      .toSorted((a, b) => a - b);
+  /** @param {number[]} sorted */
+  const spread = (sorted) =>
+    `${range([sorted[sorted.length >> 1] ?? 0])} times as much; at worst ${range(sorted.slice(-1))}`;
+  const scaling = ratios("times the time");
   const inChromium = select("wasm", "", (line) => line.subject === "wasm in Chromium");
   speeds.push(
-    [
-      `The time of a run ten times as long, over ${scaling.length} protocols`,
-      `${range([scaling[scaling.length >> 1] ?? 0])} times as much; at worst ${range(scaling.slice(-1))}`,
-    ],
+    [`The time of a run ten times as long, over ${scaling.length} protocols`, spread(scaling)],
+    ["The same with a server that keeps crashing", spread(ratios("times the time with crashes"))],
     ["WebAssembly in Chromium", `${against(inChromium, "native")} of the native speed`],
     ["The first frame, at 10 Mbit/s", read("page/first-frame", /round trip: (\d+ ms)/g).join("")],
     [

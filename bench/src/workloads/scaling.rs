@@ -1,4 +1,5 @@
-//! For each protocol, what a run ten times as long costs in time and in memory.
+//! For each protocol, what a run ten times as long costs in time and in memory, and in time if a
+//! server keeps crashing.
 
 use super::How;
 use crate::measure::{Line, US, cpu_millis};
@@ -9,6 +10,8 @@ use happens_before::run::Run;
 use std::path::Path;
 
 const FACTOR: u64 = 10;
+/// How often the shorter run crashes and restarts a server.
+const CRASHES: u64 = 40;
 
 /// The protocol's `tests/steady.hb`, and the same with a later end.
 fn scenarios(folder: &Folder, how: &How) -> [String; 2] {
@@ -22,6 +25,18 @@ fn scenarios(folder: &Folder, how: &How) -> [String; 2] {
         draft.put(format_args!("end {}", Span(end_us)));
         draft.to_string()
     })
+}
+
+/// The scenario with its last server crashing and restarting at even intervals. Its checks may fail.
+fn with_crashes(text: &str, crashes: u64) -> String {
+    let run = start(text);
+    let server = &run.names()[usize::from(run.world().kernel.servers) - 1];
+    let gap_us = run.end_us().expect("an `end` line") / crashes;
+    let lines = (1..crashes).map(|count| {
+        let (down, up) = (Span(count * gap_us), Span(count * gap_us + gap_us / 10));
+        format!("at {down} crash {server}\nat {up} restart {server}\n")
+    });
+    format!("{text}\n{}", lines.collect::<String>())
 }
 
 fn start(text: &str) -> Run {
@@ -38,7 +53,7 @@ fn play(text: &str) -> usize {
     run.events().len()
 }
 
-fn lines(folder: &Folder, how: &How) -> [Line; 2] {
+fn lines(folder: &Folder, how: &How) -> [Line; 3] {
     let [short, long] = scenarios(folder, how);
     let millis = |text: &str| cpu_millis(|| play(text)).0;
     let times = (0..how.size(1, 3)).map(|_| millis(&long) / millis(&short)).collect();
@@ -48,7 +63,16 @@ fn lines(folder: &Folder, how: &How) -> [Line; 2] {
         did: format!("{short_events} and {long_events} events"),
         ..Line::of("scaling", folder.declaration.name, US, unit, ratios)
     };
-    [line("times the time", times), line("times the memory", vec![long_mb / short_mb])]
+    let crashing = [with_crashes(&short, CRASHES), with_crashes(&long, FACTOR * CRASHES)];
+    let crash_times = (0..how.size(1, 3)).map(|_| {
+        let [short, long] = crashing.each_ref().map(|text| cpu_millis(|| start(text).finish()).0);
+        long / short
+    });
+    [
+        line("times the time", times),
+        line("times the memory", vec![long_mb / short_mb]),
+        line("times the time with crashes", crash_times.collect()),
+    ]
 }
 
 pub fn scaling(how: &How) -> Vec<Line> {

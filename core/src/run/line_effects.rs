@@ -44,8 +44,22 @@ pub struct LineView {
     pub violated: bool,
     /// What its fault models in the real world. Empty if the line is not a fault.
     pub models: &'static str,
-    /// Why the fault is outside the protocol's fault model. Empty if the protocol tolerates it.
+    /// Why the fault is outside the protocol's fault model. Empty if the protocol tolerates it. A
+    /// `chaos` line has this, and a time, once it has injected such a fault.
     pub beyond: &'static str,
+}
+
+/// A line that has taken the run outside its protocol's fault model.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Departure {
+    /// The line's number, counted from 1.
+    pub line: u32,
+    /// When its fault began, in virtual µs.
+    pub time_us: u64,
+    /// Why the protocol does not tolerate that fault, in one sentence.
+    pub because: &'static str,
 }
 
 /// An action, such as a fault, as a mark on the timeline.
@@ -110,6 +124,21 @@ impl Run {
         self.index.lines.applied_actions(self.world.kernel.events, &self.world, &self.names)
     }
 
+    /// The lines whose faults have left the protocol's fault model up to the cursor, earliest first.
+    pub fn departures(&self) -> Vec<Departure> {
+        let departure = |(line, view): (u32, LineView)| {
+            let time_us = match view.state {
+                LineState::Header => 0,
+                LineState::Played | LineState::Standing => view.at?,
+                LineState::Ahead | LineState::Skipped => return None,
+            };
+            (!view.beyond.is_empty()).then_some(Departure { line, time_us, because: view.beyond })
+        };
+        let mut departures: Vec<_> = (1..).zip(self.line_views()).filter_map(departure).collect();
+        departures.order_by_key(|it| (it.time_us, it.line));
+        departures
+    }
+
     /// The state of each line of the scenario at the cursor.
     pub fn lines(&self) -> Vec<LineView> {
         let mut lines = self.line_views();
@@ -169,8 +198,13 @@ impl Run {
                     view.state = if played { LineState::Played } else { LineState::Standing };
                     view.at = execution.map(|execution| execution.time_us);
                 }
-                Kind::Chaos(_) => {
+                Kind::Chaos(chaos) => {
                     view.state = LineState::Standing;
+                    if chaos.beyond_model
+                        && let Some((at_us, why)) = lines.first_untolerated(line, self)
+                    {
+                        (view.at, view.beyond) = (Some(at_us), why);
+                    }
                     return view;
                 }
                 Kind::Expect(_)
@@ -268,6 +302,16 @@ impl LineEffects {
             execution.skip.is_none() && action.and_then(Action::fault).is_some()
         };
         self.executions.iter().filter(is_fault).map(|execution| execution.time_us)
+    }
+
+    /// When a `chaos` line first injected a fault outside the fault model, and why it is outside.
+    fn first_untolerated(&self, line: u32, run: &Run) -> Option<(u64, &'static str)> {
+        let applied = self.executions.iter().take_while(|it| it.event < run.world.kernel.events);
+        applied.filter(|it| it.class == LineClass::At as u8 && it.skip.is_none()).find_map(|it| {
+            let drawn = run.world.plan().at.get(it.rank as usize).filter(|at| at.line == line)?;
+            let why = drawn.action.fault()?.why_untolerated(run.declaration(), &run.scenario)?;
+            Some((it.time_us, why))
+        })
     }
 
     fn first_execution(&self, class: LineClass, rank: u32, events: u32) -> Option<&Execution> {

@@ -153,7 +153,7 @@ pub use explain_event::{Account, Before, Fired, Handled};
 pub use former_names::former_check_name;
 pub use highlights::CaptionPoint;
 pub use judge::GoalView;
-pub use line_effects::{AppliedAction, FlagView, LineState, LineView};
+pub use line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
 pub use measurements::Measurements;
 pub use menus::Choice;
 pub use operations::{OperationState, OperationView};

@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { CheckView } from "../../engine/interface.js";
+import type { CheckView, LineView } from "../../engine/interface.js";
 import { isBroken, isTest, STATUS_ICONS, statusOf, statusText, summaryOf } from "./check-status.js";
 import { checkClientHistory } from "../history-check.js";
 import type { CurrentRun } from "../current-run.js";
@@ -40,12 +40,26 @@ export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResul
             ${texts.findABreakingSeed}
           </button>`
     }
+    ${departureTemplate(view?.lines ?? [])}
     <ul>
       ${own.map((check) => checkTemplate(deps, check))}
     </ul>
     ${reasonsTemplate([...own, ...(view?.switchedOff ?? [])])} ${testsTemplate(deps, checks)}
     ${folded}
   </section>`;
+}
+
+/** Names the first line that has taken the run outside the protocol's fault model. */
+function departureTemplate(lines: readonly LineView[]): TemplateResult | typeof nothing {
+  const hasActed = ({ state, at }: LineView) =>
+    state === "header" || ((state === "played" || state === "standing") && typeof at === "number");
+  const [first] = lines
+    .filter((line) => line.beyond !== "" && hasActed(line))
+    .toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  if (first === undefined) return nothing;
+  return html`<p class="departure">
+    ${texts.leavesTheFaultModel(lines.indexOf(first) + 1)} ${first.beyond}
+  </p>`;
 }
 
 /** Lists what each check has examined, or why it has no verdict, which is too long to fit beside

@@ -199,6 +199,11 @@ export const panelStyles = css`
     color: var(--hb-bad);
     font-weight: 560;
   }
+  .checks .departure {
+    margin: 2px 20px 4px;
+    color: var(--hb-ink-2);
+    font-size: 12px;
+  }
   .checks li {
     display: flex;
     align-items: center;

@@ -12,6 +12,8 @@ export const nothingJudged = "none judged";
 export const notJudged = "not judged";
 export const tooEarlyToTell = "too early to tell";
 export const whatWasExamined = "What each check has examined";
+export const leavesTheFaultModel = (line: number) =>
+  `Line ${line} leaves the protocol's fault model.`;
 export const isUnknown = "unknown";
 export const isViolated = "violated";
 export const notDueYet = "not due yet";

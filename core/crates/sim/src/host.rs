@@ -91,6 +91,6 @@ impl Host {
         effects: &mut Vec<EffectOf<P>>,
         handler: impl FnOnce(&mut Context<P>) -> T,
     ) -> T {
-        handler(&mut Context { host: self, effects, records: Some(records), meter: None })
+        handler(&mut Context { records: Some(records), ..Context::new(self, effects) })
     }
 }

@@ -593,6 +593,9 @@ pub(crate) mod members {
                 self: &Self, world: &World, check: u8, now_us: u64
             ) -> Result<Judgement, Finding> =
                 self.final_judgement(world, check, now_us).map_err(Finding::from);
+            fn examine_loss as examine_loss(
+                self: &Self, world: &World, check: u8, now_us: u64
+            ) -> crate::check::Remains = crate::check::Remains::NotExamined;
         }
         Pictures "use the trait `world::jobs::Pictures`" {
             fn face as status(self: &Self, node: NodeId) -> Option<NodeStatus>;

@@ -124,7 +124,11 @@ impl Judge {
                 }
             }
         };
-        let expected = self.expects(check);
+        // One loss of data often violates several checks, and a scenario need not list them all.
+        let expects_any =
+            || self.items.iter().any(|it| matches!(it.condition, Condition::Violated(..)));
+        let expected =
+            self.expects(check) || world.is_violated_by_loss(check as u8) && expects_any();
         Verdict {
             plain: declared.plain.to_string(),
             formal: declared.formal.to_string(),

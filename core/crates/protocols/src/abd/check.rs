@@ -4,6 +4,7 @@
 use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
 use super::{Abd, Client, Node, said};
+use crate::common::checks::remains::{concluded, on_disks};
 use crate::common::checks::survival::kept_nowhere;
 use crate::common::checks::survival::{confirm_loss, only_in_transit};
 use crate::kit::*;
@@ -330,4 +331,21 @@ impl Invariants {
             found.push(Invariant::Durability.finding(node, statement).key(key));
         }
     }
+}
+
+/// Each returned value, or a newer one, is safe on a majority of intact disks.
+pub(super) fn examine_loss(view: &WorldView<Abd>, check: u8) -> Remains {
+    if check != Invariant::Durability.index() {
+        return Remains::Intact;
+    }
+    let disks: Vec<Node> = view.servers().filter_map(|id| view.recovered(id)).collect();
+    view.checker().complete.iter().fold(concluded(view, check), |remains, (key, tag)| {
+        let has_it = |disk: &&Node| {
+            let Node::Replica(replica) = disk else { return false };
+            replica.registers.get(key).map_or(Tag::NONE, |it| it.tag) >= *tag
+        };
+        let (copies, needed) =
+            (disks.iter().filter(has_it).count(), usize::from(majority(view.kernel().servers)));
+        remains.then(|| on_disks(copies, needed, || format!("the value of {key}")))
+    })
 }

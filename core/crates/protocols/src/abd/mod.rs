@@ -81,6 +81,7 @@ impl Protocol for Abd {
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = check::examine_loss,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

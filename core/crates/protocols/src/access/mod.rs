@@ -77,6 +77,7 @@ impl Protocol for AccessControl {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         conclude = check::final_judgement,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         label = picture::label,

@@ -7,8 +7,10 @@
 use super::declare::{Event, Invariant};
 use super::{Mode, Node, Record, Server};
 use crate::common::checks::hashed_logs::{EpochHistory, HashedLog, at_entry, both};
+use crate::common::checks::remains::{caught_up, lost};
 use crate::common::checks::survival::first_lost;
 use crate::common::checks::survival::kept_nowhere;
+use crate::common::checks::survival::only_when;
 use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use crate::renaming::Beside;
@@ -167,6 +169,10 @@ impl Invariants {
             Some(Invariant::OnePrimary) => ("primary", "primaries"),
             Some(Invariant::LogMatching) => ("copied entry", "copied entries"),
             Some(Invariant::Monotonic) => ("change of epoch", "changes of epoch"),
+            Some(Invariant::Durability) => {
+                let judgement = self.examined.judgement(check, "entry", "entries");
+                return only_when(judgement, "acknowledgement");
+            }
             _ => ("acknowledged entry", "acknowledged entries"),
         };
         self.examined.judgement(check, singular, plural)
@@ -367,4 +373,20 @@ impl Invariants {
         let violation = Invariant::LogMatching.finding(node, statement);
         found.push(at_entry(violation.nodes(both(who, node)), index, entry.epoch));
     }
+}
+
+/// Any server may take over, so each one that has lost records must have the last acknowledged entry
+/// again.
+pub(super) fn examine_loss(view: &WorldView<super::PrimaryBackup>, check: u8) -> Remains {
+    let checker = view.checker();
+    let (Some(Invariant::Survives | Invariant::Durability), Some(&hash)) =
+        (Invariant::at(check), checker.acknowledged.last())
+    else {
+        return Remains::Intact;
+    };
+    let index = checker.acknowledged.len() as u64;
+    let has_it = |id: NodeId| checker.servers[id.index()].log.has_copy(index, hash);
+    lost(view, check, checker.find_loss()).then(|| {
+        caught_up(view, view.servers(), has_it, &format!("the acknowledged entry {index}"))
+    })
 }

@@ -82,6 +82,7 @@ impl Protocol for PrimaryBackup {
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
         conclude = conclude,
+        examine_loss = check::examine_loss,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

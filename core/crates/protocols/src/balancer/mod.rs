@@ -23,6 +23,7 @@ mod server;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use config::Config;
 use declare::Op;
@@ -79,6 +80,7 @@ impl Protocol for LoadBalancing {
     hooks! {
         config = Config::new,
         judgement = check::judgement,
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -8,6 +8,7 @@ use super::group::Delivered;
 use super::message::{Item, Record};
 use super::{Broadcast, Node, Order, Server};
 use crate::common::checks::deferred::ensure_none;
+use crate::common::checks::remains::{concluded, unrecovered};
 use crate::draw::StableHasher;
 use crate::kit::*;
 use alloc::format;
@@ -482,4 +483,13 @@ impl Invariants {
 /// The broadcast of a message that has been delivered.
 fn broadcast_of(one: &Delivered) -> Citation {
     Event::Post.cited().at(one.origin).index(one.number)
+}
+
+/// The check follows what senders still owe, and nobody owes a message that was lost after its
+/// acknowledgement.
+pub(super) fn examine_loss(view: &WorldView<Broadcast>, check: u8) -> Remains {
+    if check != Invariant::Agreement.index() {
+        return Remains::Intact;
+    }
+    concluded(view, check).then(|| unrecovered(view)).then(|| Remains::NotExamined)
 }

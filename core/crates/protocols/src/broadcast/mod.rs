@@ -85,6 +85,7 @@ impl Protocol for Broadcast {
         request = |call, fresh| Some(UnitRequest::parse(call, fresh, true)),
         judgement = |view, check| view.checker().judgement(view, check),
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,
         waits = why_not::waits,

@@ -13,6 +13,7 @@ mod random;
 mod tests;
 mod traitor;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use declare::{Admin, Config};
 
@@ -59,6 +60,7 @@ impl Protocol for ByzantineGenerals {
         config = Config::new,
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = nothing_at_stake,
         explain = check::explain,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),

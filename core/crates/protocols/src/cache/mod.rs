@@ -15,6 +15,7 @@ mod server;
 mod tests;
 mod write_buffer;
 
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use declare::{Config, Writes};
@@ -64,6 +65,7 @@ impl Protocol for Caching {
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = check::judgement,
         conclude = check::final_judgement,
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = check::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

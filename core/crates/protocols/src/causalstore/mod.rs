@@ -14,6 +14,7 @@ mod shard;
 mod tests;
 mod topology;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use alloc::format;
 use declare::{Config, Op};
@@ -60,6 +61,7 @@ impl Protocol for CausalStore {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

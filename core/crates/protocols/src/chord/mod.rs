@@ -16,6 +16,7 @@ mod tests;
 mod topology;
 
 use crate::common::checks::deferred::judge_so_far;
+use crate::common::checks::remains::nothing_at_stake;
 use crate::common::explain::evidence::{PriorEvents, cause, rule_only};
 use crate::kit::*;
 use alloc::format;
@@ -76,6 +77,7 @@ impl Protocol for Chord {
         config = Config::new,
         judgement = judge_so_far,
         conclude = |view, check| view.checker().judgement(view.config(), check),
+        examine_loss = nothing_at_stake,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         label = picture::label,

@@ -17,6 +17,7 @@ pub use declare::Config;
 pub use rules::{Rule, Rules};
 pub use stamp::{ClockKind, Stamp};
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use core::cmp::Ordering;
 use core::fmt;
@@ -301,6 +302,7 @@ impl Protocol for Clocks {
         config = Config::new,
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

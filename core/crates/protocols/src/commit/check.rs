@@ -2,6 +2,7 @@
 //! it tells anyone.
 
 mod index;
+mod loss;
 
 use super::bank::{Answer, Request};
 use super::declare::{Event, Invariant};
@@ -13,10 +14,15 @@ use super::{Message, Node, Record};
 use crate::kit::*;
 use alloc::format;
 use index::Index;
+pub(super) use loss::examine_loss;
 
 /// In three-phase commit, each crashed coordinator costs at most two timeouts to notice, one to
 /// collect the states and one to pre-commit.
 const TIMEOUTS_PER_SERVER: u64 = 4;
+
+/// How many of the transactions that a disk has lost later reads are tested for. One is enough to
+/// fail a read, but not each of them is ever confirmed.
+const ERASED_MAX: usize = 8;
 
 /// Which disks hold which record of a transaction.
 #[derive(Clone, Copy, Debug, Default, Hash)]
@@ -50,7 +56,7 @@ impl Traced {
     }
 
     fn is_unapplied(&self) -> bool {
-        self.is_confirmed && self.txn.participants.members().any(|it| !self.has_decided(it))
+        self.is_confirmed && self.txn.participants.members().any(|it| !self.commits.contains(it))
     }
 }
 
@@ -128,6 +134,9 @@ impl Checker<Node> for Invariants {
                 if let Some(traced) = self.find(id).filter(|it| !it.has_decided(node)) {
                     traced.net_change += change;
                 }
+                if decision == Decision::Commit {
+                    self.note_if_unprepared(node, id);
+                }
                 self.decided(node, id, decision, found);
             }
         }
@@ -138,7 +147,8 @@ impl Checker<Node> for Invariants {
         let Some(read) = self.records_read.get_mut(node.index()) else { return };
         self.doubts[node.index()] = None;
         // A disk that was wiped or that lied has lost records, so it is read again from the start.
-        if *read > records.len() as u64 {
+        let has_lost_records = *read > records.len() as u64;
+        if has_lost_records {
             *read = 0;
             for position in 0..self.transactions.len() {
                 let Some(Traced { disks, .. }) = self.transactions.get_mut(position) else { break };
@@ -150,6 +160,17 @@ impl Checker<Node> for Invariants {
         }
         for record in records.iter_from(self.records_read[node.index()] as usize) {
             self.note(node, record);
+        }
+        if has_lost_records {
+            let is_erased = |position: &usize| {
+                self.transactions.get(*position).is_some_and(|it| {
+                    let is_whole =
+                        it.disks.prepared.contains(node) && it.disks.committed.contains(node);
+                    it.voted_yes.contains(node) && it.aborts.is_empty() && !is_whole
+                })
+            };
+            let erased = (0..self.transactions.len()).rev().filter(is_erased).take(ERASED_MAX);
+            self.index.erased.extend(erased);
         }
     }
 
@@ -166,6 +187,17 @@ impl Invariants {
     fn find(&mut self, id: TxnId) -> Option<&mut Traced> {
         let newer = self.transactions.iter().rev().position(|it| it.txn.id == id)?;
         self.transactions.get_mut(self.transactions.len() - 1 - newer)
+    }
+
+    /// A participant that commits without its prepare record has nothing to apply.
+    fn note_if_unprepared(&mut self, node: NodeId, id: TxnId) {
+        let mut newest_first = self.transactions.iter().rev().enumerate();
+        if let Some((newer, traced)) = newest_first.find(|(_, it)| it.txn.id == id)
+            && !traced.disks.prepared.contains(node)
+            && self.index.erased.len() < ERASED_MAX
+        {
+            self.index.erased.push(self.transactions.len() - 1 - newer);
+        }
     }
 
     fn change_attempts(&mut self, request: RequestId, change: &dyn Fn(&mut Traced)) {
@@ -235,7 +267,13 @@ impl Invariants {
             (Node::Participant(participant), Message::Reply(request, answer)) => {
                 self.examined.add(Invariant::Visibility.index(), (self.committed > 0).into());
                 let missed = |(read, txn): &&(RequestId, TxnId)| {
-                    read == request && participant.decision(*txn).is_none()
+                    let has_forgotten = || {
+                        let mut erased =
+                            self.index.erased.iter().filter_map(|it| self.transactions.get(*it));
+                        erased.any(|it| it.txn.id == *txn && !it.disks.prepared.contains(node))
+                    };
+                    read == request
+                        && (participant.decision(*txn) != Some(Decision::Commit) || has_forgotten())
                 };
                 if let Some((_, txn)) = self.reads.iter().find(missed) {
                     let name = server_name(node);
@@ -246,11 +284,13 @@ impl Invariants {
             }
             (Node::Client(client), Message::Request(id, Request::Read(_))) if client.tries == 1 => {
                 self.reads.retain(|(read, _)| read.client != node);
-                let is_due = |it: &&Traced| {
-                    it.is_confirmed && it.txn.participants.contains(to) && !it.has_decided(to)
-                };
-                let unapplied =
-                    self.index.unapplied.iter().filter_map(|it| self.transactions.get(*it));
+                let is_due = |it: &&Traced| it.is_confirmed && it.txn.participants.contains(to);
+                let unapplied = self
+                    .index
+                    .erased
+                    .iter()
+                    .chain(&self.index.unapplied)
+                    .filter_map(|it| self.transactions.get(*it));
                 self.reads.extend(unapplied.rev().filter(is_due).map(|it| (*id, it.txn.id)));
             }
             _ => {}

@@ -78,6 +78,7 @@ impl Protocol for AtomicCommit {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         conclude = conclude,
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -31,6 +31,7 @@ pub use rules::{Rule, Rules};
 pub use server::{Commit, Server};
 
 use crate::common::checks::deferred::judge_so_far;
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 
 /// The protocol.
@@ -91,6 +92,7 @@ impl Protocol for CommitWait {
         request = Transaction::parse,
         judgement = judge_so_far,
         conclude = |view, check| view.checker().judgement(view, check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),

@@ -9,6 +9,7 @@ use super::message::{Message, Record};
 use super::server::Server;
 use super::store::{Store, Update};
 use super::{Crdt, Node};
+use crate::common::checks::folded::Folded;
 use crate::kit::*;
 use alloc::format;
 use clients::Clients;
@@ -29,6 +30,9 @@ struct Replica {
     acknowledged: u64,
     /// While it is down: how many of them are on its disk.
     kept: Option<u64>,
+    on_disk: Folded<u64>,
+    /// Its state and its model when it last started. The next start goes on from there.
+    at_start: (Rc<Store>, Model),
 }
 
 #[derive(Clone)]
@@ -96,14 +100,16 @@ impl Checker<Node> for Invariants {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(replica) = self.replicas.get_mut(node.index()) {
             (replica.store, replica.model) = Default::default();
-            let own = records.iter().map(|record| match record {
+            let own = |record: &Record| match record {
                 Record::Request(_, _, Some(update)) | Record::Applied(update) => {
                     if update.dot.replica == node { update.dot.count } else { 0 }
                 }
                 Record::Request(..) => 0,
                 Record::Merged(store) => store.seen.get(&node),
-            });
-            replica.kept = Some(own.max().unwrap_or(0));
+            };
+            let kept =
+                replica.on_disk.follow(records, |most, record| *most = own(record).max(*most));
+            replica.kept = Some(*kept);
             self.in_sync.clear();
         }
     }
@@ -215,22 +221,30 @@ impl Invariants {
 
     fn check_state(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let (replica, store) = (&mut self.replicas[node.index()], &server.store);
-        replica.kept = None;
+        let is_starting = replica.kept.take().is_some();
         if Rc::ptr_eq(&replica.store, store) {
             return;
         }
         let before = core::mem::replace(&mut replica.store, store.clone());
+        let mut learned = before.clone();
+        if is_starting && store.seen.descends(&replica.at_start.0.seen) {
+            (learned, replica.model) = replica.at_start.clone();
+        }
         let name = server_name(node);
         if store.seen.get(&node) < replica.acknowledged {
             found.push(lost_update(node));
         }
         let changed = store.objects.iter().filter(|(key, it)| before.objects.get(*key) != Some(it));
         let mut keys: Vec<Text> = changed.map(|(key, _)| key.clone()).collect();
-        for update in self.updates_between(&before, store) {
+        for update in self.updates_between(&learned, store) {
             if !keys.contains(&update.call.key) {
                 keys.push(update.call.key.clone());
             }
             self.replicas[node.index()].model.learn(update, server.config.has_two_phase_sets);
+        }
+        if is_starting {
+            let replica = &mut self.replicas[node.index()];
+            replica.at_start = (store.clone(), replica.model.clone());
         }
         for key in &keys {
             let model = &self.replicas[node.index()].model;

@@ -16,6 +16,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use declare::{Config, State};
 use machine::{Call, Reply, SingleCopy};
@@ -71,6 +72,7 @@ impl Protocol for Crdt {
         request = Call::parse,
         judgement = |view, check| view.checker().judgement(view, check),
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = |violation, _, _| explain::explain(violation),
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

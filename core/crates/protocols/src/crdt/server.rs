@@ -32,7 +32,7 @@ pub struct Server {
 
 impl Actor<Node> for Server {
     fn boot(config: &Rc<Config>, disk: Disk<Record>, cx: &mut Context) -> Result<Self, BootError> {
-        let mut server = Server {
+        let empty = Server {
             config: config.clone(),
             store: Rc::default(),
             log: alloc::vec![Chunked::default(); cx.servers().into()],
@@ -40,7 +40,7 @@ impl Actor<Node> for Server {
             sessions: Vec::new(),
             rounds: 0,
         };
-        replay(disk, |record, _| server.redo(record))?;
+        let server = cx.recover(disk, empty, Server::redo)?;
         cx.set_timer(Timer::Compare, config.compare_us);
         Ok(server)
     }

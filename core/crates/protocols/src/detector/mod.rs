@@ -22,6 +22,7 @@ pub use member::Member;
 pub use message::{Message, Nothing, Order, Record, Standing, View};
 pub use rules::{Rule, Rules};
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use alloc::format;
 use declare::State;
@@ -140,6 +141,7 @@ impl Protocol for Detector {
         config = Config::new,
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(view, check),
+        examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

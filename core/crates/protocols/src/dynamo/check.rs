@@ -18,6 +18,7 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use comparisons::Comparisons;
 use disks::{Known, Rounds};
+pub(super) use judgement::examine_loss;
 use litemap::LiteMap;
 
 /// A write that no acknowledged one has replaced.
@@ -48,6 +49,8 @@ impl Write {
 pub struct Invariants {
     servers: Vec<Known>,
     writes: Vec<Write>,
+    /// Writes that no server has any more, although their acknowledgement may be on its way.
+    erased: Vec<Write>,
     /// Operations under way: what had been acknowledged when they began.
     begun: LiteMap<RequestId, Vec<Version>>,
     /// By key, coordinator and the dot's count: whose write has that dot.
@@ -68,6 +71,7 @@ impl Checker<Node> for Invariants {
         Invariants {
             servers: alloc::vec![Known::default(); usize::from(servers)],
             writes: Vec::new(),
+            erased: Vec::new(),
             begun: LiteMap::new(),
             dots: LiteMap::new(),
             differing: BTreeSet::new(),
@@ -124,8 +128,9 @@ impl Checker<Node> for Invariants {
                 |count: &usize| knows(key, &Dot { replica: *replica, count: *count as u64 });
             writers.truncate((1..writers.len()).rfind(is_known).map_or(0, |count| count + 1));
         }
-        self.writes
-            .retain(|write| write.is_acknowledged || knows(&write.key, &write.version.dot()));
+        let is_gone = |it: &mut Write| !it.is_acknowledged && !knows(&it.key, &it.version.dot());
+        self.erased.extend(self.writes.extract_if(.., is_gone));
+        self.erased.retain(|write| self.begun.contains_key(&write.version.request));
         self.rounds.restart();
         self.comparisons.abandon(node);
         self.is_less = true;

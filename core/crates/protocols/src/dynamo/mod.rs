@@ -144,6 +144,7 @@ impl Protocol for Dynamo {
         config = FullConfig::new,
         judgement = |view, check| view.checker().judgement(view, check),
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),

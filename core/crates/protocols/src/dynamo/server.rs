@@ -145,7 +145,7 @@ impl Server {
         disk: Disk<Record>,
         cx: &mut Context,
     ) -> Result<Server, BootError> {
-        let mut server = Server {
+        let empty = Server {
             config: config.base.clone(),
             store: LiteMap::new(),
             hints: Vec::new(),
@@ -153,13 +153,13 @@ impl Server {
             silent: Vec::new(),
             written: LiteMap::new(),
             round: 0,
-            durable: cx.written(),
+            durable: WriteId::NONE,
             uses_trees: config.uses_trees,
             trees: Trees::new(config, cx.servers()),
             answered: Vec::new(),
             bytes_sent: 0,
         };
-        replay(disk, |record, _| match record {
+        let mut server = cx.recover(disk, empty, |server, record| match record {
             Record::Object(key, object) => {
                 server.store.insert(key.clone(), Kept { object: object.clone(), write: 0 });
             }
@@ -168,6 +168,7 @@ impl Server {
                 server.hints.retain(|hint| (hint.home, &hint.key) != (*home, key));
             }
         })?;
+        server.durable = cx.written();
         cx.set_timer(Timer::Handoff, config.handoff_us);
         if config.compares {
             cx.set_timer(Timer::Compare, config.compare_us);

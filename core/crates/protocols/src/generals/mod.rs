@@ -18,6 +18,7 @@ pub use crate::released::generals::*;
 pub use check::Invariants;
 pub use declare::Config;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use core::fmt;
 use declare::{Event, Kind, State};
@@ -208,6 +209,7 @@ impl Protocol for TwoGenerals {
         config = Config::new,
         request = |_, _| None,
         judgement = |view, _| view.checker().judgement(),
+        examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -20,6 +20,7 @@ pub use declare::{Config, Configs, Exchange, Stop};
 pub use message::{Call, Heard, Message, Record, Stamp, Town, Update};
 pub use rules::{Rule, Rules};
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use declare::{Op, State};
 use server::Server;
@@ -71,6 +72,7 @@ impl Protocol for Gossip {
     hooks! {
         config = Configs::new,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -17,6 +17,7 @@ mod symbols;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use core::hash::{Hash, Hasher};
 use declare::{Admin, Config};
@@ -102,6 +103,7 @@ impl Protocol for SecureChannel {
         config = Config::new,
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),

@@ -100,6 +100,7 @@ impl Protocol for FileSystem {
         request = |call, _| Request::parse(call),
         judgement = check::judgement,
         conclude = check::final_judgement,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         label = picture::label,

@@ -195,6 +195,17 @@ impl Invariants {
         }
     }
 
+    /// Whether a broker has all committed and all acknowledged records, in memory or on disk.
+    pub(super) fn is_complete_at(&self, broker: NodeId) -> bool {
+        let committed = self.committed.last().map(|&hash| (self.committed.len(), hash));
+        let acknowledged = self.acknowledged.last().map(|it| (self.acknowledged.len(), it.0));
+        let log = &self.brokers[broker.index()].log;
+        committed
+            .into_iter()
+            .chain(acknowledged)
+            .all(|(index, hash)| log.has_copy(index as u64, hash))
+    }
+
     /// The first acknowledged record that no broker has any more, in memory or on disk.
     pub(super) fn find_loss(&self, log: Option<String>) -> Option<Finding> {
         let index = first_lost(self.acknowledged.len(), |position| {

@@ -144,6 +144,7 @@ impl Protocol for Kafka {
         judgement = |view, check| view.checker().judgement(view, check),
         explain = explain::explain,
         conclude = conclude,
+        examine_loss = cluster::check::examine_loss,
         waits = |view| cluster::why_not::rebalance(view).into_iter().collect(),
         narration = include_str!("narration.txt"),
         label = cluster::picture::label,

@@ -74,6 +74,9 @@ macro_rules! hook {
             |view, check| Self::conclude(view, check).map_err(|finding| finding.violation)
         );
     };
+    (examine_loss, $f:expr) => {
+        $crate::hook!(@view examine_loss(check: u8) -> $crate::kit::Remains, $f);
+    };
     (explain, $f:expr) => {
         $crate::hook!(
             @ explain(

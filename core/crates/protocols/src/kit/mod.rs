@@ -267,7 +267,7 @@ pub use crate::{
 
 // The simulator's interface.
 pub use crate::check::{
-    Checker, Citation, Evidence, Examined, Finding, Findings, Judgement, Violation,
+    Checker, Citation, Evidence, Examined, Finding, Findings, Judgement, Remains, Violation,
 };
 pub use crate::chunks::Chunked;
 pub use crate::declare::{

@@ -26,6 +26,7 @@ pub use rules::{Rule, Rules};
 pub use server::{Server, Waiter};
 
 use crate::common::checks::deferred::judge_so_far;
+use crate::common::checks::remains::as_concluded;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use crate::raft;
@@ -291,6 +292,7 @@ impl Protocol for LockService {
         request = Command::parse,
         judgement = judge_so_far,
         conclude = |view, check| view.checker().judgement(view.config(), check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NoLostUpdate, declare::Invariant::Highest]),
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -5,6 +5,7 @@ use super::declare::Invariant;
 use super::message::{Answer, Message, Record, Taken};
 use super::register::Register;
 use super::{Kind, Node};
+use crate::common::checks::folded::Folded;
 use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::clocks::Hlc;
@@ -41,6 +42,8 @@ pub struct Invariants {
     keys: LiteMap<Text, Truth>,
     /// By client, then number; those that have not been answered.
     asked: LiteMap<(NodeId, u64), Asked>,
+    /// For each replica, the registers on its disk when it last stopped or started.
+    disks: Vec<Folded<LiteMap<Text, Register>>>,
     examined: Examined,
 }
 
@@ -49,6 +52,12 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
 }
 
 impl Invariants {
+    fn on_disk(&mut self, node: NodeId, records: &Chunked<Record>) -> &LiteMap<Text, Register> {
+        self.disks[node.index()].follow(records, |registers, record| {
+            registers.insert(record.key.clone(), record.register.clone());
+        })
+    }
+
     pub(super) fn judgement(&self, check: u8) -> Judgement {
         let (singular, plural) = match Invariant::at(check) {
             Some(Invariant::Causal) => {
@@ -205,7 +214,8 @@ fn same_values(a: &Register, b: &Register) -> bool {
 impl Checker<Node> for Invariants {
     fn new(servers: u16) -> Invariants {
         let (keys, asked, examined) = Default::default();
-        Invariants { replicas: usize::from(servers), keys, asked, examined }
+        let disks = alloc::vec![Folded::default(); servers.into()];
+        Invariants { replicas: usize::from(servers), keys, asked, disks, examined }
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, records: &Chunked<Record>) {
@@ -215,9 +225,14 @@ impl Checker<Node> for Invariants {
         for (_, truth) in self.keys.iter_mut() {
             truth.states[node.index()] = None;
         }
-        for record in records.iter() {
-            let register = record.register.clone();
-            self.truth(&record.key).states[node.index()] = Some(register);
+        for (key, register) in self.on_disk(node, records).clone() {
+            self.truth(&key).states[node.index()] = Some(register);
+        }
+    }
+
+    fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
+        if node.index() < self.replicas {
+            self.on_disk(node, records);
         }
     }
 

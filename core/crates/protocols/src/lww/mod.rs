@@ -19,6 +19,7 @@ pub use register::{Context, Kind, Outcome, Register, Write};
 pub use rules::{Rule, Rules};
 
 use self::client::Client;
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::{Context as Cx, *};
 use crate::machine::Command;
 use crate::stamps::wall_text;
@@ -81,14 +82,14 @@ impl Actor<Node> for Replica {
         disk: Disk<Record>,
         cx: &mut Cx<Node>,
     ) -> Result<Replica, BootError> {
-        let mut replica = Replica {
+        let empty = Replica {
             config: config.clone(),
             id: cx.id(),
             clock: Hlc::default(),
             registers: LiteMap::new(),
             taken: LiteMap::new(),
         };
-        replay(disk, |record, _| {
+        let replica = cx.recover(disk, empty, |replica, record| {
             // No time that it gave is later than one that it stored.
             for write in record.register.writes() {
                 replica.clock = replica.clock.max(write.time);
@@ -280,6 +281,7 @@ impl Protocol for LastWriteWins {
         config = Config::new,
         request = |call, fresh| Command::parse(Op::of(call)?.row().name, &call.arguments, fresh),
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

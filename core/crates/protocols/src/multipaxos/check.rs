@@ -6,6 +6,7 @@
 use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value, Vote};
 use super::{MultiPaxos, Node, Role, Server};
+use crate::common::checks::remains::{concluded, on_disks};
 use crate::draw::StableHasher;
 use crate::kit::*;
 use crate::renaming::Beside;
@@ -538,4 +539,25 @@ impl Invariants {
             }
         }
     }
+}
+
+/// Each chosen value is safe on a phase-2 quorum of intact disks.
+pub(super) fn examine_loss(view: &WorldView<MultiPaxos>, check: u8) -> Remains {
+    if check != Invariant::Durability.index() {
+        return Remains::Intact;
+    }
+    let checker = view.checker();
+    let disks: Vec<Node> = view.servers().filter_map(|id| view.recovered(id)).collect();
+    let quorum = checker.servers.iter().map(|it| usize::from(it.quorum)).max().unwrap_or(0);
+    let slots = (1..).zip(checker.slots.iter());
+    slots.fold(concluded(view, check), |remains, (slot, known)| {
+        let Some((_, value)) = known.chosen else { return remains };
+        let has_it = |disk: &&Node| {
+            let Node::Server(server) = disk else { return false };
+            let held = server.log.get(slot).into_iter();
+            held.flat_map(|it| it.accepted.iter().chain(&it.chosen)).any(|it| hash(&it.1) == value)
+        };
+        let copies = disks.iter().filter(has_it).count();
+        remains.then(|| on_disks(copies, quorum, || format!("the value of slot {slot}")))
+    })
 }

@@ -125,6 +125,7 @@ impl Protocol for MultiPaxos {
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = |view, check| view.checker().judgement(check),
         conclude = conclude,
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),

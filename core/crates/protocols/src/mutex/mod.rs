@@ -24,6 +24,7 @@ pub use message::{Body, Message, Stamp, Started};
 pub use rules::{Rule, Rules};
 pub use server::{Server, Want};
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use declare::{Admin, State};
 
@@ -77,6 +78,7 @@ impl Protocol for Mutex {
         request = |call, fresh| Some(UnitRequest::parse(call, fresh, false)),
         judgement = |view, check| view.checker().judgement(check),
         conclude = |view, check| view.checker().final_judgement(check),
+        examine_loss = nothing_at_stake,
         explain = explain::explain,
         why_not = why_not::why_not,
         waits = why_not::waits,

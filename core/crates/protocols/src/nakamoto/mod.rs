@@ -14,6 +14,7 @@ mod published;
 mod tests;
 mod traitor;
 
+use crate::common::checks::remains::as_concluded;
 use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::kit::*;
 use alloc::format;
@@ -71,6 +72,7 @@ impl Protocol for Nakamoto {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
         conclude = |view, check| view.checker().final_judgement(check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Final]),
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         observe = picture::observe,

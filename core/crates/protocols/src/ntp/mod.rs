@@ -30,6 +30,7 @@ pub use rules::{Rule, Rules};
 pub use server::{Duty, Measured, Server};
 pub use source::Source;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::client::Served;
 use crate::kit::*;
 use crate::language::span_us;
@@ -125,6 +126,7 @@ impl Protocol for NetworkTime {
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,
+        examine_loss = nothing_at_stake,
     }
 
     fn config(setup: &Setup) -> Config {

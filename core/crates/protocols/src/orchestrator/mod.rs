@@ -112,6 +112,7 @@ impl Protocol for Orchestration {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         conclude = conclude,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         label = picture::label,

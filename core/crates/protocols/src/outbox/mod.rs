@@ -86,6 +86,7 @@ impl Protocol for Outbox {
         request = Request::parse,
         judgement = |view, check| view.checker().judgement(check),
         conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

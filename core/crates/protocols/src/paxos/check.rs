@@ -5,6 +5,8 @@
 use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value};
 use super::{Attempt, Node, Server};
+use crate::common::checks::remains::{lost, on_disks};
+use crate::common::checks::survival::{kept_nowhere, only_when};
 use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;
@@ -58,7 +60,7 @@ impl Invariants {
             }
             Some(Invariant::Promises) => self.examined.judgement(check, "promise", "promises"),
             Some(Invariant::Durability) => match &self.learned {
-                Some(_) => Judgement::Holds("1 learned value".into()),
+                Some(_) => only_when(Judgement::Holds("1 value".into()), "learning it"),
                 None => Judgement::not_judged("no server has learned a value"),
             },
             Some(Invariant::Linearizable | Invariant::Assertions) | None => Judgement::Unreported,
@@ -395,4 +397,26 @@ impl Invariants {
             }
         }
     }
+}
+
+/// The chosen value is safe on a majority of intact disks.
+pub(super) fn examine_loss(view: &WorldView<super::Paxos>, check: u8) -> Remains {
+    let (Some(Invariant::Durability), Some((ballot, value))) =
+        (Invariant::at(check), &view.checker().chosen)
+    else {
+        return Remains::Intact;
+    };
+    let has_it = |node: &Node| {
+        let Node::Server(server) = node else { return false };
+        server.accepted.iter().chain(&server.chosen).any(|(_, it)| it == value)
+    };
+    let copies = view.servers().filter_map(|id| view.recovered(id)).filter(has_it).count();
+    let may_have_it = |id| view.is_damaged(id) || view.process(id).is_some_and(has_it);
+    let loss = (copies == 0 && !view.servers().any(may_have_it)).then(|| {
+        let statement = format!("No server has the chosen value {} any more.", value.text);
+        let finding = Invariant::Durability.finding(NodeId(0), statement).because(kept_nowhere());
+        finding.value(&value.text).cite(Event::Chosen.cited()).epoch(ballot.0).index(1)
+    });
+    let needed = usize::from(majority(view.kernel().servers));
+    lost(view, check, loss).then(|| on_disks(copies, needed, || "the chosen value".into()))
 }

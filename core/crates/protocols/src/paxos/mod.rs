@@ -85,6 +85,7 @@ impl Protocol for Paxos {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),

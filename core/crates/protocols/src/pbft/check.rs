@@ -5,6 +5,7 @@ use super::certificate::{NewView, latest_stable};
 use super::declare::{Event, Invariant};
 use super::log::{Record, Snapshot};
 use super::message::{Message, PrePrepare};
+use crate::common::checks::remains::unrecovered;
 use crate::common::explain::evidence::{PriorEvents, cause};
 use crate::common::parts::signature::digest_of;
 use crate::kit::*;
@@ -215,4 +216,12 @@ pub(super) fn explain(violation: &Violation, trace: &[TraceEvent], names: &[Stri
     let lie = prior.last(|it| is_lie(it) && violation.nodes.contains(&it.peer));
     let lie = lie.or_else(|| prior.last(is_lie));
     cause(lie.map(|it| prior.fact(it, &format!("lied to {}", prior.name(it.peer)))), rule)
+}
+
+/// Committed requests are looked for only in a new view.
+pub(super) fn examine_loss(view: &WorldView<super::Pbft>, check: u8) -> Remains {
+    if check != Invariant::SurvivesViewChange.index() {
+        return Remains::Intact;
+    }
+    unrecovered(view).then(|| Remains::NotExamined)
 }

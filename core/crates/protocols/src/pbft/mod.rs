@@ -62,6 +62,7 @@ impl Protocol for Pbft {
         config = Config::new,
         request = |call, fresh| Command::parse(&call.name, &call.arguments, fresh),
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = check::examine_loss,
         explain = check::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -16,6 +16,7 @@ mod routing;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use alloc::format;
 use declare::Config;
@@ -84,6 +85,7 @@ impl Protocol for MessageQueue {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         conclude = |view, check| view.checker().final_judgement(check, view.kernel()),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NotLost]),
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

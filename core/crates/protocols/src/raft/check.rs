@@ -12,8 +12,11 @@ use super::snapshot::Snapshot;
 use super::{Compacted, Entries, Entry, Node, Record, Role};
 use crate::check::{Checker, Citation, Examined, Finding, Findings, Judgement};
 use crate::chunks::Chunked;
+use crate::common::checks::remains::{lost, on_disks};
 use crate::common::checks::survival::first_lost;
+use crate::common::checks::survival::only_when;
 use crate::draw::{StableHasher, mix};
+use crate::kit::{Remains, Violation, WorldView};
 use crate::machine::{KeyValue, Replicated};
 use crate::process::{Effect, EffectOf, NodeId};
 use crate::renaming::Beside;
@@ -33,6 +36,8 @@ struct Known<M: Replicated> {
     leading: bool,
     /// Chained hash of the log in memory up to each index.
     log: Chunked<u64>,
+    /// The same when its process stopped, so that a restart need not hash its snapshot again.
+    former_log: Chunked<u64>,
     /// The log as its disk holds it, synced or not: chained hash, and the record's position.
     disk: Chunked<(u64, u64)>,
     /// Records of the disk that `disk` covers.
@@ -51,7 +56,10 @@ impl<M: Replicated> Known<M> {
     /// The process is gone; only its disk is left.
     fn reset(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         let (disk, replay) = (core::mem::take(&mut self.disk), self.replay.take());
+        let former_log =
+            core::mem::take(if self.log.is_empty() { &mut self.former_log } else { &mut self.log });
         *self = Known {
+            former_log,
             disk,
             replay,
             records: self.records,
@@ -63,7 +71,15 @@ impl<M: Replicated> Known<M> {
 
     /// The log in memory begins with a snapshot: it is the committed history up to there.
     fn begin_at(&mut self, index: u64, committed: &Committed<M>) {
-        self.log = (0..index as usize).map(|place| committed.hash_at(place)).collect();
+        // The hashes are chained, so the last one says whether the earlier log can be reused.
+        let mut log =
+            core::mem::take(if self.log.is_empty() { &mut self.former_log } else { &mut self.log });
+        log.truncate(index as usize);
+        if log.last().is_some_and(|last| *last != committed.hash_at(log.len() - 1)) {
+            log.truncate(0);
+        }
+        (log.len()..index as usize).for_each(|place| log.push(committed.hash_at(place)));
+        self.log = log;
     }
 
     /// A snapshot, and the entries behind it, take the place of the log in memory.
@@ -342,8 +358,11 @@ impl<M: Replicated> Invariants<M> {
             Some(Invariant::LeaderCompleteness) if committed == 0 && examined > 0 => {
                 Judgement::of(examined, "truncation of a log", "truncations of a log")
             }
-            Some(Invariant::LeaderCompleteness | Invariant::Durability) => {
+            Some(Invariant::LeaderCompleteness) => {
                 Judgement::of(committed, "committed entry", "committed entries")
+            }
+            Some(Invariant::Durability) => {
+                only_when(Judgement::of(committed, "entry", "entries"), "commit")
             }
             Some(Invariant::StateMachineSafety) => Judgement::of(
                 examined,
@@ -646,4 +665,29 @@ fn removes_committed(node: NodeId, index: u64) -> Finding {
         .cite(Event::Commit.cited().index(index))
         .index(index)
         .cells([(node, index)])
+}
+
+/// Whoever has the last committed entry has all of them, and it is safe on a quorum of intact disks.
+pub(super) fn examine_loss(view: &WorldView<super::Raft>, check: u8) -> Remains {
+    let checker = view.checker();
+    let (index, last) = (checker.committed(), checker.committed.entries.last());
+    let (Some(Invariant::LeaderCompleteness | Invariant::Durability), Some(&(hash, _))) =
+        (Invariant::at(check), last)
+    else {
+        return Remains::Intact;
+    };
+    let has_it = |server: NodeId| {
+        let stored = checker.servers[server.index()].disk.get(index as usize - 1);
+        !view.is_damaged(server) && stored.is_some_and(|&(known, _)| known == hash)
+    };
+    let configuration = checker.committed.configuration_at(index);
+    if configuration.is_some_and(|it| it.has_quorum(majority, has_it)) {
+        // Once logs have diverged, the last entry says nothing about the earlier ones.
+        let has_diverged = |it: &Violation| it.check == Invariant::StateMachineSafety.index();
+        let is_blind = view.violations().iter().any(has_diverged);
+        return if is_blind { Remains::NotExamined } else { Remains::Intact };
+    }
+    let copies = view.servers().filter(|it| has_it(*it)).count();
+    lost(view, check, checker.find_loss())
+        .then(|| on_disks(copies, copies + 1, || format!("the committed entry {index}")))
 }

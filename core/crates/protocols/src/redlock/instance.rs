@@ -14,8 +14,18 @@ pub struct Instance {
     config: Rc<Config>,
     /// Place of the first client.
     clients_from: u16,
-    /// By name: the value, and until when by its clock, µs.
-    locks: LiteMap<Text, (Mine, u64)>,
+    locks: Locks,
+}
+
+/// By name: the value, and the time on the instance's clock at which it expires, in µs.
+type Locks = LiteMap<Text, (Mine, u64)>;
+
+fn redo(locks: &mut Locks, record: &Record) {
+    match record {
+        Record::Set(name, mine, until_us) => _ = locks.insert(name.clone(), (*mine, *until_us)),
+        Record::Deleted(name) => _ = locks.remove(name),
+        Record::File(_) => {}
+    }
 }
 
 impl Instance {
@@ -26,16 +36,26 @@ impl Instance {
         cx: &Context,
     ) -> Result<Instance, BootError> {
         let mut locks = LiteMap::new();
-        replay(disk, |record, _| match record {
-            Record::Set(name, mine, until_us) => _ = locks.insert(name.clone(), (*mine, *until_us)),
-            Record::Deleted(name) => _ = locks.remove(name),
-            Record::File(_) => {}
-        })?;
+        replay(disk, |record, _| redo(&mut locks, record))?;
+        Ok(Instance::with_locks(config, locks, cx))
+    }
+
+    /// The same, but it reads only the records that are new since the last start.
+    pub(super) fn restart(
+        config: &Rc<Config>,
+        disk: Disk<Record>,
+        cx: &mut Context,
+    ) -> Result<Instance, BootError> {
+        let locks = cx.recover(disk, LiteMap::new(), redo)?;
+        Ok(Instance::with_locks(config, locks, cx))
+    }
+
+    fn with_locks(config: &Rc<Config>, mut locks: Locks, cx: &Context) -> Instance {
         if !config.rules.is_on(Rule::KeepLocks) {
             locks = LiteMap::new();
         }
         let clients_from = cx.servers() + cx.services().count() as u16;
-        Ok(Instance { config: config.clone(), clients_from, locks })
+        Instance { config: config.clone(), clients_from, locks }
     }
 
     /// Redis counted by the time of day (Kleppmann 2016).

@@ -23,6 +23,7 @@ pub use message::{Message, Mine, Record};
 pub use rules::{Rule, Rules};
 
 use crate::common::checks::deferred::judge_so_far;
+use crate::common::checks::remains::as_concluded;
 use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use declare::State;
@@ -63,7 +64,7 @@ impl Actor<Node> for Instance {
         disk: Disk<Record>,
         cx: &mut Context<Node>,
     ) -> Result<Self, BootError> {
-        Instance::boot(config, disk, cx)
+        Instance::restart(config, disk, cx)
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
@@ -142,6 +143,7 @@ impl Protocol for Redlock {
         request = Command::parse,
         judgement = judge_so_far,
         conclude = |view, check| view.checker().judgement(check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NoLostUpdate]),
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -7,6 +7,7 @@ use super::message::{Position, Record, Version};
 use super::server::Server;
 use super::{Node, Replicas};
 use crate::common::checks::client_history::{Checks, ClientHistory, Rank, Seen, quoted, result};
+use crate::common::checks::remains::as_concluded;
 use crate::common::checks::survival::confirm_loss;
 use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
@@ -428,4 +429,11 @@ impl Checker<Node> for Invariants {
             + self.history.weight(later.map(|later| &later.history))
             + (known + self.acknowledged.len()) * size_of::<Known>()
     }
+}
+
+/// The check finds a write that is nowhere or rolled back, but does not count its copies.
+pub(super) fn examine_loss(view: &WorldView<Replicas>, check: u8) -> Remains {
+    let is_blind = check == Invariant::Durability.index();
+    as_concluded(view, check, &[Invariant::Durability])
+        .then(|| if is_blind { Remains::NotExamined } else { Remains::Intact })
 }

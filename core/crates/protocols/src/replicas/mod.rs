@@ -63,6 +63,7 @@ impl Protocol for Replicas {
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
         conclude = |view, check| view.checker().final_judgement(view, check),
+        examine_loss = check::examine_loss,
         why_not = explain::why_not,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

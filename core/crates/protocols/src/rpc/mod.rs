@@ -28,6 +28,7 @@ pub use message::{Call, Counter, Key, Message, Record, Total};
 pub use rules::{Rule, Rules};
 
 use crate::common::checks::deferred::judge_so_far;
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use declare::Op;
 
@@ -69,6 +70,7 @@ impl Protocol for Rpc {
         config = Config::new,
         judgement = judge_so_far,
         conclude = |view, check| view.checker().judgement(check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::AtLeastOnce]),
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         observe = picture::observe,

@@ -4,6 +4,8 @@ use super::declare::{Event, Invariant};
 use super::message::{Order, Phase};
 use super::steps::{Status, Step};
 use super::{Answer, Node, Record};
+use crate::common::checks::remains::{unrecovered, with_state};
+use crate::common::explain::evidence::rule_only;
 use crate::kit::*;
 use alloc::format;
 
@@ -211,4 +213,41 @@ fn violation(check: Invariant, node: NodeId, order: Order, statement: String) ->
         .finding(node, statement)
         .cite(Event::Begin.cited().index(order.number.into()))
         .index(order.number.into())
+}
+
+/// Each service must still have the effects of the orders that have ended. An order service that has
+/// lost records uses order numbers again, so the checks cannot follow it.
+pub(super) fn examine_loss(view: &WorldView<super::Saga>, check: u8) -> Remains {
+    let checker = view.checker();
+    let Some(invariant @ (Invariant::Atomicity | Invariant::Conservation)) = Invariant::at(check)
+    else {
+        return Remains::Intact;
+    };
+    let forgotten = |step: Step| {
+        with_state(view, step.service(), |node| {
+            let Node::Service(service) = node else { return None };
+            let differs = |(number, traced): &(usize, &Traced)| {
+                let is_done = service.statuses.get(*number) == Some(&Some(Status::Done));
+                matches!(traced.phase, Some(Phase::Ended(_)))
+                    && is_done != traced.is_in_effect(step)
+            };
+            let (number, traced) = checker.orders.iter().enumerate().find(differs)?;
+            let status = if traced.is_in_effect(step) { Status::Done } else { Status::Compensated };
+            let (name, done) = (view.name(step.service()), step.words(status));
+            let statement =
+                format!("Order {number} has ended, but {name} has forgotten that it was {done}.");
+            let rule = "A service's log is the only record of its steps and compensations.";
+            let finding = invariant.finding(step.service(), statement).because(rule_only(rule));
+            Some(finding.cite(Event::Begin.cited().index(number as u64)).index(number as u64))
+        })
+    };
+    let mut steps = Step::ALL.into_iter().filter(|step| view.has_lost_records(step.service()));
+    match steps.find_map(forgotten) {
+        Some(finding) => Remains::Lost(finding),
+        None if checker.unfinished > 0 => {
+            Remains::InDoubt("records are lost, and an order is still open".into())
+        }
+        None if view.has_lost_records(NodeId(0)) => unrecovered(view).then(|| Remains::NotExamined),
+        None => unrecovered(view),
+    }
 }

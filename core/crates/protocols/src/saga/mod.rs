@@ -73,6 +73,7 @@ impl Protocol for Saga {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,

@@ -10,6 +10,7 @@ use super::map::{Map, Part, Route, Routing};
 use super::message::{Message, Record};
 use super::server::Server;
 use super::{Node, Shards};
+use crate::common::checks::remains::{lost, unrecovered};
 use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
@@ -391,5 +392,16 @@ impl Checker<Node> for Invariants {
     fn heap_size(&self, later: Option<&Self>) -> usize {
         self.seen.len() * size_of::<(Key, u64)>() * 3 / 2
             + self.replicas.weight(later.map(|it| &it.replicas))
+    }
+}
+
+/// A server that restarts has its store judged. Until then, only a write that is nowhere is certain.
+pub(super) fn examine_loss(view: &WorldView<Shards>, check: u8) -> Remains {
+    match Invariant::at(check) {
+        Some(Invariant::InSync) if view.config().replicas() == 1 => Remains::Intact,
+        Some(Invariant::NotLost | Invariant::InSync) => {
+            lost(view, check, view.checker().find_loss(view)).then(|| unrecovered(view))
+        }
+        _ => Remains::Intact,
     }
 }

@@ -83,6 +83,7 @@ impl Protocol for Shards {
         judgement = |view, check| view.checker().judgement(view.config(), check),
         explain = explain::explain,
         conclude = conclude,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         label = picture::label,

@@ -329,3 +329,31 @@ fn amounts(all: &[u64]) -> String {
     let all: Vec<String> = all.iter().map(|amount| format!("${amount}")).collect();
     if all.is_empty() { "nothing".into() } else { all.join(" and ") }
 }
+
+/// Money in a lost message is missing until a rollback, although no snapshot has counted it yet.
+pub(super) fn judgement(view: &WorldView<super::Snapshot>, check: u8) -> Judgement {
+    let checker = view.checker();
+    let judgement = checker.judgement(check);
+    if check != Invariant::Conserved.index() || !matches!(judgement, Judgement::Holds(_)) {
+        return judgement;
+    }
+    let mut links = view.servers().flat_map(|from| view.servers().map(move |to| (from, to)));
+    let has_lost = |&(from, to): &(NodeId, NodeId)| {
+        let channel = &checker.channels[from.index() * checker.servers + to.index()];
+        channel.received.len() < channel.sent.len()
+            && view.in_transit_if(from, to, &|_| true).is_none()
+    };
+    links.find(has_lost).map_or(judgement, |(from, to)| {
+        let (from, to) = (view.name(from), view.name(to));
+        Judgement::TooEarly(format!("a transfer from {from} to {to} is lost"))
+    })
+}
+
+/// The money is counted only in snapshots and rollbacks, and a crash is followed by a rollback.
+pub(super) fn examine_loss(view: &WorldView<super::Snapshot>, check: u8) -> Remains {
+    if check == Invariant::Conserved.index() && view.servers().any(|it| view.has_lost_records(it)) {
+        Remains::NotExamined
+    } else {
+        Remains::Intact
+    }
+}

@@ -93,7 +93,8 @@ impl Protocol for Snapshot {
     hooks! {
         config = Config::new,
         request = |call, fresh| Some(UnitRequest::parse(call, fresh, false)),
-        judgement = |view, check| view.checker().judgement(check),
+        judgement = check::judgement,
+        examine_loss = check::examine_loss,
         explain = explain::explain,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),

@@ -94,6 +94,7 @@ impl Protocol for Streams {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         conclude = check::final_judgement,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         label = picture::label,

@@ -18,6 +18,7 @@ mod tests;
 mod watch;
 mod why;
 
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use declare::Config;
 use happens_before_sim::design::{Design, Diagnosis, Metric, Period, Subject};
@@ -39,6 +40,7 @@ impl Protocol for OwnSystem {
         request = |_, _| None,
         judgement = watch::judgement,
         conclude = watch::final_judgement,
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability, declare::Invariant::Processing]),
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         traces = watch::waterfalls,

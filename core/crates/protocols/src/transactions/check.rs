@@ -6,6 +6,7 @@ pub mod deadlocks;
 mod dependencies;
 pub mod history;
 pub mod isolation;
+mod loss;
 mod total;
 
 use super::client::{Client, Step};
@@ -21,6 +22,7 @@ use deadlocks::Deadlocks;
 use dependencies::Dependencies;
 use history::{Fate, Ledger};
 use isolation::Isolation;
+pub(super) use loss::examine_loss;
 use total::Total;
 
 /// A transaction that is neither committed nor aborted.

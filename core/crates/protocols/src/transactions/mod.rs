@@ -117,6 +117,7 @@ impl Protocol for Transactions {
         request = Request::parse,
         judgement = |view, check| view.checker().judgement(view.config(), check),
         conclude = conclude,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         observe = |view, _, _, history| picture::observe(view, history),

@@ -12,6 +12,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 use alloc::format;
@@ -100,6 +101,7 @@ impl Protocol for WriteAheadLog {
     hooks! {
         config = Config::new,
         judgement = |view, check| view.checker().judgement(check),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durable]),
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         observe = picture::observe,

@@ -6,6 +6,7 @@ use super::declare::{Event, Invariant};
 use super::log::{Log, Record};
 use super::server::{Phase, Server};
 use super::{Message, Node, Zab, Zxid};
+use crate::common::checks::remains::{concluded, on_disks};
 use crate::common::checks::survival::first_lost;
 use crate::common::checks::survival::kept_nowhere;
 use crate::kit::*;
@@ -286,4 +287,22 @@ impl Checker<Node> for Invariants {
     fn committed(&self) -> u64 {
         self.database.index
     }
+}
+
+/// Whoever has the last committed transaction has all of them, and it is safe on a majority of
+/// intact disks.
+pub(super) fn examine_loss(view: &WorldView<Zab>, check: u8) -> Remains {
+    let checker = view.checker();
+    let (Some(Invariant::Durability), Some(last)) = (Invariant::at(check), checker.history.last())
+    else {
+        return Remains::Intact;
+    };
+    let index = checker.history.len() as u64;
+    let has_it = |(id, Observed { disk, .. }): &(NodeId, &Observed)| {
+        !view.is_damaged(*id) && (disk.snapshot.index >= index || disk.get(index) == Some(last))
+    };
+    let copies = view.servers().zip(&checker.servers).filter(has_it).count();
+    let needed = usize::from(majority(view.kernel().servers));
+    concluded(view, check)
+        .then(|| on_disks(copies, needed, || format!("transaction {}", last.zxid)))
 }

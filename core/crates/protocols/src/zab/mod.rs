@@ -88,6 +88,7 @@ impl Protocol for Zab {
         judgement = |view, check| view.checker().judgement(check),
         explain = explain::explain,
         conclude = conclude,
+        examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
         diagram = picture::diagram,
         observe = picture::observe,

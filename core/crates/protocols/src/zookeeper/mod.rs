@@ -15,6 +15,7 @@ mod session;
 #[cfg(test)]
 mod tests;
 
+use crate::common::checks::remains::nothing_at_stake;
 use crate::kit::*;
 use crate::zab;
 use alloc::format;
@@ -75,6 +76,7 @@ impl Protocol for Registry {
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,
+        examine_loss = nothing_at_stake,
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<UnitRequest> {

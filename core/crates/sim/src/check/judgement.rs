@@ -1,6 +1,7 @@
 //! What a check has judged when it has found no violation. Finding none is not enough to hold: the
 //! check must also have had something to look at.
 
+use super::Finding;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -45,6 +46,31 @@ impl Judgement {
     /// [`NotJudged`](Judgement::NotJudged) for this reason.
     pub fn not_judged(reason: &str) -> Judgement {
         Judgement::NotJudged(reason.into())
+    }
+}
+
+/// What is left of the data that a check is about, after a fault has destroyed some. See
+/// [`Protocol::examine_loss`](crate::world::Protocol::examine_loss).
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub enum Remains {
+    /// The check does not look. If the fault was outside the fault model, it is not judged.
+    #[default]
+    NotExamined,
+    /// The loss does not affect the check, or the data is as safe as before.
+    Intact,
+    /// The data may or may not recover, as in "entry 3 is on only 1 intact disk". It is too early to
+    /// tell.
+    InDoubt(String),
+    /// The check is violated, and no continuation of the run could undo that.
+    Lost(Finding),
+}
+
+impl Remains {
+    /// Goes on to a further examination if this one has found the data intact.
+    #[must_use]
+    pub fn then(self, next: impl FnOnce() -> Remains) -> Remains {
+        if matches!(self, Remains::Intact) { next() } else { self }
     }
 }
 

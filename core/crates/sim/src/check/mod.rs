@@ -17,7 +17,7 @@ pub use crate::released::check::*;
 pub(crate) use evidence::evidence_among;
 pub use evidence::{Citation, Evidence, Finding, Findings};
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
-pub use judgement::{Examined, Judgement};
+pub use judgement::{Examined, Judgement, Remains};
 pub(crate) use linearization::{Linearization, Recorded};
 pub(crate) use live::conflict;
 pub use live::{Verdict, search};

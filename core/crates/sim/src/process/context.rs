@@ -18,13 +18,15 @@ pub struct Context<'a, P: Process> {
     pub(crate) records: Option<&'a mut Vec<P::Record>>,
     /// The run's meter and the virtual time in microseconds, if the process runs in a world.
     pub(crate) meter: Option<(&'a mut Meter, u64)>,
+    /// While a world boots the process: what its last start has recovered.
+    pub(crate) recovered: Option<&'a mut super::Recovered>,
 }
 
 /// # The node and its cluster
 impl<'a, P: Process> Context<'a, P> {
     #[doc(hidden)]
     pub fn new(host: &'a mut Host, effects: &'a mut Vec<EffectOf<P>>) -> Self {
-        Context { host, effects, records: None, meter: None }
+        Context { host, effects, records: None, meter: None, recovered: None }
     }
 
     /// This node's ID.

@@ -7,14 +7,16 @@ mod context;
 mod effect;
 mod inspection;
 mod io;
+mod recovery;
 
-#[doc(hidden)]
 pub use crate::released::process::*;
 pub use context::Context;
 pub use effect::{Effect, EffectOf, Mark};
 pub use happens_before_primitives::node::NodeId;
 pub use inspection::{Cells, Inspection, NodeStatus};
 pub use io::{BootError, DiskEvent, RequestId, Role, Stored, Wire, WriteId};
+#[doc(hidden)]
+pub(crate) use recovery::Recovered;
 
 use alloc::rc::Rc;
 use core::fmt::Debug;

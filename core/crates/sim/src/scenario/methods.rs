@@ -1,6 +1,6 @@
 //! The released methods of the syntax tree, and those of other types that take it. The method of
 //! the same name in [`language`] documents each.
-#![allow(missing_docs)]
+#![allow(missing_docs, reason = "each method is documented on the type in `language`")]
 
 use super::ast::*;
 use super::convert::{Convert, protocol_name, spell};

@@ -150,6 +150,7 @@ impl World {
         if let Err(refusal) = self.members.boot(&mut self.kernel, id) {
             self.kernel.node_mut(id).parting = refusal.0;
         }
+        self.note_start(id);
         self.finish_handler(id);
         self.wake_later(id);
     }

@@ -23,7 +23,7 @@ use super::{
 };
 #[cfg(doc)]
 use crate::check::Checker;
-use crate::check::{Finding, Judgement, Verdict, Violation};
+use crate::check::{Finding, Judgement, Remains, Verdict, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
@@ -177,6 +177,11 @@ pub trait Checks {
     /// A violation of the check, with its evidence.
     fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {
         self.final_judgement(world, check, now_us).map_err(Finding::from)
+    }
+    /// See [`Protocol::examine_loss`].
+    fn examine_loss(&self, world: &World, check: u8, now_us: u64) -> Remains {
+        let _ = (world, check, now_us);
+        Remains::NotExamined
     }
 }
 

@@ -32,6 +32,8 @@ pub enum Limit {
     EventsPerSecond(u64),
     /// Events that a long run keeps of its past, such as faults and clients' operations.
     KeptEvents(u64),
+    /// Records that nodes have read from their disks when they restarted.
+    ReplayedRecords(u64),
 }
 
 impl Display for Limit {
@@ -41,6 +43,7 @@ impl Display for Limit {
             Limit::Events(max) => (max, "events"),
             Limit::EventsPerSecond(max) => (max, "events in one simulated second"),
             Limit::KeptEvents(max) => (max, "faults, operations and other events that are kept"),
+            Limit::ReplayedRecords(max) => (max, "records replayed by restarts"),
             Limit::Steps(max) => (max, "steps"),
             Limit::MessagesInFlight(max) => (max, "messages in flight"),
             Limit::Inbox(max) => (max, "messages in the inbox of a paused or slow node"),

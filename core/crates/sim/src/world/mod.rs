@@ -22,6 +22,7 @@ mod kernel;
 mod lanes;
 mod limit;
 mod location;
+mod losses;
 mod model;
 mod network;
 mod no_reply;
@@ -109,6 +110,7 @@ pub struct World {
     /// For each node that is down, whether its machine is too. Otherwise it refuses connections.
     is_powered_off: Vec<bool>,
     ending: verdicts::Ending,
+    losses: losses::Losses,
     /// Each `Exit` event, with the reason that the process gave.
     exits: Vec<(EventId, &'static str)>,
 }
@@ -150,6 +152,7 @@ impl World {
             commands: Vec::new(),
             is_powered_off: alloc::vec![false; nodes],
             ending: verdicts::Ending::NEVER,
+            losses: losses::Losses::NONE,
             exits: Vec::new(),
         };
         world.plan_fates();
@@ -197,6 +200,7 @@ impl World {
             commands: self.commands.clone(),
             is_powered_off: self.is_powered_off.clone(),
             ending: self.ending.clone(),
+            losses: self.losses.clone(),
             exits: self.exits.clone(),
         })
     }

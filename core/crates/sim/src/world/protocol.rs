@@ -7,7 +7,7 @@ use super::processes::{Activity, Processes};
 use super::random_runs::{HangingDisk, RandomRuns};
 use super::trace::TraceEvent;
 use super::{Question, Reason, WhyNot, WorldView};
-use crate::check::{Checker, Finding, Judgement, Violation};
+use crate::check::{Checker, Finding, Judgement, Remains, Violation};
 use crate::declare::{Declaration, Names};
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
@@ -273,6 +273,20 @@ pub trait Protocol: 'static {
         Self: Sized,
     {
         Ok(Self::judgement(view, check))
+    }
+
+    /// What is left of the data that a check is about. It is called once a fault has destroyed data:
+    /// a disk was wiped or damaged, or lost what it had reported as synced, or a node crashed in a
+    /// protocol that tolerates no crashes. Further calls follow at growing intervals, and at the end.
+    ///
+    /// Return [`Remains::Intact`] for a check that only judges events as they happen. By default no
+    /// check is judged after such a fault, unless the fault model includes it.
+    fn examine_loss(view: &WorldView<'_, Self>, check: u8) -> Remains
+    where
+        Self: Sized,
+    {
+        let _ = (view, check);
+        Remains::NotExamined
     }
 
     // Quorums

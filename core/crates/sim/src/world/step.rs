@@ -56,6 +56,9 @@ impl World {
         if self.kernel.has_unlogged_faults {
             self.log_faults();
         }
+        if self.kernel.now_us >= self.losses.due_us {
+            self.examine_losses();
+        }
         if !self.kernel.found.is_empty() {
             self.record_violations();
         }

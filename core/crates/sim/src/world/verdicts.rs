@@ -44,9 +44,9 @@ impl World {
         let is_over = now_us == self.ending.end_us;
         match self.ending.judgements.get(usize::from(check)).filter(|_| is_over) {
             Some(judgement) => judgement.clone(),
-            None => self
-                .simulator_judgement(check)
-                .unwrap_or_else(|| self.members.judgement(self, check, now_us)),
+            None => self.simulator_judgement(check).unwrap_or_else(|| {
+                self.after_losses(self.members.judgement(self, check, now_us), check, now_us)
+            }),
         }
     }
 
@@ -103,13 +103,16 @@ impl World {
         Some(self.ending.end_us)
     }
 
-    fn final_judgement(&self, check: u8) -> Result<Judgement, Finding> {
+    fn final_judgement(&mut self, check: u8) -> Result<Judgement, Finding> {
         if self.violations.iter().any(|violation| violation.check == check) {
             return Ok(Judgement::Unreported);
         }
         match self.simulator_judgement(check) {
             Some(judgement) => Ok(judgement),
-            None => self.members.conclude(self, check, self.ending.end_us),
+            None => {
+                let end_us = self.ending.end_us;
+                self.conclude_losses(self.members.conclude(self, check, end_us)?, check, end_us)
+            }
         }
     }
 

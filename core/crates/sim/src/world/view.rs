@@ -22,6 +22,8 @@ pub struct WorldView<'a, P: Protocol> {
     untyped: UntypedView<'a>,
     violations: &'a [Violation],
     evidence: &'a [Evidence],
+    /// The nodes whose disks have lost or damaged synced records.
+    losses: &'a [NodeId],
 }
 
 /// A request that one node sends to others, and their replies. See [`WorldView::why_no_reply`].
@@ -45,7 +47,7 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     ) -> Self {
         let history = processes.client_history();
         let untyped = UntypedView { kernel, history, trace, now_us: kernel.now_us };
-        WorldView { processes, untyped, violations: &[], evidence: &[] }
+        WorldView { processes, untyped, violations: &[], evidence: &[], losses: &[] }
     }
 
     pub(super) fn of_world(
@@ -56,7 +58,8 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     ) -> Self {
         let (kernel, history) = (&world.kernel, processes.client_history());
         let untyped = UntypedView { kernel, history, trace, now_us };
-        WorldView { processes, untyped, violations: world.violations(), evidence: &world.evidence }
+        let (violations, losses) = (world.violations(), world.losses.disks());
+        WorldView { processes, untyped, violations, evidence: &world.evidence, losses }
     }
 
     /// All servers.
@@ -104,6 +107,23 @@ impl<'a, P: Protocol> WorldView<'a, P> {
     /// The last record that a node's disk has reported as synced.
     pub fn durable(&self, id: NodeId) -> WriteId {
         WriteId(self.kernel().node(id).disk.durable)
+    }
+
+    /// Whether a record on a node's disk no longer matches its checksum.
+    pub fn is_damaged(&self, id: NodeId) -> bool {
+        !self.kernel().node(id).disk.rotten.is_empty()
+    }
+
+    /// Whether a fault has ever erased or damaged records that a node's disk had reported as synced.
+    /// Only the views of diagrams and judgements know that.
+    pub fn has_lost_records(&self, id: NodeId) -> bool {
+        self.losses.contains(&id)
+    }
+
+    /// The process that would start from a node's disk now, unless the disk is damaged or the
+    /// process would refuse it. This reads the whole disk.
+    pub fn recovered(&self, id: NodeId) -> Option<P::Process> {
+        if self.is_damaged(id) { None } else { self.processes.dry_boot(self.kernel(), id).ok() }
     }
 
     /// The parameters and rules that the nodes share.

@@ -9,6 +9,7 @@ use super::declare::{Config, Invariant};
 use super::message::Decision;
 use super::policy::Policy;
 use super::{AUTHORITY, AccessControl, Answer, Message, Node, Record};
+use crate::common::checks::remains::{as_concluded, with_state};
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -227,25 +228,36 @@ fn missing(service: NodeId, number: u64) -> Finding {
     Invariant::Logged.finding(AUTHORITY, statement).value(number)
 }
 
-/// A decision is lost for good if the audit log lacks it, no message carries it, and its service
-/// will not send it again.
 pub(super) fn final_judgement(
     view: &WorldView<AccessControl>,
     check: u8,
 ) -> Result<Judgement, Finding> {
-    if let (Some(Invariant::Logged), Some(Node::Authority(authority))) =
-        (Invariant::at(check), view.process(AUTHORITY))
-    {
-        for id in view.servers() {
-            let Some(Node::Service(service)) = view.process(id) else { continue };
-            let shipped = service.outbox.decided - service.outbox.unlogged() as u64;
+    let loss = (check == Invariant::Logged.index()).then(|| lost_decision(view)).flatten();
+    loss.map_or_else(|| Ok(view.checker().judgement(check)), Err)
+}
+
+/// A decision is lost for good if the audit log lacks it, no message carries it, and its service
+/// will not send it again.
+fn lost_decision(view: &WorldView<AccessControl>) -> Option<Finding> {
+    with_state(view, AUTHORITY, |node| {
+        let Node::Authority(authority) = node else { return None };
+        view.servers().find_map(|id| {
+            let (shipped, kept) = with_state(view, id, |node| {
+                let Node::Service(service) = node else { return None };
+                let outbox = &service.outbox;
+                Some((outbox.decided - outbox.unlogged() as u64, outbox.decided))
+            })?;
+            let (audited, decided) =
+                (authority.audited(id), view.checker().trails[id.index()].decided);
+            let first_lost = if audited < shipped { audited + 1 } else { audited.max(kept) + 1 };
             let is_audit = |message: &Message| matches!(message, Message::Audit(_));
-            if authority.audited(id) < shipped
-                && view.in_transit_if(id, AUTHORITY, &is_audit).is_none()
-            {
-                return Err(missing(id, authority.audited(id) + 1));
-            }
-        }
-    }
-    Ok(view.checker().judgement(check))
+            let is_lost = first_lost <= decided.max(shipped)
+                && view.in_transit_if(id, AUTHORITY, &is_audit).is_none();
+            is_lost.then(|| missing(id, first_lost))
+        })
+    })
+}
+
+pub(super) fn examine_loss(view: &WorldView<AccessControl>, check: u8) -> Remains {
+    as_concluded(view, check, &[Invariant::Logged])
 }

@@ -5,7 +5,7 @@ use super::{Invariant, Issued, Message, Node, Step, Unanswered};
 use crate::common::parts::http_cache::{Directive, Request, Response};
 use crate::common::pictures::text::shortened;
 use crate::kit::*;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
 
 /// A statement has room for so many characters of a key or a user's name.
@@ -53,8 +53,9 @@ pub(super) struct Audit {
     /// For each cache, the anonymous fetches that have been neither answered nor given up.
     fetching: BTreeMap<NodeId, BTreeMap<Text, u64>>,
     last_failure_us: Option<u64>,
-    /// The origin has forbidden sharing some response, so requests may need their own fetches.
-    has_uncacheable: bool,
+    /// The objects of which the origin has forbidden sharing a response. A cache that has seen that
+    /// gives each request its own fetch, until it gets a response that it may share.
+    unshared: BTreeSet<Text>,
 }
 
 impl Audit {
@@ -65,9 +66,10 @@ impl Audit {
                 let purge = purges.into_iter().flatten().max().copied();
                 let asked = Asked { request: request.clone(), sent_us: step.now_us, purge };
                 self.unanswered.insert(step.node, *id, asked);
-                let may_share =
-                    request.user.is_none() && !request.is_write && !self.has_uncacheable;
-                if may_share && matches!(process, Node::Cache(_)) {
+                let Node::Cache(cache) = process else { return };
+                let is_exempt =
+                    self.unshared.contains(&request.key) && cache.http.is_uncacheable(&request.key);
+                if request.user.is_none() && !request.is_write && !is_exempt {
                     let open = self.fetching.entry(step.node).or_default();
                     let is_alone = open.insert(request.key.clone(), *id).is_none();
                     step.judge_object(Invariant::OneFetch, Some(&request.key), is_alone, || {
@@ -77,9 +79,10 @@ impl Audit {
                 }
             }
             (Message::Response(id, response), Node::Origin(_)) => {
-                self.answered(to, *id);
-                self.has_uncacheable |=
-                    matches!(response.control.directive, Directive::Private | Directive::NoStore);
+                let asked = self.answered(to, *id);
+                if matches!(response.control.directive, Directive::Private | Directive::NoStore) {
+                    self.unshared.extend(asked.map(|it| it.request.key));
+                }
                 self.produced.note(response.body.serial, Lifetime::of(response, step.now_us));
             }
             (Message::Response(id, response), _) => {

@@ -12,6 +12,8 @@ pub struct Index {
     previous: Chunked<Option<usize>>,
     /// The confirmed transactions that some participant may not have applied yet.
     pub unapplied: Vec<usize>,
+    /// The latest transactions whose records a participant's disk has lost.
+    pub erased: Vec<usize>,
 }
 
 impl Index {

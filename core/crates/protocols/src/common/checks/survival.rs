@@ -3,6 +3,7 @@
 
 use crate::common::explain::evidence::rule_only;
 use crate::kit::*;
+use alloc::format;
 
 /// A `Protocol::conclude` in which the check `survival` also fails if `find_loss` finds a
 /// write that no server has. All else is left to `Protocol::judgement`.
@@ -39,6 +40,14 @@ pub(crate) fn confirm_loss<P: Protocol>(
 /// The judgement while a write that no server has may still reach one.
 pub(crate) fn only_in_transit() -> Judgement {
     Judgement::TooEarly("a write is on no server, but a message may still carry it".into())
+}
+
+/// Says that a check has looked at each of its cases only once, at this moment.
+pub(crate) fn only_when(judgement: Judgement, moment: &str) -> Judgement {
+    match judgement {
+        Judgement::Holds(cases) => Judgement::Holds(format!("{cases}, at the moment of {moment}")),
+        other => other,
+    }
 }
 
 /// The first index, from 1, of a log of this length that has not survived. Whoever has an entry

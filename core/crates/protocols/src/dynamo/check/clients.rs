@@ -61,6 +61,9 @@ impl Invariants {
             // Who asked twice has made two versions: this one is acknowledged.
             Some((Some(dot), _)) => {
                 let is = |v: &Version| v.request == id && v.dot() == *dot;
+                if self.writes.iter().all(|write| !is(&write.version)) {
+                    self.writes.extend(self.erased.extract_if(.., |it| is(&it.version)).take(1));
+                }
                 if let Some(place) = self.writes.iter().position(|write| is(&write.version)) {
                     // The coordinator's settings decide how many disks a write needs.
                     let coordinator = self.servers[dot.replica.index()].config.clone();

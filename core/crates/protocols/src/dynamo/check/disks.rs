@@ -77,9 +77,19 @@ impl Known {
         self.hints.iter().any(|(_, of, record)| of == key && on_disk(*record))
     }
 
-    /// What the disk has, from its start: something has been lost. What a killed process has
+    /// Sets the objects to what the disk has, after its process has stopped. What a killed process has
     /// written is there, and synced only when it boots again: older records count until then.
     pub fn read_again(&mut self, records: &Chunked<Record>) {
+        let last =
+            |contexts: &Vec<(Seen, u64)>| match records.get(contexts.last()?.1 as usize - 1)? {
+                Record::Object(key, object) => Some((key.clone(), object.clone())),
+                _ => None,
+            };
+        if let Some(objects) = self.contexts.values().map(last).collect() {
+            self.objects = objects;
+            return;
+        }
+        // A key has lost all the records that are remembered, so older ones may count again.
         self.objects = LiteMap::new();
         self.contexts.clear();
         self.hints.clear();

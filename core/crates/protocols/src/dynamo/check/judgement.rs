@@ -3,6 +3,9 @@
 use super::super::Dynamo;
 use super::super::declare::Invariant;
 use super::Invariants;
+use crate::common::checks::remains::{lost, on_disks};
+use crate::common::checks::survival::only_when;
+use crate::dynamo::object::Version;
 use crate::kit::*;
 use alloc::format;
 
@@ -17,6 +20,10 @@ impl Invariants {
             Some(Invariant::Monotonic) => ("change of a stored key", "changes of stored keys"),
             Some(Invariant::Regular) => {
                 ("read after an acknowledged write", "reads after an acknowledged write")
+            }
+            Some(Invariant::Durability) => {
+                let judgement = self.examined.judgement(check, "write", "writes");
+                return only_when(judgement, "acknowledgement");
             }
             Some(Invariant::Handoff) => ("deleted hint", "deleted hints"),
             _ => ("acknowledged write", "acknowledged writes"),
@@ -55,4 +62,34 @@ impl Invariants {
             None => Judgement::of(self.rounds.keys() as u64, "key", "keys"),
         }
     }
+}
+
+/// Each acknowledged write is safe on W intact disks, and survives on one that readers will ask.
+pub(in crate::dynamo) fn examine_loss(view: &WorldView<Dynamo>, check: u8) -> Remains {
+    let (checker, config) = (view.checker(), view.config());
+    let needed = match Invariant::at(check) {
+        Some(Invariant::Durability) => usize::from(config.w(view.kernel().servers)),
+        Some(Invariant::Survives) => 1,
+        _ => return Remains::Intact,
+    };
+    let mut found = Findings::default();
+    checker.clone().check_kept(NodeId(0), config.last_write_wins, &mut found);
+    let remains = match found.into_iter().next() {
+        Some(loss) if loss.check == check => Remains::Lost(loss),
+        loss => lost(view, check, loss),
+    };
+    checker.writes.iter().filter(|it| it.is_acknowledged).fold(remains, |remains, write| {
+        let homes = checker.homes(&write.key, config);
+        let stands =
+            |it: &Version| it.is(&write.version) || write.may_yield_to(it, config.last_write_wins);
+        let has_it = |id: &NodeId| {
+            let known = &checker.servers[id.index()];
+            let is_asked = homes.contains(id) || known.has_hint(&write.key, |_| true);
+            let object =
+                known.objects.get(&write.key).filter(|_| is_asked && !view.is_damaged(*id));
+            object.is_some_and(|object| object.versions().any(stands))
+        };
+        let copies = view.servers().filter(has_it).count();
+        remains.then(|| on_disks(copies, needed, || format!("the value {}", write.version.text)))
+    })
 }

@@ -10,6 +10,7 @@ use super::namespace::{Edit, Lease};
 use super::replica::{BlockId, Extent};
 use super::request::Piece;
 use super::{Answer, FileSystem, Node, Record};
+use crate::common::checks::remains::{caught_up, concluded, on_disks};
 use crate::common::pictures::text::thousands;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
@@ -298,4 +299,33 @@ pub(super) fn final_judgement(
     let unreported = view.checker().unreported.iter().find(|it| it.check == check).cloned();
     let at_rest = || replication::at_rest(view).filter(|it| it.check == check);
     unreported.or_else(at_rest).map_or_else(|| Ok(judgement(view, check)), Err)
+}
+
+/// A data node with a damaged record does not start again, so its replicas do not count.
+pub(super) fn examine_loss(view: &WorldView<FileSystem>, check: u8) -> Remains {
+    let (checker, name_node) = (view.checker(), NodeId(view.kernel().servers));
+    let intact = |block| checker.disks.usable(block).filter(|it| !view.is_damaged(it.0));
+    let remains = match Invariant::at(check) {
+        Some(Invariant::Survival) => {
+            checker.acked.iter().fold(concluded(view, check), |remains, (&block, acked)| {
+                let whole =
+                    intact(block).filter(|(_, it)| acked.iter().all(|e| it.content.holds(e)));
+                let copies = whole.count();
+                remains.then(|| on_disks(copies, 1, || format!("block {block}")))
+            })
+        }
+        Some(Invariant::Spread) => {
+            let mut blocks = checker.disks.namespace.complete_blocks().map(|it| it.0);
+            let is_short = |block: &BlockId| {
+                let usable = checker.disks.usable(*block).count();
+                intact(*block).count() < usable.min(view.config_of(name_node).replication)
+            };
+            let doubt =
+                |block| Remains::InDoubt(format!("block {block} has a replica on a damaged disk"));
+            blocks.find(is_short).map_or(Remains::Intact, doubt)
+        }
+        _ => return Remains::Intact,
+    };
+    // The name node's log is the only record of which blocks make up a file.
+    remains.then(|| caught_up(view, [name_node].into_iter(), |_| false, "some edits of its files"))
 }

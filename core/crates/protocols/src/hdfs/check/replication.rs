@@ -87,10 +87,25 @@ fn lacking<'a>(
 
 pub(super) fn judgement(view: &WorldView<FileSystem>) -> Judgement {
     let complete = view.checker().disks.namespace.complete_blocks().count();
-    match lacking(view).next() {
-        Some((block, _, lack)) => Judgement::TooEarly(format!("block {block} {lack}")),
-        None => Judgement::of(complete as u64, "complete block", "complete blocks"),
+    match (lacking(view).next(), missing_nodes(view)) {
+        (Some((block, _, lack)), _) => Judgement::TooEarly(format!("block {block} {lack}")),
+        (None, Some(why)) if complete > 0 => Judgement::NotJudged(why),
+        _ => Judgement::of(complete as u64, "complete block", "complete blocks"),
     }
+}
+
+/// Why the running data nodes cannot give a block its replicas or its racks, if they cannot.
+fn missing_nodes(view: &WorldView<FileSystem>) -> Option<String> {
+    let config = view.config_of(NodeId(view.kernel().servers));
+    let topology = Topology::new(config, view.kernel().servers);
+    let all: Vec<_> = view.servers().collect();
+    let running: Vec<_> = view.servers().filter(|it| view.is_running(*it)).collect();
+    if running.len() < config.replication {
+        let nodes = counted(running.len(), "running data node");
+        return Some(format!("{nodes} cannot hold {}", counted(config.replication, "replica")));
+    }
+    let has_lost_racks = topology.spread(&running) == 1 && topology.spread(&all) > 1;
+    (config.replication > 1 && has_lost_racks).then(|| "only one rack is running".to_string())
 }
 
 /// A block will never get what it lacks if the name node knows the truth about it and about the

@@ -6,6 +6,8 @@ use super::coordinator::Phase;
 use super::log::{GroupRecord, record_text};
 use super::server::Server;
 use super::{Config, LogId, Node, Record, Stamp, leader_of};
+use crate::common::checks::remains::{caught_up, lost, unrecovered};
+use crate::common::checks::survival::only_when;
 use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kafka::declare::{Event, Invariant};
 use crate::kafka::{self, Kafka, check::change};
@@ -178,7 +180,7 @@ impl Invariants {
             Some(LogMatching) => ("copied record", "copied records"),
             Some(Consistency) => ("committed copy", "committed copies"),
             Some(Survives) => ("acknowledged record", "acknowledged records"),
-            Some(Durability) => ("commit", "commits"),
+            Some(Durability) => ("record", "records"),
             Some(Monotonic) => ("move of a high-water mark", "moves of a high-water mark"),
             Some(KeyOrder | NoDuplicates) => ("record from “send”", "records from “send”"),
             Some(OneOwner) => ("assigned partition", "assigned partitions"),
@@ -187,7 +189,9 @@ impl Invariants {
             _ => ("rebalance", "rebalances"),
         };
         let of_logs = self.ledgers.iter().map(|ledger| ledger.replication.examined.count(check));
-        Judgement::of(self.examined.count(check) + of_logs.sum::<u64>(), singular, plural)
+        let judgement =
+            Judgement::of(self.examined.count(check) + of_logs.sum::<u64>(), singular, plural);
+        if invariant == Some(Durability) { only_when(judgement, "commit") } else { judgement }
     }
 
     /// An acknowledged record must still be on some broker, even if none leads again.
@@ -448,4 +452,20 @@ impl Invariants {
         let statement = format!("{name} processed {record} before the earlier record {overtaken}.");
         Some(Invariant::KeyOrder.finding(node, statement).key(log).value(record).value(overtaken))
     }
+}
+
+/// Any broker may be elected, so each one that has lost records must have caught up. A controller
+/// that has lost its own may elect one that was not in sync.
+pub(in crate::kafka) fn examine_loss(view: &WorldView<Kafka>, check: u8) -> Remains {
+    let checker = view.checker();
+    let is_on = |ledger: &Ledger| ledger.replication.examined.count(check) > 0;
+    let is_about_data =
+        matches!(Invariant::at(check), Some(Invariant::Survives | Invariant::Durability));
+    if !is_about_data || !checker.ledgers.iter().any(is_on) {
+        return Remains::Intact;
+    }
+    let has_all = |id| checker.ledgers.iter().all(|it| it.replication.is_complete_at(id));
+    lost(view, check, checker.find_loss(view.config()))
+        .then(|| caught_up(view, view.servers().skip(1), has_all, "a committed record"))
+        .then(|| unrecovered(view))
 }

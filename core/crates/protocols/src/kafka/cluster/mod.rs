@@ -7,7 +7,7 @@
 //! replication's own does, so such a run has the same digest with or without this layer.
 
 mod assignor;
-mod check;
+pub(super) mod check;
 mod consumer;
 mod coordinator;
 mod leader;

@@ -9,6 +9,7 @@ use super::declare::Invariant;
 use super::message::Source;
 use super::objects::{Change, Cluster, Ending, Pod, Resources};
 use super::{Commit, Config, Node, Plane};
+use crate::common::checks::remains::unrecovered;
 use crate::kit::*;
 use alloc::collections::BTreeSet;
 use alloc::format;
@@ -256,4 +257,13 @@ impl Invariants {
     fn is_small(&self) -> bool {
         self.config.as_ref().is_some_and(|it| self.stored.machines.len() <= it.small_cluster)
     }
+}
+
+/// The desired state is what the store has now, so the check cannot tell what it has lost.
+pub(super) fn examine_loss(view: &WorldView<super::Orchestration>, check: u8) -> Remains {
+    let store = Plane::Store.id(view.kernel().servers);
+    if check == Invariant::Converges.index() && view.has_lost_records(store) {
+        return unrecovered(view).then(|| Remains::NotExamined);
+    }
+    Remains::Intact
 }

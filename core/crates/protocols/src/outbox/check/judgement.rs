@@ -3,6 +3,7 @@
 use super::super::declare::Invariant;
 use super::Invariants;
 use crate::common::checks::deferred::ensure_none;
+use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use alloc::format;
 
@@ -69,4 +70,13 @@ impl Invariants {
         ensure_none(found, check)?;
         Ok(self.judgement(check))
     }
+}
+
+/// The checks follow the records as they are synced, and notice only some of those that are lost later.
+pub(in super::super) fn examine_loss(view: &WorldView<super::super::Outbox>, check: u8) -> Remains {
+    let about_data = [Invariant::NotLost, Invariant::Converges];
+    let has_loss = view.services().any(|it| view.has_lost_records(it));
+    let is_blind = has_loss && about_data.iter().any(|it| it.index() == check);
+    as_concluded(view, check, &about_data)
+        .then(|| if is_blind { Remains::NotExamined } else { Remains::Intact })
 }

@@ -14,6 +14,7 @@ use crate::common::parts::numbered::is_in_transit;
 use crate::kit::*;
 use alloc::collections::VecDeque;
 use alloc::format;
+pub(super) use judgement::examine_loss;
 
 /// So many open changes are examined in each step, in turn.
 const EXAMINED_PER_STEP: usize = 4;

@@ -11,6 +11,8 @@ use super::aggregator::Aggregator;
 use super::declare::Invariant;
 use super::message::{Entry, Message, Record};
 use super::{AGGREGATOR, Node, Streams, gateway_of, input_of};
+use crate::common::checks::remains::{as_concluded, with_state};
+use crate::common::checks::survival::only_in_transit;
 use crate::kit::*;
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::format;
@@ -202,16 +204,35 @@ impl Checker<Node> for Invariants {
 pub(super) fn final_judgement(view: &WorldView<Streams>, check: u8) -> Result<Judgement, Finding> {
     let checker = view.checker();
     for id in view.servers().filter(|_| check == Invariant::Once.index()) {
-        let Some(Node::Gateway(gateway)) = view.process(id) else { continue };
-        let mut held = BTreeSet::new();
-        held.extend(gateway.store.readings().map(|reading| reading.id));
+        let held = with_state(view, id, |node| {
+            let Node::Gateway(gateway) = node else { return None };
+            let mut held = BTreeSet::new();
+            held.extend(gateway.store.readings().map(|reading| reading.id));
+            Some(held)
+        });
+        let Some(held) = held else { continue };
         let input = input_of(id);
         let owed = checker.streams.owed_by(id, input, checker.ledger.inputs[input].position);
         let lost = owed.iter().filter(|reading| !held.contains(reading)).count();
         if lost > 0 {
             let statement = format!("{} has lost {lost} of the readings it stored.", view.name(id));
-            return Err(Invariant::Once.finding(id, statement).value(lost));
+            let loss = Invariant::Once.finding(id, statement).value(lost);
+            // A batch may outlive its gateway.
+            let is_batch = |message: &Message| matches!(message, Message::Batch { .. });
+            return match view.in_transit_if(id, AGGREGATOR, &is_batch) {
+                Some(_) if view.has_lost_records(id) => Ok(only_in_transit()),
+                _ => Err(loss),
+            };
         }
     }
     Ok(checker.judgement(check))
+}
+
+/// A gateway that has lost records numbers its stream from the start again, and the check cannot
+/// foresee which of the new readings the aggregator will take for repeats.
+pub(super) fn examine_loss(view: &WorldView<Streams>, check: u8) -> Remains {
+    let has_loss = view.servers().any(|it| it != AGGREGATOR && view.has_lost_records(it));
+    let is_blind = has_loss && check == Invariant::Once.index();
+    as_concluded(view, check, &[Invariant::Once])
+        .then(|| if is_blind { Remains::NotExamined } else { Remains::Intact })
 }

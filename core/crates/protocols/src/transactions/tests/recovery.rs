@@ -61,5 +61,5 @@ fn the_time_limit_frees_the_locks_of_a_crashed_client() {
 fn a_lost_disk_breaks_durability() {
     let run =
         scenario(&format!("{TRANSFER}; at 500ms wipe n2; at 600ms restart n2; at 1s c2 read y"));
-    assert_eq!(violated(&run), ["Durability"]);
+    assert_eq!(violated(&run), ["Conservation", "Atomicity", "Durability"]);
 }

@@ -18,6 +18,7 @@ impl World {
         let (session, faults) = (disk.session + 1, core::mem::take(&mut disk.faults));
         *disk = DiskState { session, faults, ..DiskState::default() };
         self.members.wipe(id);
+        self.note_lost_records(id, "wipe");
         self.record_fault(self.kernel.event(TraceEventKind::Wipe, id), Some(WIPE));
         Ok(())
     }
@@ -46,6 +47,7 @@ impl World {
                     return Err((Skip::IsSo, Some(id)));
                 }
                 disk.rotten.push(record);
+                self.note_lost_records(id, "disk corrupts");
             }
             fault => {
                 let expiry = self.kernel.schedule_expiry(span_us);

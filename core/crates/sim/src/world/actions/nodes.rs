@@ -17,6 +17,7 @@ impl World {
             return Err((Skip::IsDown, Some(id)));
         }
         self.take_down(id, kind);
+        self.note_lost_memory(id, kind.word());
         Ok(())
     }
 
@@ -38,7 +39,14 @@ impl World {
         }
         let has_refused_boot = kind == TraceEventKind::Exit && self.members.status(id).is_none();
         self.kernel.set_clock_stopped(id, false);
+        let disk = &self.kernel.node(id).disk;
+        let (reported, damaged) = (disk.durable, disk.rotten.len());
         self.members.stop(&mut self.kernel, id, keep, torn);
+        if self.kernel.node(id).disk.durable < reported {
+            self.note_lost_records(id, "disk lies");
+        } else if self.kernel.node(id).disk.rotten.len() > damaged {
+            self.note_lost_records(id, "disk fails");
+        }
         let raised = match kind {
             TraceEventKind::Crash => CRASH,
             TraceEventKind::Exit => EXIT,

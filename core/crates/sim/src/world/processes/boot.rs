@@ -1,20 +1,26 @@
 //! Starts a process from the records on its disk, and decides which records survive when it stops.
 
 use super::Processes;
-use super::runtime::{Failure, Runtime, guarded};
+use super::runtime::{Failure, Runtime, RuntimeNode, guarded};
 use crate::check::Checker;
 use crate::chunks::Chunked;
 use crate::host::Host;
 use crate::process::{BootError, Context, NodeId, Process, Stored, WriteId};
-use crate::world::{DiskState, Guard, Kernel, Protocol, TraceEvent, TraceEventKind};
+use crate::world::{DiskState, Guard, Kernel, Limit, Protocol, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+
+/// How many records restarts may read in one run. A node that replays its whole log each time would
+/// otherwise make the cost of a run grow with the square of its length.
+const REPLAYED_MAX: u64 = 20_000_000;
 
 impl<P: Protocol> Processes<P> {
     pub(super) fn boot_node(&mut self, kernel: &mut Kernel, id: NodeId) -> Result<(), BootError> {
         let mut is_torn = self.runtime.begin_incarnation(kernel, id);
         if !kernel.node(id).disk.rotten.is_empty() {
             // A process that agrees to start despite a corrupt record loses its log from there on.
+            self.runtime.nodes[id.index()].recovered.keep_within(0);
+            self.runtime.count_replay(kernel, self.nodes[id.index()].records.len());
             self.dry_boot(kernel, id)?;
             self.nodes[id.index()].records.truncate(kernel.node_mut(id).disk.cut_at_corruption());
             is_torn = false;
@@ -22,16 +28,19 @@ impl<P: Protocol> Processes<P> {
         self.runtime.open_disk(kernel, id);
 
         let (node, runtime) = (&mut self.nodes[id.index()], &mut self.runtime);
-        let host = &mut runtime.nodes[id.index()].host;
+        let RuntimeNode { host, recovered, .. } = &mut runtime.nodes[id.index()];
         let cx = &mut kernel.context(host, &mut node.effects, &mut runtime.meter);
+        cx.recovered = Some(recovered);
         let config = node.config.as_ref().unwrap_or(&self.config);
-        let disk = DiskReader::new(&node.records, &kernel.node(id).disk, is_torn);
+        let mut disk = DiskReader::new(&node.records, &kernel.node(id).disk, is_torn);
         let (mut result, mut panic) = (Ok(()), None);
-        match boot_process(runtime.guard, cx, config, disk) {
+        match boot_process(runtime.guard, cx, config, &mut disk) {
             Ok(Ok(process)) => node.process = Some(process),
             Ok(Err(error)) => result = Err(error),
             Err(failure) => panic = Some(failure),
         }
+        let read = disk.read;
+        runtime.count_replay(kernel, read);
         self.review_handler(kernel, id, panic);
         trace_boot(kernel, id, is_torn);
 
@@ -47,11 +56,15 @@ impl<P: Protocol> Processes<P> {
     }
 
     /// The process that would boot from a node's disk now. Its effects are discarded.
-    pub(super) fn dry_boot(&self, kernel: &Kernel, id: NodeId) -> Result<P::Process, BootError> {
+    pub(in crate::world) fn dry_boot(
+        &self,
+        kernel: &Kernel,
+        id: NodeId,
+    ) -> Result<P::Process, BootError> {
         let records = &self.nodes[id.index()].records;
         let (mut host, mut effects) = (dry_host(kernel, id, records.len()), Vec::new());
         let cx = &mut Context::new(&mut host, &mut effects);
-        let disk = DiskReader::new(records, &kernel.node(id).disk, false);
+        let disk = &mut DiskReader::new(records, &kernel.node(id).disk, false);
         boot_process(self.runtime.guard, cx, self.config_of(id), disk)
             .unwrap_or(Err(BootError("the process panics when it reads this disk")))
     }
@@ -63,10 +76,10 @@ fn boot_process<P: Process>(
     guard: Option<Guard>,
     cx: &mut Context<P>,
     config: &Rc<P::Config>,
-    mut disk: DiskReader<P::Record>,
+    disk: &mut DiskReader<P::Record>,
 ) -> Result<Result<P, BootError>, Failure> {
     let mut booted = Err(BootError("the guard did not run the process"));
-    match guarded(guard, &mut || booted = P::boot(cx, config, &mut disk)) {
+    match guarded(guard, &mut || booted = P::boot(cx, config, disk)) {
         Some(panic) => Err(panic),
         None => Ok(booted),
     }
@@ -76,6 +89,8 @@ fn boot_process<P: Process>(
 struct DiskReader<'a, R> {
     records: &'a Chunked<R>,
     next: usize,
+    /// How many it has handed out.
+    read: usize,
     /// Positions, counted from 1.
     corrupt: &'a [u64],
     has_torn_end: bool,
@@ -83,7 +98,13 @@ struct DiskReader<'a, R> {
 
 impl<'a, R> DiskReader<'a, R> {
     fn new(records: &'a Chunked<R>, disk: &'a DiskState, has_torn_end: bool) -> Self {
-        DiskReader { records, next: disk.compacted as usize, corrupt: &disk.rotten, has_torn_end }
+        DiskReader {
+            records,
+            next: disk.compacted as usize,
+            read: 0,
+            corrupt: &disk.rotten,
+            has_torn_end,
+        }
     }
 }
 
@@ -95,8 +116,16 @@ impl<'a, R: Clone> Iterator for DiskReader<'a, R> {
             return core::mem::take(&mut self.has_torn_end).then_some(Stored::Torn);
         };
         self.next += 1;
+        self.read += 1;
         let is_corrupt = self.corrupt.contains(&(self.next as u64));
         Some(if is_corrupt { Stored::Corrupt } else { Stored::Record(record) })
+    }
+
+    /// Skipping records costs nothing, which [`Context::recover`] relies on.
+    fn nth(&mut self, skipped: usize) -> Option<Stored<'a, R>> {
+        self.next = self.next.saturating_add(skipped);
+        self.has_torn_end &= self.next <= self.records.len();
+        self.next()
     }
 }
 
@@ -111,6 +140,11 @@ impl Runtime {
         let incarnation = node.incarnation;
         kernel.digest(&(id, incarnation));
         core::mem::take(&mut self.nodes[id.index()].has_torn_record)
+    }
+
+    fn count_replay(&mut self, kernel: &mut Kernel, records: usize) {
+        self.replayed += records as u64;
+        kernel.stop_if(self.replayed > REPLAYED_MAX, Limit::ReplayedRecords(REPLAYED_MAX));
     }
 
     fn open_disk(&mut self, kernel: &mut Kernel, id: NodeId) {
@@ -128,6 +162,7 @@ impl Runtime {
         let node = kernel.node_mut(id);
         node.face = None;
         node.disk.lose_unsynced(kept);
+        self.nodes[id.index()].recovered.keep_within(node.disk.written);
         node.disk.written as usize
     }
 }

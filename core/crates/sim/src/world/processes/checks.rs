@@ -1,7 +1,7 @@
 //! The [`Checks`] job.
 
 use super::Processes;
-use crate::check::{Checker, Finding, Judgement, Verdict, Violation, search};
+use crate::check::{Checker, Finding, Judgement, Remains, Verdict, Violation, search};
 use crate::world::jobs::Checks;
 use crate::world::{HistoryStatus, MachineOf, Protocol, World, WorldView};
 use alloc::string::String;
@@ -43,5 +43,9 @@ impl<P: Protocol> Checks for Processes<P> {
 
     fn conclude(&self, world: &World, check: u8, now_us: u64) -> Result<Judgement, Finding> {
         P::conclude(&WorldView::of_world(self, world, &[], now_us), check)
+    }
+
+    fn examine_loss(&self, world: &World, check: u8, now_us: u64) -> Remains {
+        P::examine_loss(&WorldView::of_world(self, world, &[], now_us), check)
     }
 }

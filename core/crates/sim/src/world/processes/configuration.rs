@@ -22,6 +22,7 @@ impl<P: Protocol> Configuration for Processes<P> {
 
     fn set_parameter(&mut self, node: Option<NodeId>, parameter: usize, value: (u64, u64)) {
         Settings::change(&mut self.runtime.settings, node, parameter, value);
+        self.runtime.nodes.iter_mut().for_each(|node| node.recovered.keep_within(0));
         let design = self.runtime.settings.design.as_ref();
         self.config = config::<P>(&self.runtime.settings.shared, design);
         for (node, setup) in &self.runtime.settings.own {

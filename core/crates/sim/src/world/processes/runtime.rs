@@ -28,6 +28,8 @@ pub(super) struct Runtime {
     pub causes: Vec<(u8, Cause)>,
     /// `None` if the protocol is trusted, so that its panics propagate.
     pub guard: Option<Guard>,
+    /// How many records all processes have read from their disks when they started.
+    pub replayed: u64,
 }
 
 #[derive(Clone)]
@@ -37,6 +39,7 @@ pub(super) struct RuntimeNode {
     pub has_torn_record: bool,
     /// The last handler's marks are in the trace already, so releasing its effects skips them.
     pub has_traced_marks: bool,
+    pub recovered: crate::process::Recovered,
 }
 
 impl Runtime {
@@ -45,8 +48,10 @@ impl Runtime {
             host: Host::new(NodeId(index), setup.servers, 0),
             has_torn_record: false,
             has_traced_marks: false,
+            recovered: Default::default(),
         };
         Runtime {
+            replayed: 0,
             declaration,
             settings: Rc::new(Settings { shared: setup.clone(), own: Vec::new(), design: None }),
             meter: Meter::default(),

@@ -221,6 +221,11 @@ impl<W, B: Clone> HttpCache<W, B> {
         waiters + 2 * (fetches + marks + self.entries.len() * size_of::<Entry<B>>())
     }
 
+    /// Whether the latest response for this object could not be shared.
+    pub fn is_uncacheable(&self, key: &Text) -> bool {
+        self.uncacheable.contains(key)
+    }
+
     fn is_shared(&self, request: &Request) -> bool {
         !request.is_write && (request.user.is_none() || !self.conduct.passes_private)
     }
