@@ -3,10 +3,14 @@
 use crate::output::{out, out_line};
 use crate::status::Status;
 use happens_before::catalogue::{self, CATALOGUE};
+use happens_before::language::suggest;
 
 /// How to list.
 #[derive(clap::Args)]
 pub struct Arguments {
+    /// The scenario to print. Without it, all are listed, each with its path in the repository.
+    #[arg(conflicts_with_all = ["json", "digests"])]
+    name: Option<String>,
     /// Print JSON that also includes each scenario's title and source.
     #[arg(long)]
     json: bool,
@@ -18,6 +22,14 @@ pub struct Arguments {
 
 /// One scenario per line: its name, a tab, its path from the root of the repository.
 pub fn run(arguments: &Arguments) -> Status {
+    if let Some(name) = &arguments.name {
+        let Some(entry) = catalogue::find(name) else {
+            eprintln!("error: there is no built-in scenario called “{name}”. {}", suggestion(name));
+            return Status::Unreadable;
+        };
+        out!("{}", entry.text);
+        return Status::Holds;
+    }
     if arguments.json {
         return crate::play::print_json(&CATALOGUE);
     }
@@ -29,4 +41,15 @@ pub fn run(arguments: &Arguments) -> Status {
         out_line!("{}\t{}", entry.name, catalogue::path(entry.name).unwrap_or_default());
     }
     Status::Holds
+}
+
+/// What to try instead of a name that no built-in scenario has.
+pub fn suggestion(name: &str) -> String {
+    let names: Vec<&str> = CATALOGUE.iter().map(|entry| entry.name).collect();
+    let hint = suggest(name, &names);
+    if hint.ends_with('?') {
+        hint
+    } else {
+        "“happens-before catalogue” lists them.".to_string()
+    }
 }

@@ -27,7 +27,7 @@ const SEEDS_MAX: u64 = 100_000;
 /// What to play under which protocols.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or - for standard input.
+    /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
     /// If that is a design: the design to compare it with, as in `design compare`.
     #[arg(conflicts_with_all = ["protocols", "seeds"])]

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 /// What to play.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or - for standard input.
+    /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
 }
 

@@ -19,7 +19,7 @@ const ERRORS_MAX: usize = 20;
 /// What to write.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or - for standard input.
+    /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
     /// Treat the file as a Markdown page, and replace its fenced happens-before blocks.
     #[arg(long)]

@@ -30,7 +30,7 @@ pub enum Form {
 /// What to play and how far.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or - for standard input.
+    /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
     /// The output format.
     #[arg(long = "as", value_name = "FORM")]

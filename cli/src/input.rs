@@ -1,8 +1,10 @@
 //! Reading texts, and saying what is wrong with them. Never plays one.
 
-use crate::file::{Limit, TextFile};
+use crate::file::{Limit, TextFile, is_standard};
 use crate::guests;
+use crate::kinds::Kind;
 use crate::status::Status;
+use happens_before::catalogue;
 use happens_before::declare::{Declaration, Mode};
 use happens_before::language::{
     Diagnostic, check_words, parse, resolve_protocol, suggest, suggest_protocol,
@@ -29,9 +31,31 @@ pub fn read(path: &Path) -> Option<String> {
     open(path, Limit::ANY).map(|file| file.content)
 }
 
-/// The text of a scenario file.
+/// The text of a scenario file or, if there is no such file, of the built-in scenario with that name.
 pub fn read_scenario(path: &Path) -> Option<String> {
-    open(path, Limit::SCENARIO).map(|file| file.text())
+    let is_name = |name: &&str| name.chars().all(|c| c.is_alphanumeric() || c == '-');
+    if let Some(name) =
+        path.to_str().filter(is_name).filter(|_| !is_standard(path) && !path.is_file())
+    {
+        if let Some(entry) = catalogue::find(name) {
+            return Some(entry.text.to_string());
+        } else if !path.exists() {
+            let hint = crate::catalogue::suggestion(name);
+            eprintln!("error: there is no file and no built-in scenario called “{name}”. {hint}");
+            return None;
+        }
+    }
+    let text = TextFile::open(path, Limit::SCENARIO).map(|file| file.text());
+    let kind = match &text {
+        Ok(text) if Kind::named(path) != Some(Kind::Scenario) => Kind::of(path, text),
+        Ok(_) => None,
+        Err(_) => Kind::named(path).filter(|_| path.is_file()),
+    };
+    if let Some(kind) = kind.filter(|kind| *kind != Kind::Scenario) {
+        kind.complain(path, "plays scenarios");
+        return None;
+    }
+    text.map_err(|why| eprintln!("error: cannot read {}: {why}", path.display())).ok()
 }
 
 /// Replaces the content of a file. Prints an error if that fails.
@@ -60,11 +84,7 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
 /// What is wrong with a text, as a compiler prints it; no more than somebody reads.
 pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if text.starts_with(&format!("{{\"format\":\"{FORMAT}\"")) {
-        eprintln!(
-            "error: {file_name} is a recording, and this command plays scenarios. To watch it: \
-             happens-before open {file_name}"
-        );
-        return;
+        return Kind::Recording.complain(Path::new(file_name), "plays scenarios");
     }
     let told = wrong.iter().take(COMPLAINTS_MAX);
     let mut said: String = told.map(|one| one.render(text, file_name) + "\n").collect();

@@ -16,8 +16,10 @@ mod file;
 mod fmt;
 mod found;
 mod guests;
+mod help;
 mod include;
 mod input;
+mod kinds;
 mod maelstrom;
 mod markdown;
 mod mdbook;
@@ -43,15 +45,11 @@ mod sweep;
 mod tags;
 mod test;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use status::Status;
 use std::process::ExitCode;
 
 /// Simulate, test and visualise distributed protocols, and check recorded histories.
-///
-/// Exit codes: 0 if every check holds; 1 if a check is violated or an expectation is not met; 2 if
-/// the result is unknown, because a budget ran out or a check does not apply to the settings; 3 if
-/// the input cannot be read or an option is refused.
 #[derive(Parser)]
 #[command(name = "happens-before", version)]
 struct Cli {
@@ -83,7 +81,7 @@ enum Command {
     Design(design::Command),
     /// Test a protocol in every timing and failure model, and report which guarantees hold.
     Models(models::Arguments),
-    /// List the built-in scenarios, each with its name and its path in the repository.
+    /// List the built-in scenarios, or print one. Their names can be used in place of a file.
     Catalogue(catalogue::Arguments),
     /// Check whether a recorded history is linearizable, serializable, causally consistent, ...
     Check(check::Arguments),
@@ -110,7 +108,8 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    let status = match Cli::try_parse() {
+    let matches = help::with_page(Cli::command()).try_get_matches();
+    let status = match matches.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => match cli.command {
             Command::Run(arguments) => run::run(&arguments),
             Command::Open(arguments) => open::run(&arguments),

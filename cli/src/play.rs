@@ -5,7 +5,8 @@ use crate::output::out_line;
 use crate::status::Status;
 use crate::story::Moment;
 use happens_before::run::{
-    GoalView, Measurements, Outcome, PLAY_US, Run, STEPS_PER_CALL, Stop, Verdict, seconds,
+    Departure, GoalView, Measurements, Outcome, PLAY_US, Run, STEPS_PER_CALL, Stop, Verdict,
+    seconds,
 };
 use happens_before::world::Limit;
 use serde::Serialize;
@@ -42,6 +43,8 @@ pub struct Report {
     /// Checks that the scenario's settings switch off.
     #[serde(serialize_with = "crate::renamed::with_former_names")]
     pub switched_off: Vec<Verdict>,
+    /// The lines that have left the protocol's fault model.
+    pub beyond_model: Vec<Departure>,
     pub goals: Vec<GoalView>,
     pub without_effect: Vec<IdleLine>,
     /// Lines that do not do what they say. They fail nothing.
@@ -74,6 +77,7 @@ pub fn finish(run: &mut Run) -> Report {
         warnings: run.warnings().into_iter().map(idle).collect(),
         unspoken: run.pending_captions(),
         switched_off: run.switched_off(),
+        beyond_model: run.departures(),
         goals: run.goals(),
         measurements: Measurements::of(run),
         why: None,

@@ -12,6 +12,10 @@ use happens_before::run::{Run, seconds};
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
+/// The extensions of picture formats other than SVG.
+const OTHER_FORMATS: &[&str] =
+    &["png", "jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "pdf", "eps", "svgz"];
+
 /// What to draw.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum View {
@@ -37,7 +41,7 @@ enum Theme {
 /// What to play, how far, and how to draw it.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Scenario files, or - for standard input.
+    /// Scenario files, names of built-in scenarios, or - for standard input.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// The time to draw, such as 1500ms. Can be repeated. The default is the first violation, or
@@ -97,6 +101,16 @@ pub fn run(arguments: &Arguments) -> Status {
     let Arguments { files, at, output, .. } = arguments;
     if files.iter().any(|file| is_same(file, output)) {
         eprintln!("error: --output would overwrite the scenario");
+        return Status::Unreadable;
+    }
+    let extension = output.extension().map(|it| it.to_string_lossy().to_ascii_lowercase());
+    if let Some(format) = extension.filter(|it| OTHER_FORMATS.contains(&&**it) && !output.is_dir())
+    {
+        eprintln!(
+            "error: render draws SVG, and cannot write a .{format} file. Write {} instead, and \
+             convert it with a tool such as rsvg-convert.",
+            output.with_extension("svg").display()
+        );
         return Status::Unreadable;
     }
     warn_of_ignored_flags(arguments);

@@ -9,7 +9,7 @@ use crate::status::Status;
 use crate::story::{Happening, Moment, story};
 use happens_before::design::Period;
 use happens_before::recorded::record;
-use happens_before::run::{EVENTS_MAX, Run, Verdict, VerdictStatus, seconds, words_of};
+use happens_before::run::{Departure, EVENTS_MAX, Run, Verdict, VerdictStatus, seconds, words_of};
 use happens_before::stamps::{StampKind, Stamps};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -22,7 +22,7 @@ const IN_A_ROW: usize = 20;
 /// What to play and how to tell it.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or - for standard input.
+    /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
     /// Print the result as JSON.
     #[arg(long)]
@@ -161,6 +161,12 @@ fn tell(report: &Report) -> String {
             Some(at_us) => format!("{:>10}  {}, at {}\n", "reached", goal.text, seconds(at_us)),
             None => format!("{:>10}  {}\n", "goal", goal.text),
         };
+    }
+    // Lines with the same fault share their reason, so the first of them speaks for all.
+    for (index, Departure { line, because, .. }) in report.beyond_model.iter().enumerate() {
+        if report.beyond_model[..index].iter().all(|earlier| earlier.because != *because) {
+            out += &format!("note: line {line} leaves the protocol's fault model. {because}\n");
+        }
     }
     for idle in &report.without_effect {
         out += &format!("note: line {} had no effect: {}\n", idle.line, idle.why);

@@ -494,7 +494,9 @@ fn a_run_is_written_for_other_tools() {
         assert_eq!(said.code, HOLDS, "{}", said.err);
         said.out
     };
-    let history = export("jepsen", &[]);
+    // Only reads give a checker something to judge.
+    let with_reads = GOOD.replace("put x", "put x or get x");
+    let history = call(&["export", "-", "--as", "jepsen"], &with_reads).out;
     let checked = call(&["check", "-"], &history);
     assert_eq!(checked.code, HOLDS, "{}{}", checked.out, checked.err);
     assert!(call(&["causal", "-"], &export("shiviz", &["--until", "1s"])).code == HOLDS);

@@ -1,6 +1,8 @@
 //! Finds and reads the files of a history or log. A folder stands for the files in it that matter.
 
 use crate::file::is_standard;
+use crate::kinds::Kind;
+use flate2::read::MultiGzDecoder;
 use happens_before_histories::{Files, Unreadable, one_line};
 use std::fs::File;
 use std::io::Read;
@@ -21,9 +23,10 @@ pub fn history(paths: &[PathBuf]) -> Option<Files> {
     let paths = expand(paths, in_run_folder)?;
     let mut files = read(&paths)?;
     if let [path] = paths.as_slice()
-        && HISTORIES.iter().any(|name| path.ends_with(name))
-        && let Ok(log) = File::open(path.with_file_name("jepsen.log"))
-        && let Ok(start) = read_at_most(log, TEST_LOG_BYTES)
+        && histories_in(path.parent().unwrap_or(path)).any(|history| history == *path)
+        && let Some(log) =
+            plain_or_packed(path.with_file_name("jepsen.log")).find(|it| it.is_file())
+        && let Ok(start) = File::open(log).and_then(|log| unpacked(log, TEST_LOG_BYTES))
     {
         files.set_test_log(String::from_utf8_lossy(&start).into_owned());
     }
@@ -44,6 +47,9 @@ pub fn text(path: &Path) -> Option<String> {
 /// Prints an error with the file and line that it is about.
 pub fn complain(files: &Files, wrong: &Unreadable) {
     let (name, line) = files.locate(wrong.line);
+    if let Some(kind @ (Kind::Scenario | Kind::Page)) = Kind::named(Path::new(name)) {
+        return kind.complain(Path::new(name), "reads histories and logs");
+    }
     eprintln!("error: {}: line {line}: {}", one_line(name), wrong.reason);
     if let Some(numbering) = numbering(files).filter(|_| wrong.reason.contains("line ")) {
         eprintln!("{numbering}");
@@ -78,7 +84,7 @@ fn expand(paths: &[PathBuf], choose: Choose) -> Option<Vec<PathBuf>> {
 /// tests, or in a folder of node logs.
 fn in_run_folder(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let runs = [folder.to_path_buf(), folder.join("latest")];
-    let candidates = runs.iter().flat_map(|run| HISTORIES.map(|name| run.join(name)));
+    let candidates = runs.iter().flat_map(|run| histories_in(run));
     if let Some(history) = candidates.into_iter().find(|path| path.is_file()) {
         return Ok(vec![history]);
     }
@@ -94,6 +100,15 @@ fn in_run_folder(folder: &Path) -> Result<Vec<PathBuf>, String> {
         ));
     }
     Ok(found)
+}
+
+/// Where a run folder may have its history, the most complete first.
+fn histories_in(run: &Path) -> impl Iterator<Item = PathBuf> {
+    HISTORIES.iter().flat_map(|name| plain_or_packed(run.join(name)))
+}
+
+fn plain_or_packed(path: PathBuf) -> impl Iterator<Item = PathBuf> {
+    [path.with_added_extension("gz"), path].into_iter().rev()
 }
 
 /// GoVector's logs in a folder, or else all files that are named like logs.
@@ -133,14 +148,25 @@ fn bytes(path: &Path) -> Option<Vec<u8>> {
     let too_large =
         || std::io::Error::other(format!("it is larger than the limit of {} MiB", most >> 20));
     let bytes = match is_standard(path) {
-        true => read_at_most(std::io::stdin().lock(), most + 1),
+        true => unpacked(std::io::stdin().lock(), most + 1),
         false => File::open(path).and_then(|file| match file.metadata()?.len() > most {
             true => Err(too_large()),
-            false => read_at_most(file, most + 1),
+            false => unpacked(file, most + 1),
         }),
     };
     let bytes = bytes.and_then(|it| if it.len() as u64 > most { Err(too_large()) } else { Ok(it) });
     bytes.map_err(|error| complain_of(path, &error.to_string())).ok()
+}
+
+/// The first bytes of a stream, or of its content if it is compressed with gzip.
+fn unpacked(mut source: impl Read, most: u64) -> std::io::Result<Vec<u8>> {
+    let start = read_at_most(&mut source, 2)?;
+    let whole = start.as_slice().chain(source);
+    if start != [0x1f, 0x8b] {
+        return read_at_most(whole, most);
+    }
+    read_at_most(MultiGzDecoder::new(whole), most)
+        .map_err(|error| std::io::Error::other(format!("its compressed data is damaged: {error}")))
 }
 
 fn read_at_most(source: impl Read, most: u64) -> std::io::Result<Vec<u8>> {

@@ -284,6 +284,11 @@ pub fn why_not_started(bin: &Path, error: &io::Error) -> String {
         ErrorKind::NotFound if bin.is_file() => {
             "the interpreter that its first line names does not exist".to_string()
         }
+        ErrorKind::NotFound if bin.to_string_lossy().contains(' ') => format!(
+            "there is no such file. If these are a program and its arguments, leave out the quotes: \
+             --bin {}",
+            bin.display()
+        ),
         ErrorKind::NotFound => "there is no such file".to_string(),
         ErrorKind::PermissionDenied => "it is not executable (try chmod +x)".to_string(),
         _ => error.to_string(),

@@ -1,0 +1,2 @@
+protocol raft
+with bug forget-vote

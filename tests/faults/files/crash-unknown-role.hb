@@ -1,0 +1,2 @@
+protocol orchestrator
+at 1s crash kubelet

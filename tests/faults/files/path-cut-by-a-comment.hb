@@ -1,0 +1,3 @@
+protocol cdn
+client c1
+at 1s c1 get /page#top

@@ -1,0 +1,5 @@
+protocol raft
+client c1
+at 1s c1 put x 1
+at 2s wipe n1
+end 3s

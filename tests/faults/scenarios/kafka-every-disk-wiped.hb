@@ -1,0 +1,8 @@
+# The write is on no disk, so neither check of it holds.
+protocol kafka
+client c1
+at 1s c1 put x 1
+at 2s wipe all
+end 3s
+expect violated acknowledged writes are not lost
+expect violated in-sync replicas have every commit
