@@ -49,6 +49,21 @@ function required(found, what) {
   return found;
 }
 
+/** @param {Line[]} own @param {string} peer */
+const against = (own, peer) =>
+  range(
+    required(
+      own.flatMap(({ ratio }) => ratio[peer] ?? []),
+      `the peer ${peer}`,
+    ),
+  );
+
+const WITH_CRASHES = "times the time with crashes";
+
+/** The median and the worst of some ratios. @param {number[]} sorted */
+const spread = (sorted) =>
+  `${range([sorted[sorted.length >> 1] ?? 0])} times as much; at worst ${range(sorted.slice(-1))}`;
+
 /** The template with its `{{names}}` filled in. A missing result is an error.
  * @param {Results} results @param {string} template */
 export function summary({ machine, lines, reports }, template) {
@@ -57,14 +72,6 @@ export function summary({ machine, lines, reports }, template) {
     required(
       lines.filter((it) => it.workload === workload && it.setting.includes(setting) && fits(it)),
       `${workload} ${setting}`,
-    );
-  /** @param {Line[]} own @param {string} peer */
-  const against = (own, peer) =>
-    range(
-      required(
-        own.flatMap(({ ratio }) => ratio[peer] ?? []),
-        `the peer ${peer}`,
-      ),
     );
   /** The groups of each match in a script's report. @param {string} name @param {RegExp} pattern */
   const read = (name, pattern) =>
@@ -94,14 +101,13 @@ export function summary({ machine, lines, reports }, template) {
     select("scaling", "", (line) => line.unit === unit)
       .map(({ median }) => median)
       .toSorted((a, b) => a - b);
-  /** @param {number[]} sorted */
-  const spread = (sorted) =>
-    `${range([sorted[sorted.length >> 1] ?? 0])} times as much; at worst ${range(sorted.slice(-1))}`;
   const scaling = ratios("times the time");
   const inChromium = select("wasm", "", (line) => line.subject === "wasm in Chromium");
   speeds.push(
     [`The time of a run ten times as long, over ${scaling.length} protocols`, spread(scaling)],
-    ["The same with a server that keeps crashing", spread(ratios("times the time with crashes"))],
+    ...(lines.some(({ unit }) => unit === WITH_CRASHES)
+      ? [["The same with a server that keeps crashing", spread(ratios(WITH_CRASHES))]]
+      : []),
     ["WebAssembly in Chromium", `${against(inChromium, "native")} of the native speed`],
     ["The first frame, at 10 Mbit/s", read("page/first-frame", /round trip: (\d+ ms)/g).join("")],
     [

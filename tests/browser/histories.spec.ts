@@ -192,7 +192,8 @@ test("where one key is wrong, those that are not decided can be decided", async 
 test("a history without reads has nothing to check", async ({ page }) => {
   await openPage(page);
   await drop(page, done(0, "write", "1"));
-  await expect(title(page)).toHaveText("Nothing to check");
+  await expect(title(page)).toHaveText("Unknown: the checker could not decide");
+  await expect(sheet(page)).toContainText("Nothing to check");
 });
 
 test("what cannot be read is told by its line, and the next file opens", async ({ page }) => {

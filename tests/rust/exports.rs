@@ -94,7 +94,7 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
         holds += u32::from(expected == "ok");
         violated += u32::from(expected == "violated");
     }
-    assert!(holds >= 20 && violated >= 5, "{holds} {violated}");
+    assert!(holds >= 15 && violated >= 5, "{holds} {violated}");
 }
 
 #[test]

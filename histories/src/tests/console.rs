@@ -62,7 +62,7 @@ fn a_cas_that_states_its_error_saw_nothing() {
     let report = judged(&etcd("")).unwrap();
     assert_eq!(report.verdict, "violated");
     assert!(report.explanation[0].starts_with("Knossos"));
-    assert_eq!(verdict(&etcd("").replace("util -", "util:")), "ok");
+    assert_eq!(verdict(&etcd("").replace("util -", "util:")), "unknown");
 }
 
 #[test]

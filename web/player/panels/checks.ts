@@ -49,10 +49,11 @@ export function checksTemplate(deps: ChecksDeps, folded: unknown): TemplateResul
   </section>`;
 }
 
+const hasActed = ({ state, at }: LineView): boolean =>
+  state === "header" || ((state === "played" || state === "standing") && typeof at === "number");
+
 /** Names the first line that has taken the run outside the protocol's fault model. */
 function departureTemplate(lines: readonly LineView[]): TemplateResult | typeof nothing {
-  const hasActed = ({ state, at }: LineView) =>
-    state === "header" || ((state === "played" || state === "standing") && typeof at === "number");
   const [first] = lines
     .filter((line) => line.beyond !== "" && hasActed(line))
     .toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));

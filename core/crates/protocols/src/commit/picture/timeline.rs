@@ -6,6 +6,7 @@ use super::super::message::{Doubt, Kind};
 use super::super::participant::Lock;
 use super::super::termination::Round;
 use super::View;
+use crate::common::checks::remains::after_loss;
 use crate::kit::*;
 use alloc::format;
 
@@ -34,6 +35,9 @@ fn lock_words(lock: Lock) -> &'static str {
 }
 
 pub(in super::super) fn observe(view: &View, id: NodeId, history: &mut History) {
+    if let Some(Node::Participant(left)) = after_loss(view, id) {
+        history.state(BALANCE, id, Some(Chip::plain(left.balance)));
+    }
     let wait = match view.process(id) {
         Some(Node::Coordinator(coordinator)) => coordinator.memory.active.last().map(stage_chip),
         Some(Node::Participant(participant)) => {

@@ -89,6 +89,12 @@ fn damage<P: Protocol>(view: &WorldView<P>, id: NodeId) -> String {
     format!("{}'s disk has a damaged record", view.name(id))
 }
 
+/// For a picture of a node that is down and has lost records: what it would start from now, which is no
+/// longer what it last showed.
+pub(crate) fn after_loss<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Option<P::Process> {
+    (view.process(id).is_none() && view.has_lost_records(id)).then(|| view.recovered(id))?
+}
+
 /// Looks at a node's process or, while it is down, at the one that would start from its disk.
 pub(crate) fn with_state<P: Protocol, T>(
     view: &WorldView<P>,

@@ -8,6 +8,7 @@ use super::declare::Event;
 use super::message::{Kind, Phase};
 use super::steps::{Status, Step};
 use super::{Answer, Message, Node, ORDERS, Saga};
+use crate::common::checks::remains::after_loss;
 use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::format;
@@ -69,7 +70,8 @@ fn numbered(view: &View, chip: Chip, number: u32) -> Chip {
 }
 
 pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
-    let Some(Node::Service(service)) = view.process(id) else { return };
+    let left = after_loss(view, id);
+    let Some(Node::Service(service)) = view.process(id).or(left.as_ref()) else { return };
     let (name, amount) = service.holding();
     history.state(HOLDING, id, Some(Chip::plain(format!("{name} {amount}"))));
     for event in events {

@@ -3,6 +3,7 @@
 
 use super::rows::keys;
 use super::{COORDINATOR, chip, server, steps};
+use crate::common::checks::remains::with_state;
 use crate::common::pictures::violations::is_violated;
 use crate::kit::figure::{Connector, Figure, Note, Part};
 use crate::kit::*;
@@ -32,7 +33,14 @@ fn participants<'a>(view: &'a View, id: NodeId) -> &'a [Participant] {
 
 /// A row's committed value, or the one that is about to replace it.
 fn row(view: &View, id: NodeId, key: &str) -> Part {
-    let committed = view.checker().rows.iter().find(|row| *row.key == *key);
+    // A shard that has lost records may no longer have what was committed.
+    let left = view
+        .has_lost_records(id)
+        .then(|| with_state(view, id, |it| it.server()?.shard.store.latest_of(key).cloned()));
+    let committed = match &left {
+        Some(left) => left.as_ref(),
+        None => view.checker().rows.iter().find(|row| *row.key == *key),
+    };
     let value = committed.map_or("none", Version::shown);
     let mut writes = participants(view, id).iter().flat_map(|it| &it.footprint.writes);
     let cell = match writes.find(|write| *write.key == *key) {
