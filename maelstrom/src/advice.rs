@@ -4,6 +4,7 @@ use crate::declare::{Config, Workload};
 use crate::errors::{self, OperationError};
 use crate::history::{History, Line};
 use crate::message::quoted;
+use crate::node::SETUP_CLIENT;
 use crate::request::{Ending, Request};
 use crate::results::successes;
 use crate::sets::values_of;
@@ -21,8 +22,8 @@ pub struct Clues {
     pub stale_read_us: BTreeMap<NodeId, u64>,
     /// What programs in a sandbox have printed since their last line feed.
     pub unfinished: BTreeMap<NodeId, Rc<str>>,
-    /// For each node and client, the requests that it has received minus the replies that it has sent.
-    pub open_requests: BTreeMap<(NodeId, NodeId), i64>,
+    /// The first node that has sent a request's reply to the client that set it up, and that reply's type.
+    pub misdirected: Option<(NodeId, Rc<str>)>,
     /// Whether a link was cut when some operation began.
     pub was_partitioned: bool,
     /// Whether a node has sent anything to a node or a service.
@@ -110,15 +111,12 @@ pub fn for_errors<'a>(
         OperationError::Timeout if let Some((node, text)) = clues.unfinished.first_key_value() => {
             format!(" {} {}.", config.name(*node), for_unfinished_line(text))
         }
-        OperationError::Timeout
-            if let Some(((node, client), _)) = clues.open_requests.iter().find(|it| *it.1 < 0) =>
-        {
-            let (node, client) = (config.name(*node), config.name(*client));
-            format!(
-                " {node} sent {client} more replies than {client} had sent it requests. Send each reply \
-                 to its own request's “src”."
-            )
-        }
+        OperationError::Timeout if let Some((node, kind)) = &clues.misdirected => format!(
+            " {} sent {} to {SETUP_CLIENT}, which only sets it up. Send each reply to its own \
+             request's “src”.",
+            config.name(*node),
+            quoted(kind)
+        ),
         OperationError::Timeout if has_answered && clues.was_partitioned => {
             " Reply without waiting for nodes that a partition may have cut off.".to_string()
         }

@@ -72,11 +72,6 @@ impl Checker<Member> for Invariants {
             if let Effect::Send { to, .. } = effect {
                 self.clues.contacted.extend(Some(*to).filter(|to| !config.is_client(*to)));
                 self.sent += u64::from(id.0 < config.nodes);
-                if config.is_client(id) {
-                    *self.clues.open_requests.entry((*to, id)).or_default() += 1;
-                } else if config.is_client(*to) {
-                    *self.clues.open_requests.entry((id, *to)).or_default() -= 1;
-                }
             }
         }
         if !self.is_finished {
@@ -86,6 +81,9 @@ impl Checker<Member> for Invariants {
             Member::Node(node) => {
                 let last = node.log.iter().skip(node.log.len().saturating_sub(LOG_LINES));
                 last.cloned().collect::<Vec<_>>().clone_into(self.logs.entry(id).or_default());
+                if let Some(kind) = &node.misdirected {
+                    self.clues.misdirected.get_or_insert_with(|| (id, kind.clone()));
+                }
                 match &node.unfinished {
                     Some(text) => self.clues.unfinished.insert(id, text.clone()),
                     None => self.clues.unfinished.remove(&id),

@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// The sender of `init` and `topology`. It is no part of the network, so no fault affects it.
-const SETUP_CLIENT: &str = "c0";
+pub const SETUP_CLIENT: &str = "c0";
 /// A node has this long to answer each of them.
 const SETUP_TIMEOUT_US: u64 = 10_000_000;
 /// How many of its latest log lines a node keeps, and how many characters of each.
@@ -57,6 +57,8 @@ pub struct Node {
     pub mistake: Option<Mistake>,
     /// In a sandbox, the start of what it has printed since its last line feed.
     pub unfinished: Option<Rc<str>>,
+    /// The type of a reply that it has sent to the setup client, which had not asked for it.
+    pub misdirected: Option<Rc<str>>,
     /// In the lab, the state that it has reported.
     pub reports: Box<Reports>,
     /// Whether another node's message has arrived since the lab last looked.
@@ -93,6 +95,7 @@ impl Node {
             log: VecDeque::new(),
             mistake: None,
             unfinished: None,
+            misdirected: None,
             reports: Box::default(),
             has_heard_peer: false,
             is_frozen: false,
@@ -243,6 +246,9 @@ impl Node {
     }
 
     fn on_setup_reply(&mut self, reply: &Body, cx: &mut Cx) {
+        if reply.kind.strip_suffix("_ok").is_some_and(|it| it != "init" && it != "topology") {
+            self.misdirected = Some(reply.kind.as_str().into());
+        }
         let is_earlier =
             |setup| reply.in_reply_to.is_some_and(|id| (1..setup as u64).contains(&id));
         let Some(setup) = self.awaited.filter(|setup| !is_earlier(*setup)) else { return };

@@ -21,6 +21,7 @@ fn a_wrong_node_is_told_the_cure() {
         ("echo", 1, "", "deaf unfinished", "n0 printed “{}” without a line feed"),
         ("echo", 1, "", "mute unfinished", "(it printed “{}” without a line feed"),
         ("echo", 1, "", "unswapped", "n0 sent init_ok to n0 (a reply's “dest” must be"),
+        ("echo", 1, "", "misdirects", "n0 sent “echo_ok” to c0, which only sets it up"),
         ("txn-rw-register", 1, "", "zeroes", "a missing key must be read as null."),
         ("lin-kv", 1, "at 1us c1 read 7", "zeroes", "must get error 20"),
         ("lin-kv", 3, "", "sequential", "seq-kv returned stale values"),

@@ -73,7 +73,8 @@ impl Fake {
             if let Some((name, value)) = self.serve(kind, body).filter(|_| !self.has("terse")) {
                 reply[name] = value;
             }
-            lines.push(print(&me, src.clone(), &reply));
+            let dest = if self.has("misdirects") { json!("c0") } else { src.clone() };
+            lines.push(print(&me, dest, &reply));
         }
         lines
     }
