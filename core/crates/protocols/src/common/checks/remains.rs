@@ -36,10 +36,15 @@ fn of_conclusion(conclusion: Result<Judgement, Finding>) -> Remains {
     }
 }
 
-/// Data that no server has any more violates `check`, even if another check's search has found it.
+/// Data that no server has any more violates `check`. If another check's search has found the loss,
+/// `check` is only about disks, and is violated only if some disk has really been erased. Otherwise the
+/// protocol has overwritten the data.
 pub(crate) fn lost<P: Protocol>(view: &WorldView<P>, check: u8, loss: Option<Finding>) -> Remains {
     let Some(mut loss) = loss else { return Remains::Intact };
     if loss.check != check {
+        if !view.servers().any(|id| view.has_lost_records(id) && !view.is_damaged(id)) {
+            return Remains::InDoubt("a disk is damaged, and a write is on no server".into());
+        }
         loss = loss.because(kept_nowhere());
         loss.violation.check = check;
     }
