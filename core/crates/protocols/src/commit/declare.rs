@@ -178,7 +178,9 @@ const PROMISES: &[Promise] = &[
     Invariant::Conservation.promised(TWO_PHASE, Asynchronous),
     Invariant::Conservation.promised(REPLICATED, Asynchronous),
     Invariant::Conservation.promised(THREE_PHASE, Synchronous),
-    Invariant::Visibility.promised(&[], Asynchronous),
+    Invariant::Visibility.promised(TWO_PHASE, Asynchronous),
+    Invariant::Visibility.promised(REPLICATED, Asynchronous),
+    Invariant::Visibility.promised(THREE_PHASE, Synchronous),
     Invariant::NonBlocking.promised(THREE_PHASE, Synchronous).crash_stop(),
     Invariant::Assertions.promised(&[], Asynchronous),
 ];
