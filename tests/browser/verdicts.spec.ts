@@ -43,3 +43,16 @@ test("a check that the settings switch off names the setting", async ({ page }) 
   await checks.getByText("What each check has examined").click();
   await expect(checks.getByText("only checked with set order total")).toBeVisible();
 });
+
+test("a run that leaves the fault model names the line", async ({ page }) => {
+  const text = `${TITLE}\nprotocol raft\nclient c1\nat 1s c1 put x 1\nat 2s wipe n1 n2\nend 3s\n`;
+  const { checks, seek } = await showChecks(page, text);
+  const row = checks.getByRole("listitem").filter({ hasText: "Committed entries survive" });
+  await seek(1_900_000);
+  await expect(row).toContainText("holds so far");
+  await expect(checks).not.toContainText("fault model");
+
+  await seek(2_500_000);
+  await expect(checks.getByText("Line 5 leaves the protocol's fault model.")).toBeVisible();
+  await expect(row).toContainText("too early to tell");
+});
