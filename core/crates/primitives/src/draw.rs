@@ -84,7 +84,10 @@ pub const fn below(draw: u64, bound: u64) -> u64 {
 
 /// Scales a draw to `low..=high`.
 pub const fn between(draw: u64, low: u64, high: u64) -> u64 {
-    low + below(draw, high.saturating_sub(low) + 1)
+    match high.saturating_sub(low).checked_add(1) {
+        Some(count) => low + below(draw, count),
+        None => draw,
+    }
 }
 
 /// True in `ppm` parts of a million.
@@ -284,6 +287,10 @@ mod tests {
         assert!((700..1300).contains(&low) && (700..1300).contains(&high), "{low} {high}");
         assert_eq!(between(u64::MAX, 5, 5), 5);
         assert!(between(u64::MAX, 0, 10_000_000_000) <= 10_000_000_000);
+        for drawn in [0, 1, 1 << 63, u64::MAX] {
+            assert_eq!(between(drawn, 0, u64::MAX), drawn);
+            assert!(between(drawn, 1, u64::MAX) >= 1);
+        }
     }
 
     #[test]
