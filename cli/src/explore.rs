@@ -9,7 +9,7 @@ use crate::output::{counted, out, warn_ignored};
 use crate::play;
 use crate::progress::Progress;
 use crate::seeds::{Seeds, Source, Wanted, seeds};
-use crate::shrink::shrink;
+use crate::shrink::{shrink, shrink_line};
 use crate::status::Status;
 use crate::sweep::check_of;
 use happens_before::explore::{CrossChecks, Shrink, judge_among};
@@ -105,18 +105,19 @@ pub fn run(arguments: &Arguments) -> Status {
         }
         return if undecided.is_empty() { Status::Holds } else { Status::Unknown };
     };
-    let check = match cause {
-        Cause::Check(check) => check,
+    let (small, failure) = match cause {
+        Cause::Check(check) => {
+            eprintln!("seed {seed} fails; shrinking");
+            (shrink(&text, Some(&check), threads), format!("“{check}” is violated"))
+        }
         Cause::Lines(lines) => {
             eprintln!("seed {seed} fails: {}", lines.join("; "));
-            print_link(&text, 0);
-            out!("{text}");
-            return Status::Violated;
+            (shrink_line(&text, threads), "a line does not hold".to_string())
         }
     };
-    eprintln!("seed {seed} fails; shrinking");
-    let Ok(small) = shrink(&text, Some(&check), threads) else {
-        eprintln!("“{check}” is violated; no smaller scenario fails in the same way");
+    let Ok(small) = small else {
+        eprintln!("{failure}; no smaller scenario fails in the same way");
+        print_link(&text, 0);
         out!("{text}");
         return Status::Violated;
     };

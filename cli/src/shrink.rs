@@ -2,14 +2,15 @@
 
 use crate::guests;
 use happens_before::explore::{Hit, Progress, Proposal, Shrink, ShrinkError};
+use happens_before::protocols::PROFILES;
 use happens_before_maelstrom::Shrinker;
 use happens_before_test::parallel;
 
 /// A small scenario that fails.
 pub struct Small {
     pub text: String,
-    /// The name of the violated check.
-    pub check: &'static str,
+    /// The name of the violated check, or the line that fails.
+    pub check: String,
     /// When it is violated.
     pub time_us: u64,
     /// The number of lines before and after, and of fault lines after.
@@ -21,7 +22,7 @@ impl Small {
         let now = result.progress().now;
         Small {
             text: result.text(),
-            check: result.check(),
+            check: result.line().map_or_else(|| result.check().to_string(), ToString::to_string),
             time_us: result.time_us(),
             lines: (before.lines, now.lines, now.faults),
         }
@@ -34,7 +35,7 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
         let mut shrinker = Shrinker::new(text, check)?;
         if let Progress { over: true, before, .. } = shrinker.progress() {
             // Its runs are too costly to try any.
-            let (check, time_us) = (shrinker.check(), shrinker.time_us());
+            let (check, time_us) = (shrinker.check().to_string(), shrinker.time_us());
             let lines = (before.lines, before.lines, before.faults);
             return Ok(Small { text: text.to_string(), check, time_us, lines });
         }
@@ -45,13 +46,22 @@ pub fn shrink(text: &str, check: Option<&str>, threads: usize) -> Result<Small, 
         }
         return Ok(Small::of(&shrinker.result(), shrinker.progress()));
     }
-    let mut shrink = Shrink::new(text, check)?;
+    Ok(finish(Shrink::new(text, check)?, threads))
+}
+
+/// The same for a scenario in which an `expect`, `always` or `never` line fails.
+pub fn shrink_line(text: &str, threads: usize) -> Result<Small, ShrinkError> {
+    // Users' programs are too slow for the thousands of runs that this may take.
+    Ok(finish(Shrink::of_line(text, PROFILES)?, threads))
+}
+
+fn finish(mut shrink: Shrink, threads: usize) -> Small {
     while !shrink.progress().over {
         let proposals = shrink.ask(threads);
         let results = play_all(&proposals, Proposal::play);
         shrink.tell(proposals, &results);
     }
-    Ok(Small::of(&shrink, shrink.progress()))
+    Small::of(&shrink, shrink.progress())
 }
 
 fn play_all(

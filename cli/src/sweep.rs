@@ -9,10 +9,11 @@ use crate::output::{counted, out, plain, warn_ignored};
 use crate::play::print_json;
 use crate::progress::Progress;
 use crate::seeds::{ALL, Seeds, Shard, Source, Wanted, seeds, shard};
-use crate::shrink::shrink;
+use crate::shrink::{shrink, shrink_line};
 use crate::status::Status;
 use happens_before::explore::{
     CrossChecks, HANGING_DISK, HEADINGS, Report, Tally, count_ignored_expectations, judge_among,
+    without_ignored_expectations,
 };
 use happens_before::language::{Span, check_called, parse};
 use happens_before_maelstrom::VOCABULARIES;
@@ -133,7 +134,7 @@ pub fn run(arguments: &Arguments) -> Status {
         return Status::Unreadable;
     };
     if !arguments.no_shrink {
-        shrink_some(&mut found, &source, threads);
+        shrink_some(&mut found, &source, judges_expectations(&source, arguments), threads);
     }
     let planted = !arguments.wanted.bug.is_empty() || arguments.wanted.any_rules;
     // A handful of random runs need not reach everything.
@@ -281,16 +282,23 @@ fn with_current_check_names(mut found: Found, source: &Source) -> Found {
     found
 }
 
-/// Shrinks the first failing run of each check.
-fn shrink_some(found: &mut Found, source: &Source, threads: usize) {
+/// Shrinks the first failing run of each check, and the first in which only a line fails.
+fn shrink_some(found: &mut Found, source: &Source, expects: bool, threads: usize) {
     let mut checks: Vec<String> = Vec::new();
     for failure in &mut found.failures {
-        let known = failure.check.is_empty() || checks.contains(&failure.check);
-        if known || checks.len() >= SHRUNK {
+        if checks.contains(&failure.check) || checks.len() >= SHRUNK {
             continue;
         }
         checks.push(failure.check.clone());
-        if let Ok(small) = shrink(&source.text(failure.seed), None, threads) {
+        let text = source.text(failure.seed);
+        let small = match parse(&text, VOCABULARIES) {
+            _ if !failure.check.is_empty() => shrink(&text, None, threads),
+            Ok(scenario) if !expects => {
+                shrink_line(&without_ignored_expectations(&scenario).to_string(), threads)
+            }
+            _ => shrink_line(&text, threads),
+        };
+        if let Ok(small) = small {
             failure.link =
                 guests::module_in(&small.text).is_none().then(|| link(&small.text, small.time_us));
             failure.shrunk = Some(small.text);

@@ -3,7 +3,7 @@
 //! By hand: `cargo run --release -p happens-before-cli -- explore --bug NAME --seeds 0..20000`.
 
 use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text, random_text_of};
-use happens_before::protocols::DECLARATIONS;
+use happens_before::protocols::{DECLARATIONS, PROFILES};
 use happens_before::run::Run;
 use happens_before::scenario::{Kind, Scenario, parse, remove_bug};
 
@@ -167,4 +167,26 @@ fn what_is_not_promised_is_not_shrunk_to() {
     let checks = DECLARATIONS.iter().find(|known| known.name == "kafka").unwrap().checks;
     let failed = report.violations.first().map(|violation| checks[usize::from(violation.check)]);
     assert_eq!(failed.map(|check| check.formal), Some("Log matching"), "{small}");
+}
+
+/// The election timeout is far too long for the deadline, so a core without a leader fails.
+#[test]
+fn a_liveness_failure_keeps_its_clients_and_its_repairs() {
+    let text = |timeout: &str| {
+        format!(
+            "protocol raft\nnodes 3\nseed 4\nset election-timeout {timeout}\n\
+             client c1 every 100ms put x\nchaos intensity=8 crash partition clock from 10s until 14s\n\
+             at 16s heal core\nat 16s restart c1\nexpect progress within 3s of core\nend 20s\n"
+        )
+    };
+    let mut shrink = Shrink::of_line(&text("7s..8s"), PROFILES).expect("there is no progress");
+    while shrink.step() {}
+    let small = shrink.text();
+    assert!(!small.contains("chaos") && shrink.progress().now.faults <= 3, "{small}");
+    for kept in ["client c1", "nodes 3", "at 16s heal core", "expect progress within 3s of core"] {
+        assert!(small.contains(kept), "{small}");
+    }
+    assert!(!holds(&small), "{small}");
+    assert!(holds(&small.replace("7s..8s", "150ms..300ms")), "a sound Raft fails too: {small}");
+    assert!(Shrink::of_line(&text("150ms..300ms"), PROFILES).is_err());
 }

@@ -46,13 +46,13 @@ pub use generate::{System, Trial, random_run, random_text, random_text_of};
 pub use live::liveness_test;
 pub use promises::{promises, promises_under};
 pub use reference_checker::ReferenceChecker;
-pub use shrink::{Hit, Progress, Proposal, Shrink, ShrinkError, Size, violates_any};
+pub use shrink::{Hit, Progress, Proposal, Reductions, Shrink, ShrinkError, Size, violates_any};
 pub use survey::{
     PROGRESS, PromiseResult, Row, SYSTEMS, Survey, SystemModel, survey, survey_with_unknown,
     system_text,
 };
 pub use sweep::{
     CrossChecks, Report, STEPS_MAX, count_ignored_expectations, judge_among, judge_expectations,
-    judge_run,
+    judge_run, without_ignored_expectations,
 };
 pub use tally::{Count, Counter, HEADINGS, Tally};

@@ -1,12 +1,14 @@
-//! Shrinks a failing scenario to a small one that violates the same check.
+//! Shrinks a failing scenario to a small one that fails in the same way.
 //!
 //! The shrinker has an ask-and-tell interface: it hands out candidates, and the caller runs them
 //! and reports the results. So threads, web workers or a page's time slices can drive it, and the
 //! result is the same. It is deterministic, and stops after a fixed number of candidates.
 
 mod passes;
+mod reductions;
 mod reproduce;
 
+pub use reductions::Reductions;
 pub use reproduce::Hit;
 
 use super::promises::promises;
@@ -19,7 +21,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use passes::{ATTEMPTS_MAX, Best, Cursor, PHASES, Pass, fault_lines, next_candidate, with_seed};
-use reproduce::{Failure, Limit, reproduce};
+use reproduce::{Failure, Limit, Subject, first_failed_line, reproduce};
 
 /// The shrinker stops after this many proposals have been run.
 const PROPOSALS_MAX: u64 = 20_000;
@@ -44,6 +46,7 @@ pub enum ShrinkError {
 pub struct Shrink {
     protocol: Profile,
     failure: Failure,
+    allowed: Reductions,
     original: Best,
     /// The smallest failing scenario of this attempt.
     best: Best,
@@ -114,6 +117,11 @@ impl Proposal {
         &self.scenario
     }
 
+    /// How long the candidate is worth running, in virtual µs.
+    pub fn until_us(&self) -> u64 {
+        self.limit.time_us
+    }
+
     /// Runs the candidate. Returns where it reproduces the failure, if it does, and the number of
     /// steps taken.
     pub fn play(&self) -> (Option<Hit>, u64) {
@@ -156,8 +164,8 @@ impl Shrink {
             }
             None => None,
         };
-        let before = scenario.clone();
-        let scenario = without_annotations(&scenario);
+        let before = scenario;
+        let scenario = without_annotations(&before, |_| false);
         let promised = |check: u8| promises(&scenario, protocol.declaration, usize::from(check));
         let world = play_until(&scenario, &protocol.registered, |world| match wanted {
             Some(check) => violates(world, check as u8),
@@ -174,13 +182,62 @@ impl Shrink {
         }
         let also_violated = violations.iter().map(|v| v.check).filter(|&other| other != check);
         let hit = Hit { time_us: world.kernel.now_us, steps: world.kernel.steps };
-        let failure =
-            Failure { check, also_violated: also_violated.collect(), promised: promised(check) };
-        let before = Size::of(&Best { scenario: before, hit });
-        let original = Best { scenario, hit };
-        Ok(Shrink {
+        let of = Subject::Check { check, is_promised: promised(check) };
+        let failure = Failure { of, also_violated: also_violated.collect() };
+        Ok(Shrink::start(protocol, failure, Reductions::ALL, before, Best { scenario, hit }))
+    }
+
+    /// Starts to shrink a scenario in which an `expect`, `always` or `never` line fails. The result
+    /// keeps the first such line, and differs from the original [only in its faults](Reductions::FAULTS).
+    ///
+    /// # Errors
+    /// The scenario is invalid, or no such line fails.
+    pub fn of_line(
+        text: &str,
+        protocols: &[impl Copy + Into<Profile>],
+    ) -> Result<Shrink, ShrinkError> {
+        let (before, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
+        let limit = Limit { time_us: u64::MAX, steps: super::STEPS_MAX, to_end: false };
+        let (world, failed) = first_failed_line(&before, &protocol.registered, limit);
+        let (number, hit) = failed.ok_or(ShrinkError::Holds)?;
+        let line = before.statements[number as usize - 1].kind.clone();
+        let scenario = without_annotations(&before, |kind| *kind == line);
+        let also_violated = world.violations().iter().map(|violation| violation.check).collect();
+        let failure = Failure { of: Subject::Line(line), also_violated };
+        Ok(Shrink::start(protocol, failure, Reductions::FAULTS, before, Best { scenario, hit }))
+    }
+
+    /// Starts to shrink a scenario whose failure only the caller can see, and which it has seen at
+    /// `hit`. The caller runs each [candidate](Proposal::candidate) itself. Candidates keep those
+    /// expectations for which `keeps` is true.
+    ///
+    /// # Errors
+    /// The scenario is invalid.
+    pub fn judged_by_caller(
+        text: &str,
+        hit: Hit,
+        allowed: Reductions,
+        keeps: impl Fn(&Kind) -> bool,
+        protocols: &[impl Copy + Into<Profile>],
+    ) -> Result<Shrink, ShrinkError> {
+        let (before, protocol) = read(text, &profiles(protocols)).map_err(ShrinkError::Wrong)?;
+        let scenario = without_annotations(&before, keeps);
+        let failure = Failure { of: Subject::External, also_violated: Vec::new() };
+        Ok(Shrink::start(protocol, failure, allowed, before, Best { scenario, hit }))
+    }
+
+    fn start(
+        protocol: Profile,
+        failure: Failure,
+        allowed: Reductions,
+        before: Scenario,
+        original: Best,
+    ) -> Shrink {
+        let before = Size::of(&Best { scenario: before, hit: original.hit });
+        Shrink {
             protocol,
             failure,
+            allowed,
             best: original.clone(),
             original,
             earlier: None,
@@ -190,12 +247,21 @@ impl Shrink {
             is_finished: false,
             played: 0,
             steps: 0,
-        })
+        }
     }
 
-    /// The plain name of the violated check.
+    /// The plain name of the violated check. It is empty if the failure is not a check's.
     pub fn check(&self) -> &'static str {
-        self.protocol.declaration.checks[usize::from(self.failure.check)].plain
+        let checks = self.protocol.declaration.checks;
+        self.failure.check().map_or("", |check| checks[usize::from(check)].plain)
+    }
+
+    /// The line that fails, if the shrinker was made by [`of_line`](Shrink::of_line).
+    pub fn line(&self) -> Option<&Kind> {
+        match &self.failure.of {
+            Subject::Line(line) => Some(line),
+            _ => None,
+        }
     }
 
     /// The virtual time of the violation in the smallest scenario so far.
@@ -217,7 +283,7 @@ impl Shrink {
         let mut cursor = self.cursor;
         while !self.is_finished && proposals.len() < count_max {
             let Some((at, scenario)) =
-                next_candidate(&self.best, &self.protocol.registered, cursor)
+                next_candidate(&self.best, &self.protocol.registered, self.allowed, cursor)
             else {
                 break;
             };
@@ -305,14 +371,14 @@ impl Shrink {
     }
 
     /// The smallest failing scenario so far, as text. It has an `expect violated` line for each
-    /// violation, so it passes when it is run.
+    /// violated check, so it passes when it is run, unless it is a line that fails.
     pub fn text(&self) -> String {
         let mut scenario = self.smallest().scenario.clone();
         let world = play_until(&scenario, &self.protocol.registered, |_| false);
         let checks = self.protocol.declaration.checks;
         // List every check that is violated by the end, starting with the one being shrunk.
         let mut violated: Vec<u8> = world.violations().iter().map(|v| v.check).collect();
-        violated.order_by_key(|&check| check != self.failure.check);
+        violated.order_by_key(|&check| Some(check) != self.failure.check());
         let words = |check: u8| check_words(checks[usize::from(check)].plain);
         // These lines replace a design's promises of the same checks.
         scenario
@@ -329,10 +395,11 @@ impl Shrink {
 }
 
 /// Keeps only what affects the run, dropping captions, comments and expectations. A design keeps
-/// its promises.
-fn without_annotations(scenario: &Scenario) -> Scenario {
+/// its promises, and `keeps` can keep other expectations.
+fn without_annotations(scenario: &Scenario, keeps: impl Fn(&Kind) -> bool) -> Scenario {
     let affects_run = |statement: &&Statement| match &statement.kind {
-        Kind::Blank | Kind::Expect(_) | Kind::Goal(_) | Kind::Always(_) | Kind::Never(_) => false,
+        Kind::Blank | Kind::Goal(_) => false,
+        kind @ (Kind::Expect(_) | Kind::Always(_) | Kind::Never(_)) => keeps(kind),
         Kind::At { action, .. } | Kind::When { then: action, .. } => {
             !matches!(action, Action::Say(..))
         }

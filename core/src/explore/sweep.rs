@@ -136,7 +136,7 @@ fn play(
     expects: bool,
 ) -> Report {
     let mut world = world_of(scenario, protocol);
-    let judged = if expects { scenario.clone() } else { without_expectations(scenario) };
+    let judged = if expects { scenario.clone() } else { without_ignored_expectations(scenario) };
     let mut judge = Judge::new(&judged, protocol.declaration, &world);
     let mut counter = Counter::new(protocol.declaration);
     // The reference checker tests Raft's properties, so it applies only to protocols that have
@@ -252,7 +252,8 @@ fn is_ignored_in(scenario: &Scenario) -> impl Fn(&Kind) -> bool + use<> {
     }
 }
 
-fn without_expectations(scenario: &Scenario) -> Scenario {
+/// The scenario without the `expect` lines that [`judge_run`] ignores.
+pub fn without_ignored_expectations(scenario: &Scenario) -> Scenario {
     let (is_ignored, mut scenario) = (is_ignored_in(scenario), scenario.clone());
     for statement in scenario.statements.iter_mut().filter(|it| is_ignored(&it.kind)) {
         statement.kind = Kind::Blank;

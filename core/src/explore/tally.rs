@@ -60,7 +60,7 @@ impl Tally {
         self.events += other.events;
         self.sizes.extend(&other.sizes);
         for (name, counts) in &other.checks {
-            self.checks.entry(name.clone()).or_default().merge(counts);
+            self.add_check(name, counts);
         }
         for (heading, rows) in &other.rows {
             for (name, count) in rows {
@@ -74,6 +74,16 @@ impl Tally {
         let row = rows.entry(name.to_string()).or_default();
         row.times += more.times;
         row.enabled += more.enabled;
+    }
+
+    /// Counts something that only the caller knows about, under a heading of its own.
+    pub fn add_times(&mut self, heading: &'static str, name: &str, times: u64) {
+        self.add(heading, name, times, false);
+    }
+
+    /// Counts the verdicts on a check that only the caller judges.
+    pub fn add_check(&mut self, name: &str, counts: &CheckCounts) {
+        self.checks.entry(name.to_string()).or_default().merge(counts);
     }
 
     fn add(&mut self, heading: &'static str, name: &str, times: u64, enabled: bool) {

@@ -26,7 +26,7 @@ pub fn words_of(run: &Run, event: u32) -> String {
 
 impl Run {
     /// The body of the message that an event sends, receives or loses, or the lines that it logs.
-    /// Only guest nodes have these, and only up to the cursor. Long texts are cut short.
+    /// Only guest nodes and the harness's recordings have these, and only up to the cursor. Long texts are cut short.
     pub fn text_of(&self, event: u32) -> Option<&str> {
         let it = self.event(event)?;
         let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);

@@ -57,6 +57,11 @@ impl Run {
         let source = || self.history();
         let past = Past::new(world.kernel.events, &source).with_figure(figure);
         let mut diagram = world.members.diagram(world, trace, self.now_us, &past);
+        let declaration = self.declaration();
+        if declaration.rack.is_empty() && !declaration.has_guests() && diagram == Diagram::default()
+        {
+            diagram = self.plain_diagram();
+        }
         diagram.names.clone_from(&notes.names);
         past.complete(&mut diagram, world, trace);
         (diagram.delay_us, diagram.end_us) = (self.median_flight_us(), self.end_us());

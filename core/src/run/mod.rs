@@ -114,6 +114,7 @@ mod partition_report;
 mod picture_notes;
 #[cfg(test)]
 mod picture_tests;
+mod plain_figure;
 mod properties;
 mod replay;
 mod stage;
@@ -479,6 +480,12 @@ impl Run {
     /// expectations.
     pub fn verdicts(&self) -> Vec<Verdict> {
         self.judge.verdicts(self.now_us, &self.world)
+    }
+
+    /// When an `expect`, `always` or `never` line was first found not to hold, with its number. It
+    /// may be after the cursor, up to the head.
+    pub fn first_failed_line(&self) -> Option<(u32, u64)> {
+        self.judge.first_failed_line()
     }
 
     /// The checks that the scenario's settings switch off, which [`verdicts`](Run::verdicts) leaves

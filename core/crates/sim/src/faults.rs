@@ -6,7 +6,7 @@ pub use crate::released::faults::*;
 pub use crate::scenario::functions::faults::*;
 
 use crate::declare::Declaration;
-use crate::language::{Action, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario};
+use crate::language::{Action, Adversary, ChaosKind, DiskFault, Fate, Kind, LinkSetting, Scenario};
 
 /// One kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -234,6 +234,28 @@ impl Kind {
             Kind::Network { setting: LinkSetting::Latency(..), .. } => None,
             Kind::Network { setting, .. } => named(setting_name(setting)?),
             _ => None,
+        }
+    }
+}
+
+impl Scenario {
+    /// Whether one of its lines only makes things harder for the nodes. Unlike [`Kind::fault`], this
+    /// is false for a line that restores a link's initial setting, which is a repair.
+    pub fn is_fault(&self, kind: &Kind) -> bool {
+        match kind {
+            Kind::At { action, .. } | Kind::When { then: action, .. } => match action {
+                Action::Network(_, LinkSetting::Fifo(true)) => false,
+                Action::Network(link, setting) => {
+                    action.fault().is_some()
+                        && *setting != self.initial_link_setting(link.as_ref(), *setting)
+                }
+                Action::Adversary(adversary) => *adversary != Adversary::Off,
+                Action::Timeout(_) => true,
+                _ => action.fault().is_some(),
+            },
+            Kind::Network { setting: LinkSetting::Fifo(_), .. } => false,
+            Kind::Chaos(_) => true,
+            _ => kind.fault().is_some(),
         }
     }
 }

@@ -2,16 +2,18 @@
 //! order. A candidate depends only on the smallest failing scenario so far and on its position in
 //! the list. This module never runs a candidate.
 
+use super::reductions::Reductions;
 use super::reproduce::Hit;
 use crate::design::{DesignLine, Setting};
 use crate::explore::freeze::{
     expand_chaos, expand_rates, expand_trigger, expand_workloads, is_rate, name_trigger_nodes,
-    resolve_selectors, trigger_lines,
+    resolve_selectors, trigger_lines, with_timed_lines,
 };
 use crate::explore::recording::record;
 use crate::language::*;
 use crate::protocols::Registered;
 use alloc::vec::Vec;
+use core::mem::discriminant;
 
 /// One way to make a scenario smaller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,6 +34,8 @@ pub(super) enum Pass {
     /// Removes faults by delta debugging: all, then halves, quarters and so on down to single
     /// lines.
     Faults,
+    /// Removes the repairs whose faults are gone.
+    IdleRepairs,
     /// Removes clients.
     Clients,
     /// Replaces periodic workloads with single requests.
@@ -69,6 +73,7 @@ pub(super) const PHASES: &[&[Pass]] = &[
         Pass::Triggers,
         Pass::Selectors,
         Pass::Faults,
+        Pass::IdleRepairs,
         Pass::Clients,
         Pass::Workloads,
         Pass::Requests,
@@ -81,6 +86,7 @@ pub(super) const PHASES: &[&[Pass]] = &[
         Pass::Triggers,
         Pass::Selectors,
         Pass::Faults,
+        Pass::IdleRepairs,
         Pass::Clients,
         Pass::Requests,
         Pass::Nodes,
@@ -154,12 +160,14 @@ enum Candidate {
 pub(super) fn next_candidate(
     best: &Best,
     protocol: &Registered,
+    allowed: Reductions,
     mut cursor: Cursor,
 ) -> Option<(Cursor, Scenario)> {
     while let Some(pass) = cursor.pass() {
         let proposal = match class_removed_by(pass) {
-            Some(class) => without_chunk(&best.scenario, class, &mut cursor),
-            None => propose(best, protocol, pass, cursor.position),
+            _ if !allowed.allows(pass) => Candidate::PassFinished,
+            Some(class) => without_chunk(&best.scenario, class, allowed, &mut cursor),
+            None => propose(best, protocol, allowed, pass, cursor.position),
         };
         match proposal {
             // With a shorter recovery or another workload, even a correct program could fail.
@@ -183,21 +191,32 @@ fn parameters(scenario: &Scenario) -> impl Iterator<Item = &Kind> {
     scenario.lines().map(|(_, kind)| kind).filter(|kind| matches!(kind, Kind::Set { .. }))
 }
 
-fn propose(best: &Best, protocol: &Registered, pass: Pass, position: usize) -> Candidate {
+fn propose(
+    best: &Best,
+    protocol: &Registered,
+    allowed: Reductions,
+    pass: Pass,
+    position: usize,
+) -> Candidate {
     let scenario = &best.scenario;
     let recording = || record(scenario, protocol, best.hit.time_us);
     match pass {
         Pass::Tail if position == 0 => Candidate::Try(without_tail(scenario, best.hit.time_us)),
-        Pass::FaultSources => without_fault_source(scenario, position),
-        Pass::Chaos if position == 0 => {
-            Candidate::Try(expand_chaos(scenario, protocol.declaration))
+        Pass::FaultSources => without_fault_source(scenario, allowed, position),
+        Pass::Chaos if position == 0 && scenario.chaos().is_some() => {
+            let expanded = expand_chaos(scenario, protocol.declaration);
+            // The faults belong between the scenario's own lines, in order of time.
+            Candidate::Try(with_timed_lines(&expanded, Vec::new()))
         }
         Pass::Rates if position == 0 && scenario.statements.iter().any(|s| is_rate(&s.kind)) => {
             Candidate::Try(expand_rates(scenario, &recording()))
         }
-        Pass::Triggers => propose_trigger(best, protocol, position),
+        Pass::Triggers => propose_trigger(best, protocol, allowed, position),
         Pass::Selectors if position == 0 && has_selectors(scenario) => {
             Candidate::Try(resolve_selectors(scenario, &recording()))
+        }
+        Pass::IdleRepairs if position == 0 => {
+            Candidate::Try(without_idle_settings(resolve_selectors(scenario, &recording())))
         }
         Pass::Clients => match scenario.clients().nth(position).map(|client| client.name) {
             Some(name) => Candidate::Try(scenario.without_client(name)),
@@ -216,7 +235,7 @@ fn propose(best: &Best, protocol: &Registered, pass: Pass, position: usize) -> C
         },
         Pass::Gaps => shorter_gap(scenario, position),
         Pass::Times => rounder_time(scenario, position),
-        Pass::Values => rounder_value(scenario, position),
+        Pass::Values => rounder_value(scenario, allowed, position),
         Pass::End => earlier_end(best, position),
         _ => Candidate::PassFinished,
     }
@@ -280,11 +299,18 @@ pub fn fault_lines(scenario: &Scenario) -> usize {
 /// Removes `cursor.chunk_size` lines of a class, and halves that size after each pass over them. The
 /// first attempt starts from the end, because removing a late line disturbs the run least. Each
 /// later one starts further from the end, and so divides the lines into other chunks.
-fn without_chunk(scenario: &Scenario, wanted: Class, cursor: &mut Cursor) -> Candidate {
+fn without_chunk(
+    scenario: &Scenario,
+    wanted: Class,
+    allowed: Reductions,
+    cursor: &mut Cursor,
+) -> Candidate {
     let is_design = scenario.is_design();
     let is_removable = |index: &usize| {
         let kind = &scenario.statements[*index].kind;
-        class(kind) == wanted && !(is_design && defines_design(kind))
+        class(kind) == wanted
+            && !(is_design && defines_design(kind))
+            && (wanted != Class::Fault || allowed.may_remove(scenario, kind))
     };
     let mut indices: Vec<usize> = (0..scenario.statements.len()).filter(is_removable).collect();
     indices.reverse();
@@ -323,16 +349,18 @@ pub(super) fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
 
 /// The first positions remove all `chaos` lines, all rates and all triggers. Each later one removes
 /// a single such line.
-fn without_fault_source(scenario: &Scenario, position: usize) -> Candidate {
+fn without_fault_source(scenario: &Scenario, allowed: Reductions, position: usize) -> Candidate {
     const SOURCES: [fn(&Kind) -> bool; 3] =
         [|kind| matches!(kind, Kind::Chaos(_)), is_rate, |kind| matches!(kind, Kind::When { .. })];
+    let may_remove = |kind: &Kind| allowed.may_remove(scenario, kind);
     let mut smaller = scenario.clone();
     if let Some(is_of_kind) = SOURCES.get(position) {
-        smaller.statements.retain(|statement| !is_of_kind(&statement.kind));
+        smaller.statements.retain(|it| !is_of_kind(&it.kind) || !may_remove(&it.kind));
         return Candidate::Try(smaller);
     }
     let is_source = |index: &usize| {
-        SOURCES.iter().any(|is_of_kind| is_of_kind(&scenario.statements[*index].kind))
+        let kind = &scenario.statements[*index].kind;
+        SOURCES.iter().any(|is_of_kind| is_of_kind(kind)) && may_remove(kind)
     };
     match (0..scenario.statements.len()).filter(is_source).nth(position - SOURCES.len()) {
         Some(index) => {
@@ -341,6 +369,42 @@ fn without_fault_source(scenario: &Scenario, position: usize) -> Candidate {
         }
         None => Candidate::PassFinished,
     }
+}
+
+/// Removes the lines that restore a clock's rate or a link's setting which no line has changed. The
+/// simulator skips other needless repairs, but carries these out.
+fn without_idle_settings(scenario: Scenario) -> Scenario {
+    let undoes = |repair: &Action, fault: &Action| match (repair, fault) {
+        (Action::Network(link, setting), Action::Network(other_link, other)) => {
+            discriminant(setting) == discriminant(other)
+                && (link == other_link || link.is_none() || other_link.is_none())
+        }
+        (Action::Drift(Selector::Names(nodes), _), Action::Drift(Selector::Names(others), _)) => {
+            nodes.iter().any(|node| others.contains(node))
+        }
+        _ => matches!((repair, fault), (Action::Drift(..), Action::Drift(..))),
+    };
+    let is_idle = |kind: &Kind| {
+        let Kind::At { time_us, action: repair @ (Action::Network(..) | Action::Drift(..)) } = kind
+        else {
+            return false;
+        };
+        // The last earlier line about the same thing decides, and a trigger may act at any time.
+        let before = scenario.lines().filter_map(|(_, other)| match other {
+            Kind::At { time_us: us, action } if us <= time_us && !core::ptr::eq(other, kind) => {
+                undoes(repair, action).then(|| (*us, action != repair))
+            }
+            Kind::When { then, .. } => undoes(repair, then).then_some((u64::MAX, true)),
+            Kind::Chaos(_) => Some((u64::MAX, true)),
+            _ => None,
+        });
+        let is_initial = match repair {
+            Action::Network(link, it) => *it == scenario.initial_link_setting(link.as_ref(), *it),
+            _ => repair.fault().is_none(),
+        };
+        is_initial && before.max().is_none_or(|(_, differs)| !differs)
+    };
+    Scenario::new(scenario.statements.iter().filter(|it| !is_idle(&it.kind)).cloned().collect())
 }
 
 fn without_tail(scenario: &Scenario, until_us: u64) -> Scenario {
@@ -354,7 +418,12 @@ fn without_tail(scenario: &Scenario, until_us: u64) -> Scenario {
 
 /// Each trigger has four candidates: replace it with `at` lines, name its nodes, let it fire only
 /// once, and remove its deadline.
-fn propose_trigger(best: &Best, protocol: &Registered, position: usize) -> Candidate {
+fn propose_trigger(
+    best: &Best,
+    protocol: &Registered,
+    allowed: Reductions,
+    position: usize,
+) -> Candidate {
     const CANDIDATES: usize = 4;
     let lines = trigger_lines(&best.scenario);
     let Some(&line) = lines.get(position / CANDIDATES) else { return Candidate::PassFinished };
@@ -364,6 +433,9 @@ fn propose_trigger(best: &Best, protocol: &Registered, position: usize) -> Candi
     match position % CANDIDATES {
         0 => candidate = expand_trigger(&best.scenario, &recording(), line),
         1 => candidate = name_trigger_nodes(&best.scenario, &recording(), line),
+        // A repair must fire as often as before, and a fault must not come after its repair.
+        2 if !allowed.may_remove(&candidate, &candidate.statements[index].kind) => {}
+        3 if !allowed.repairs => {}
         variant => {
             if let Kind::When { again, by_us, .. } = &mut candidate.statements[index].kind {
                 if variant == 2 { *again = false } else { *by_us = None }
@@ -412,6 +484,7 @@ fn shorter_gap(scenario: &Scenario, position: usize) -> Candidate {
     // Lines need not be in order of time.
     let gap_us = time_us.saturating_sub(before_us);
     let remaining_us = gap_us * REMAINING_TENTHS[position % REMAINING_TENTHS.len()] / 10;
+    let remaining_us = remaining_us / GAP_MIN_US * GAP_MIN_US;
     if gap_us < GAP_MIN_US {
         return Candidate::Skip;
     }
@@ -449,7 +522,7 @@ fn rounder_time(scenario: &Scenario, position: usize) -> Candidate {
 }
 
 /// For each line, the first candidate replaces a range with its midpoint, and the others round.
-fn rounder_value(scenario: &Scenario, position: usize) -> Candidate {
+fn rounder_value(scenario: &Scenario, allowed: Reductions, position: usize) -> Candidate {
     let candidates = UNITS_US.len() + 1;
     let Some(statement) = scenario.statements.get(position / candidates) else {
         return Candidate::PassFinished;
@@ -472,6 +545,7 @@ fn rounder_value(scenario: &Scenario, position: usize) -> Candidate {
     };
     match &mut kind {
         Kind::Set { .. } if scenario.is_design() => return Candidate::Skip,
+        setting if !allowed.settings && class(setting) == Class::Setting => return Candidate::Skip,
         Kind::Disk(range) | Kind::Set { value: Value::Duration(range), .. } => round_range(range),
         Kind::Network { setting: LinkSetting::Latency(range, spread), .. } => {
             *spread = Spread::Uniform;

@@ -2,22 +2,45 @@
 //! cross-checks and keeps no trace.
 
 use crate::explore::promises::promises;
-use crate::language::Scenario;
+use crate::language::{Kind, Scenario};
 use crate::protocols::Registered;
-use crate::run::{PLAY_US, world_of};
+use crate::run::{Judge, PLAY_US, world_of};
+use crate::world::World;
 use alloc::vec::Vec;
 
 /// The failure that a smaller scenario must reproduce.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Failure {
-    /// The index of the violated check in the declaration.
-    pub check: u8,
-    /// Other checks that the original run violates no later than that one. A smaller run may
-    /// violate these too.
+    pub of: Subject,
+    /// Other checks that the original run violates before it fails. A smaller run may violate these
+    /// too.
     pub also_violated: Vec<u8>,
-    /// Whether the check is promised for the original scenario. If so, it must be promised for each
-    /// smaller one.
-    pub promised: bool,
+}
+
+/// What fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    /// The check with this index. If it is promised for the original scenario, it must be promised
+    /// for each smaller one.
+    Check { check: u8, is_promised: bool },
+    /// An `expect`, `always` or `never` line.
+    Line(Kind),
+    /// Something that only the caller can judge.
+    External,
+}
+
+impl Failure {
+    pub fn check(&self) -> Option<u8> {
+        match self.of {
+            Subject::Check { check, .. } => Some(check),
+            _ => None,
+        }
+    }
+
+    fn is_different_in(&self, world: &World) -> bool {
+        let is_other = |check| Some(check) != self.check() && !self.also_violated.contains(&check);
+        world.violations().iter().any(|violation| is_other(violation.check))
+    }
 }
 
 /// The point at which a run reproduced the failure.
@@ -46,21 +69,29 @@ pub(super) fn reproduce(
     failure: &Failure,
     limit: Limit,
 ) -> (Option<Hit>, u64) {
-    if failure.promised && !promises(scenario, protocol.declaration, failure.check.into()) {
-        return (None, 0);
-    }
+    let check = match failure.of {
+        Subject::Check { check, is_promised }
+            if !is_promised || promises(scenario, protocol.declaration, check.into()) =>
+        {
+            check
+        }
+        Subject::Line(_) => {
+            let (world, failed) = first_failed_line(scenario, protocol, limit);
+            let hit = failed.filter(|_| !failure.is_different_in(&world)).map(|(_, hit)| hit);
+            return (hit, world.kernel.steps);
+        }
+        _ => return (None, 0),
+    };
     let mut world = world_of(scenario, protocol);
     let until_us = scenario.end_us().unwrap_or(PLAY_US).min(limit.time_us);
     let mut hit = None;
     loop {
         world.kernel.out.clear();
         let steps = world.kernel.steps;
-        let is_other =
-            |check: u8| check != failure.check && !failure.also_violated.contains(&check);
-        if world.violations().iter().any(|violation| is_other(violation.check)) {
+        if failure.is_different_in(&world) {
             return (None, steps);
         }
-        if hit.is_none() && world.violations().iter().any(|v| v.check == failure.check) {
+        if hit.is_none() && world.violations().iter().any(|v| v.check == check) {
             hit = Some(Hit { time_us: world.kernel.now_us, steps });
         }
         if hit.is_some() && !limit.to_end || steps >= limit.steps || world.is_overloaded() {
@@ -71,4 +102,33 @@ pub(super) fn reproduce(
             None => return (hit, steps),
         };
     }
+}
+
+/// Runs a scenario until one of its `expect`, `always` or `never` lines fails. Returns the world at
+/// that point, with the line's number.
+pub(super) fn first_failed_line(
+    scenario: &Scenario,
+    protocol: &Registered,
+    limit: Limit,
+) -> (World, Option<(u32, Hit)>) {
+    let mut world = world_of(scenario, protocol);
+    let mut judge = Judge::new(scenario, protocol.declaration, &world);
+    let end_us = scenario.end_us().unwrap_or(PLAY_US);
+    let until_us = end_us.min(limit.time_us);
+    while world.kernel.steps < limit.steps && !world.is_overloaded() {
+        judge.after(&world.kernel.out, &world);
+        world.kernel.out.clear();
+        let next_us = world.next_time().filter(|&next_us| next_us <= until_us);
+        judge.before(next_us.unwrap_or(until_us + 1), &world);
+        if next_us.is_none() && until_us == end_us {
+            judge.finish(end_us, &world);
+        }
+        if next_us.is_none() || judge.first_failed_line().is_some() {
+            break;
+        }
+        world.step();
+    }
+    let steps = world.kernel.steps;
+    let failed = judge.first_failed_line().map(|(line, time_us)| (line, Hit { time_us, steps }));
+    (world, failed)
 }

@@ -24,6 +24,19 @@ impl Judge {
         })
     }
 
+    /// The number of the line that was first found not to hold, and when. An expected violation that
+    /// did not happen does not count, and neither does `expect CHECK`.
+    pub(crate) fn first_failed_line(&self) -> Option<(u32, u64)> {
+        let own = |item: &&Item| {
+            !self.is_a_check(item) && !matches!(item.condition, Condition::Violated(..))
+        };
+        let failed = self.items.iter().filter(own).filter_map(|item| match item.decided? {
+            (false, time_us) => Some((item.line, time_us)),
+            _ => None,
+        });
+        failed.min_by_key(|(_, time_us)| *time_us)
+    }
+
     /// Why the scenario's settings switch this check off, if they do.
     fn why_off(&self, check: usize, world: &World) -> Option<String> {
         let formal = self.declaration.checks[check].formal;

@@ -65,6 +65,8 @@ pub struct Processes<P: Protocol> {
     linearizability: LinearizabilityChecker<MachineOf<P>>,
     /// Makes a checkpoint. It is a field because not every protocol's process is `Clone`.
     copy: fn(&Processes<P>) -> Option<Box<dyn Members>>,
+    /// It is a field so that `Debug` is compiled only for the protocols that are described.
+    describe: Option<fn(&MessageOf<P>) -> String>,
 }
 
 /// The part of a node that has the protocol's types.
@@ -120,7 +122,15 @@ impl<P: Protocol> Processes<P> {
             clients: Clients::new(count),
             linearizability: LinearizabilityChecker::default(),
             copy,
+            describe: None,
         }
+    }
+
+    /// Keeps the content of each message with its events. It also labels the message in pictures,
+    /// unless the protocol does that itself.
+    #[must_use]
+    pub fn describing_messages(self, describe: fn(&MessageOf<P>) -> String) -> Processes<P> {
+        Processes { describe: Some(describe), ..self }
     }
 
     /// A node's process, or `None` while it is down.

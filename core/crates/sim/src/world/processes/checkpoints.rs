@@ -59,6 +59,7 @@ impl<P: Protocol<Process: Clone>> Clone for Processes<P> {
                 Default::default()
             },
             copy: self.copy,
+            describe: self.describe,
         }
     }
 }

@@ -101,6 +101,8 @@ impl<P: Protocol> Processes<P> {
             && let Some(body) = P::body(&message)
         {
             self.runtime.guest_output.keep_text(kernel, body);
+        } else if let Some(describe) = self.describe {
+            self.runtime.guest_output.keep_description(kernel, describe(&message));
         }
         let payload = self.payloads.insert(message);
         match transmit(kernel, link, payload, hash, after, &header) {

@@ -9,6 +9,7 @@ use crate::scenario::Scenario;
 use crate::world::jobs::Guests;
 use crate::world::{CommandOf, EventId, Kernel, Limit, Protocol, Raised};
 use alloc::rc::Rc;
+use alloc::string::String;
 use alloc::vec::Vec;
 
 /// A run stops when its programs have done this much counted work, or printed this many bytes.
@@ -104,6 +105,11 @@ impl GuestOutput {
         };
         self.text_bytes += text.len();
         self.texts.push((kernel.events, text));
+    }
+
+    #[cold]
+    pub(super) fn keep_description(&mut self, kernel: &Kernel, text: String) {
+        self.keep_text(kernel, text.into());
     }
 
     fn text_of(&self, event: EventId) -> Option<&str> {

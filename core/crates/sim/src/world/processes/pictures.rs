@@ -58,7 +58,8 @@ impl<P: Protocol> Pictures for Processes<P> {
     }
 
     fn label(&self, payload: u32) -> Option<Chip> {
-        P::label(self.payloads.get(payload)?)
+        let message = self.payloads.get(payload)?;
+        P::label(message).or_else(|| Some(short_label(&self.describe?(message))))
     }
 
     fn meter(&self) -> Option<&Meter> {
@@ -82,4 +83,10 @@ impl<P: Protocol> Processes<P> {
         let arc = arc.and_then(|timer| self.timer_slot(node, timer));
         Some(Inspection { arc, votes, note, state, fields })
     }
+}
+
+/// The start of a message's description, as much as fits on an arrow.
+fn short_label(description: &str) -> Chip {
+    const LABEL_MAX: usize = 28;
+    Chip::outlined(crate::language::shorten(description, LABEL_MAX))
 }
