@@ -1,6 +1,9 @@
 //! Tests your distributed protocol under random faults, from `cargo test`.
 //!
-//! Write the protocol with the [kit](happens_before::kit). Its nodes do no I/O, so a deterministic
+//! For an existing library that does no I/O of its own, start at [`library`]. It needs one small
+//! trait, and no clients.
+//!
+//! Write a new protocol with the [kit](happens_before::kit). Its nodes do no I/O, so a deterministic
 //! simulator can run them; [`Process`](happens_before::process::Process) explains that model.
 //! [`Harness`] then runs the protocol once for each seed, with crashes, partitions, pauses, disk
 //! faults, clock drift, and lost and duplicated messages.
@@ -55,7 +58,8 @@
 //! ```
 //!
 //! The seed, the violation and the replay command are printed at once, and the rest follows after
-//! shrinking. Shrinking keeps the test's settings, and stays within its range of nodes. The
+//! shrinking. Shrinking keeps the test's settings, and stays within its range of nodes. For the
+//! test's own properties and lines, it removes a repair only together with its fault. The
 //! `Recorded` command shows the run in a browser; a built-in protocol also gets a link.
 //!
 //! To keep a failure as a regression test, pass its scenario to [`Harness::scenario`].
@@ -67,9 +71,11 @@
 //! |---|---|
 //! | Linearizability | The declaration's checks have a row made by [`CheckInfo::linearizable`], as the default ones do |
 //! | Your invariants | A closure over the servers ([`Harness::always`]), or a [`Checker`](happens_before::check::Checker) if it must see every effect |
+//! | Convergence | [`Harness::eventually`], which is judged after the faults have ended |
+//! | Coverage | [`Harness::sometimes`], which fails a test in which a situation never occurs |
 //! | "Assumptions hold" | A failed `cx.ensure` or a panic, which is reported with its message and location |
 //! | Determinism | Every 16th run is repeated, and the test fails at the first event that differs |
-//! | "Clients are answered" | A test fails if its clients get no reply in any run. A test without clients needs an invariant instead, unless the protocol has no operations |
+//! | "Clients are answered" | A test fails if its clients get no reply in any run. |
 //!
 //! A panic in a handler halts only that node. A panic anywhere else, such as in the `Machine` or in
 //! `status`, ends the run. Both are shrunk like any other failure.
@@ -106,42 +112,42 @@
 //! [profile.dev.package."*"]
 //! opt-level = 1
 //! ```
-//!
-//! # Testing an existing library
-//!
-//! A library that does no I/O of its own can be wrapped in a `Process`, which need not be `Clone`.
-//! The repository's `tests/guests` does this for TiKV's `raft` and for `omnipaxos`.
 
+mod effects;
 mod failure;
 mod guard;
+pub mod library;
 #[doc(hidden)]
 pub mod parallel;
 mod play;
+mod properties;
+mod report;
+mod scenario;
 mod seeds;
 mod shrink;
+mod summary;
 mod sweep;
 
 pub use failure::{Failure, link, link_note};
 pub use happens_before;
 pub use happens_before::explore::{CheckCounts, Tally};
+pub use library::{Cluster, Io, Node, NodeId};
+pub use properties::Servers;
 
-use guard::caught;
-use happens_before::declare::{Argument, CheckInfo, CheckKind, Declaration, Operation};
-use happens_before::draw::{Purpose, between, draw};
-use happens_before::language::{Kind, ProtocolLine, Span, parse, set_seed};
-use happens_before::process::NodeId;
-use happens_before::protocols::{Registered, find};
-use happens_before::recorded::{ExternalViolation, record};
-use happens_before::run::{PLAY_US, Run};
-use happens_before::world::{Processes, Protocol, World};
+#[cfg(doc)]
+use happens_before::declare::CheckInfo;
+use happens_before::language::parse;
+use happens_before::protocols::Registered;
+use happens_before::world::{Processes, Protocol};
 use play::{Detector, Finding};
+use properties::{Property, When};
+use scenario::operations;
 use shrink::Failing;
 use std::io::Write;
 use std::marker::PhantomData;
 use std::ops::{Range, RangeInclusive};
-use std::path::PathBuf;
 use std::time::Duration;
-use sweep::{End, open_checks};
+use sweep::End;
 
 /// One run in this many is repeated to check determinism, and another has its whole history
 /// searched.
@@ -150,13 +156,12 @@ const EXPENSIVE_CHECK_INTERVAL: u64 = 16;
 /// Receives a failure before it is shrunk.
 type OnFailure<'a> = &'a dyn Fn(&Failure);
 
-/// Tests a property of the world. An `Err` says what is wrong.
-type Property = Box<dyn Fn(&World) -> Result<(), String> + Sync>;
-
-/// A property of the whole cluster that is checked after every event.
-struct Invariant {
-    name: String,
-    holds: Property,
+/// Why a test fails.
+enum Failed {
+    /// The run of one seed fails.
+    Run(Box<Failure>),
+    /// No run fails, but together they have not tested what they should.
+    Sweep(Box<Failure>),
 }
 
 /// A test that runs the protocol `P` under random faults, once for each seed.
@@ -196,7 +201,8 @@ pub struct Harness<P: Protocol> {
     seeds: Option<Range<u64>>,
     scenario: Option<String>,
     chaos: (RangeInclusive<u8>, String),
-    invariants: Vec<Invariant>,
+    operations_every_us: Option<u64>,
+    properties: Vec<Property>,
     protocol: PhantomData<fn() -> P>,
 }
 
@@ -224,7 +230,8 @@ impl<P: Protocol> Harness<P> {
             seeds: None,
             scenario: None,
             chaos: (5..=5, String::new()),
-            invariants: Vec::new(),
+            operations_every_us: None,
+            properties: Vec::new(),
             protocol: PhantomData,
         }
     }
@@ -236,7 +243,7 @@ impl<P: Protocol> Harness<P> {
         self
     }
 
-    /// Sets the number of clients. Without clients, only invariants and assertions are tested.
+    /// Sets the number of clients. Without clients, only properties and assertions are tested.
     #[must_use]
     pub fn clients(mut self, clients: u16) -> Self {
         self.clients = clients;
@@ -266,7 +273,8 @@ impl<P: Protocol> Harness<P> {
         self
     }
 
-    /// Sets how long each run lasts, in virtual time.
+    /// Sets how long each run lasts, in virtual time. [`eventually`](Harness::eventually) adds its own
+    /// time without faults.
     #[must_use]
     pub fn lasting(mut self, span: Duration) -> Self {
         self.lasting = span;
@@ -330,13 +338,48 @@ impl<P: Protocol> Harness<P> {
         name: &str,
         holds: impl Fn(Servers<'_, P>) -> Result<(), String> + Sync + 'static,
     ) -> Self {
-        let holds = Box::new(move |world: &World| holds(Servers { world, protocol: PhantomData }));
-        self.invariants.push(Invariant { name: name.to_string(), holds });
+        self.properties.push(Property::new(name, When::Always, holds));
+        self
+    }
+
+    /// Adds a property that must become true `within` this time after the last fault has ended.
+    /// `holds` returns an `Err` that says what is still wrong.
+    ///
+    /// Each run goes on without faults for that long, and the property must be true at some moment
+    /// of the last quarter. Earlier moments do not count, because a fault may do its damage late.
+    ///
+    /// A run in which a fault never ends is not judged, and a test fails if none of its runs is.
+    /// Settings such as `loss 5%` are not faults, and they stay.
+    #[must_use]
+    pub fn eventually(
+        mut self,
+        name: &str,
+        within: Duration,
+        holds: impl Fn(Servers<'_, P>) -> Result<(), String> + Sync + 'static,
+    ) -> Self {
+        self.properties.push(Property::new(name, When::Eventually(micros(within)), holds));
+        self
+    }
+
+    /// Adds a situation that must occur in at least one run, such as an election with a split vote.
+    /// If it never does, the test fails, because it has shown nothing about that case.
+    ///
+    /// `tally.times("sometimes", name)` is the number of runs in which it occurred.
+    #[must_use]
+    pub fn sometimes(
+        mut self,
+        name: &str,
+        occurs: impl Fn(Servers<'_, P>) -> bool + Sync + 'static,
+    ) -> Self {
+        let test =
+            move |servers: Servers<'_, P>| occurs(servers).then_some(()).ok_or(String::new());
+        self.properties.push(Property::new(name, When::Sometimes, test));
         self
     }
 
     /// Runs all seeds, and returns counts of what they exercised. It prints a note for each check
-    /// that no run judged, or whose budget ran out in some; [`Tally::checks`] has those counts.
+    /// that was not always judged; [`Tally::checks`] has those counts. With `--nocapture` it also
+    /// shows a summary, with the faults that took effect: the tally's rows under `"effects"`.
     ///
     /// # Panics
     /// With a report, at the first seed that fails. Also if the scenario or the seeds in the
@@ -351,10 +394,15 @@ impl<P: Protocol> Harness<P> {
         };
         match self.sweep(&on_failure) {
             Ok(tally) => {
-                _ = std::io::stderr().write_all(open_checks(&self.name, &tally).as_bytes());
+                print!("{}", summary::summary(&self.name, &tally));
+                let notes = summary::open_checks(&self.name, &tally, &self.properties);
+                _ = std::io::stderr().write_all(notes.as_bytes());
                 tally
             }
-            Err(failure) => panic!("\n{failure}"),
+            Err(Failed::Run(failure)) => panic!("\n{failure}"),
+            Err(Failed::Sweep(it)) => {
+                panic!("\n“{}” fails.\n\n{}: {}", it.name, it.check, it.statement)
+            }
         }
     }
 
@@ -367,11 +415,11 @@ impl<P: Protocol> Harness<P> {
     /// If the scenario or the seeds in the environment cannot be parsed.
     #[track_caller]
     pub fn try_run(self) -> Result<Tally, Box<Failure>> {
-        self.sweep(&|_| {})
+        self.sweep(&|_| {}).map_err(|(Failed::Run(failure) | Failed::Sweep(failure))| failure)
     }
 
     #[track_caller]
-    fn sweep(&self, on_failure: OnFailure<'_>) -> Result<Tally, Box<Failure>> {
+    fn sweep(&self, on_failure: OnFailure<'_>) -> Result<Tally, Failed> {
         let seeds = match seeds::from_env_or(self.own_seeds()) {
             Ok(seeds) => seeds,
             Err(error) => panic!("{error}"),
@@ -379,7 +427,8 @@ impl<P: Protocol> Harness<P> {
         let sweep::Swept { tally, ended } = self.play_all(&seeds);
         match ended {
             Some((seed, End::Fails(failing))) => {
-                return Err(self.failure(seed, seed - seeds.start + 1, failing, on_failure));
+                let runs = seed - seeds.start + 1;
+                return Err(Failed::Run(self.failure(seed, runs, failing, on_failure)));
             }
             Some((_, End::Unreadable(text, diagnostics))) => {
                 let errors =
@@ -389,214 +438,44 @@ impl<P: Protocol> Harness<P> {
             None => {}
         }
         let text = self.scenario_for(seeds.start);
-        if tally.times("operations", "answered") == 0 && self.needs_answers(&text) {
+        let has_clients = parse(&text, &[P::DECLARATION]).is_ok_and(|it| it.clients().count() > 0);
+        let failing = |check: &str, statement: String| {
+            let (check, detector) = (check.to_string(), Detector::Run);
+            let found = Finding { check, statement, time_us: 0, detector, location: None };
+            Failing { text: text.clone(), found }
+        };
+        if has_clients && tally.times("operations", "answered") == 0 {
             let statement = "No client got a reply in any run, so nothing was tested.";
-            let found = Finding {
-                check: "Clients are answered".to_string(),
-                statement: statement.to_string(),
-                time_us: 0,
-                detector: Detector::Run,
-                location: None,
-            };
-            return Err(self.failure(seeds.start, tally.runs, Failing { text, found }, on_failure));
+            let failing = failing("Clients are answered", statement.to_string());
+            return Err(Failed::Run(self.failure(seeds.start, tally.runs, failing, on_failure)));
+        }
+        // The replay of one seed need not reach everything that the whole sweep does.
+        let untested = summary::untested(&tally, &self.properties).filter(|_| !seeds::is_replay());
+        if let Some((name, why)) = untested {
+            let failure = Failure::new(&self.name, seeds.start, tally.runs, &failing(name, why));
+            return Err(Failed::Sweep(Box::new(failure)));
         }
         Ok(tally)
     }
+}
 
-    /// The seeds that the test names, or else its scenario's seed, or else the default ones.
-    fn own_seeds(&self) -> Range<u64> {
-        let of_scenario = || {
-            let scenario = parse(&self.own_scenario()?, &[P::DECLARATION]).ok()?;
-            let has_seed = scenario.statements.iter().any(|s| matches!(s.kind, Kind::Seed(_)));
-            has_seed.then(|| scenario.seed()..scenario.seed().saturating_add(1))
-        };
-        self.seeds.clone().or_else(of_scenario).unwrap_or(0..100)
-    }
-
-    /// Whether the test proves nothing unless a client is answered. That is so if it has clients,
-    /// or if the protocol has operations and there is no invariant to check instead.
-    fn needs_answers(&self, text: &str) -> bool {
-        let declared = P::DECLARATION;
-        let clients = parse(text, &[declared]).is_ok_and(|scenario| scenario.clients().count() > 0);
-        let is_builtin = |check: &CheckInfo| check.kind() != CheckKind::Invariant;
-        let has_invariants = !self.invariants.is_empty() || !declared.checks.iter().all(is_builtin);
-        clients || !declared.operations.is_empty() && !has_invariants
-    }
-
-    /// The test's own scenario, if it has one, with the test's lines and bugs added.
-    fn own_scenario(&self) -> Option<String> {
-        let mut lines: Vec<&str> = self.scenario.as_ref()?.lines().collect();
-        lines.extend(self.lines.iter().map(String::as_str));
-        let text = lines.join("\n") + "\n";
-        match parse(&text, &[P::DECLARATION]) {
-            Ok(mut scenario) if !self.bugs.is_empty() => {
-                for statement in &mut scenario.statements {
-                    let Kind::Protocol(ProtocolLine { bugs, .. }) = &mut statement.kind else {
-                        continue;
-                    };
-                    for bug in &self.bugs {
-                        if !bugs.contains(bug) {
-                            bugs.push(bug.clone());
-                        }
-                    }
-                }
-                // An unknown bug is reported when this text is parsed for its run.
-                Some(scenario.to_string())
-            }
-            _ => Some(text),
-        }
-    }
-
-    /// The scenario for a seed.
-    fn scenario_for(&self, seed: u64) -> String {
-        if let Some(text) = self.own_scenario() {
-            return match parse(&text, &[P::DECLARATION]) {
-                Ok(scenario) => set_seed(&text, &scenario, seed),
-                Err(_) => text,
-            };
-        }
-        let drawn = |key: u64, low: u64, high: u64| {
-            between(draw(seed, Purpose::Generate, &[key]), low, high.max(low))
-        };
-        let nodes = drawn(0, (*self.nodes.start()).into(), (*self.nodes.end()).into());
-        let end_us = self.lasting.as_micros() as u64;
-        let bugs = match self.bugs.as_slice() {
-            [] => String::new(),
-            bugs => format!(" with bug {}", bugs.join(", ")),
-        };
-        let mut lines = vec![
-            format!("scenario \"{}\"", self.name.replace(['"', '\\'], "'")),
-            format!("protocol {}{bugs}", P::DECLARATION.name),
-            format!("nodes {nodes}"),
-            format!("seed {seed}"),
-        ];
-        lines
-            .extend((1..=self.clients).map(|client| format!("client c{client} {}", self.workload)));
-        lines.extend(self.lines.iter().cloned());
-        let (intensity, kinds) = &self.chaos;
-        match drawn(1, (*intensity.start()).into(), (*intensity.end()).into()).min(10) {
-            0 => {}
-            intensity => lines.push(format!("chaos intensity={intensity} {kinds}")),
-        }
-        lines.push(format!("end {}", Span(end_us)));
-        lines.join("\n") + "\n"
-    }
-
-    /// Reports a failure to `on_failure`, then shrinks and records it.
-    fn failure(
-        &self,
-        seed: u64,
-        runs: u64,
-        failing: Failing,
-        on_failure: OnFailure<'_>,
-    ) -> Box<Failure> {
-        let mut failure = Failure::new(&self.name, seed, runs, &failing);
-        on_failure(&failure);
-        let shrunk = self.shrink(failing);
-        let recorded = caught(|| self.record(&shrunk, seed));
-        failure.trace = recorded.unwrap_or_else(|_| Err("the run panics".to_string()));
-        failure.shrunk = shrunk.text;
-        (failure.shrunk_statement, failure.shrunk_us) =
-            (shrunk.found.statement, shrunk.found.time_us);
-        // Compare versions, not addresses: each crate may have its own copy of a constant.
-        let same = |known: &Declaration| known.version == P::DECLARATION.version;
-        if find(P::DECLARATION.name).is_some_and(|known| same(known.declaration)) {
-            failure.link = Some(failure::link(&failure.shrunk, failure.shrunk_us));
-        }
-        Box::new(failure)
-    }
-
-    /// Records the shrunk run up to its failure, and returns the file's path.
-    fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
-        let Finding { check, statement, time_us, detector, .. } = failing.found.clone();
-        if check == play::ENDS {
-            return Err("the run reached a limit".to_string());
-        }
-        let Ok(mut run) = Run::among(&failing.text, Self::KNOWN) else {
-            return Err("the scenario cannot be parsed".to_string());
-        };
-        // The run does not know the test's own invariants, so add this one to the recording.
-        let extra =
-            (detector == Detector::Test).then_some(ExternalViolation { check, statement, time_us });
-        let until_us = if time_us > 0 { time_us } else { PLAY_US };
-        let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
-        let mut file = String::new();
-        let mut json_error = None;
-        record(&mut run, until_us, extra, &mut |line| match serde_json::to_string(line) {
-            Ok(line) => file += &(line + "\n"),
-            Err(error) => json_error = Some(error.to_string()),
-        });
-        let path = failure::trace_path(&self.name, seed);
-        let folder = path.parent().unwrap_or(&path);
-        let saved = std::fs::create_dir_all(folder).and_then(|()| std::fs::write(&path, file));
-        match (json_error, saved) {
-            (Some(json_error), _) => Err(json_error),
-            (None, Err(error)) => Err(format!("{}: {error}", path.display())),
-            (None, Ok(())) => Ok(path),
-        }
+impl<N: Node> Harness<Cluster<N>> {
+    /// Calls [`Node::on_operation`] about this often, each time on a random node, for as long as the
+    /// faults [last](Harness::lasting). Each call is a line of the scenario, so a failure shrinks to
+    /// the operations that matter.
+    ///
+    /// # Panics
+    /// If the interval is shorter than a millisecond.
+    #[must_use]
+    #[track_caller]
+    pub fn operations_every(mut self, interval: Duration) -> Self {
+        assert!(interval.as_millis() > 0, "operations must be at least 1 ms apart");
+        self.operations_every_us = Some(micros(interval));
+        self
     }
 }
 
-/// The servers at one moment of a run, as an invariant of [`Harness::always`] sees them.
-pub struct Servers<'a, P> {
-    world: &'a World,
-    protocol: PhantomData<P>,
-}
-
-impl<'a, P: Protocol> Servers<'a, P> {
-    /// The ID and the process of each server that is not down.
-    pub fn up(&self) -> impl Iterator<Item = (NodeId, &'a P::Process)> {
-        let world = self.world;
-        let servers = (0..world.kernel.servers).map(NodeId);
-        servers.filter_map(|node| Some((node, world.process_of::<P>(node)?)))
-    }
-
-    /// The whole simulation: clocks, disks, links and the clients' history.
-    pub fn world(&self) -> &'a World {
-        self.world
-    }
-}
-
-/// A workload of the declared operations, such as "put x or get x". The last value of each is left
-/// for the simulator to fill in. An operation with several keys gets different ones: "move x y".
-fn operations(declaration: &Declaration) -> String {
-    let call = |operation: &Operation| {
-        let is_key = |argument: &Argument| *argument == Argument::Key;
-        let needed = operation.arguments.iter().rposition(is_key).map_or(0, |index| index + 1);
-        let (needed, optional) = operation.arguments.split_at(needed);
-        let mut keys = ["x", "y", "z"].iter().cycle();
-        let mut call = operation.name.to_string();
-        for argument in needed {
-            let word = if is_key(argument) { keys.next() } else { None };
-            call = call + " " + word.unwrap_or(&"1");
-        }
-        // The simulator fills in only one value, so skip an operation that needs more.
-        (optional.len() <= 1).then_some(call)
-    };
-    let calls: Vec<String> = declaration.operations.iter().filter_map(call).collect();
-    calls.join(" or ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_operation_is_called_with_all_the_keys_that_it_needs() {
-        use Argument::{Key, Value};
-        const fn operation(name: &'static str, arguments: &'static [Argument]) -> Operation {
-            Operation { name, arguments, about: "" }
-        }
-        const BANK: &Declaration = &Declaration {
-            operations: &[
-                operation("count", &[]),
-                operation("move", &[Key, Key, Value]),
-                operation("pay", &[Value, Key]),
-                operation("swap", &[Key, Value, Value]),
-            ],
-            ..Declaration::minimal("bank", &[])
-        };
-        assert_eq!(operations(BANK), "count or move x y or pay 1 x");
-        assert_eq!(operations(&Declaration::minimal("store", &[])), "put x or get x or append x");
-    }
+/// A duration in µs. A longer one than any scenario allows is refused when the scenario is read.
+fn micros(duration: Duration) -> u64 {
+    duration.as_micros().min(u128::from(u64::MAX / 4)) as u64
 }

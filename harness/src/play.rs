@@ -1,15 +1,17 @@
 //! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
 //! and the test. It also runs a scenario twice in lockstep, to check determinism.
 
+use crate::Harness;
+use crate::effects::Effects;
 use crate::guard::{caught, forget_panics, panic_location};
-use crate::{Harness, Invariant};
+use crate::properties::{Property, Watch};
 use happens_before::check;
 use happens_before::declare::CheckKind;
 use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
 use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::world::jobs::Checks;
-use happens_before::world::{Limit, Protocol};
+use happens_before::world::{EventId, Limit, Protocol};
 
 /// How many state machine steps the search of a whole history may take.
 const SEARCH_STEPS_MAX: u64 = 2_000_000;
@@ -60,11 +62,15 @@ pub enum Detector {
     Assumption,
     /// An invariant of the test.
     Test,
+    /// A property of the test that had to become true after the faults.
+    Deadline,
+    /// An `expect`, `always` or `never` line.
+    Line,
     /// A panic that ends the whole run instead of halting one node.
     Panic,
     /// The search of the whole history for a linearization.
     Search,
-    /// The run as a whole: an unmet expectation, a limit, nondeterminism or a lack of answers.
+    /// The run as a whole: a missing violation, a limit, nondeterminism or a lack of answers.
     Run,
 }
 
@@ -84,16 +90,19 @@ impl<P: Protocol> Harness<P> {
     /// history for a linearization.
     pub(crate) fn play(&self, text: &str, search: bool) -> Result<Played, Vec<Diagnostic>> {
         Self::with_run(text, |run| {
-            let found = self.judge(run, search);
-            Played { tally: tally(run), found, steps: 0 }
+            let mut observers = Observers::new(&self.properties, run);
+            let found = first_failure(run, &mut observers, u64::MAX)
+                .or_else(|| final_failure(run))
+                .or_else(|| if search { search_history(run) } else { None });
+            Played { tally: observers.tally(run), found, steps: 0 }
         })
     }
 
     /// Runs a scenario up to `until_us`, and looks only for failures on the way there.
     pub(crate) fn play_until(&self, text: &str, until_us: u64) -> Result<Played, Vec<Diagnostic>> {
         Self::with_run(text, |run| {
-            let until_us = until_us.min(run.end_us().unwrap_or(PLAY_US));
-            Played { found: self.first_failure(run, until_us), ..Played::default() }
+            let mut observers = Observers::new(&self.properties, run);
+            Played { found: first_failure(run, &mut observers, until_us), ..Played::default() }
         })
     }
 
@@ -120,82 +129,6 @@ impl<P: Protocol> Harness<P> {
         Ok(Played { steps, ..played.unwrap_or_else(|message| failed(now_us, &message)) })
     }
 
-    /// Runs to the end or the first failure, and then judges the final verdicts.
-    fn judge(&self, run: &mut Run, search: bool) -> Option<Finding> {
-        let until_us = run.end_us().unwrap_or(PLAY_US);
-        let found = self.first_failure(run, until_us);
-        let final_failure = |run: &mut Run| {
-            let verdicts = run.finish();
-            let failed = verdicts.iter().find(|verdict| verdict.fails)?;
-            Some(run_failure(run, &failed.plain, &failed.detail))
-        };
-        let found = found.or_else(|| final_failure(run));
-        found.or_else(|| if search { search_history(run) } else { None })
-    }
-
-    /// Advances the run up to `until_us`, and returns the first failure on the way.
-    fn first_failure(&self, run: &mut Run, until_us: u64) -> Option<Finding> {
-        loop {
-            if let Some(found) = self.current_failure(run) {
-                return Some(found);
-            }
-            let is_over = run.next_time().is_none_or(|next_us| next_us > until_us);
-            // The limit on events matters only if the run has to go on. Other limits may already
-            // have dropped something.
-            let limit = if is_over { run.world().limit() } else { run.limit() };
-            if let Some(limit) = limit {
-                return Some(limit_reached(run, limit, until_us));
-            }
-            if is_over {
-                return None;
-            }
-            if self.invariants.is_empty() {
-                run.advance(until_us);
-            } else {
-                run.step();
-            }
-        }
-    }
-
-    /// The unexpected violation, or the broken invariant of the test, at the run's current step.
-    fn current_failure(&self, run: &Run) -> Option<Finding> {
-        if !run.violations().is_empty() {
-            let verdicts = run.verdicts();
-            let checks = run.declaration().checks;
-            let fails = |violation: &&check::Violation| {
-                let plain = checks[usize::from(violation.check)].plain;
-                verdicts.iter().any(|verdict| verdict.fails && verdict.plain == plain)
-            };
-            if let Some(violation) = run.violations().iter().find(fails) {
-                let check = checks[usize::from(violation.check)];
-                let is_assertion = check.kind() == CheckKind::Assertions;
-                return Some(Finding {
-                    check: check.plain.to_string(),
-                    statement: violation.statement.clone(),
-                    time_us: violation.time_us,
-                    detector: if is_assertion { Detector::Assumption } else { Detector::Check },
-                    location: run
-                        .evidence(violation)
-                        .values
-                        .iter()
-                        .find_map(|it| panic_location(it)),
-                });
-            }
-        }
-        let world = run.world();
-        let broken = |invariant: &Invariant| {
-            let mut message = None;
-            let panicked = caught(|| message = (invariant.holds)(world).err());
-            let message = panicked.err().or(message)?;
-            Some(Finding {
-                detector: Detector::Test,
-                location: panic_location(&message),
-                ..run_failure(run, &invariant.name, &message)
-            })
-        };
-        self.invariants.iter().find_map(broken)
-    }
-
     /// Runs a scenario twice in lockstep, and reports the first event at which the runs differ.
     pub(crate) fn check_determinism(text: &str) -> Result<Option<Finding>, Vec<Diagnostic>> {
         caught(|| Self::compare(text))
@@ -220,11 +153,104 @@ impl<P: Protocol> Harness<P> {
     }
 }
 
-/// What a run exercised.
-fn tally(run: &Run) -> Tally {
-    let mut counter = Counter::new(run.declaration());
-    (0..).map_while(|id| run.event(id)).for_each(|event| counter.take(&event));
-    counter.tally(run.parsed(), run.world(), false)
+/// Everything that looks at each event of a run.
+struct Observers<'a> {
+    watch: Watch<'a>,
+    counter: Counter,
+    effects: Effects,
+    seen: EventId,
+}
+
+impl<'a> Observers<'a> {
+    fn new(properties: &'a [Property], run: &Run) -> Observers<'a> {
+        let (watch, counter) =
+            (Watch::new(properties, run.world()), Counter::new(run.declaration()));
+        Observers { watch, counter, effects: Effects::default(), seen: 0 }
+    }
+
+    /// Takes the events since the last call.
+    fn catch_up(&mut self, run: &Run) {
+        let world = run.world();
+        for event in (self.seen..run.event_count()).filter_map(|id| run.event(id)) {
+            self.watch.take(&event, world);
+            self.counter.take(&event);
+            self.effects.take(&event, &world.kernel.links);
+        }
+        self.seen = run.event_count();
+    }
+
+    fn tally(self, run: &Run) -> Tally {
+        let mut tally = self.counter.tally(run.parsed(), run.world(), false);
+        tally.merge(&self.effects.tally());
+        self.watch.count(&mut tally);
+        tally
+    }
+}
+
+/// Advances the run to `until_us` or its end, and returns the first failure on the way.
+fn first_failure(run: &mut Run, observers: &mut Observers, until_us: u64) -> Option<Finding> {
+    let until_us = until_us.min(run.end_us().unwrap_or(PLAY_US));
+    let mut violations = 0;
+    loop {
+        observers.catch_up(run);
+        let next_us = run.next_time().filter(|&next_us| next_us <= until_us);
+        let last_us = next_us.map_or(until_us, |us| us.saturating_sub(1));
+        let is_news = std::mem::replace(&mut violations, run.violations().len()) < violations;
+        let found = failed_line(run)
+            .or_else(|| is_news.then(|| unexpected_violation(run))?)
+            .or_else(|| observers.watch.judge(run.world(), last_us));
+        if found.is_some() {
+            return found;
+        }
+        // The limit on events matters only if the run has to go on. Other limits may already have
+        // dropped something.
+        let limit = if next_us.is_none() { run.world().limit() } else { run.limit() };
+        if let Some(limit) = limit {
+            return Some(limit_reached(run, limit, until_us));
+        }
+        if next_us.is_none() {
+            run.advance(until_us);
+            return failed_line(run);
+        }
+        run.step();
+    }
+}
+
+/// The first violation that the scenario does not expect.
+fn unexpected_violation(run: &Run) -> Option<Finding> {
+    let (verdicts, checks) = (run.verdicts(), run.declaration().checks);
+    let fails = |violation: &&check::Violation| {
+        let plain = checks[usize::from(violation.check)].plain;
+        verdicts.iter().any(|verdict| verdict.fails && verdict.plain == plain)
+    };
+    let violation = run.violations().iter().find(fails)?;
+    let check = checks[usize::from(violation.check)];
+    let is_assertion = check.kind() == CheckKind::Assertions;
+    Some(Finding {
+        check: check.plain.to_string(),
+        statement: violation.statement.clone(),
+        time_us: violation.time_us,
+        detector: if is_assertion { Detector::Assumption } else { Detector::Check },
+        location: run.evidence(violation).values.iter().find_map(|it| panic_location(it)),
+    })
+}
+
+/// The first `expect`, `always` or `never` line that does not hold. A line about a check fails
+/// together with that check, which says more.
+fn failed_line(run: &Run) -> Option<Finding> {
+    let (line, time_us) = run.first_failed_line()?;
+    let violated = unexpected_violation(run).filter(|it| it.time_us <= time_us);
+    violated.or_else(|| {
+        let verdict = run.verdicts().into_iter().find(|verdict| verdict.line == line)?;
+        let found = run_failure(run, &verdict.plain, &verdict.detail);
+        Some(Finding { time_us, detector: Detector::Line, ..found })
+    })
+}
+
+/// A verdict that fails only once the run has ended.
+fn final_failure(run: &mut Run) -> Option<Finding> {
+    let failed = run.finish().into_iter().find(|verdict| verdict.fails)?;
+    failed_line(run).or_else(|| Some(run_failure(run, &failed.plain, &failed.detail)))
 }
 
 /// The failure for a panic outside of any handler, such as in the state machine or in `status`.

@@ -14,6 +14,11 @@ pub fn from_env_or(own: Range<u64>) -> Result<Range<u64>, String> {
     variable("HAPPENS_BEFORE_SEEDS")?.map_or(Ok(own), |value| parse_range(&value))
 }
 
+/// Whether the environment names one seed.
+pub fn is_replay() -> bool {
+    var("HAPPENS_BEFORE_SEED").is_ok()
+}
+
 fn parse_seed(value: &str) -> Result<Range<u64>, String> {
     let seed = number(value).filter(|&seed| seed < u64::MAX);
     let seed = seed.ok_or_else(|| invalid("HAPPENS_BEFORE_SEED", value, "a number such as 18"))?;

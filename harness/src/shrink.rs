@@ -1,16 +1,13 @@
 //! Shrinks a failing scenario to a smaller one that fails in the same way.
 //!
-//! A violation of a declared check goes to `explore::Shrink`. That knows nothing of the test's own
-//! invariants or of panics that end a run, so for those this file removes lines itself. Both keep
-//! the test's settings, and both stop when their budget is spent.
+//! `explore::Shrink` proposes smaller scenarios, and the harness plays and judges them. This file
+//! decides what may change for each kind of failure, and stops when its budget is spent.
 
 use crate::Harness;
 use crate::guard::caught;
 use crate::play::{Detector, Finding};
-use happens_before::explore::{Hit, Proposal, Shrink};
-use happens_before::language::{
-    Action, Expectation, Kind, Scenario, check_words, freeze_chaos, parse,
-};
+use happens_before::explore::{Hit, Proposal, Reductions, Shrink};
+use happens_before::language::{Action, Expectation, Kind, Scenario, parse};
 use happens_before::world::Protocol;
 
 /// How many scenarios may be tried for one failure.
@@ -32,115 +29,103 @@ pub struct Failing {
     pub found: Finding,
 }
 
-/// How much of the budget for one failure has been used.
-#[derive(Default)]
-struct Spent {
-    tries: u64,
-    steps: u64,
-}
-
-impl Spent {
-    fn add(&mut self, steps: u64) {
-        self.tries += 1;
-        self.steps += steps;
-    }
-
-    fn is_exhausted(&self) -> bool {
-        self.tries >= TRIES_MAX || self.steps >= STEPS_MAX
-    }
-}
-
 impl<P: Protocol> Harness<P> {
     /// The smallest scenario found that fails in the same way, which may be the original.
+    ///
+    /// A scenario may grow on the way, when its faults or its workload are written out. So if
+    /// shrinking does not finish, the shortest one so far is the result.
     pub(crate) fn shrink(&self, failing: Failing) -> Failing {
-        let shrunk = match failing.found.detector {
-            Detector::Check | Detector::Assumption => self.shrink_declared(&failing),
-            Detector::Test | Detector::Panic => self.shrink_lines(&failing),
-            Detector::Search | Detector::Run => None,
-        };
-        let shorter = shrunk.filter(|shrunk| length(&shrunk.text) <= length(&failing.text));
-        shorter.unwrap_or(failing)
-    }
-
-    /// Shrinks with `explore::Shrink`. A scenario may grow on the way, when its workload is written
-    /// out, so if shrinking does not finish, the shortest one so far is the result.
-    fn shrink_declared(&self, failing: &Failing) -> Option<Failing> {
-        let mut smaller = Vec::new();
+        let mut smaller = vec![failing.clone()];
         // The shrinker also plays runs of its own, and these may panic.
-        let done = caught(|| self.propose(failing, &mut smaller)).unwrap_or(false);
-        let fits = |last: &&Failing| done && length(&last.text) <= length(&failing.text);
+        let is_done = caught(|| self.propose(&failing, &mut smaller)) == Ok(Some(()));
+        let fits = |last: &&Failing| is_done && length(&last.text) <= length(&failing.text);
         let shortest = || smaller.iter().rev().min_by_key(|smaller| length(&smaller.text));
-        smaller.last().filter(fits).or_else(shortest).cloned()
+        smaller.last().filter(fits).or_else(shortest).cloned().unwrap_or(failing)
     }
 
-    /// Appends each of the shrinker's successes to `smaller`. Returns whether it finished within
-    /// budget.
-    fn propose(&self, failing: &Failing, smaller: &mut Vec<Failing>) -> bool {
-        let check = check_words(&failing.found.check);
-        let Ok(original) = parse(&failing.text, &[P::DECLARATION]) else { return true };
-        let Ok(mut shrink) = Shrink::among(&failing.text, Some(&check), Self::KNOWN) else {
-            return true;
+    /// What can change without making this failure one that a correct protocol has too.
+    fn reductions(&self, original: &Scenario, found: &Finding) -> Option<Reductions> {
+        let mut allowed = Reductions::FAULTS;
+        match found.detector {
+            Detector::Check | Detector::Assumption | Detector::Panic => {
+                allowed = Reductions::ALL;
+                allowed.settings = false;
+            }
+            Detector::Test | Detector::Deadline => {
+                allowed.nodes = true;
+                allowed.workload = self.passes_when_idle(original);
+                // It must recover from faults of any length, whereas an invariant may assume that
+                // none lasts longer than the test's own do.
+                allowed.times = found.detector == Detector::Deadline;
+            }
+            Detector::Line => {}
+            Detector::Search | Detector::Run => return None,
+        }
+        Some(allowed)
+    }
+
+    /// Whether the test passes without faults or work. If not, its properties need the work.
+    fn passes_when_idle(&self, scenario: &Scenario) -> bool {
+        let mut idle = scenario.clone();
+        idle.statements.retain(|statement| {
+            use Kind::{Always, At, Chaos, Client, Expect, Fate, Never, When};
+            let kind = &statement.kind;
+            !matches!(kind, At { .. } | When { .. } | Fate { .. } | Chaos(_) | Client { .. })
+                && !matches!(kind, Expect(_) | Always(_) | Never(_))
+        });
+        self.play_until(&idle.to_string(), u64::MAX).is_ok_and(|played| played.found.is_none())
+    }
+
+    /// Appends each smaller scenario that fails to `smaller`. Returns `None` unless it has finished.
+    fn propose(&self, failing: &Failing, smaller: &mut Vec<Failing>) -> Option<()> {
+        let Failing { text, found } = failing;
+        let original = parse(text, &[P::DECLARATION]).ok()?;
+        let allowed = self.reductions(&original, found)?;
+        // Expected violations are not failures, so they must stay expected.
+        let keeps = |kind: &Kind| {
+            matches!(kind, Kind::Expect(Expectation::Violated(..)))
+                || kind.to_string() == found.check
         };
-        let mut spent = Spent::default();
+        let hit = hit_of(found, self.play_until(text, found.time_us).ok()?.steps);
+        let mut shrink = Shrink::judged_by_caller(text, hit, allowed, keeps, Self::KNOWN).ok()?;
         while !shrink.progress().over {
-            if spent.is_exhausted() {
-                return false;
+            let progress = shrink.progress();
+            if progress.played >= TRIES_MAX || progress.steps >= STEPS_MAX {
+                return None;
             }
             let proposals = shrink.ask(1);
             let mut results = Vec::new();
             for proposal in &proposals {
-                let (hit, text) = self.consider(proposal, &original, &failing.found, &mut spent);
-                results.push((hit, 0));
-                smaller.extend(text);
+                let (again, steps) = self.consider(proposal, &original, found);
+                results.push((again.as_ref().map(|again| hit_of(&again.found, steps)), steps));
+                smaller.extend(again);
             }
             shrink.tell(proposals, &results);
         }
-        true
+        Some(())
     }
 
-    /// Tries a proposal. It succeeds only if the harness, too, finds the original kind of failure
-    /// in it.
+    /// Plays a proposal. Returns its failure if that is of the original kind, and the steps taken.
     fn consider(
         &self,
         proposal: &Proposal,
         original: &Scenario,
         found: &Finding,
-        spent: &mut Spent,
-    ) -> (Option<Hit>, Option<Failing>) {
-        if !self.is_acceptable(original, proposal.candidate()) {
-            return (None, None);
-        }
-        let (hit, steps) = caught(|| proposal.play()).unwrap_or((None, 0));
-        spent.add(steps);
-        let Some(hit) = hit else { return (None, None) };
-        let text = with_expected(proposal.candidate(), original);
-        let found = self.fails_alike(&text, found, hit.time_us, spent);
-        (found.is_some().then_some(hit), found.map(|found| Failing { text, found }))
+    ) -> (Option<Failing>, u64) {
+        let text = proposal.candidate().to_string();
+        let played = (self.is_acceptable(original, proposal.candidate()))
+            .then(|| self.play_until(&text, proposal.until_us()).ok());
+        let Some(played) = played.flatten() else { return (None, 0) };
+        let again = played.found.filter(|other| other.is_same_kind(found));
+        (again.map(|found| Failing { text, found }), played.steps)
     }
 
-    /// The failure of a scenario up to `until_us`, if it is of the same kind as `found`.
-    fn fails_alike(
-        &self,
-        text: &str,
-        found: &Finding,
-        until_us: u64,
-        spent: &mut Spent,
-    ) -> Option<Finding> {
-        let played = self.play_until(text, until_us).ok()?;
-        spent.add(played.steps);
-        played.found.filter(|other| other.is_same_kind(found))
-    }
-
-    /// Whether a smaller scenario keeps the test's settings and range of nodes, and has few enough
-    /// requests to be readable.
+    /// Whether a smaller scenario stays within the test's range of nodes, and has few enough requests
+    /// to be readable.
     fn is_acceptable(&self, original: &Scenario, smaller: &Scenario) -> bool {
         let nodes = match self.scenario {
             Some(_) => original.nodes()..=original.nodes(),
             None => self.nodes.clone(),
-        };
-        let settings = |of: &Scenario| -> Vec<Kind> {
-            let kinds = of.statements.iter().map(|statement| &statement.kind);
-            kinds.filter(|kind| matches!(kind, Kind::Set { .. })).cloned().collect()
         };
         let requests = |of: &Scenario| {
             let kinds = of.statements.iter().map(|statement| &statement.kind);
@@ -149,56 +134,14 @@ impl<P: Protocol> Harness<P> {
                 .count()
         };
         nodes.contains(&smaller.nodes())
-            && settings(original) == settings(smaller)
             && requests(smaller) <= REQUESTS_MAX.max(requests(original))
     }
-
-    /// Removes lines for as long as the rest still fails.
-    fn shrink_lines(&self, failing: &Failing) -> Option<Failing> {
-        let known = [P::DECLARATION];
-        let mut spent = Spent::default();
-        let mut found = failing.found.clone();
-        let mut fails = |text: &str| {
-            let until_us = found.time_us + found.time_us / 4;
-            let again = if spent.is_exhausted() {
-                None
-            } else {
-                self.fails_alike(text, &found, until_us, &mut spent)
-            };
-            again.map(|again| found = again).is_some()
-        };
-        let scenario = parse(&failing.text, &known).ok()?;
-        let frozen = freeze_chaos(&failing.text, &scenario, P::DECLARATION);
-        let from = frozen.filter(|text| fails(text)).unwrap_or_else(|| failing.text.clone());
-        let scenario = parse(&from, &known).ok()?;
-        let kinds = scenario.statements.iter().map(|statement| &statement.kind);
-        let lines = from.lines().zip(kinds.map(must_keep)).collect();
-        let text = without_lines(lines, &mut fails);
-        Some(Failing { text, found })
-    }
 }
 
-/// Whether a line defines what is tested, so that shrinking must keep it.
-fn must_keep(kind: &Kind) -> bool {
-    matches!(
-        kind,
-        Kind::Title(_)
-            | Kind::Protocol(_)
-            | Kind::Nodes(_)
-            | Kind::Seed(_)
-            | Kind::Set { .. }
-            | Kind::Expect(Expectation::Violated(..))
-    )
-}
-
-/// The smaller scenario with the original's `expect violated` lines, since those violations are not
-/// failures.
-fn with_expected(smaller: &Scenario, original: &Scenario) -> String {
-    let is_expected = |kind: &Kind| matches!(kind, Kind::Expect(Expectation::Violated(..)));
-    let mut whole = smaller.clone();
-    let expected = original.statements.iter().filter(|statement| is_expected(&statement.kind));
-    whole.statements.extend(expected.cloned());
-    whole.to_string()
+/// The shrinker replays a run up to its hit, so a hit comes just before a panic that ends the run.
+fn hit_of(found: &Finding, steps: u64) -> Hit {
+    let time_us = found.time_us.saturating_sub((found.detector == Detector::Panic).into());
+    Hit { time_us, steps }
 }
 
 /// How much a person has to read, in lines.
@@ -210,45 +153,9 @@ fn length(text: &str) -> usize {
     text.lines().map(weight).sum()
 }
 
-/// Removes lines, in large chunks at first, while `fails` says that the rest still fails. Lines
-/// that are paired with `true` are kept.
-fn without_lines(mut lines: Vec<(&str, bool)>, fails: &mut dyn FnMut(&str) -> bool) -> String {
-    let text = |lines: &[(&str, bool)]| -> String {
-        lines.iter().flat_map(|(line, _)| [line, "\n"]).collect()
-    };
-    let mut chunk = lines.len();
-    while chunk > 0 {
-        let mut from = 0;
-        let mut shorter = false;
-        while from < lines.len() {
-            let to = (from + chunk).min(lines.len());
-            let stay = lines[from..to].iter().filter(|(_, stays)| *stays);
-            let rest: Vec<_> =
-                lines[..from].iter().chain(stay).chain(&lines[to..]).copied().collect();
-            if rest.len() < lines.len() && fails(&text(&rest)) {
-                lines = rest;
-                shorter = true;
-            } else {
-                from = to;
-            }
-        }
-        if !(shorter && chunk == 1) {
-            chunk /= 2;
-        }
-    }
-    text(&lines)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn irrelevant_lines_are_removed_unless_they_must_be_kept() {
-        let lines = ["nodes 1", "a", "b", "c", "d", "e"].map(|line| (line, line == "nodes 1"));
-        let mut fails = |text: &str| text.contains("b\n") && text.contains("e\n");
-        assert_eq!(without_lines(lines.to_vec(), &mut fails), "nodes 1\nb\ne\n");
-    }
 
     #[test]
     fn a_chaos_line_counts_as_several_lines() {

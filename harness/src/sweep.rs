@@ -62,19 +62,6 @@ impl<P: Protocol> Harness<P> {
     }
 }
 
-/// A line for each check that a passing test has not shown to hold.
-pub fn open_checks(test: &str, tally: &Tally) -> String {
-    let runs = tally.runs;
-    let never = tally.never_judged().filter(|(_, it)| it.unknown == 0).map(|(check, it)| {
-        format!("note: “{test}”: {check}: not judged in any of {runs} runs: {}.\n", it.reason)
-    });
-    let unknown = tally.checks().filter(|(_, it)| it.unknown > 0).map(|(check, it)| {
-        let count = it.unknown;
-        format!("note: “{test}”: {check}: unknown in {count} of {runs} runs: a budget ran out.\n")
-    });
-    never.chain(unknown).collect()
-}
-
 /// The number of threads in `RUST_TEST_THREADS`, or else one for each core.
 fn threads() -> usize {
     let wanted = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());

@@ -15,13 +15,13 @@ use happens_before::process::{
 use happens_before::protocols::client::{Client, Patience, Said, Served};
 use happens_before::view::Cell;
 use happens_before::world::{Kernel, Setup};
+use happens_before_test::library::{self, Hosted, Io, Packet, Record};
 use std::collections::BTreeMap;
-use std::fmt::Debug;
-use std::hash::Hash;
 use std::rc::Rc;
+use std::time::Duration;
 
-/// How often a guest's clock ticks, µs.
-pub const TICK_US: u64 = 10_000;
+/// How often a guest's clock ticks.
+pub const TICK: Duration = Duration::from_millis(10);
 
 /// A client's command on its way through a guest's log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -30,38 +30,30 @@ pub struct Entry {
     pub command: Command,
 }
 
-/// A real implementation.
-pub trait Guest: Sized + 'static {
-    type Packet: Wire;
-    type Record: Clone + Debug + Hash;
-    /// Its place in the servers' states: (state, term or ballot).
-    fn face(&self) -> NodeStatus;
-    fn boot(cx: &mut Context<Node<Self>>, records: Vec<Self::Record>) -> Self;
-    fn receive(&mut self, from: NodeId, packet: &Self::Packet, cx: &mut Context<Node<Self>>);
-    fn tick(&mut self, cx: &mut Context<Node<Self>>);
-    fn durable(&mut self, upto: WriteId, cx: &mut Context<Node<Self>>);
-    /// Takes an entry into its log or says who may.
-    fn propose(&mut self, entry: Entry, cx: &mut Context<Node<Self>>)
-    -> Result<(), Option<NodeId>>;
-    /// Writes and sends what it wants to; what has been decided since the last call, by index.
-    fn settle(&mut self, cx: &mut Context<Node<Self>>) -> Vec<(u64, Option<Entry>)>;
-    /// Its log as people see it.
+/// A consensus library. [`library::Node`] gives it the network, the disk and its timers.
+pub trait Guest: library::Node {
+    /// Its state, as an index into [`STATES`], and its term or ballot.
+    fn status(&self) -> NodeStatus;
+    /// Appends an entry to its log, or else names the leader if it knows one.
+    fn propose(&mut self, entry: Entry, io: &mut Io<Self>) -> Result<(), Option<NodeId>>;
+    /// Writes and sends what is pending. Returns the entries decided since the last call, by index.
+    fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)>;
+    /// Its log, for the log table.
     fn cells(&self) -> Vec<Cell>;
 }
 
-/// What travels.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Hash)]
 pub enum Message<K> {
     Ask(RequestId, Command),
     Tell(RequestId, Said<Answer>),
     Guest(K),
 }
 
-/// The guest's own kinds come behind these.
-pub const KINDS: [MessageKind; 3] = [
+const MESSAGES: &[MessageKind] = &[
     MessageKind { name: "request", sign: Symbol::Request, label: "request" },
     MessageKind { name: "reply", sign: Symbol::Reply, label: "reply" },
     MessageKind { name: "redirect", sign: Symbol::Refuse, label: "refused" },
+    MessageKind { name: "message", sign: Symbol::Carry, label: "message" },
 ];
 
 impl<K: Wire> Wire for Message<K> {
@@ -70,28 +62,46 @@ impl<K: Wire> Wire for Message<K> {
             Message::Ask(..) => 0,
             Message::Tell(_, Said::Result(_)) => 1,
             Message::Tell(_, Said::Elsewhere(_)) => 2,
-            Message::Guest(packet) => packet.kind(),
+            Message::Guest(_) => 3,
         }
     }
-    fn epoch(&self) -> u64 {
-        if let Message::Guest(packet) = self { packet.epoch() } else { 0 }
-    }
+
     fn number(&self) -> u64 {
         match self {
             Message::Ask(id, _) | Message::Tell(id, _) => id.number,
-            Message::Guest(packet) => packet.number(),
+            Message::Guest(_) => 0,
         }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    Tick,
+    Guest,
     Retry,
 }
 
-pub struct Server<G> {
-    guest: G,
+/// Runs the guest's code, and repeats its effects as the server's own.
+fn nested<G: Guest, T>(
+    cx: &mut Context<Node<G>>,
+    code: impl FnOnce(&mut Context<Hosted<G>>) -> T,
+) -> T {
+    let (mut effects, mut result) = (Vec::new(), None);
+    cx.run_nested(&mut effects, |cx| result = Some(code(cx)));
+    for effect in effects {
+        match effect {
+            Effect::Send { to, message, after } => cx.send(to, Message::Guest(message), after),
+            Effect::Write(record) => _ = cx.write(record),
+            Effect::SetTimer((), due_us) => cx.set_timer(Timer::Guest, due_us - cx.now_us()),
+            Effect::CancelTimer(()) => cx.cancel_timer(Timer::Guest),
+            Effect::Exit(reason) => cx.exit(reason),
+            effect => unreachable!("a library cannot ask for {effect:?}"),
+        }
+    }
+    result.expect("the code has run")
+}
+
+pub struct Server<G: Guest> {
+    guest: Hosted<G>,
     store: KeyValue,
     /// The last operation of each client and its answer.
     sessions: BTreeMap<NodeId, (u64, Answer)>,
@@ -107,12 +117,20 @@ pub enum Node<G: Guest> {
 
 impl<G: Guest> Served for Node<G> {
     const RETRY: Timer = Timer::Retry;
-    fn ask(id: RequestId, request: &Command) -> Message<G::Packet> {
+    fn ask(id: RequestId, request: &Command) -> Message<Packet<G>> {
         Message::Ask(id, request.clone())
     }
 }
 
 impl<G: Guest> Server<G> {
+    fn call<T>(
+        &mut self,
+        cx: &mut Context<Node<G>>,
+        code: impl FnOnce(&mut G, &mut Io<G>) -> T,
+    ) -> T {
+        nested(cx, |cx| self.guest.call(cx, code))
+    }
+
     fn ask(&mut self, id: RequestId, command: &Command, cx: &mut Context<Node<G>>) {
         match self.sessions.get(&id.client) {
             Some((last, answer)) if *last == id.number => {
@@ -120,7 +138,9 @@ impl<G: Guest> Server<G> {
                 cx.send(id.client, told, WriteId::NONE);
             }
             Some((last, _)) if *last > id.number => {} // an old copy
-            _ => match self.guest.propose(Entry { id, command: command.clone() }, cx) {
+            _ => match self
+                .call(cx, |it, io| it.propose(Entry { id, command: command.clone() }, io))
+            {
                 Ok(()) if self.waiting.contains(&id) => {}
                 Ok(()) => self.waiting.push(id),
                 Err(hint) => {
@@ -131,7 +151,7 @@ impl<G: Guest> Server<G> {
     }
 
     fn settle(&mut self, cx: &mut Context<Node<G>>) {
-        for (index, entry) in self.guest.settle(cx) {
+        for (index, entry) in self.call(cx, G::settle) {
             cx.ensure(index == self.applied + 1, "what is decided comes in order");
             self.applied = index;
             cx.applied(index, entry.as_ref().map(|entry| entry.id));
@@ -151,8 +171,8 @@ impl<G: Guest> Server<G> {
 }
 
 impl<G: Guest> Process for Node<G> {
-    type Message = Message<G::Packet>;
-    type Record = G::Record;
+    type Message = Message<Packet<G>>;
+    type Record = Record;
     type Request = Command;
     type Response = Answer;
     type Timer = Timer;
@@ -161,31 +181,22 @@ impl<G: Guest> Process for Node<G> {
     fn boot(
         cx: &mut Context<Self>,
         patience: &Rc<Patience>,
-        disk: &mut dyn Iterator<Item = Stored<'_, G::Record>>,
+        disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
     ) -> Result<Self, BootError> {
         if cx.role() == Role::Client {
             let first = u64::from(cx.servers()) - 1;
             let target = NodeId(cx.random(0, first) as u16);
             return Ok(Node::Client(Client::new(target, **patience)));
         }
-        let mut records = Vec::new();
-        for stored in disk {
-            match stored {
-                Stored::Record(record) => records.push(record.clone()),
-                Stored::Torn => {} // nothing left that waited for it
-                Stored::Corrupt => return Err(BootError("a record is corrupt")),
-            }
-        }
-        let guest = G::boot(cx, records);
+        let guest = nested(cx, |cx| Hosted::boot(cx, &Rc::new(()), disk))?;
         let (store, sessions) = (KeyValue::default(), BTreeMap::new());
         let waiting = Vec::new();
         let mut server = Box::new(Server { guest, store, sessions, waiting, applied: 0 });
-        cx.set_timer(Timer::Tick, TICK_US);
         server.settle(cx);
         Ok(Node::Server(server))
     }
 
-    fn on_message(&mut self, from: NodeId, message: &Message<G::Packet>, cx: &mut Context<Self>) {
+    fn on_message(&mut self, from: NodeId, message: &Message<Packet<G>>, cx: &mut Context<Self>) {
         match (self, message) {
             (Node::Client(client), Message::Tell(id, said)) => client.on_reply(from, *id, said, cx),
             (Node::Server(server), Message::Ask(id, command)) => {
@@ -193,7 +204,7 @@ impl<G: Guest> Process for Node<G> {
                 server.settle(cx);
             }
             (Node::Server(server), Message::Guest(packet)) => {
-                server.guest.receive(from, packet, cx);
+                nested(cx, |cx| server.guest.on_message(from, packet, cx));
                 server.settle(cx);
             }
             _ => {}
@@ -203,9 +214,8 @@ impl<G: Guest> Process for Node<G> {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
         match (self, timer) {
             (Node::Client(client), Timer::Retry) => client.on_retry(cx),
-            (Node::Server(server), Timer::Tick) => {
-                cx.set_timer(Timer::Tick, TICK_US);
-                server.guest.tick(cx);
+            (Node::Server(server), Timer::Guest) => {
+                nested(cx, |cx| server.guest.on_timer((), cx));
                 server.settle(cx);
             }
             _ => {}
@@ -220,18 +230,13 @@ impl<G: Guest> Process for Node<G> {
 
     fn on_disk(&mut self, event: DiskEvent, cx: &mut Context<Self>) {
         let Node::Server(server) = self else { return };
-        match event {
-            DiskEvent::Durable(upto) => {
-                server.guest.durable(upto, cx);
-                server.settle(cx);
-            }
-            DiskEvent::Failed(_) => cx.exit("a sync failed"),
-        }
+        nested(cx, |cx| server.guest.on_disk(event, cx));
+        server.settle(cx);
     }
 
     fn status(&self) -> NodeStatus {
         match self {
-            Node::Server(server) => server.guest.face(),
+            Node::Server(server) => G::status(&server.guest),
             Node::Client(_) => NodeStatus { state: 0, epoch: 0 },
         }
     }
@@ -249,7 +254,7 @@ impl<G: Guest> Process for Node<G> {
 
     fn cells(&self, most: usize) -> Cells {
         let Node::Server(server) = self else { return Cells::default() };
-        let mut cells = server.guest.cells();
+        let mut cells = G::cells(&server.guest);
         let before = cells.len().saturating_sub(most);
         Cells { first: before as u64 + 1, cells: cells.split_off(before) }
     }
@@ -324,7 +329,7 @@ impl<G: Guest> Checker<Node<G>> for Agreement {
         }
     }
 
-    fn released(&mut self, _: NodeId, _: &Chunked<G::Record>, _: &Kernel, _: &mut Vec<Violation>) {}
+    fn released(&mut self, _: NodeId, _: &Chunked<Record>, _: &Kernel, _: &mut Vec<Violation>) {}
 
     fn committed(&self) -> u64 {
         self.history.len() as u64
@@ -353,13 +358,13 @@ pub fn patience(setup: &Setup) -> Patience {
     Patience { retry_us, pause_us: retry_us / 4, tries: setup.parameters[1].0 as u32 }
 }
 
-pub const fn declared(name: &'static str, messages: &'static [MessageKind]) -> Declaration {
+pub const fn declared(name: &'static str) -> Declaration {
     Declaration {
         states: STATES,
         checks: CHECKS,
         parameters: PARAMETERS,
         rack: "Logs",
         cells: happens_before::declare::LOG_CELLS,
-        ..Declaration::minimal(name, messages)
+        ..Declaration::minimal(name, MESSAGES)
     }
 }

@@ -2,83 +2,26 @@
 //! stored when the call returns. So its host does what a synchronous disk does: after a write
 //! the process handles nothing until the disk has it, and nothing that it said leaves before.
 
-use super::host::{Entry, Guest, KINDS, LEADS, Message, Node, declared, patience};
-use happens_before::declare::{Declaration, MessageKind, Symbol};
+use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
+use happens_before::declare::Declaration;
 use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{Context, NodeId, NodeStatus, Process, Wire, WriteId};
+use happens_before::process::{NodeId, NodeStatus, Process, WriteId};
 use happens_before::scenario::OperationCall;
 use happens_before::view::{Cell, Safety};
 use happens_before::world::{Protocol, Setup};
+use happens_before_test::{Io, Node};
 use omnipaxos::ballot_leader_election::Ballot;
-use omnipaxos::messages::Message as OmniMessage;
-use omnipaxos::messages::ballot_leader_election::HeartbeatMsg;
-use omnipaxos::messages::sequence_paxos::PaxosMsg;
+use omnipaxos::messages::Message;
 use omnipaxos::storage::{NoSnapshot, StopSign, Storage, StorageOp, StorageResult};
 use omnipaxos::util::LogEntry;
 use omnipaxos::{ClusterConfig, OmniPaxos, ServerConfig};
 use std::cell::RefCell;
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
+use std::fmt;
 use std::rc::Rc;
 
 impl omnipaxos::storage::Entry for Entry {
     type Snapshot = NoSnapshot;
-}
-
-/// A message as it travels.
-#[derive(Clone, Debug)]
-pub struct Packet(OmniMessage<Entry>);
-
-impl Hash for Packet {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        // Its types have no `Hash`; their `Debug` tells every field.
-        format!("{:?}", self.0).hash(state);
-    }
-}
-
-impl Wire for Packet {
-    fn kind(&self) -> u8 {
-        match &self.0 {
-            OmniMessage::BLE(ble) => match ble.msg {
-                HeartbeatMsg::Request(_) => 3,
-                HeartbeatMsg::Reply(_) => 4,
-            },
-            OmniMessage::SequencePaxos(paxos) => match &paxos.msg {
-                PaxosMsg::PrepareReq(_) | PaxosMsg::Prepare(_) => 5,
-                PaxosMsg::Promise(_) => 6,
-                PaxosMsg::AcceptSync(_) => 7,
-                PaxosMsg::AcceptDecide(_) => 8,
-                PaxosMsg::Accepted(_) => 9,
-                PaxosMsg::NotAccepted(_) => 10,
-                PaxosMsg::Decide(_) => 11,
-                _ => 12,
-            },
-        }
-    }
-    fn epoch(&self) -> u64 {
-        let OmniMessage::SequencePaxos(paxos) = &self.0 else { return 0 };
-        let ballot = match &paxos.msg {
-            PaxosMsg::PrepareReq(it) => it.n,
-            PaxosMsg::Prepare(it) => it.n,
-            PaxosMsg::Promise(it) => it.n,
-            PaxosMsg::AcceptSync(it) => it.n,
-            PaxosMsg::AcceptDecide(it) => it.n,
-            PaxosMsg::Accepted(it) => it.n,
-            PaxosMsg::NotAccepted(it) => it.n,
-            PaxosMsg::Decide(it) => it.n,
-            _ => return 0,
-        };
-        epoch_of(ballot)
-    }
-    fn number(&self) -> u64 {
-        let OmniMessage::SequencePaxos(paxos) = &self.0 else { return 0 };
-        match &paxos.msg {
-            PaxosMsg::Accepted(it) => it.accepted_idx as u64,
-            PaxosMsg::AcceptDecide(it) => (it.decided_idx + it.entries.len()) as u64,
-            PaxosMsg::Decide(it) => it.decided_idx as u64,
-            _ => 0,
-        }
-    }
 }
 
 /// Ballots of different servers are different epochs.
@@ -87,39 +30,20 @@ fn epoch_of(ballot: Ballot) -> u64 {
 }
 
 /// One write, as the disk keeps it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Op {
+#[derive(Debug)]
+enum Op {
     /// The log up to this length stays, then come these.
     Append(u64, Vec<Entry>),
-    Promise(Round),
-    Accepted(Round),
+    Promise(Ballot),
+    Accepted(Ballot),
     Decided(u64),
-}
-
-/// A ballot.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Round {
-    config: u32,
-    n: u32,
-    priority: u32,
-    pid: u64,
-}
-
-impl Round {
-    fn of(ballot: Ballot) -> Round {
-        let Ballot { config_id, n, priority, pid } = ballot;
-        Round { config: config_id, n, priority, pid }
-    }
-    fn ballot(self) -> Ballot {
-        Ballot { config_id: self.config, n: self.n, priority: self.priority, pid: self.pid }
-    }
 }
 
 #[derive(Default)]
 struct Kept {
     log: Vec<Entry>,
-    promise: Option<Round>,
-    accepted: Option<Round>,
+    promise: Option<Ballot>,
+    accepted: Option<Ballot>,
     decided: u64,
     /// Writes that have not been given to the disk.
     fresh: Vec<Op>,
@@ -182,7 +106,7 @@ impl Storage<Entry> for Store {
         self.note(Op::Append(from as u64, entries))
     }
     fn set_promise(&mut self, ballot: Ballot) -> StorageResult<()> {
-        self.note(Op::Promise(Round::of(ballot)))
+        self.note(Op::Promise(ballot))
     }
     fn set_decided_idx(&mut self, index: usize) -> StorageResult<()> {
         self.note(Op::Decided(index as u64))
@@ -191,10 +115,10 @@ impl Storage<Entry> for Store {
         Ok(self.0.borrow().decided as usize)
     }
     fn set_accepted_round(&mut self, ballot: Ballot) -> StorageResult<()> {
-        self.note(Op::Accepted(Round::of(ballot)))
+        self.note(Op::Accepted(ballot))
     }
     fn get_accepted_round(&self) -> StorageResult<Option<Ballot>> {
-        Ok(self.0.borrow().accepted.map(Round::ballot))
+        Ok(self.0.borrow().accepted)
     }
     fn get_entries(&self, from: usize, to: usize) -> StorageResult<Vec<Entry>> {
         Ok(self.0.borrow().log.get(from..to).unwrap_or(&[]).to_vec())
@@ -206,7 +130,7 @@ impl Storage<Entry> for Store {
         Ok(self.0.borrow().log.get(from..).unwrap_or(&[]).to_vec())
     }
     fn get_promise(&self) -> StorageResult<Option<Ballot>> {
-        Ok(self.0.borrow().promise.map(Round::ballot))
+        Ok(self.0.borrow().promise)
     }
     // Neither reconfiguration nor compaction is asked for.
     fn set_stopsign(&mut self, _: Option<StopSign>) -> StorageResult<()> {
@@ -234,7 +158,7 @@ impl Storage<Entry> for Store {
 
 /// What comes while the process waits for its disk.
 enum Input {
-    Packet(Packet),
+    Message(Message<Entry>),
     Entry(Entry),
 }
 
@@ -255,38 +179,85 @@ impl OmniServer {
     }
 
     /// Gives the disk what was written and the network what was said.
-    fn flush(&mut self, cx: &mut Context<Node<Self>>) {
+    fn flush(&mut self, io: &mut Io<Self>) {
         let fresh = std::mem::take(&mut self.store.0.borrow_mut().fresh);
         if !fresh.is_empty() {
-            self.written = cx.write(fresh);
+            self.written = io.write(fresh);
         }
         let mut messages = Vec::new();
         self.omni.take_outgoing_messages(&mut messages);
         for message in messages {
             let to = NodeId(message.get_receiver() as u16 - 1);
-            cx.send(to, Message::Guest(Packet(message)), self.written);
+            io.send(to, message);
         }
     }
 
     /// One thing after the other, as long as the disk keeps up.
-    fn work(&mut self, cx: &mut Context<Node<Self>>) {
+    fn work(&mut self, io: &mut Io<Self>) {
         while !self.waits() {
             match self.inputs.pop_front() {
                 None => return,
-                Some(Input::Packet(packet)) => self.omni.handle_incoming(packet.0),
+                Some(Input::Message(message)) => self.omni.handle_incoming(message),
                 // While a leader prepares it refuses; the client asks again.
                 Some(Input::Entry(entry)) => drop(self.omni.append(entry)),
             }
-            self.flush(cx);
+            self.flush(io);
         }
     }
 }
 
-impl Guest for OmniServer {
-    type Packet = Packet;
-    type Record = Vec<Op>;
+impl fmt::Debug for OmniServer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.omni.get_promise().fmt(f)
+    }
+}
 
-    fn face(&self) -> NodeStatus {
+impl Node for OmniServer {
+    type Message = Message<Entry>;
+    type Timer = ();
+
+    fn start(io: &mut Io<Self>) -> Self {
+        let store = Store::default();
+        io.records::<Vec<Op>>().flatten().for_each(|op| store.0.borrow_mut().apply(op));
+        let cluster = ClusterConfig {
+            configuration_id: 1,
+            nodes: (1..=io.nodes().len() as u64).collect(),
+            flexible_quorum: None,
+        };
+        let server = ServerConfig {
+            pid: u64::from(io.id().0) + 1,
+            election_tick_timeout: 10,
+            resend_message_tick_timeout: 20,
+            ..ServerConfig::default()
+        };
+        let omni = cluster.build_for_server(server, store.clone()).expect("a valid configuration");
+        io.set_timer(TICK, ());
+        let (durable, inputs) = (WriteId::NONE, VecDeque::new());
+        OmniServer { omni, store, inputs, durable, written: durable, handed: 0 }
+    }
+
+    fn on_message(&mut self, _: NodeId, message: Message<Entry>, io: &mut Io<Self>) {
+        self.inputs.push_back(Input::Message(message));
+        self.work(io);
+    }
+
+    fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
+        io.set_timer(TICK, ());
+        // A process that waits for its disk sees no clock.
+        if !self.waits() {
+            self.omni.tick();
+            self.flush(io);
+        }
+    }
+
+    fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
+        self.durable = upto;
+        self.work(io);
+    }
+}
+
+impl Guest for OmniServer {
+    fn status(&self) -> NodeStatus {
         let promise = self.omni.get_promise();
         let state = match self.omni.get_current_leader() {
             Some((pid, accepts)) if pid == self.omni.get_pid() => {
@@ -301,55 +272,14 @@ impl Guest for OmniServer {
         NodeStatus { state, epoch: epoch_of(promise) }
     }
 
-    fn boot(cx: &mut Context<Node<Self>>, records: Vec<Vec<Op>>) -> Self {
-        let store = Store::default();
-        records.iter().flatten().for_each(|op| store.0.borrow_mut().apply(op));
-        let cluster = ClusterConfig {
-            configuration_id: 1,
-            nodes: (1..=u64::from(cx.servers())).collect(),
-            flexible_quorum: None,
-        };
-        let server = ServerConfig {
-            pid: u64::from(cx.id().0) + 1,
-            election_tick_timeout: 10,
-            resend_message_tick_timeout: 20,
-            ..ServerConfig::default()
-        };
-        let omni = cluster.build_for_server(server, store.clone()).expect("a valid configuration");
-        let (durable, inputs) = (cx.written(), VecDeque::new());
-        OmniServer { omni, store, inputs, durable, written: durable, handed: 0 }
-    }
-
-    fn receive(&mut self, _from: NodeId, packet: &Packet, cx: &mut Context<Node<Self>>) {
-        self.inputs.push_back(Input::Packet(packet.clone()));
-        self.work(cx);
-    }
-
-    fn tick(&mut self, cx: &mut Context<Node<Self>>) {
-        // A process that waits for its disk sees no clock.
-        if !self.waits() {
-            self.omni.tick();
-            self.flush(cx);
-        }
-    }
-
-    fn durable(&mut self, upto: WriteId, cx: &mut Context<Node<Self>>) {
-        self.durable = upto;
-        self.work(cx);
-    }
-
-    fn propose(
-        &mut self,
-        entry: Entry,
-        cx: &mut Context<Node<Self>>,
-    ) -> Result<(), Option<NodeId>> {
+    fn propose(&mut self, entry: Entry, io: &mut Io<Self>) -> Result<(), Option<NodeId>> {
         self.inputs.push_back(Input::Entry(entry));
-        self.work(cx);
+        self.work(io);
         Ok(())
     }
 
-    fn settle(&mut self, cx: &mut Context<Node<Self>>) -> Vec<(u64, Option<Entry>)> {
-        self.flush(cx);
+    fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)> {
+        self.flush(io);
         if self.waits() {
             return Vec::new(); // that it is decided must be on disk, too
         }
@@ -365,7 +295,7 @@ impl Guest for OmniServer {
 
     fn cells(&self) -> Vec<Cell> {
         let kept = self.store.0.borrow();
-        let epoch = kept.accepted.map_or(0, |round| epoch_of(round.ballot()));
+        let epoch = kept.accepted.map_or(0, epoch_of);
         let safety = |place: u64| match () {
             () if place < kept.decided => Safety::Committed,
             () if self.written > self.durable => Safety::Written,
@@ -382,31 +312,15 @@ impl Guest for OmniServer {
     }
 }
 
-const MESSAGES: &[MessageKind] = &[
-    KINDS[0],
-    KINDS[1],
-    KINDS[2],
-    MessageKind { name: "heartbeat", sign: Symbol::Pulse, label: "heartbeat" },
-    MessageKind { name: "beat", sign: Symbol::Pulse, label: "heartbeat" },
-    MessageKind { name: "prepare", sign: Symbol::Ask, label: "prepare" },
-    MessageKind { name: "promise", sign: Symbol::Grant, label: "promise" },
-    MessageKind { name: "accept-sync", sign: Symbol::Carry, label: "entries" },
-    MessageKind { name: "accept", sign: Symbol::Carry, label: "entry" },
-    MessageKind { name: "accepted", sign: Symbol::Stored, label: "on disk" },
-    MessageKind { name: "not-accepted", sign: Symbol::Refuse, label: "refused" },
-    MessageKind { name: "decide", sign: Symbol::Pulse, label: "decide" },
-    MessageKind { name: "other", sign: Symbol::Pulse, label: "other" },
-];
-
 /// The protocol.
 pub struct Omni;
 
 impl Protocol for Omni {
-    type Process = Node<OmniServer>;
+    type Process = super::host::Node<OmniServer>;
     type Machine = KeyValue;
     type Check = super::host::Agreement;
     const DECLARATION: &'static Declaration =
-        &Declaration { title: "OmniPaxos", epoch: "ballot", ..declared("omnipaxos", MESSAGES) };
+        &Declaration { title: "OmniPaxos", epoch: "ballot", ..declared("omnipaxos") };
     fn config(setup: &Setup) -> <Self::Process as Process>::Config {
         patience(setup)
     }

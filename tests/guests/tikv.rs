@@ -1,53 +1,31 @@
 //! TiKV's `raft` 0.7. It draws election timeouts from the thread's own generator; with a huge
 //! upper bound such a draw cannot be taken for ours, and ours replaces it after every call.
-//! Its `Ready` is stored asynchronously: messages that need the disk carry `after`, and
+//! Its `Ready` is stored asynchronously: only the messages that need the disk wait for it, and
 //! `on_persist_ready` is called when the disk says so.
 
-use super::host::{Entry, Guest, KINDS, LEADS, Node, declared, patience};
-use happens_before::declare::{Declaration, MessageKind, Symbol};
+use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
+use happens_before::declare::Declaration;
 use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{Context, NodeId, NodeStatus, Process, RequestId, Wire, WriteId};
+use happens_before::process::{NodeId, NodeStatus, Process, RequestId, WriteId};
 use happens_before::scenario::OperationCall;
 use happens_before::view::{Cell, Safety};
 use happens_before::world::{Protocol, Setup};
-use raft::eraftpb::{self, HardState, Message, MessageType};
+use happens_before_test::{Io, Node};
+use raft::eraftpb::{self, HardState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
+use std::fmt;
 
 /// Ticks without a leader before an election: drawn from this range.
 const ELECTION_TICKS: (u64, u64) = (15, 30);
 const HEARTBEAT_TICKS: usize = 7;
 
-/// A message as it travels: encoded.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Packet {
-    kind: u8,
-    term: u64,
-    index: u64,
-    bytes: Vec<u8>,
-}
-
-impl Wire for Packet {
-    fn kind(&self) -> u8 {
-        self.kind
-    }
-    fn epoch(&self) -> u64 {
-        self.term
-    }
-    fn number(&self) -> u64 {
-        self.index
-    }
-    fn bytes(&self) -> u32 {
-        40 + self.bytes.len() as u32
-    }
-}
-
 /// What one `Ready` stores.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
-    state: Option<Vec<u8>>,
-    entries: Vec<Vec<u8>>,
+#[derive(Debug)]
+struct Record {
+    state: Option<HardState>,
+    entries: Vec<eraftpb::Entry>,
 }
 
 /// A server of TiKV's raft.
@@ -55,59 +33,43 @@ pub struct TikvRaft {
     node: RawNode<MemStorage>,
     /// `Ready` numbers that wait for the disk, and for which record.
     storing: VecDeque<(u64, WriteId)>,
+    written: WriteId,
     durable: WriteId,
     /// The last index on disk.
     stored: VecDeque<(WriteId, u64)>,
     on_disk: u64,
 }
 
-fn encoded(message: &impl protobuf::Message) -> Vec<u8> {
-    message.write_to_bytes().expect("a message of raft can be encoded")
-}
-
-fn decoded<M: protobuf::Message>(bytes: &[u8]) -> M {
-    M::parse_from_bytes(bytes).expect("what was encoded can be decoded")
+impl fmt::Debug for TikvRaft {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.node.status().hs.fmt(f)
+    }
 }
 
 impl TikvRaft {
     /// After every call that may have drawn an election timeout.
-    fn redraw(&mut self, cx: &mut Context<Node<Self>>) {
+    fn redraw(&mut self, io: &mut Io<Self>) {
         let (low, high) = ELECTION_TICKS;
         let drawn = self.node.raft.randomized_election_timeout() as u64;
         if !(low..=high).contains(&drawn) {
-            let ours = cx.random(low, high) as usize;
+            let ours = io.random(low..=high) as usize;
             self.node.raft.set_randomized_election_timeout(ours);
         }
     }
 
-    fn send(&self, message: Message, after: WriteId, cx: &mut Context<Node<Self>>) {
-        let packet = Packet {
-            kind: kind_of(&message),
-            term: message.term,
-            index: message.entries.last().map_or(message.index, |entry| entry.index),
-            bytes: encoded(&message),
-        };
-        cx.send(NodeId(message.to as u16 - 1), super::host::Message::Guest(packet), after);
-    }
-
     /// One `Ready`: send, store, hand over.
-    fn take_ready(
-        &mut self,
-        decided: &mut Vec<(u64, Option<Entry>)>,
-        cx: &mut Context<Node<Self>>,
-    ) {
+    fn take_ready(&mut self, decided: &mut Vec<(u64, Option<Entry>)>, io: &mut Io<Self>) {
+        let receiver = |message: &Message| NodeId(message.to as u16 - 1);
         let mut ready = self.node.ready();
         for message in ready.take_messages() {
-            self.send(message, WriteId::NONE, cx);
+            io.send_at_once(receiver(&message), message);
         }
         for entry in ready.take_committed_entries() {
             decided.push((entry.index, entry_of(&entry)));
         }
-        let mut written = cx.written();
         if ready.hs().is_some() || !ready.entries().is_empty() {
-            let state = ready.hs().map(encoded);
-            let entries = ready.entries().iter().map(encoded).collect();
-            written = cx.write(Record { state, entries });
+            self.written =
+                io.write(Record { state: ready.hs().cloned(), entries: ready.entries().clone() });
             let mut store = self.node.mut_store().wl();
             store.append(ready.entries()).expect("no gap in the log");
             if let Some(state) = ready.hs() {
@@ -118,12 +80,12 @@ impl TikvRaft {
             // What a new leader replaces is no longer on its way to the disk.
             self.on_disk = self.on_disk.min(ready.entries()[0].index - 1);
             self.stored.retain(|&(_, index)| index < ready.entries()[0].index);
-            self.stored.push_back((written, last.index));
+            self.stored.push_back((self.written, last.index));
         }
         for message in ready.take_persisted_messages() {
-            self.send(message, written, cx);
+            io.send(receiver(&message), message);
         }
-        self.storing.push_back((ready.number(), written));
+        self.storing.push_back((ready.number(), self.written));
         self.node.advance_append_async(ready);
         self.node.advance_apply();
     }
@@ -140,32 +102,21 @@ impl TikvRaft {
     }
 }
 
-impl Guest for TikvRaft {
-    type Packet = Packet;
-    type Record = Record;
+impl Node for TikvRaft {
+    type Message = Message;
+    type Timer = ();
 
-    fn face(&self) -> NodeStatus {
-        let state = match self.node.raft.state {
-            StateRole::Follower => 0,
-            StateRole::Candidate | StateRole::PreCandidate => 1,
-            StateRole::Leader => LEADS,
-        };
-        NodeStatus { state, epoch: self.node.raft.term }
-    }
-
-    fn boot(cx: &mut Context<Node<Self>>, records: Vec<Record>) -> Self {
-        let voters: Vec<u64> = (1..=u64::from(cx.servers())).collect();
+    fn start(io: &mut Io<Self>) -> Self {
+        let voters: Vec<u64> = (1..=io.nodes().len() as u64).collect();
         let storage = MemStorage::new_with_conf_state((voters, Vec::new()));
-        for record in &records {
-            let entries: Vec<eraftpb::Entry> =
-                record.entries.iter().map(|bytes| decoded(bytes)).collect();
-            storage.wl().append(&entries).expect("no gap in the log");
+        for record in io.records::<Record>() {
+            storage.wl().append(&record.entries).expect("no gap in the log");
             if let Some(state) = &record.state {
-                storage.wl().set_hardstate(decoded::<HardState>(state));
+                storage.wl().set_hardstate(state.clone());
             }
         }
         let config = Config {
-            id: u64::from(cx.id().0) + 1,
+            id: u64::from(io.id().0) + 1,
             election_tick: ELECTION_TICKS.0 as usize,
             heartbeat_tick: HEARTBEAT_TICKS,
             min_election_tick: ELECTION_TICKS.0 as usize,
@@ -179,35 +130,45 @@ impl Guest for TikvRaft {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let node = RawNode::new(&config, storage, &logger).expect("a valid configuration");
         let on_disk = node.raft.raft_log.last_index();
-        let durable = cx.written();
+        io.set_timer(TICK, ());
+        let (written, durable) = (WriteId::NONE, WriteId::NONE);
         let storing = VecDeque::new();
-        let mut raft = TikvRaft { node, storing, durable, stored: VecDeque::new(), on_disk };
-        raft.redraw(cx);
+        let mut raft =
+            TikvRaft { node, storing, written, durable, stored: VecDeque::new(), on_disk };
+        raft.redraw(io);
         raft
     }
 
-    fn receive(&mut self, _from: NodeId, packet: &Packet, cx: &mut Context<Node<Self>>) {
+    fn on_message(&mut self, _: NodeId, message: Message, io: &mut Io<Self>) {
         // It refuses what does not concern it; that is its right.
-        let _ = self.node.step(decoded(&packet.bytes));
-        self.redraw(cx);
+        let _ = self.node.step(message);
+        self.redraw(io);
     }
 
-    fn tick(&mut self, cx: &mut Context<Node<Self>>) {
+    fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
+        io.set_timer(TICK, ());
         self.node.tick();
-        self.redraw(cx);
+        self.redraw(io);
     }
 
-    fn durable(&mut self, upto: WriteId, cx: &mut Context<Node<Self>>) {
+    fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
         self.durable = upto;
         self.persisted();
-        self.redraw(cx);
+        self.redraw(io);
+    }
+}
+
+impl Guest for TikvRaft {
+    fn status(&self) -> NodeStatus {
+        let state = match self.node.raft.state {
+            StateRole::Follower => 0,
+            StateRole::Candidate | StateRole::PreCandidate => 1,
+            StateRole::Leader => LEADS,
+        };
+        NodeStatus { state, epoch: self.node.raft.term }
     }
 
-    fn propose(
-        &mut self,
-        entry: Entry,
-        _cx: &mut Context<Node<Self>>,
-    ) -> Result<(), Option<NodeId>> {
+    fn propose(&mut self, entry: Entry, _: &mut Io<Self>) -> Result<(), Option<NodeId>> {
         let leader = self.node.raft.leader_id;
         let hint = (leader > 0).then(|| NodeId(leader as u16 - 1));
         if self.node.raft.state != StateRole::Leader {
@@ -218,12 +179,12 @@ impl Guest for TikvRaft {
         self.node.propose(Vec::new(), data.into_bytes()).map_err(|_| None)
     }
 
-    fn settle(&mut self, cx: &mut Context<Node<Self>>) -> Vec<(u64, Option<Entry>)> {
+    fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)> {
         let mut decided = Vec::new();
         while self.node.has_ready() {
-            self.take_ready(&mut decided, cx);
+            self.take_ready(&mut decided, io);
             self.persisted();
-            self.redraw(cx);
+            self.redraw(io);
         }
         decided
     }
@@ -258,45 +219,15 @@ fn entry_of(entry: &eraftpb::Entry) -> Option<Entry> {
     Some(Entry { id: RequestId { client, number }, command })
 }
 
-const MESSAGES: &[MessageKind] = &[
-    KINDS[0],
-    KINDS[1],
-    KINDS[2],
-    MessageKind { name: "vote-request", sign: Symbol::Ask, label: "vote?" },
-    MessageKind { name: "vote-granted", sign: Symbol::Grant, label: "granted" },
-    MessageKind { name: "vote-refused", sign: Symbol::Refuse, label: "refused" },
-    MessageKind { name: "append", sign: Symbol::Carry, label: "entry" },
-    MessageKind { name: "commit", sign: Symbol::Pulse, label: "commit" },
-    MessageKind { name: "stored", sign: Symbol::Stored, label: "on disk" },
-    MessageKind { name: "refused", sign: Symbol::Refuse, label: "refused" },
-    MessageKind { name: "heartbeat", sign: Symbol::Pulse, label: "heartbeat" },
-    MessageKind { name: "other", sign: Symbol::Pulse, label: "other" },
-];
-
-fn kind_of(message: &Message) -> u8 {
-    match message.get_msg_type() {
-        MessageType::MsgRequestVote | MessageType::MsgRequestPreVote => 3,
-        MessageType::MsgRequestVoteResponse | MessageType::MsgRequestPreVoteResponse => {
-            if message.reject { 5 } else { 4 }
-        }
-        MessageType::MsgAppend if message.entries.is_empty() => 7,
-        MessageType::MsgAppend => 6,
-        MessageType::MsgAppendResponse if message.reject => 9,
-        MessageType::MsgAppendResponse => 8,
-        MessageType::MsgHeartbeat | MessageType::MsgHeartbeatResponse => 10,
-        _ => 11,
-    }
-}
-
 /// The protocol.
 pub struct Tikv;
 
 impl Protocol for Tikv {
-    type Process = Node<TikvRaft>;
+    type Process = super::host::Node<TikvRaft>;
     type Machine = KeyValue;
     type Check = super::host::Agreement;
     const DECLARATION: &'static Declaration =
-        &Declaration { title: "TiKV's raft", epoch: "term", ..declared("tikv-raft", MESSAGES) };
+        &Declaration { title: "TiKV's raft", epoch: "term", ..declared("tikv-raft") };
     fn config(setup: &Setup) -> <Self::Process as Process>::Config {
         patience(setup)
     }

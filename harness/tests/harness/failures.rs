@@ -174,11 +174,10 @@ fn a_test_that_tested_nothing_fails() {
 }
 
 #[test]
-fn without_clients_something_else_must_be_tested() {
-    let test = || test_of(0, "nobody asks").clients(0).seeds(0..2);
-    test().always("Nothing", |_| Ok(())).run();
-    let failure = test().try_run().expect_err("nothing is tested");
-    assert_eq!(failure.check, "Clients are answered");
+fn a_test_without_clients_may_check_only_that_nothing_panics() {
+    assert_eq!(test_of(0, "nobody asks").clients(0).seeds(0..2).run().runs, 2);
+    let failure = test_of(PANICS_IN_CONFIG, "nobody asks").clients(0).try_run();
+    assert_eq!(failure.expect_err("it panics").check, "Assumptions hold");
     assert_eq!(Harness::<NoOperations>::new("mute").nodes(1..=1).seeds(0..2).run().runs, 2);
 }
 

@@ -7,6 +7,8 @@ mod auction;
 mod buggy_store;
 mod compat;
 mod failures;
+mod gossip;
+mod library;
 mod store;
 mod tickets;
 mod verdicts;
@@ -21,6 +23,7 @@ use happens_before_test::happens_before::protocols::raft::Raft;
 fn protocols_with_and_without_the_kit_survive_chaos() {
     store::survives_chaos();
     auction::no_bid_is_lost();
+    gossip::every_node_learns_every_value();
 }
 
 #[test]
@@ -36,4 +39,13 @@ fn a_rule_is_switched_off_by_its_name() {
     let failure = failure.always("never", |_| Err("as it should".to_string())).try_run();
     let text = failure.expect_err("it fails at once").text;
     assert!(text.contains("protocol raft with bug forget-vote, forget-term\n"), "{text}");
+}
+
+/// The example is compiled and run by the long tests.
+#[test]
+fn the_guide_quotes_the_example() {
+    let guide = include_str!("../../../docs/library.md");
+    let regions = include_str!("../../../examples/foca/tests/foca.rs").split("// #region ").skip(1);
+    let quoted = regions.filter_map(|it| it.split("// #endregion").next()?.split_once('\n'));
+    assert_eq!(quoted.filter(|(_, code)| guide.contains(code)).count(), 2);
 }

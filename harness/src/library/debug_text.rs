@@ -1,0 +1,111 @@
+//! Reads what `Debug` prints, which is all that the harness knows about a library's types.
+
+use happens_before::draw::hash_of;
+use happens_before::language::shorten;
+use std::fmt::{self, Debug, Write};
+
+/// The most characters that are kept of one field.
+const VALUE_MAX: usize = 1_000;
+
+/// A hash of a value's `Debug` output that ignores the order of its pieces. Equal hash maps print
+/// their entries in different orders, and that alone does not make two runs different.
+pub fn fingerprint(value: &dyn Debug) -> u64 {
+    struct Sum(u64);
+    impl Write for Sum {
+        fn write_str(&mut self, piece: &str) -> fmt::Result {
+            self.0 = self.0.wrapping_add(hash_of(&piece));
+            Ok(())
+        }
+    }
+    let mut sum = Sum(0);
+    _ = write!(sum, "{value:?}");
+    sum.0
+}
+
+/// A struct's fields, each on one line. A wrapper around one struct gives that struct's fields. It
+/// is `Err` with the whole text for anything else.
+pub fn fields(value: &dyn Debug) -> Result<Vec<(String, String)>, String> {
+    let text = format!("{value:#?}");
+    let lines: Vec<&str> = text.lines().collect();
+    fields_in(&lines).ok_or_else(|| one_line(&lines))
+}
+
+fn fields_in(lines: &[&str]) -> Option<Vec<(String, String)>> {
+    let [opening, body @ .., _] = lines else { return None };
+    let body: Option<Vec<&str>> = body.iter().map(|line| line.strip_prefix("    ")).collect();
+    let body = body?;
+    let items: Vec<&[&str]> =
+        body.chunk_by(|_, next| next.starts_with([' ', '}', ']', ')'])).collect();
+    let is_struct = |opening: &str| {
+        opening.strip_suffix(" {").is_some_and(|name| name.ends_with(char::is_alphanumeric))
+    };
+    if let [only] = items[..]
+        && !opening.ends_with('[')
+        && let Some(inner) = fields_in(only)
+    {
+        return Some(inner);
+    }
+    let field = |item: &&[&str]| {
+        let text = one_line(item);
+        let (name, value) = text.split_once(": ")?;
+        Some((name.to_string(), value.to_string()))
+    };
+    is_struct(opening).then(|| items.iter().filter_map(field).collect())
+}
+
+fn one_line(lines: &[&str]) -> String {
+    let mut text = String::new();
+    for line in lines.iter().map(|line| line.trim()) {
+        if line.starts_with(['}', ']', ')']) && text.ends_with(',') {
+            text.pop();
+        }
+        let is_tight =
+            text.is_empty() || text.ends_with(['[', '(']) || line.starts_with([']', ')']);
+        text += if is_tight { "" } else { " " };
+        text += line;
+    }
+    shorten(text.trim_end_matches(','), VALUE_MAX)
+}
+
+#[cfg(test)]
+#[allow(dead_code, reason = "the fields are only printed")]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+
+    #[derive(Debug)]
+    struct Inner {
+        term: u64,
+        log: Vec<(u8, &'static str)>,
+        peers: BTreeMap<u8, Option<bool>>,
+    }
+
+    #[derive(Debug)]
+    struct Named {
+        inner: Inner,
+    }
+
+    #[derive(Debug)]
+    struct Tuple(Named);
+
+    #[test]
+    fn wrappers_give_the_fields_of_what_they_wrap() {
+        let inner = Inner { term: 3, log: vec![(1, "a: b\n")], peers: [(2, Some(true))].into() };
+        let fields = fields(&Tuple(Named { inner })).expect("a struct");
+        let lines: Vec<String> = fields.iter().map(|(name, it)| format!("{name}={it}")).collect();
+        assert_eq!(lines, ["term=3", r#"log=[(1, "a: b\n")]"#, "peers={ 2: Some(true) }"]);
+    }
+
+    #[test]
+    fn anything_else_is_one_text() {
+        assert_eq!(fields(&vec![1, 2]), Err("[1, 2]".to_string()));
+        assert_eq!(fields(&format_args!("leader\nterm 3")), Err("leader term 3".to_string()));
+        assert_eq!(fields(&format_args!("")), Err(String::new()));
+    }
+
+    #[test]
+    fn a_fingerprint_sees_other_values_but_not_another_order() {
+        assert_eq!(fingerprint(&[("a", 1), ("b", 2)]), fingerprint(&[("b", 2), ("a", 1)]));
+        assert_ne!(fingerprint(&[("a", 1), ("b", 2)]), fingerprint(&[("a", 1), ("b", 3)]));
+    }
+}

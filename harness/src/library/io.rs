@@ -1,0 +1,201 @@
+//! A node's view of the network, its disk, its clocks and randomness.
+
+use super::{Hosted, Node, NodeId, Packet, Random, WriteId, debug_text};
+use happens_before::process::Context;
+use std::any::Any;
+use std::collections::BTreeMap;
+use std::fmt::{self, Debug};
+use std::hash::{Hash, Hasher};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+use std::sync::OnceLock;
+use std::time::Duration;
+
+/// A node's only access to the world. Nothing is sent or written until the node's method returns.
+pub struct Io<N: Node> {
+    id: NodeId,
+    nodes: u16,
+    now_us: u64,
+    wall_us: u64,
+    random: Random,
+    /// What was on the disk at the start.
+    records: Vec<Record>,
+    written: WriteId,
+    /// The simulator has only one timer for the node, which is set for the first of these.
+    timers: BTreeMap<TimerId, N::Timer>,
+    timers_set: u64,
+    wake_us: Option<u64>,
+    outputs: Vec<Output<N>>,
+}
+
+enum Output<N: Node> {
+    Send(NodeId, N::Message, WriteId),
+    Write(Record),
+}
+
+/// Identifies a timer that has been set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct TimerId {
+    due_us: u64,
+    number: u64,
+}
+
+/// A value of any type on a node's disk.
+#[derive(Clone)]
+pub struct Record(Rc<dyn Value>);
+
+trait Value: Any + Debug {}
+
+impl<T: Any + Debug> Value for T {}
+
+impl Debug for Record {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+
+impl Hash for Record {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write_u64(debug_text::fingerprint(self));
+    }
+}
+
+/// # The network
+impl<N: Node> Io<N> {
+    /// This node. `NodeId(0)` is `n1` in scenarios and reports.
+    pub fn id(&self) -> NodeId {
+        self.id
+    }
+
+    /// All nodes, including this one.
+    pub fn nodes(&self) -> impl ExactSizeIterator<Item = NodeId> + use<N> {
+        (0..self.nodes).map(NodeId)
+    }
+
+    /// All nodes except this one.
+    pub fn peers(&self) -> impl Iterator<Item = NodeId> + use<N> {
+        let me = self.id;
+        self.nodes().filter(move |node| *node != me)
+    }
+
+    /// Sends a message, once everything that the node has written so far is on its disk.
+    pub fn send(&mut self, to: NodeId, message: N::Message) {
+        self.outputs.push(Output::Send(to, message, self.written));
+    }
+
+    /// Sends a message without waiting for the disk.
+    pub fn send_at_once(&mut self, to: NodeId, message: N::Message) {
+        self.outputs.push(Output::Send(to, message, WriteId::NONE));
+    }
+}
+
+/// # Time
+impl<N: Node> Io<N> {
+    /// The machine's monotonic clock. It may drift, and it goes on across restarts.
+    pub fn now(&self) -> Duration {
+        Duration::from_micros(self.now_us)
+    }
+
+    /// The same clock, for a library that takes an `Instant`.
+    #[allow(clippy::disallowed_types, reason = "only differences from one fixed instant are used")]
+    pub fn instant(&self) -> std::time::Instant {
+        static ORIGIN: OnceLock<std::time::Instant> = OnceLock::new();
+        *ORIGIN.get_or_init(std::time::Instant::now) + self.now()
+    }
+
+    /// The machine's wall clock. It may jump in either direction.
+    pub fn wall_clock(&self) -> Duration {
+        Duration::from_micros(self.wall_us)
+    }
+
+    /// Sets a timer that fires once. Any number of timers can be set, even with equal values.
+    pub fn set_timer(&mut self, after: Duration, timer: N::Timer) -> TimerId {
+        // Round up, so that the library finds its own deadline reached.
+        let after_us = u64::try_from(after.as_nanos().div_ceil(1_000)).unwrap_or(u64::MAX);
+        self.timers_set += 1;
+        let id = TimerId { due_us: self.now_us.saturating_add(after_us), number: self.timers_set };
+        self.timers.insert(id, timer);
+        id
+    }
+
+    /// Cancels a timer, unless it has fired already.
+    pub fn cancel_timer(&mut self, id: TimerId) {
+        self.timers.remove(&id);
+    }
+}
+
+/// # Randomness
+impl<N: Node> Io<N> {
+    /// A random number, which follows from the run's seed.
+    pub fn random(&mut self, range: RangeInclusive<u64>) -> u64 {
+        self.random.within(range)
+    }
+
+    /// A new generator to give to the library.
+    pub fn rng(&mut self) -> Random {
+        Random::new(self.random(0..=u64::MAX))
+    }
+}
+
+/// # The disk
+impl<N: Node> Io<N> {
+    /// Appends a record to the node's disk. A power cut may lose it until the disk has synced it.
+    pub fn write(&mut self, record: impl Any + Debug) -> WriteId {
+        self.outputs.push(Output::Write(Record(Rc::new(record))));
+        self.written.0 += 1;
+        self.written
+    }
+
+    /// The records of this type that were on the disk when the node started, oldest first.
+    pub fn records<R: Any>(&self) -> impl DoubleEndedIterator<Item = &R> {
+        self.records.iter().filter_map(|record| (&*record.0 as &dyn Any).downcast_ref())
+    }
+}
+
+impl<N: Node> Io<N> {
+    pub(super) fn new(cx: &mut Context<Hosted<N>>, records: Vec<Record>) -> Io<N> {
+        Io {
+            id: cx.id(),
+            nodes: cx.servers(),
+            now_us: 0,
+            wall_us: 0,
+            random: Random::new(cx.random(0, u64::MAX)),
+            records,
+            written: WriteId::NONE,
+            timers: BTreeMap::new(),
+            timers_set: 0,
+            wake_us: None,
+            outputs: Vec::new(),
+        }
+    }
+
+    /// Calls the node's code, and passes what it has asked for to the simulator.
+    pub(super) fn run<T>(
+        &mut self,
+        cx: &mut Context<Hosted<N>>,
+        code: impl FnOnce(&mut Io<N>) -> T,
+    ) -> T {
+        (self.now_us, self.wall_us, self.written) = (cx.now_us(), cx.wall_us(), cx.written());
+        let result = code(self);
+        for output in self.outputs.drain(..) {
+            match output {
+                Output::Send(to, message, after) => cx.send(to, Packet(message), after),
+                Output::Write(record) => _ = cx.write(record),
+            }
+        }
+        let wake_us = self.timers.first_key_value().map(|(id, _)| id.due_us);
+        match std::mem::replace(&mut self.wake_us, wake_us) {
+            before if before == wake_us => {}
+            _ if let Some(us) = wake_us => cx.set_timer((), us.saturating_sub(self.now_us)),
+            _ => cx.cancel_timer(()),
+        }
+        result
+    }
+
+    /// The simulator's timer has fired. Returns the first of the node's, if it is due.
+    pub(super) fn take_due_timer(&mut self) -> Option<N::Timer> {
+        self.wake_us = None;
+        let first = self.timers.first_entry()?;
+        (first.key().due_us <= self.now_us).then(|| first.remove())
+    }
+}

@@ -1,0 +1,64 @@
+//! Runs a library that does no I/O of its own. Implement [`Node`] for a struct that holds it, and
+//! test [`Cluster`] of that struct.
+//!
+//! ```
+#![doc = include_str!("../../tests/harness/gossip.rs")]
+//! # every_node_learns_every_value();
+//! ```
+
+mod cluster;
+mod debug_text;
+mod io;
+mod random;
+
+pub(crate) use cluster::OPERATION;
+pub use cluster::{Cluster, Hosted, Packet};
+pub use happens_before::process::{NodeId, WriteId};
+pub use io::{Io, Record, TimerId};
+pub use random::Random;
+
+use std::fmt::Debug;
+
+/// One node of a library that leaves the network, the disk and the clock to its caller.
+///
+/// Each method passes an input to the library, and hands its outputs to the [`Io`]. A crash drops
+/// the node, and a restart calls [`start`](Node::start) again. A panic fails the test.
+///
+/// Recordings show the node's `Debug` output, field by field. The first fields are on its card, and
+/// lines such as `expect n1 members 4` can test any of them.
+pub trait Node: Debug + Sized + 'static {
+    /// What nodes send to each other: `Vec<u8>`, or the library's own type.
+    type Message: Clone + Debug;
+    /// What a timer carries, or `()` if the library needs only a tick.
+    type Timer;
+
+    /// Starts or restarts the node. [`Io::records`] has what it has stored.
+    fn start(io: &mut Io<Self>) -> Self;
+
+    /// Handles a message, which may be late, out of order or a duplicate.
+    fn on_message(&mut self, from: NodeId, message: Self::Message, io: &mut Io<Self>);
+
+    /// Handles a timer that has fired.
+    fn on_timer(&mut self, timer: Self::Timer, io: &mut Io<Self>);
+
+    /// Does something that the application would do, such as a write. `choice` is a random number
+    /// below 10,000 that is part of the scenario: decide everything by it, and the operation stays
+    /// the same while the scenario is shrunk.
+    ///
+    /// It is called only in a test with [`operations_every`](crate::Harness::operations_every).
+    fn on_operation(&mut self, choice: u64, io: &mut Io<Self>) {
+        let _ = (choice, io);
+        panic!("the test has operations, but the node does not implement `on_operation`");
+    }
+
+    /// Learns that all records up to this one are on the disk. Only a library that tracks its own
+    /// writes needs this, because [`Io::send`] waits for the disk by itself.
+    fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
+        let _ = (upto, io);
+    }
+
+    /// A message's content in recordings. Override it to decode bytes.
+    fn describe(message: &Self::Message) -> String {
+        format!("{message:?}")
+    }
+}

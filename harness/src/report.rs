@@ -1,0 +1,78 @@
+//! Turns a failing run into a [`Failure`]: shrinks it, and records the result.
+
+use crate::failure::{Failure, link, trace_path};
+use crate::guard::{self, caught};
+use crate::play::{self, Detector, Finding};
+use crate::shrink::Failing;
+use crate::{Harness, OnFailure};
+use happens_before::declare::Declaration;
+use happens_before::protocols::{Registered, find};
+use happens_before::recorded::{ExternalViolation, record};
+use happens_before::run::{PLAY_US, Run};
+use happens_before::world::{Processes, Protocol};
+use std::path::PathBuf;
+
+impl<P: Protocol> Harness<P> {
+    /// Like [`KNOWN`](Self::KNOWN), but it keeps the content of every message, which is slower.
+    const DESCRIBED: &'static [Registered] = &[Registered {
+        declaration: P::DECLARATION,
+        cast: |setup| {
+            let processes = Processes::<P>::guarded(setup, guard::guard);
+            Box::new(processes.describing_messages(|message| format!("{message:?}")))
+        },
+    }];
+
+    /// Reports a failure to `on_failure`, then shrinks and records it.
+    pub(crate) fn failure(
+        &self,
+        seed: u64,
+        runs: u64,
+        failing: Failing,
+        on_failure: OnFailure<'_>,
+    ) -> Box<Failure> {
+        let mut failure = Failure::new(&self.name, seed, runs, &failing);
+        on_failure(&failure);
+        let shrunk = self.shrink(failing);
+        let recorded = caught(|| self.record(&shrunk, seed));
+        failure.trace = recorded.unwrap_or_else(|_| Err("the run panics".to_string()));
+        failure.shrunk = shrunk.text;
+        (failure.shrunk_statement, failure.shrunk_us) =
+            (shrunk.found.statement, shrunk.found.time_us);
+        // Compare versions, not addresses: each crate may have its own copy of a constant.
+        let same = |known: &Declaration| known.version == P::DECLARATION.version;
+        if find(P::DECLARATION.name).is_some_and(|known| same(known.declaration)) {
+            failure.link = Some(link(&failure.shrunk, failure.shrunk_us));
+        }
+        Box::new(failure)
+    }
+
+    /// Records the shrunk run up to its failure, and returns the file's path.
+    fn record(&self, failing: &Failing, seed: u64) -> Result<PathBuf, String> {
+        let Finding { check, statement, time_us, detector, .. } = failing.found.clone();
+        if check == play::ENDS {
+            return Err("the run reached a limit".to_string());
+        }
+        let Ok(mut run) = Run::among(&failing.text, Self::DESCRIBED) else {
+            return Err("the scenario cannot be parsed".to_string());
+        };
+        // The run knows only the protocol's own checks, so add any other failure to the recording.
+        let is_known = matches!(detector, Detector::Check | Detector::Assumption);
+        let until_us = if time_us == 0 && detector == Detector::Run { PLAY_US } else { time_us };
+        let extra = (!is_known).then_some(ExternalViolation { check, statement, time_us });
+        let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
+        let mut file = String::new();
+        let mut json_error = None;
+        record(&mut run, until_us, extra, &mut |line| match serde_json::to_string(line) {
+            Ok(line) => file += &(line + "\n"),
+            Err(error) => json_error = Some(error.to_string()),
+        });
+        let path = trace_path(&self.name, seed);
+        let folder = path.parent().unwrap_or(&path);
+        let saved = std::fs::create_dir_all(folder).and_then(|()| std::fs::write(&path, file));
+        match (json_error, saved) {
+            (Some(json_error), _) => Err(json_error),
+            (None, Err(error)) => Err(format!("{}: {error}", path.display())),
+            (None, Ok(())) => Ok(path),
+        }
+    }
+}

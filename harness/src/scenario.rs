@@ -1,0 +1,175 @@
+//! Writes the scenario for each seed of a test.
+
+use crate::Harness;
+use crate::library::OPERATION;
+use crate::properties::{Property, When};
+use happens_before::declare::{Argument, Declaration, Operation};
+use happens_before::draw::{Purpose, between, draw};
+use happens_before::language::{
+    Action, Kind, ProtocolLine, Scenario, Span, expand, parse, set_seed,
+};
+use happens_before::world::Protocol;
+use std::ops::Range;
+
+/// The largest number that a library's operation gets.
+const CHOICE_MAX: u64 = 9_999;
+
+impl<P: Protocol> Harness<P> {
+    /// The seeds that the test names, or else its scenario's seed, or else the default ones.
+    pub(crate) fn own_seeds(&self) -> Range<u64> {
+        let of_scenario = || {
+            let scenario = parse(&self.own_scenario()?, &[P::DECLARATION]).ok()?;
+            let has_seed = scenario.statements.iter().any(|s| matches!(s.kind, Kind::Seed(_)));
+            has_seed.then(|| scenario.seed()..scenario.seed().saturating_add(1))
+        };
+        self.seeds.clone().or_else(of_scenario).unwrap_or(0..100)
+    }
+
+    /// The test's own scenario, if it has one, with the test's lines and bugs added.
+    fn own_scenario(&self) -> Option<String> {
+        let mut lines: Vec<&str> = self.scenario.as_ref()?.lines().collect();
+        lines.extend(self.lines.iter().map(String::as_str));
+        let text = lines.join("\n") + "\n";
+        match parse(&text, &[P::DECLARATION]) {
+            Ok(mut scenario) if !self.bugs.is_empty() => {
+                for statement in &mut scenario.statements {
+                    let Kind::Protocol(ProtocolLine { bugs, .. }) = &mut statement.kind else {
+                        continue;
+                    };
+                    for bug in &self.bugs {
+                        if !bugs.contains(bug) {
+                            bugs.push(bug.clone());
+                        }
+                    }
+                }
+                // An unknown bug is reported when this text is parsed for its run.
+                Some(scenario.to_string())
+            }
+            _ => Some(text),
+        }
+    }
+
+    /// The scenario for a seed.
+    pub(crate) fn scenario_for(&self, seed: u64) -> String {
+        if let Some(text) = self.own_scenario() {
+            return match parse(&text, &[P::DECLARATION]) {
+                Ok(scenario) => set_seed(&text, &scenario, seed),
+                Err(_) => text,
+            };
+        }
+        let drawn = |key: u64, low: u64, high: u64| {
+            between(draw(seed, Purpose::Generate, &[key]), low, high.max(low))
+        };
+        let nodes = drawn(0, (*self.nodes.start()).into(), (*self.nodes.end()).into());
+        let end_us = crate::micros(self.lasting);
+        let bugs = match self.bugs.as_slice() {
+            [] => String::new(),
+            bugs => format!(" with bug {}", bugs.join(", ")),
+        };
+        let mut lines = vec![
+            format!("scenario \"{}\"", self.name.replace(['"', '\\'], "'")),
+            format!("protocol {}{bugs}", P::DECLARATION.name),
+            format!("nodes {nodes}"),
+            format!("seed {seed}"),
+        ];
+        lines
+            .extend((1..=self.clients).map(|client| format!("client c{client} {}", self.workload)));
+        lines.extend(self.lines.iter().cloned());
+        if let Some(every_us) = self.operations_every_us {
+            lines.extend((0..end_us / every_us).map(|number| {
+                let part =
+                    |key, high| between(draw(seed, Purpose::Generate, &[key, number]), 0, high);
+                let time_us = number * every_us + part(2, every_us - 1) / 1_000 * 1_000;
+                let (node, choice) = (part(3, nodes.max(1) - 1) + 1, part(4, CHOICE_MAX));
+                format!("at {} tell n{node} {OPERATION} {choice}", Span(time_us))
+            }));
+        }
+        let (intensity, kinds) = &self.chaos;
+        let settling_us = self.settling_us();
+        let is_unbounded = settling_us.is_some() && !kinds.split(' ').any(|word| word == "until");
+        let until = if is_unbounded { format!(" until {}", Span(end_us)) } else { String::new() };
+        match drawn(1, (*intensity.start()).into(), (*intensity.end()).into()).min(10) {
+            0 => {}
+            intensity => lines.push(format!("chaos intensity={intensity} {kinds}{until}")),
+        }
+        let text = lines.join("\n") + "\n";
+        let scenario = settling_us.and_then(|_| parse(&text, &[P::DECLARATION]).ok());
+        let (Some(settling_us), Some(scenario)) = (settling_us, scenario) else {
+            return format!("{text}end {}\n", Span(end_us));
+        };
+        // A node whose sync has failed may exit only after the restart that chaos has planned.
+        let restart_us = calm_us(&scenario, P::DECLARATION) + 10_000;
+        let end_us = end_us.max(restart_us + settling_us + 1_000);
+        format!("{text}at {} restart all\nend {}\n", Span(restart_us), Span(end_us))
+    }
+
+    /// The longest time that a property may take after the last fault, if any waits for that.
+    fn settling_us(&self) -> Option<u64> {
+        let within_us = |property: &Property| match property.when {
+            When::Eventually(within_us) => Some(within_us),
+            _ => None,
+        };
+        self.properties.iter().filter_map(within_us).max()
+    }
+}
+
+/// When the scenario's last planned action is over.
+fn calm_us(scenario: &Scenario, declaration: &Declaration) -> u64 {
+    let written = scenario.lines().filter_map(|(_, kind)| match kind {
+        Kind::At { time_us, action } => Some((*time_us, action.clone())),
+        _ => None,
+    });
+    let over_us = |(time_us, action): (u64, Action)| match action {
+        Action::Pause(_, span_us)
+        | Action::Suspend(_, span_us)
+        | Action::Slow(_, _, span_us)
+        | Action::Disk(_, _, span_us)
+        | Action::Clog { span_us, .. } => time_us + span_us.unwrap_or(0),
+        _ => time_us,
+    };
+    written.chain(expand(scenario, declaration)).map(over_us).max().unwrap_or(0)
+}
+
+/// A workload of the declared operations, such as "put x or get x". The last value of each is left
+/// for the simulator to fill in. An operation with several keys gets different ones: "move x y".
+pub fn operations(declaration: &Declaration) -> String {
+    let call = |operation: &Operation| {
+        let is_key = |argument: &Argument| *argument == Argument::Key;
+        let needed = operation.arguments.iter().rposition(is_key).map_or(0, |index| index + 1);
+        let (needed, optional) = operation.arguments.split_at(needed);
+        let mut keys = ["x", "y", "z"].iter().cycle();
+        let mut call = operation.name.to_string();
+        for argument in needed {
+            let word = if is_key(argument) { keys.next() } else { None };
+            call = call + " " + word.unwrap_or(&"1");
+        }
+        // The simulator fills in only one value, so skip an operation that needs more.
+        (optional.len() <= 1).then_some(call)
+    };
+    let calls: Vec<String> = declaration.operations.iter().filter_map(call).collect();
+    calls.join(" or ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_operation_is_called_with_all_the_keys_that_it_needs() {
+        use Argument::{Key, Value};
+        const fn operation(name: &'static str, arguments: &'static [Argument]) -> Operation {
+            Operation { name, arguments, about: "" }
+        }
+        const BANK: &Declaration = &Declaration {
+            operations: &[
+                operation("count", &[]),
+                operation("move", &[Key, Key, Value]),
+                operation("pay", &[Value, Key]),
+                operation("swap", &[Key, Value, Value]),
+            ],
+            ..Declaration::minimal("bank", &[])
+        };
+        assert_eq!(operations(BANK), "count or move x y or pay 1 x");
+        assert_eq!(operations(&Declaration::minimal("store", &[])), "put x or get x or append x");
+    }
+}

@@ -1,0 +1,60 @@
+//! What a sweep without a failing run has shown, and what it has not.
+
+use crate::properties::{Property, SOMETIMES, When};
+use crate::{Tally, effects};
+use std::fmt::Write;
+
+/// What was checked, which situations occurred, and which faults took effect.
+pub fn summary(test: &str, tally: &Tally) -> String {
+    let runs = |count: u64| format!("{count} {}", if count == 1 { "run" } else { "runs" });
+    let mut text = format!("“{test}” passes in {}.\n  Nothing panicked.\n", runs(tally.runs));
+    for (check, counts) in tally.checks().filter(|(_, counts)| counts.holds > 0) {
+        _ = writeln!(text, "  {check}: holds in {}.", runs(counts.holds));
+    }
+    for (situation, count) in tally.rows(SOMETIMES) {
+        _ = writeln!(text, "  {situation}: occurs in {}.", runs(count.times));
+    }
+    let effects = tally.rows(effects::HEADING);
+    let effects: Vec<String> = effects.map(|(name, it)| format!("{name} {}", it.times)).collect();
+    let effects = if effects.is_empty() { "none".to_string() } else { effects.join(", ") };
+    _ = writeln!(text, "  Faults that took effect: {effects}.");
+    text
+}
+
+/// A line for each check that a passing test has not shown to hold in every run.
+pub fn open_checks(test: &str, tally: &Tally, properties: &[Property]) -> String {
+    let mut notes = String::new();
+    for (check, counts) in tally.checks() {
+        let (runs, reason) = (tally.runs, &counts.reason);
+        let is_own = properties.iter().any(|property| property.name == check);
+        let note = if counts.unknown > 0 {
+            format!("unknown in {} of {runs} runs: a budget ran out", counts.unknown)
+        } else if tally.never_judged().any(|(name, _)| name == check) {
+            format!("not judged in any of {runs} runs: {reason}")
+        } else if is_own && counts.not_judged > 0 {
+            format!("not judged in {} of {runs} runs. In one, {reason}", counts.not_judged)
+        } else {
+            continue;
+        };
+        _ = writeln!(notes, "note: “{test}”: {check}: {note}.");
+    }
+    notes
+}
+
+/// The first property that the sweep has not put to the test, and why that fails it.
+pub fn untested<'a>(tally: &Tally, properties: &'a [Property]) -> Option<(&'a str, String)> {
+    let runs = tally.runs;
+    properties.iter().find_map(|Property { name, when, .. }| {
+        let why = match when {
+            When::Sometimes if tally.times(SOMETIMES, name) == 0 => format!(
+                "This occurs in none of {runs} runs. Try more seeds, longer runs or stronger chaos."
+            ),
+            When::Eventually(_) => {
+                let (_, counts) = tally.never_judged().find(|(check, _)| check == name)?;
+                format!("This is judged in none of {runs} runs: {}.", counts.reason)
+            }
+            _ => return None,
+        };
+        Some((name.as_str(), why))
+    })
+}
