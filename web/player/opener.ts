@@ -4,6 +4,7 @@ import * as texts from "#texts";
 import { isDesign, runsProgram } from "../engine/builds.js";
 import { loadCatalogue } from "../engine/catalogue.js";
 import { Engine, Refused } from "../engine/engine.js";
+import { failureTimeUs } from "../engine/failure-time.js";
 import type { CatalogueEntry, Diagnostic, Engine as Simulation } from "../engine/interface.js";
 import { hasGoals } from "../engine/opening.js";
 import type { Opening } from "../engine/opening.js";
@@ -92,7 +93,7 @@ export class Opener {
         this.#deps.shell.emit("history", { file });
         return;
       }
-      const recording = await readRecording(file);
+      const [recording, timeUs] = await Promise.all([readRecording(file), failureTimeUs(file)]);
       if (request !== this.#requests) {
         recording.free();
         return;
@@ -101,7 +102,9 @@ export class Opener {
       this.recording = file;
       this.original = "";
       this.failure = "";
-      this.#deps.replaceRun(recording.text(), opening, recording);
+      const opensAtFailure = timeUs !== undefined && !opening.timeUs;
+      const start = opensAtFailure ? { ...opening, timeUs, playing: false } : opening;
+      this.#deps.replaceRun(recording.text(), start, recording);
     } catch (error: unknown) {
       this.#deps.toast.show(
         error instanceof Error ? error.message : texts.fileCannotBeRead(file.name),

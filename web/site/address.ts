@@ -20,7 +20,7 @@ import { keptRecording } from "./recordings.js";
 import { decoded, OWN_NODE, OWN_SYSTEM } from "./routes.js";
 import type { PlayerRoute } from "./routes.js";
 import { titleOf } from "./scenario-text.js";
-import { failureTimeUs, SERVED, servedFile, STORE } from "./served-file.js";
+import { SERVED, servedFile, STORE } from "./served-file.js";
 
 /** What the player shows for an address. */
 export interface Visit {
@@ -145,9 +145,7 @@ async function servedVisit(lab: HappensBefore, name: string): Promise<Visit | st
   try {
     if (name.startsWith(STORE))
       return await (await import("./guides/test-report.js")).testVisit(lab, name);
-    const file = await servedFile(name);
-    const timeUs = await failureTimeUs(file);
-    return ownVisit(lab, file, timeUs === undefined ? { playing: true } : { timeUs });
+    return ownVisit(lab, await servedFile(name), { playing: true });
   } catch (error: unknown) {
     return error instanceof Error ? error.message : String(error);
   }

@@ -9,7 +9,8 @@ import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import { adopt } from "../../widget/sheets.js";
 import type { Visit } from "../address.js";
-import { failureTimeUs, SERVED, servedFile, servedUrl } from "../served-file.js";
+import { failureTimeUs } from "../../engine/failure-time.js";
+import { SERVED, servedFile, servedUrl } from "../served-file.js";
 import STYLE from "./test-report.css?inline";
 
 /** Real processes often run without latency, for which the usual pace would be far too slow. */
