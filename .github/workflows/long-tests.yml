@@ -21,6 +21,7 @@ jobs:
           - webkit
           - sweeps
           - peers
+          - libraries
           - docs
           - installs
           - selection

@@ -22,6 +22,7 @@ const GUIDES = [
   item("Design your own system", "/own-system"),
   item("Put a run into your docs", "/write"),
   item("Test your own system", "/build"),
+  item("Test a Rust library", "/library"),
   item("Write a protocol", "/tutorial"),
   item("Draw your protocol", "/diagrams"),
   item("Narrate your protocol", "/narration"),

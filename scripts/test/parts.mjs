@@ -76,6 +76,19 @@ function forEachProtocol(check) {
     throw new Failure(`failed for ${failed.map(({ name }) => name).join(", ")}`);
 }
 
+/** Lints and tests a crate that has a lock file of its own. All such crates share one build folder,
+ * and so the flag that the tokio example needs. @param {string} folder */
+function testOutsideWorkspace(folder) {
+  const env = {
+    CARGO_TARGET_DIR: join(TARGET_DIR, "libraries"),
+    RUSTFLAGS: "--cfg tokio_unstable",
+  };
+  const manifest = ["--manifest-path", `${folder}/Cargo.toml`];
+  run("cargo", ["fmt", "--check", ...manifest]);
+  run("cargo", ["clippy", "--all-targets", ...manifest, ...DENY.split(" ")], env);
+  run("cargo", ["test", "--no-fail-fast", ...manifest], env);
+}
+
 const FIRST_SEED = Number(process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? 0);
 /** @param {number} count */
 const seeds = (count) => `${FIRST_SEED}..${FIRST_SEED + count}`;
@@ -231,6 +244,16 @@ export const LONG_PARTS = [
         HAPPENS_BEFORE_SEEDS: seeds(2000),
       }),
     ],
+  },
+  {
+    name: "libraries",
+    needs: [TOOLCHAIN],
+    checks: [
+      "examples/foca",
+      "examples/tokio",
+      "tests/libraries/faulty",
+      "tests/libraries/fixed",
+    ].map((folder) => ({ name: folder, run: () => testOutsideWorkspace(folder) })),
   },
   inOtherBrowser(FIREFOX_SETUP),
   inOtherBrowser(WEBKIT_SETUP),
