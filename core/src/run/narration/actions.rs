@@ -63,7 +63,7 @@ pub(super) fn describe(run: &Run, action: &Action, effect: &Effect) -> Option<Se
         Action::Kill(_) => (who.does("is killed", "are killed"), &stopped("written")),
         Action::Wipe(_) => (
             who.does("loses everything on its disk", "lose everything on their disks"),
-            "After a restart, such a node remembers nothing.",
+            "A wiped node is down until it restarts, and then it remembers nothing.",
         ),
         Action::Restart(_) => (
             who.does("restarts", "restart"),

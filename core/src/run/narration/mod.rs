@@ -3,11 +3,16 @@
 
 mod actions;
 mod commentary;
+mod names;
 mod narrator;
+mod outcome;
+#[cfg(test)]
+mod outcome_tests;
 mod sentences;
 mod table;
 #[cfg(test)]
 mod tests;
+mod updates;
 
 use super::{Beat, Run};
 use crate::declare::CheckKind;
@@ -20,7 +25,7 @@ use narrator::Narrator;
 use table::Table;
 
 /// The narration so far. It is dropped when the scenario changes.
-#[derive(Clone, Debug, Default)]
+#[derive(Default)]
 pub(super) struct NarrationCache(Option<Narrator>);
 
 impl Run {
@@ -48,7 +53,7 @@ impl Run {
         let mut narrated: Vec<Beat> =
             narrator.beats(self).filter(|beat| !is_written(beat.time)).cloned().collect();
         if self.ended() && !is_written(self.now_us) {
-            narrated.push(beat(self.now_us, 0, sentences::closing(self)));
+            narrated.push(beat(self.now_us, 0, narrator.roles.apply(outcome::closing(self))));
         }
         let mut ordered: Vec<(usize, Beat)> =
             story.into_iter().chain(narrated).enumerate().collect();

@@ -3,8 +3,10 @@
 
 use super::actions::{self, Effect};
 use super::commentary::Commentary;
+use super::names::Roles;
 use super::sentences::{self, Health, Sentences};
 use super::table::{Condition, Entry, Table};
+use super::updates::Updates;
 use crate::declare::Symbol;
 use crate::language::{Action, Name};
 use crate::language::{CAPTIONS_MAX, TRAITOR};
@@ -37,9 +39,9 @@ type Topic = (TraceEventKind, u16);
 
 /// The narration of a run so far. An *episode* lasts from one action of the scenario to the next.
 /// Within it, most kinds of event are narrated only the first time.
-#[derive(Clone, Debug)]
 pub(super) struct Narrator {
     table: Table,
+    pub roles: Roles,
     /// What captions call each node.
     names: Rc<[String]>,
     /// Each caption, with the number of events that must have happened for it to be due.
@@ -72,12 +74,15 @@ pub(super) struct Narrator {
     load: Option<(Health, u64)>,
     /// A design is diagnosed instead.
     commentary: Option<Commentary>,
+    updates: Updates,
 }
 
 impl Narrator {
     pub fn new(run: &Run, from_us: u64) -> Narrator {
+        let table = run.narration_table();
         let mut narrator = Narrator {
-            table: run.narration_table(),
+            roles: Roles::new(run, &table),
+            table,
             names: spoken_names(run).into(),
             beats: Vec::new(),
             from_us,
@@ -97,6 +102,7 @@ impl Narrator {
             load_due_us: Some(from_us + WINDOW_US),
             load: None,
             commentary: run.declaration().runs_designs().then(Commentary::default),
+            updates: Updates::new(run, from_us),
         };
         narrator.say(0, None, sentences::opening(run));
         narrator
@@ -132,8 +138,9 @@ impl Narrator {
                 "The run goes on.".into(),
                 format!("Captions stop after the first {CAPTIONS_MAX}."),
             ),
-            _ => (text, under),
+            _ => self.roles.apply((text, under)),
         };
+        self.updates.note_caption(time);
         let beat = super::beat(time, event.unwrap_or(0), (text, under));
         self.beats.push((event.map_or(self.scanned, |id| id + 1), beat));
     }
@@ -157,6 +164,7 @@ impl Narrator {
         let is_by_line =
             || run.trace.get(event.cause).is_some_and(|cause| cause.what == TraceEventKind::Line);
         self.note_status(event);
+        self.updates.note_event(event);
         let said = match event.what {
             TraceEventKind::Line => self.line(id, event, run),
             TraceEventKind::Mark => self.mark(event, run),
@@ -225,6 +233,7 @@ impl Narrator {
     fn begin_episode(&mut self, time_us: u64) {
         self.narrated.clear();
         self.request_episodes = 0;
+        self.updates.note_action();
         self.load_due_us = Some(time_us.max(self.from_us) + WINDOW_US + SAMPLE_US);
     }
 
@@ -317,7 +326,9 @@ impl Narrator {
             };
             self.table.entries.iter().find(applies).filter(|it| !it.text.is_empty())?.clone()
         };
-        if !self.admits(event, index as u16, if entry.again { AGAIN_MAX } else { 1 }) {
+        // Attempts that cannot succeed are not worth repeating.
+        let most = if entry.again && !self.updates.is_stuck() { AGAIN_MAX } else { 1 };
+        if !self.admits(event, index as u16, most) {
             return None;
         }
         self.last_mark_us = Some(event.time_us);
@@ -338,6 +349,9 @@ impl Narrator {
     fn holds(&self, condition: &Condition, event: &TraceEvent, run: &Run) -> bool {
         match condition {
             Condition::Bug(bug) => run.parsed().bugs().iter().any(|other| other == bug),
+            Condition::Node(name) => {
+                run.names().get(event.node.index()).is_some_and(|it| it == name)
+            }
             Condition::Choice(index, choices) => {
                 let node = run.world().kernel.nodes.get(event.node.index()).map(|it| it.name);
                 let applies = |(only, set, _): &&(Option<Name>, usize, u64)| {
@@ -368,7 +382,7 @@ impl Narrator {
         is_narrated.then(|| sentences::operation(event, client, operation))
     }
 
-    /// Reads the samples of the load that are complete at this time.
+    /// Says what is due at each sample up to this time: a diagnosis, an update or the load.
     fn sample_until(&mut self, time_us: u64, run: &Run) {
         while self.next_sample_us <= time_us {
             let sample_us = self.next_sample_us;
@@ -380,21 +394,36 @@ impl Narrator {
                 }
                 continue;
             }
-            let Some(meter) = run.world().members.meter() else { continue };
-            if sample_us < self.from_us.max(WINDOW_US) {
+            if sample_us < self.from_us || self.is_full() {
                 continue;
             }
-            let Some((health, said)) = sentences::load(meter, sample_us) else { continue };
-            let is_due = self.load_due_us.is_some_and(|due_us| due_us <= sample_us);
-            let has_changed = self.load.is_some_and(|(before, said_us)| {
-                before != health && said_us + LOAD_GAP_US <= sample_us
-            });
-            if is_due || has_changed {
-                self.load_due_us = self.load_due_us.filter(|_| !is_due);
-                self.load = Some((health, sample_us));
+            let meter = run.world().members.meter().filter(|_| sample_us >= WINDOW_US);
+            let load = meter.and_then(|meter| sentences::load(meter, sample_us));
+            let latest = self.beats.last().map(|(_, beat)| beat);
+            let update = self.updates.at(run, sample_us, latest, load.is_some());
+            if let Some(said) = update.or_else(|| self.load_caption(load?, sample_us)) {
                 self.say(sample_us, None, said);
+                self.updates.note_dated();
             }
         }
+    }
+
+    /// The caption about a sample of the load, if one is due.
+    fn load_caption(&mut self, load: (Health, Sentences), sample_us: u64) -> Option<Sentences> {
+        let (health, said) = load;
+        let is_due = match self.load_due_us {
+            Some(due_us) => due_us <= sample_us,
+            None => self.updates.is_outdated(sample_us),
+        };
+        let has_changed = self.load.is_some_and(|(before, said_us)| {
+            before != health && said_us + LOAD_GAP_US <= sample_us
+        });
+        if !is_due && !has_changed {
+            return None;
+        }
+        self.load_due_us = self.load_due_us.filter(|_| !is_due);
+        self.load = Some((health, sample_us));
+        Some(said)
     }
 }
 

@@ -1,13 +1,11 @@
-//! What the narration says about the start and the end of a run, lost messages, clients and load.
+//! What the narration says about the start of a run, lost messages, clients and load.
 
 use crate::declare::Declaration;
-use crate::design::Period;
 use crate::diagram::duration_text;
 use crate::language::listed;
 use crate::language::shorten;
 use crate::measure::{Measure, Meter, SAMPLE_US};
-use crate::run::{Run, seconds};
-use crate::world::jobs::{Operations, Pictures};
+use crate::run::Run;
 use crate::world::{Loss, Operation, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
@@ -17,7 +15,7 @@ use alloc::vec::Vec;
 pub(super) type Sentences = (String, String);
 
 /// The most characters of a request or an answer that a caption quotes.
-const QUOTE_MAX: usize = 40;
+pub(super) const QUOTE_MAX: usize = 40;
 
 /// The first caption of a run that has no other.
 pub(super) fn opening(run: &Run) -> Sentences {
@@ -36,29 +34,6 @@ pub(super) fn opening(run: &Run) -> Sentences {
         }
         names => (format!("{start} and several bugs."), format!("They are {}.", listed(names))),
     }
-}
-
-/// The last caption, which gives the run's result.
-pub(super) fn closing(run: &Run) -> Sentences {
-    if let Some(violation) = run.violations().first() {
-        let text = format!("The run ends after a violation at {}.", seconds(violation.time_us));
-        return (text, format!("At that moment: {}", violation.statement));
-    }
-    if let Some(found) = run.diagnose_design(Period::Recent) {
-        return (found.sentence, found.evidence);
-    }
-    let members = &run.world().members;
-    if let Some((_, (text, under))) = members.meter().and_then(|it| load(it, run.time_us())) {
-        return (format!("The run ends. {text}"), under);
-    }
-    let unanswered = members.history().iter().filter(|it| it.returned_us.is_none());
-    let under = match (unanswered.count(), members.history().len()) {
-        (_, 0) => String::new(),
-        (0, _) => "Every operation got an answer.".into(),
-        (1, 1) => "The only operation got no answer.".into(),
-        (count, all) => format!("Of the {all} operations, {count} got no answer by then."),
-    };
-    ("The run ends without a violation.".into(), under)
 }
 
 /// A lost message, given the event that sent it.

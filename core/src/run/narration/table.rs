@@ -25,10 +25,23 @@ pub(super) enum Condition {
     Bug(&'static str),
     /// The index of a parameter, and the indexes of the choices that it may have.
     Choice(usize, Vec<u64>),
+    /// The name of the node that has the event.
+    Node(&'static str),
+}
+
+/// What the picture calls some nodes, under some conditions.
+#[derive(Clone, Debug)]
+pub(super) struct Role {
+    /// A node's name, or the letter that starts the names of several.
+    pub nodes: &'static str,
+    pub conditions: Vec<Condition>,
+    /// Such as "Payments" or "broker {node}".
+    pub name: &'static str,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Table {
+    pub roles: Vec<Role>,
     pub entries: Vec<Entry>,
     /// The plain name of a check, and what has gone wrong if it is violated.
     pub failures: Vec<(&'static str, &'static str)>,
@@ -53,11 +66,17 @@ impl Table {
     fn read(&mut self, line: &'static str, declaration: &Declaration) -> Result<(), String> {
         let (head, strings) = match line.split('"').collect::<Vec<_>>()[..] {
             [head, first, " ", second, ""] => (head, Some((first, second))),
+            [head, name, ""] if let Some(head) = head.strip_prefix("name ") => {
+                let (nodes, when) = head.split_once(" if ").unwrap_or((head, ""));
+                let conditions = conditions(when, declaration)?;
+                self.roles.push(Role { nodes: nodes.trim(), conditions, name });
+                return Ok(());
+            }
             [head] if let Some(head) = head.strip_suffix(" silent") => (head, None),
             _ => return Err("a line ends with two quoted strings, or with “silent”".into()),
         };
         let (text, under) = strings.unwrap_or_default();
-        let (head, conditions) = head.split_once(" if ").unwrap_or((head, ""));
+        let (head, when) = head.split_once(" if ").unwrap_or((head, ""));
         let (name, again) = match head.trim().strip_suffix(" again") {
             Some(name) => (name, true),
             None => (head.trim(), false),
@@ -77,16 +96,22 @@ impl Table {
                 return Err(format!("the event “{name}” has no field {{{word}}}"));
             }
         }
-        let conditions = conditions.split(" and ").filter(|words| !words.is_empty());
-        let conditions = conditions.map(|words| condition(words.trim(), declaration));
-        let conditions = conditions.collect::<Result<_, _>>()?;
+        let conditions = conditions(when, declaration)?;
         self.entries.push(Entry { event, again, conditions, text, under });
         Ok(())
     }
 }
 
+fn conditions(words: &'static str, declaration: &Declaration) -> Result<Vec<Condition>, String> {
+    let each = words.split(" and ").filter(|words| !words.is_empty());
+    each.map(|words| condition(words.trim(), declaration)).collect()
+}
+
 fn condition(words: &'static str, declaration: &Declaration) -> Result<Condition, String> {
     let (name, values) = words.split_once(' ').unwrap_or((words, ""));
+    if name == "node" {
+        return Ok(Condition::Node(values));
+    }
     if name == "bug" {
         let is_known = declaration.bugs.iter().any(|bug| bug.name == values);
         let unknown = || format!("there is no bug called “{values}”");

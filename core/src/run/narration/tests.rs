@@ -52,6 +52,7 @@ fn a_line_that_cannot_be_read_is_reported() {
         ("leader if bug none \"a\" \"b\"", "no bug called “none”"),
         ("leader if heartbeat 5 \"a\" \"b\"", "not a parameter with a choice"),
         ("leader if pre-vote maybe silent", "cannot be “maybe”"),
+        ("name n1 if bug none \"Alice\"", "no bug called “none”"),
         ("violated \"Peace\" \"War\"", "no check called “Peace”"),
     ] {
         let mistakes = Table::parse(line, run.declaration()).mistakes;
@@ -93,14 +94,12 @@ fn narration_takes_over_when_the_last_action_is_removed() {
 }
 
 #[test]
-fn the_last_caption_gives_the_result() {
+fn the_last_caption_leads_with_a_violation() {
     let last = |text: &str| narrated(&play_unjudged(text)).pop().expect("a caption");
-    let stuck = "protocol raft\nclient c1\nat 1ms crash n1 n2\nat 2ms c1 put x 1\nend 1s";
-    assert_eq!(last(stuck), "The run ends without a violation. The only operation got no answer.");
     let text = from_catalogue("chosen-again")
         .replace("protocol paxos", "protocol paxos with bug own-value");
     assert!(
-        last(&text).contains("a violation at 0.360 s. At that moment: n1 proposes X"),
+        last(&text).contains("(at 0.360 s). The run ends after this violation. At that moment: n1"),
         "{}",
         last(&text)
     );

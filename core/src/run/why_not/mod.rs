@@ -81,7 +81,7 @@ impl Run {
 
     /// Whether an operation's client is still waiting for it. A client that has restarted has
     /// forgotten its earlier operations.
-    fn is_awaited(&self, operation: &Operation) -> bool {
+    pub(super) fn is_awaited(&self, operation: &Operation) -> bool {
         let earlier = self.trace.landmarks.among(0..self.first_event()).iter().map(|(_, it)| it);
         let later = earlier.chain(self.events()).rev();
         let mut later = later.take_while(|event| event.time_us > operation.invoked_us);

@@ -12,6 +12,7 @@ mod picture;
 mod random;
 mod replica;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -84,6 +85,7 @@ impl Protocol for Abd {
         examine_loss = check::examine_loss,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

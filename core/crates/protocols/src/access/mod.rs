@@ -16,6 +16,7 @@ mod random;
 mod request;
 mod rules;
 mod service;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod token;
@@ -79,6 +80,7 @@ impl Protocol for AccessControl {
         conclude = check::final_judgement,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         label = picture::label,
         adjust_random_run = random::adjust,

@@ -10,6 +10,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -85,6 +86,7 @@ impl Protocol for PrimaryBackup {
         examine_loss = check::examine_loss,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

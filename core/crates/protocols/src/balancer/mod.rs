@@ -20,6 +20,7 @@ mod random;
 mod rollout;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -83,6 +84,7 @@ impl Protocol for LoadBalancing {
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = |view, id, _, history| picture::observe(view, id, history),
         label = picture::label,

@@ -135,6 +135,7 @@ impl Protocol for CircuitBreaker {
         judgement = check::judgement,
         conclude = check::final_judgement,
         narration = include_str!("narration.txt"),
+        situation = crate::common::explain::situation::service,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |rpc| Some(service::picture::label(rpc)),

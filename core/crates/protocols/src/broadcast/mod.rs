@@ -11,6 +11,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -90,6 +91,7 @@ impl Protocol for Broadcast {
         why_not = why_not::why_not,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -15,7 +15,7 @@ pub(super) struct Known {
     /// A general that has been down has missed messages, so it is faulty too.
     pub has_crashed: bool,
     /// Its decision, if it was loyal when it decided.
-    decision: Option<Order>,
+    pub decision: Option<Order>,
 }
 
 impl Known {

@@ -9,6 +9,7 @@ mod hearsay;
 mod message;
 mod picture;
 mod random;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod traitor;
@@ -63,6 +64,7 @@ impl Protocol for ByzantineGenerals {
         examine_loss = nothing_at_stake,
         explain = check::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = |message| Some(picture::label(message)),
         adjust_random_run = random::adjust,

@@ -11,6 +11,7 @@ mod message;
 mod picture;
 mod random;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod write_buffer;
@@ -68,6 +69,7 @@ impl Protocol for Caching {
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = check::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

@@ -10,6 +10,7 @@ mod machine;
 mod message;
 mod picture;
 mod shard;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod topology;
@@ -64,6 +65,7 @@ impl Protocol for CausalStore {
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         label = picture::label,
     }

@@ -15,6 +15,7 @@ mod origin;
 mod picture;
 mod random;
 mod request;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -87,6 +88,7 @@ impl Protocol for ContentDelivery {
         request = |call, _| Request::parse(call),
         judgement = |view, check| view.checker().judgement(check),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         label = picture::label,
         adjust_random_run = random::adjust,

@@ -10,6 +10,7 @@ mod lookup;
 mod message;
 mod peer;
 mod picture;
+mod situation;
 mod stabilize;
 #[cfg(test)]
 mod tests;
@@ -79,6 +80,7 @@ impl Protocol for Chord {
         conclude = |view, check| view.checker().judgement(view.config(), check),
         examine_loss = nothing_at_stake,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = picture::label,
     }

@@ -11,6 +11,7 @@ mod declare;
 mod explain;
 mod picture;
 mod rules;
+mod situation;
 mod stamp;
 
 pub use declare::Config;
@@ -305,6 +306,7 @@ impl Protocol for Clocks {
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
     }

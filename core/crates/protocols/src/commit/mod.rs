@@ -17,6 +17,7 @@ mod picture;
 mod random;
 mod replica;
 mod rules;
+mod situation;
 mod termination;
 #[cfg(test)]
 mod tests;
@@ -81,6 +82,7 @@ impl Protocol for AtomicCommit {
         examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = |view, id, _, history| picture::observe(view, id, history),
         label = picture::label,

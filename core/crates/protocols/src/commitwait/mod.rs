@@ -17,6 +17,7 @@ mod picture;
 mod random;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -96,6 +97,7 @@ impl Protocol for CommitWait {
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
     }

@@ -12,6 +12,7 @@ mod picture;
 mod random;
 mod rules;
 mod server;
+mod situation;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -75,6 +76,7 @@ impl Protocol for Crdt {
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability]),
         explain = |violation, _, _| explain::explain(violation),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -13,6 +13,7 @@ mod member;
 mod message;
 mod picture;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -144,6 +145,7 @@ impl Protocol for Detector {
         examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = |view, node, _, history| picture::observe(view, node, history),
     }

@@ -56,7 +56,7 @@ pub struct Invariants {
     /// By key, coordinator and the dot's count: whose write has that dot.
     dots: LiteMap<(Text, NodeId), Chunked<Option<RequestId>>>,
     /// The keys whose replicas have different versions.
-    differing: BTreeSet<Text>,
+    pub(super) differing: BTreeSet<Text>,
     rounds: Rounds,
     /// A process has ended: what it lost may have been the last copy.
     is_less: bool,

@@ -14,6 +14,7 @@ mod picture;
 mod random;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -148,6 +149,7 @@ impl Protocol for Dynamo {
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

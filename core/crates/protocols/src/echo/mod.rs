@@ -79,6 +79,7 @@ impl Protocol for Echo {
     hooks! {
         config = Config::new,
         narration = include_str!("narration.txt"),
+        situation = |view| Situation::new(crate::common::explain::situation::answered(view.operations(), "request")),
         diagram = picture::diagram,
         observe = |_, id, events, history| picture::observe(id, events, history),
         label = |message| Some(picture::label(message)),

@@ -8,8 +8,8 @@ use alloc::{format, vec};
 /// Remembers every decision, including those that a general has forgotten in a crash.
 #[derive(Clone, Debug, Default)]
 pub struct Invariants {
-    has_attacked: [bool; 2],
-    has_stayed: [bool; 2],
+    pub(super) has_attacked: [bool; 2],
+    pub(super) has_stayed: [bool; 2],
 }
 
 impl Invariants {

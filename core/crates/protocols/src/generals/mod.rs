@@ -9,6 +9,7 @@ mod check;
 mod declare;
 mod explain;
 mod picture;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -212,6 +213,7 @@ impl Protocol for TwoGenerals {
         examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

@@ -12,6 +12,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -75,6 +76,7 @@ impl Protocol for Gossip {
         examine_loss = nothing_at_stake,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = |view, _, events, history| picture::observe(view, events, history),
         label = picture::label,

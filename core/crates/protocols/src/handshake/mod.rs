@@ -13,6 +13,7 @@ mod message;
 mod party;
 mod picture;
 mod random;
+mod situation;
 mod symbols;
 #[cfg(test)]
 mod tests;
@@ -106,6 +107,7 @@ impl Protocol for SecureChannel {
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = |message| Some(picture::label(message)),
         adjust_random_run = random::adjust,

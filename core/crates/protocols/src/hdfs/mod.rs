@@ -17,6 +17,7 @@ mod random;
 mod replica;
 mod request;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -102,6 +103,7 @@ impl Protocol for FileSystem {
         conclude = check::final_judgement,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = picture::label,
         adjust_random_run = random::adjust,

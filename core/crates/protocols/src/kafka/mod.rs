@@ -14,6 +14,7 @@ mod explain;
 mod message;
 mod picture;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -147,6 +148,7 @@ impl Protocol for Kafka {
         examine_loss = cluster::check::examine_loss,
         waits = |view| cluster::why_not::rebalance(view).into_iter().collect(),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         label = cluster::picture::label,
         adjust_random_run = cluster::random::adjust,
     }

@@ -1,7 +1,8 @@
 //! Implements the methods of a protocol that only call a function elsewhere.
 
 /// Implements methods of [`Protocol`](crate::kit::Protocol), each by a function or a closure with
-/// that method's arguments. `narration` takes the text itself.
+/// that method's arguments. `narration` takes the text itself, and the function for `situation`
+/// returns a plain [`Situation`](crate::kit::Situation).
 ///
 /// ```
 /// use happens_before::kit::*;
@@ -97,6 +98,12 @@ macro_rules! hook {
     };
     (narration, $text:expr) => {
         $crate::hook!(@ narration() -> &'static str, || $text);
+    };
+    (situation, $f:expr) => {
+        $crate::hook!(@view situation() -> Option<$crate::kit::Situation>, |view| {
+            let function: fn(&$crate::kit::WorldView<'_, Self>) -> $crate::kit::Situation = $f;
+            Some(function(view))
+        });
     };
     (diagram, $f:expr) => {
         $crate::hook!(@view diagram(past: &$crate::kit::Past) -> $crate::kit::Diagram, $f);

@@ -287,7 +287,7 @@ pub use crate::quorum::majority;
 pub use crate::rng::Rng;
 pub use crate::view::{Cell, Safety, Votes};
 pub use crate::world::{
-    Cause, Explored, HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup,
+    Cause, Explored, HangingDisk, Kernel, Protocol, Question, Reason, Registered, Setup, Situation,
     TraceEvent, TraceEventKind, WhyNot, WorldView,
 };
 pub use happens_before_sim::diagram::figure;

@@ -14,6 +14,7 @@ mod leases;
 mod message;
 mod picture;
 mod random;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -72,6 +73,7 @@ impl Protocol for Limiter {
         judgement = check::judgement,
         explain = check::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

@@ -13,6 +13,7 @@ mod picture;
 mod rules;
 mod server;
 mod signature;
+mod situation;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -295,6 +296,7 @@ impl Protocol for LockService {
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NoLostUpdate, declare::Invariant::Highest]),
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -12,6 +12,7 @@ mod message;
 mod picture;
 mod register;
 mod rules;
+mod situation;
 
 pub use declare::Config;
 pub use message::{Answer, Anything, Message, Record, Taken};
@@ -284,6 +285,7 @@ impl Protocol for LastWriteWins {
         examine_loss = nothing_at_stake,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

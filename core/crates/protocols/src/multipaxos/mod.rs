@@ -11,6 +11,7 @@ mod picture;
 mod random;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -129,6 +130,7 @@ impl Protocol for MultiPaxos {
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -14,6 +14,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -83,6 +84,7 @@ impl Protocol for Mutex {
         why_not = why_not::why_not,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -10,6 +10,7 @@ mod message;
 mod miner;
 mod picture;
 mod published;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod traitor;
@@ -74,6 +75,7 @@ impl Protocol for Nakamoto {
         conclude = |view, check| view.checker().final_judgement(check),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Final]),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -16,6 +16,7 @@ mod picture;
 mod reply;
 mod rules;
 mod server;
+mod situation;
 mod source;
 mod strata;
 #[cfg(test)]
@@ -123,6 +124,7 @@ impl Protocol for NetworkTime {
         explain = explain::explain,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -16,6 +16,7 @@ mod random;
 mod request;
 mod rules;
 mod scheduler;
+mod situation;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -114,6 +115,7 @@ impl Protocol for Orchestration {
         conclude = conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = picture::label,
         adjust_random_run = random::adjust,

@@ -17,6 +17,7 @@ mod picture;
 mod projection;
 mod relay;
 mod service;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -89,6 +90,7 @@ impl Protocol for Outbox {
         examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

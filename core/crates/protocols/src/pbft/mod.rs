@@ -10,6 +10,7 @@ mod log;
 mod message;
 mod picture;
 mod replica;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -65,6 +66,7 @@ impl Protocol for Pbft {
         examine_loss = check::examine_loss,
         explain = check::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

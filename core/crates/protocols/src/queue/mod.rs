@@ -13,6 +13,7 @@ mod message;
 mod picture;
 mod producer;
 mod routing;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -88,6 +89,7 @@ impl Protocol for MessageQueue {
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NotLost]),
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -13,6 +13,7 @@ mod message;
 mod random;
 mod rules;
 mod server;
+mod situation;
 mod snapshot;
 #[cfg(test)]
 mod tests;
@@ -264,6 +265,7 @@ impl Protocol for Raft {
         explain = explain::explain,
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
     }
 
     fn config(setup: &Setup) -> Config {

@@ -10,6 +10,7 @@ mod instance;
 mod message;
 mod picture;
 mod rules;
+mod situation;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -146,6 +147,7 @@ impl Protocol for Redlock {
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::NoLostUpdate]),
         why_not = why_not::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -9,6 +9,7 @@ mod explain;
 mod message;
 mod picture;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -66,6 +67,7 @@ impl Protocol for Replicas {
         examine_loss = check::examine_loss,
         why_not = explain::why_not,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -7,6 +7,7 @@ mod check;
 mod contention;
 mod declare;
 mod picture;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -108,6 +109,7 @@ impl Protocol for Retries {
         judgement = check::judgement,
         conclude = check::final_judgement,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |rpc| Some(service::picture::label(rpc)),

@@ -5,6 +5,7 @@ mod check;
 mod declare;
 mod member;
 mod picture;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -48,6 +49,7 @@ impl Protocol for RingElection {
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(check, view.kernel()),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

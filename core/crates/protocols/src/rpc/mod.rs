@@ -19,6 +19,7 @@ mod random;
 mod rules;
 mod schema;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod wire;
@@ -72,6 +73,7 @@ impl Protocol for Rpc {
         conclude = |view, check| view.checker().judgement(check),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::AtLeastOnce]),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

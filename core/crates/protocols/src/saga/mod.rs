@@ -12,6 +12,7 @@ mod orders;
 mod picture;
 mod rules;
 mod service;
+mod situation;
 mod steps;
 #[cfg(test)]
 mod tests;
@@ -76,6 +77,7 @@ impl Protocol for Saga {
         examine_loss = check::examine_loss,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

@@ -19,6 +19,7 @@ mod migration;
 mod picture;
 mod replication;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -85,6 +86,7 @@ impl Protocol for Shards {
         conclude = conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         label = picture::label,
     }

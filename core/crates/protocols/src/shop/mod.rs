@@ -83,6 +83,7 @@ impl Protocol for Shop {
         judgement = check::judgement,
         conclude = check::final_judgement,
         narration = include_str!("narration.txt"),
+        situation = crate::common::explain::situation::service,
         diagram = picture::diagram,
         traces = waterfalls::latest,
     }

@@ -18,6 +18,7 @@ mod picture;
 mod recovery;
 mod recovery_check;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod why_not;
@@ -98,6 +99,7 @@ impl Protocol for Snapshot {
         explain = explain::explain,
         waits = why_not::waits,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -13,6 +13,7 @@ mod random;
 mod request;
 mod rules;
 mod sensor;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod time;
@@ -96,6 +97,7 @@ impl Protocol for Streams {
         conclude = check::final_judgement,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = |view, _| picture::diagram(view),
         label = picture::label,
         adjust_random_run = random::adjust,

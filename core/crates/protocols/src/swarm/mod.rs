@@ -10,6 +10,7 @@ mod picture;
 mod pieces;
 mod random;
 mod rules;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod tracker;
@@ -67,6 +68,7 @@ impl Protocol for Swarm {
         request = |_, _| None,
         judgement = |view, check| view.checker().judgement(check),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         adjust_random_run = random::adjust,
     }

@@ -18,6 +18,7 @@ mod request;
 mod rules;
 mod server;
 mod shard;
+mod situation;
 #[cfg(test)]
 mod tests;
 mod waits;
@@ -119,6 +120,7 @@ impl Protocol for Transactions {
         conclude = conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = |view, _, _, history| picture::observe(view, history),
         label = picture::label,

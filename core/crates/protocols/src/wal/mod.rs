@@ -7,6 +7,7 @@ mod history;
 mod picture;
 mod record;
 mod server;
+mod situation;
 mod space;
 mod store;
 #[cfg(test)]
@@ -103,6 +104,7 @@ impl Protocol for WriteAheadLog {
         judgement = |view, check| view.checker().judgement(check),
         examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durable]),
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = |message| Some(picture::label(message)),

@@ -10,6 +10,7 @@ mod message;
 mod picture;
 mod rules;
 mod server;
+mod situation;
 #[cfg(test)]
 mod tests;
 pub(crate) mod tree;
@@ -90,6 +91,7 @@ impl Protocol for Zab {
         conclude = conclude,
         examine_loss = check::examine_loss,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

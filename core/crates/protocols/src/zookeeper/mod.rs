@@ -12,6 +12,7 @@ mod rules;
 mod server;
 mod services;
 mod session;
+mod situation;
 #[cfg(test)]
 mod tests;
 
@@ -73,6 +74,7 @@ impl Protocol for Registry {
         config = Config::new,
         explain = explain::explain,
         narration = include_str!("narration.txt"),
+        situation = situation::of,
         diagram = picture::diagram,
         observe = picture::observe,
         label = picture::label,

@@ -18,8 +18,8 @@
 #[cfg(doc)]
 use super::Protocol;
 use super::{
-    Cause, EventId, Input, Kernel, Members, Operation, Question, Reason, Setup, TraceEvent, WhyNot,
-    World,
+    Cause, EventId, Input, Kernel, Members, Operation, Question, Reason, Setup, Situation,
+    TraceEvent, WhyNot, World,
 };
 #[cfg(doc)]
 use crate::check::Checker;
@@ -232,6 +232,11 @@ pub trait Explanations {
     fn waits(&self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot>;
     /// See [`Protocol::narration`].
     fn narration(&self) -> &'static str;
+    /// See [`Protocol::situation`]. `now_us` may be later than the world's last step.
+    fn situation(&self, world: &World, now_us: u64) -> Option<Situation> {
+        let _ = (world, now_us);
+        None
+    }
     /// See [`Protocol::can_commit`]. It is true of a leader that is down.
     fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool;
     /// See [`Protocol::suffices`].

@@ -33,6 +33,7 @@ mod queue;
 mod random_runs;
 mod reasons;
 mod settings;
+mod situation;
 mod step;
 mod trace;
 mod traffic;
@@ -62,6 +63,7 @@ pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Operation, 
 pub use protocol::{Cause, MachineOf, Protocol, Registered, Setup, role_at};
 pub use random_runs::{HangingDisk, Pace, RandomRuns};
 pub use reasons::{Question, Reason, WhyNot};
+pub use situation::Situation;
 #[doc(hidden)]
 pub use trace::{DISK_WORDS, LINK_SETTING_WORDS};
 pub use trace::{

@@ -6,7 +6,7 @@ use super::kernel::Kernel;
 use super::processes::{Activity, Processes};
 use super::random_runs::{HangingDisk, RandomRuns};
 use super::trace::TraceEvent;
-use super::{Question, Reason, WhyNot, WorldView};
+use super::{Question, Reason, Situation, WhyNot, WorldView};
 use crate::check::{Checker, Finding, Judgement, Remains, Violation};
 use crate::declare::{Declaration, Names};
 use crate::design::{Design, Diagnosis, Metric, Period, Subject};
@@ -158,6 +158,7 @@ pub struct Setup {
 /// | Warn about lines that have no effect | [`ignores_command`](Self::ignores_command), [`overrules`](Self::overrules) |
 /// | Use quorums other than a majority | [`suffices`](Self::suffices), [`relies_on`](Self::relies_on), [`can_commit`](Self::can_commit) |
 /// | Explain a violation or a wait | [`explain`](Self::explain), [`why_not`](Self::why_not), [`waits`](Self::waits) |
+/// | Caption a run | [`narration`](Self::narration), [`situation`](Self::situation) |
 /// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces), [`cells_while_down`](Self::cells_while_down) |
 /// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`HANGING_DISK`](Self::HANGING_DISK), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
 /// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
@@ -366,6 +367,19 @@ pub trait Protocol: 'static {
     /// ```
     fn narration() -> &'static str {
         ""
+    }
+
+    /// How things stand, in the protocol's own terms: "n2 is the leader in term 3, and 18 entries
+    /// are committed". It is the last caption of a run, and replaces a caption that has become old.
+    ///
+    /// Derive it from the true state of the nodes and the checker, so that it is true whatever the
+    /// settings, bugs and faults. Return one at every instant or at none. The view has no events.
+    fn situation(view: &WorldView<'_, Self>) -> Option<Situation>
+    where
+        Self: Sized,
+    {
+        let _ = view;
+        None
     }
 
     // Pictures

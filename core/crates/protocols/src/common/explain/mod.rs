@@ -2,4 +2,5 @@
 
 pub(crate) mod evidence;
 pub(crate) mod local_read;
+pub(crate) mod situation;
 pub(crate) mod waiting;

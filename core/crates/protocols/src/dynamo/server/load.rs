@@ -38,7 +38,7 @@ impl Server {
     }
 
     /// What it stores, without the loaded keys.
-    pub(super) fn client_keys(&self) -> impl Iterator<Item = (&Text, &Kept)> {
+    pub(in crate::dynamo) fn client_keys(&self) -> impl Iterator<Item = (&Text, &Kept)> {
         self.store.iter().filter(|(key, _)| !is_loaded(key))
     }
 }

@@ -23,7 +23,7 @@ pub struct Invariants {
     /// How many records have been committed in all partitions together.
     committed: u64,
     /// Every time that a consumer has processed a record, with the record's offset.
-    pub(super) deliveries: Chunked<(NodeId, LogId, u64)>,
+    pub(in crate::kafka) deliveries: Chunked<(NodeId, LogId, u64)>,
     /// For each server that waits for joins: its leader epoch, the generation, and since when.
     rebalances: Vec<Option<(u64, u64, u64)>>,
     /// The record that each check first objected to.

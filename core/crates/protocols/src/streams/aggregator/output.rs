@@ -14,7 +14,7 @@ pub struct Output {
     /// The latest results, in the order in which they were given.
     latest: VecDeque<WindowResult>,
     /// How many results there have been, corrections included.
-    count: u64,
+    pub count: u64,
 }
 
 impl Output {

@@ -4,7 +4,9 @@ use super::Processes;
 use crate::check::Violation;
 use crate::process::NodeId;
 use crate::world::jobs::Explanations;
-use crate::world::{Cause, Kernel, Protocol, Question, Reason, TraceEvent, WhyNot, WorldView};
+use crate::world::{
+    Cause, Kernel, Protocol, Question, Reason, Situation, TraceEvent, WhyNot, World, WorldView,
+};
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -30,6 +32,10 @@ impl<P: Protocol> Explanations for Processes<P> {
 
     fn narration(&self) -> &'static str {
         P::narration()
+    }
+
+    fn situation(&self, world: &World, now_us: u64) -> Option<Situation> {
+        P::situation(&WorldView::of_world(self, world, &[], now_us))
     }
 
     fn can_commit(&self, leader: NodeId, servers: u16, reached: &[NodeId]) -> bool {

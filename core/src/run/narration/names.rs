@@ -1,0 +1,101 @@
+//! Makes captions call nodes what the picture calls them.
+//!
+//! It rewrites finished sentences, because many of them come from checks and explanations that
+//! know nodes only by their names in scenarios.
+
+use super::sentences::Sentences;
+use super::table::{Condition, Role, Table};
+use crate::run::{Run, parameters_at};
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// Every node's name in scenarios, and its name in captions.
+pub(super) struct Roles(Vec<(String, String)>);
+
+impl Roles {
+    pub fn new(run: &Run, table: &Table) -> Roles {
+        let parameters = parameters_at(run.parsed(), run.declaration(), None);
+        let role_of = |own: &str| {
+            let holds = |condition: &Condition| match condition {
+                Condition::Bug(bug) => run.parsed().bugs().iter().any(|other| other == bug),
+                Condition::Choice(index, choices) => choices.contains(&parameters[*index].0),
+                Condition::Node(name) => own == *name,
+            };
+            let letter = own.trim_end_matches(|it: char| it.is_ascii_digit());
+            let applies = |role: &&Role| {
+                [own, letter].contains(&role.nodes) && role.conditions.iter().all(holds)
+            };
+            table.roles.iter().find(applies).map(|role| role.name.replace("{node}", own))
+        };
+        let names = (0..).zip(run.names()).map(|(id, own)| {
+            let given = run.picture_notes().names.iter().find(|(node, _)| *node == id);
+            let name = match given {
+                Some((_, name)) => Some(name.clone()).filter(|name| !name.contains(' ')),
+                None => role_of(own),
+            };
+            (own.clone(), name.unwrap_or_else(|| own.clone()))
+        });
+        Roles(names.collect())
+    }
+
+    /// The caption with the picture's names.
+    pub fn apply(&self, (text, under): Sentences) -> Sentences {
+        let mut introduced = Vec::new();
+        (self.rename(&text, &mut introduced), self.rename(&under, &mut introduced))
+    }
+
+    /// The node that a word begins with, as its entry, and the rest of the word.
+    fn node_in<'a>(&self, word: &'a str) -> Option<(&(String, String), &'a str)> {
+        let (own, rest) =
+            word.split_at(word.find(|it: char| !it.is_alphanumeric()).unwrap_or(word.len()));
+        Some((self.0.iter().find(|(name, _)| name == own)?, rest))
+    }
+
+    fn rename<'a>(&'a self, text: &str, introduced: &mut Vec<&'a str>) -> String {
+        // The groups of a partition are written as in the scenario.
+        if text.contains(" | ") {
+            return text.into();
+        }
+        let words: Vec<&str> = text.split(' ').collect();
+        let is_node = |at: usize| words.get(at).is_some_and(|word| self.node_in(word).is_some());
+        let (mut out, mut is_quoted) = (String::new(), false);
+        for (at, word) in words.iter().enumerate() {
+            let before = at.checked_sub(1).map_or("", |at| words[at]);
+            let named = self.node_in(word).filter(|((own, name), rest)| {
+                // "consumer n1" is said once, and not in a list such as "n1, n2 and n3".
+                let Some(role) = name.strip_suffix(own.as_str()) else {
+                    return !is_quoted && !rest.starts_with('-');
+                };
+                let is_listed = (*rest == "," && is_node(at + 1))
+                    || (words.get(at + 1) == Some(&"and") && is_node(at + 2))
+                    || (before.ends_with(',') && is_node(at - 1))
+                    || (before == "and" && is_node(at.wrapping_sub(2)));
+                let is_said = introduced.contains(&own.as_str())
+                    || role.trim_end().eq_ignore_ascii_case(before);
+                !is_quoted && !is_listed && !is_said && !role.is_empty()
+            });
+            out.push_str(if at > 0 { " " } else { "" });
+            match named {
+                Some(((own, name), rest)) => {
+                    introduced.push(own);
+                    let starts_sentence = at == 0 || before.ends_with('.');
+                    out.push_str(&if starts_sentence { capitalised(name) } else { name.clone() });
+                    out.push_str(rest);
+                }
+                None => out.push_str(word),
+            }
+            is_quoted = word.rfind(['“', '”']).map_or(is_quoted, |at| word[at..].starts_with('“'));
+        }
+        out
+    }
+}
+
+/// The text with a capital, unless its first word is a name such as "n1".
+pub(super) fn capitalised(text: &str) -> String {
+    let mut text = String::from(text);
+    let is_name = text.split(' ').next().is_some_and(|word| word.contains(char::is_numeric));
+    if let Some(first) = text.get_mut(..1).filter(|_| !is_name) {
+        first.make_ascii_uppercase();
+    }
+    text
+}
