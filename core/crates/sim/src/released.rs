@@ -629,6 +629,9 @@ pub(crate) mod members {
             ) -> Vec<Reason>;
             fn waits as waits(self: &Self, kernel: &Kernel, trace: &[TraceEvent]) -> Vec<WhyNot>;
             fn narration as narration(self: &Self) -> &'static str = "";
+            fn situation as situation(
+                self: &Self, world: &World, now_us: u64
+            ) -> Option<Situation> = None;
             fn can_commit as can_commit(
                 self: &Self, leader: NodeId, servers: u16, reached: &[NodeId]
             ) -> bool;

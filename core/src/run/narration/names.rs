@@ -80,7 +80,9 @@ impl Roles {
                     introduced.push(own);
                     let starts_sentence = at == 0 || before.ends_with('.');
                     out.push_str(&if starts_sentence { capitalised(name) } else { name.clone() });
-                    out.push_str(rest);
+                    // "Payments' message", not "Payments's".
+                    let is_plural = name.ends_with('s') && rest.starts_with("'s");
+                    out.push_str(&rest.replacen('s', "", is_plural.into()));
                 }
                 None => out.push_str(word),
             }

@@ -9,7 +9,7 @@ use crate::language::{listed, shorten};
 use crate::run::{Run, seconds};
 use crate::view::Status;
 use crate::world::jobs::{Explanations, Operations};
-use crate::world::{Question, Situation, World};
+use crate::world::{Question, Reason, Situation, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -35,7 +35,7 @@ pub(super) fn closing(run: &Run) -> Sentences {
     // Whatever makes a run stuck is also the reason for its waits and its undecided checks.
     let more = match situation.is_stuck {
         true => None,
-        false => overdue(run).or_else(|| undecided(run, &situation)),
+        false => overdue(run, &situation).or_else(|| undecided(run, &situation)),
     };
     sentences(&situation.and(more))
 }
@@ -100,7 +100,7 @@ fn given_up(run: &Run) -> Option<String> {
 }
 
 /// The oldest operation that is not merely in flight, and why it has no answer.
-fn overdue(run: &Run) -> Option<String> {
+fn overdue(run: &Run, situation: &Situation) -> Option<String> {
     let (world, now_us) = (run.world(), run.time_us());
     let latest_us = now_us - OVERDUE_US.min(now_us / 4);
     let old = world.members.history().iter().take_while(|it| it.invoked_us < latest_us);
@@ -112,7 +112,9 @@ fn overdue(run: &Run) -> Option<String> {
     let (waited, request) = (duration_text(waited), shorten(&operation.request, QUOTE_MAX));
     let reasons =
         world.members.why_not(&world.kernel, run.events(), Question::Answer(operation.id));
-    let why = reasons.first().map_or(String::new(), |it| format!(". {}", it.sentence));
+    let is_new = |it: &&Reason| !mentions(situation, it.sentence.trim_end_matches('.'));
+    let why =
+        reasons.first().filter(is_new).map_or(String::new(), |it| format!(". {}", it.sentence));
     Some(format!("{client} has waited {waited} for an answer to “{request}”{why}"))
 }
 
@@ -123,5 +125,5 @@ fn undecided(run: &Run, situation: &Situation) -> Option<String> {
         Judgement::TooEarly(reason) => Some(reason),
         _ => None,
     })?;
-    (!mentions(situation, &reason)).then(|| format!("a check is undecided, because {reason}"))
+    (!mentions(situation, &reason)).then(|| format!("one check is undecided: {reason}"))
 }

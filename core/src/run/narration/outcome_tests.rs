@@ -51,15 +51,17 @@ fn a_minority_is_told_that_it_can_elect_nobody() {
 
 #[test]
 fn a_leader_that_is_cut_off_still_believes_that_it_leads() {
-    let last = last(&format!("{RAFT}at 600ms isolate n4"));
+    let last = last(&format!("{RAFT}at 600ms partition n4 | n1 n2 n3 n5"));
     assert!(last.contains("in term 2, but n4 still believes that it leads."), "{last}");
 }
 
 #[test]
 fn an_operation_in_flight_is_not_reported_as_waiting() {
-    let text = "protocol echo\nclient c1\nend 2s\n";
+    let text = "protocol echo\nnodes 1\nclient c1\nend 2s\n";
     assert!(!last(&format!("{text}at 1999ms c1 echo hi")).contains("waited"));
-    assert!(last(&format!("{text}at 1ms pause all\nat 900ms c1 echo hi")).contains("paused"));
+    assert!(
+        last(&format!("{text}at 1ms pause n1\nat 1400ms c1 echo hi")).contains("waited 600 ms")
+    );
 }
 
 #[test]
@@ -140,7 +142,7 @@ fn every_protocol_says_how_things_stand_in_many_runs() {
 
 /// A random run's settings and clients, with faults at one instant that are never repaired.
 fn with_lasting_faults(protocol: &Declaration, seed: u64) -> (String, u64) {
-    let rng = &mut Rng::new(seed, Purpose::Generate, 1);
+    let rng = &mut Rng::new(seed, Purpose::Generate, protocol.name.bytes().map(u64::from).sum());
     let original = random_text(protocol, seed, rng);
     let run = run_of(&original);
     let (names, end_us) = (run.names(), run.end_us().unwrap_or(PLAY_US));
@@ -156,7 +158,15 @@ fn with_lasting_faults(protocol: &Declaration, seed: u64) -> (String, u64) {
     let others: Vec<&String> = names.iter().filter(|name| !name.starts_with('c')).collect();
     for _ in 0..rng.between(1, others.len().min(6) as u64) {
         let (one, other) = (rng.pick(&others), rng.pick(names));
-        lines.push(match *rng.pick(&["crash", "crash", "pause", "isolate", "cut"]) {
+        lines.push(match *rng.pick(&["crash", "crash", "pause", "partition", "cut"]) {
+            "partition" => {
+                let (near, far): (Vec<String>, Vec<String>) =
+                    names.iter().cloned().partition(|_| rng.percent(50));
+                if near.is_empty() || far.is_empty() {
+                    continue;
+                }
+                format!("at {at_us}us partition {} | {}", near.join(" "), far.join(" "))
+            }
             "cut" if *one != other => format!("at {at_us}us cut {one}->{other}"),
             "cut" => continue,
             fault => format!("at {at_us}us {fault} {one}"),
@@ -180,7 +190,9 @@ fn stays_stuck(protocol: &Declaration, text: &str, at_us: u64) -> Option<bool> {
     // The others have operations that need nothing of what is stuck, such as local reads.
     let needs_all = ["abd", "mutex", "pbft", "wal", "hdfs"].contains(&protocol.name);
     let mut later = members.history().iter().filter(|it| it.invoked_us > settled_us);
-    let has_answer = needs_all && later.any(|it| it.returned_us.is_some());
+    // An HDFS client refuses by itself to close a file that it has not opened.
+    let has_answer =
+        needs_all && later.any(|it| it.returned_us.is_some() && it.answer != "not open");
     Some(members.committed() == committed && !has_answer)
 }
 

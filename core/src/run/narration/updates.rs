@@ -97,6 +97,10 @@ impl Updates {
         shown: Option<&Beat>,
         has_load: bool,
     ) -> Option<Sentences> {
+        // The last caption says it all.
+        if run.end_us() == Some(now_us) {
+            return None;
+        }
         let has_action = core::mem::take(&mut self.has_action);
         let is_outdated = self.has_moved_on && !has_load && self.is_outdated(now_us);
         if self.violation_us.is_some() {

@@ -2,7 +2,7 @@
 
 use super::request::Answer;
 use super::{AccessControl, Node};
-use crate::common::explain::situation::{have, nodes_that, nodes_where};
+use crate::common::explain::situation::{have, nodes_that, nodes_where, others};
 use crate::kit::*;
 use alloc::format;
 
@@ -16,7 +16,7 @@ pub(super) fn of(view: &WorldView<AccessControl>) -> Situation {
     Situation::new(format!(
         "{} been granted, and {} been refused",
         have(granted, "request"),
-        have(refused, "request")
+        others(refused, ["has", "have"])
     ))
     .and(nodes_that(view.kernel(), &compromised, ["is compromised", "are compromised"]))
 }

@@ -1,7 +1,7 @@
 //! How things stand: how many pods are desired, and how many run.
 
 use super::{Orchestration, Plane};
-use crate::common::explain::situation::{are, quoted, stopped};
+use crate::common::explain::situation::{are, others, quoted, stopped};
 use crate::kit::*;
 use alloc::format;
 
@@ -21,7 +21,7 @@ pub(super) fn of(view: &WorldView<Orchestration>) -> Situation {
         return Situation::new(format!(
             "{} desired, and {} running",
             are(desired, "pod"),
-            are(desired, "pod")
+            others(desired, ["is", "are"])
         ))
         .and(pending);
     };
@@ -29,7 +29,7 @@ pub(super) fn of(view: &WorldView<Orchestration>) -> Situation {
         "{} desired for {}, but {} running",
         are(desired as u64, "pod"),
         quoted(name),
-        are(running as u64, "pod")
+        others(running as u64, ["is", "are"])
     );
     let needed = [Plane::Store, Plane::Controller].map(|it| it.id(view.kernel().servers));
     let obstacle =

@@ -4,7 +4,7 @@ use super::check::Traced;
 use super::message::{Answer, Phase};
 use super::steps::{Status, Step};
 use super::{ORDERS, Saga};
-use crate::common::explain::situation::{are, stopped};
+use crate::common::explain::situation::{are, others, stopped};
 use crate::kit::*;
 use alloc::format;
 
@@ -19,8 +19,11 @@ pub(super) fn of(view: &WorldView<Saga>) -> Situation {
     let ended =
         |answer| orders().filter(|(_, it)| it.phase == Some(Phase::Ended(answer))).count() as u64;
     let (completed, cancelled) = (ended(Answer::Completed), ended(Answer::Cancelled));
-    let totals =
-        format!("{} complete, and {} cancelled", are(completed, "order"), are(cancelled, "order"));
+    let totals = format!(
+        "{} complete, and {} cancelled",
+        are(completed, "order"),
+        others(cancelled, ["is", "are"])
+    );
     let is_single = orders().count() == 1;
     let open = orders().find(|(_, it)| !matches!(it.phase, Some(Phase::Ended(_))));
     let obstacle = view.servers().find_map(|id| stopped(view, id));

@@ -2,6 +2,7 @@
 
 use super::Shards;
 use crate::common::explain::situation::{number_of, service};
+use crate::common::pictures::text::thousands;
 use crate::kit::*;
 use alloc::format;
 
@@ -11,7 +12,11 @@ pub(super) fn of(view: &WorldView<Shards>) -> Situation {
     let is_moving = checker.planned.as_ref().is_some_and(|map| map.step().is_some());
     let spread = match (stored().min(), stored().max(), stored().count()) {
         (Some(least), Some(most), servers) if least < most => {
-            format!("{servers} servers store between {least} and {} each", number_of(most, "key"))
+            format!(
+                "{servers} servers store between {} and {} each",
+                thousands(least),
+                number_of(most, "key")
+            )
         }
         (_, Some(keys), 1) => format!("one server stores {}", number_of(keys, "key")),
         (_, Some(keys), servers) => {
@@ -21,5 +26,6 @@ pub(super) fn of(view: &WorldView<Shards>) -> Situation {
     };
     let summary =
         if is_moving { format!("a rebalance is unfinished, and {spread}") } else { spread };
-    Situation::new(summary).and(service(view).summary)
+    let has_requests = view.meter().is_used() || !view.operations().is_empty();
+    Situation::new(summary).and(has_requests.then(|| service(view).summary))
 }

@@ -3,7 +3,7 @@
 
 use super::check::Fate;
 use super::{COORDINATOR, Transactions};
-use crate::common::explain::situation::{have, stopped};
+use crate::common::explain::situation::{have, others, stopped};
 use crate::kit::*;
 use alloc::format;
 
@@ -14,7 +14,7 @@ pub(super) fn of(view: &WorldView<Transactions>) -> Situation {
     let totals = format!(
         "{} committed, and {} aborted",
         have(checker.ledger.commits(), "transaction"),
-        have(aborted, "transaction")
+        others(aborted, ["has", "have"])
     );
     let deadlocks = &checker.deadlocks;
     let situation = match deadlocks.edges.iter().find(|edge| deadlocks.is_in_cycle(edge)) {

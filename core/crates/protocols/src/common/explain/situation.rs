@@ -39,11 +39,18 @@ pub(crate) fn have(count: u64, noun: &str) -> String {
     format!("{} {}", number_of(count, noun), if count == 1 { "has" } else { "have" })
 }
 
+/// A number whose noun has just been said, with its verb: "none have", "1 has" or "3 have".
+pub(crate) fn others(count: u64, [one, many]: [&str; 2]) -> String {
+    let number = if count == 0 { "none".into() } else { thousands(count) };
+    format!("{number} {}", if count == 1 { one } else { many })
+}
+
 /// "2 of the 5 peers have", or whichever form fits the numbers, with a singular or plural verb.
 pub(crate) fn share(part: usize, all: usize, noun: &str, [one, many]: [&str; 2]) -> String {
     let whole = number_of(all as u64, noun);
     match (part, all) {
         (0, 0 | 1) => format!("no {noun} {one}"),
+        (0, 2) => format!("neither {noun} {one}"),
         (0, _) => format!("none of the {whole} {one}"),
         (1, 1) => format!("the only {noun} {one}"),
         (1, _) => format!("1 of the {whole} {one}"),
@@ -153,10 +160,14 @@ pub(crate) fn replicated_log(
     let rivals: Vec<NodeId> = leaders.iter().map(|it| it.0).filter(|id| *id != newest).collect();
     let beliefs = ["still believes that it leads", "still believe that they lead"];
     let is_alone = kernel.servers > 1
-        && kernel.node(newest).ready()
         && servers(kernel).all(|id| id == newest || !can_talk(kernel, newest, id));
     let situation = match nodes_that(kernel, &rivals, beliefs) {
         Some(rivals) => Situation::new(format!("{leads}, but {rivals}")).and(progress),
+        None if !kernel.node(newest).ready() => Situation::new(format!(
+            "{} is paused, and was the {title}{during}",
+            kernel.name_of(newest)
+        ))
+        .and(progress),
         None if is_alone => {
             Situation::new(format!("{leads}, but can reach no other server")).and(progress)
         }
@@ -228,29 +239,29 @@ pub(crate) fn service<P: Protocol>(view: &WorldView<P>) -> Situation {
 }
 
 fn traffic(meter: &Meter, now_us: u64, operations: &Chunked<Operation>) -> Situation {
-    let results = |read: &dyn Fn(Measure) -> u64, [one, many]: [&str; 2]| {
-        let (good, bad) = (read(Measure::Goodput), read(Measure::Errors));
-        let verb = |count| if count == 1 { one } else { many };
-        let failed = if bad == 0 { "none".into() } else { thousands(bad) };
-        format!(
-            "{}{} succeeded and {failed}{} failed",
-            number_of(good, "request"),
-            verb(good),
-            verb(bad)
-        )
+    /// With fewer requests in a second, the totals say more.
+    const RECENT_MIN: u64 = 10;
+    let [load, good, bad] =
+        [Measure::Load, Measure::Goodput, Measure::Errors].map(|it| meter.total(it));
+    let overall = match (load, good + bad) {
+        (0, _) => return Situation::new(answered(operations, "request")),
+        (_, 0) => format!("{} been made, and none has ended", have(load, "request")),
+        _ => format!(
+            "{} succeeded, and {} failed",
+            have(good, "request"),
+            others(bad, ["has", "have"])
+        ),
     };
-    let overall = results(&|measure| meter.total(measure), [" has", " have"]);
     let recent = |measure| meter.read(measure, now_us).unwrap_or(0);
-    if meter.total(Measure::Load) == 0 {
-        return Situation::new(answered(operations, "request"));
-    }
     let queued = recent(Measure::QueueDepth);
     let queued = (queued > 0).then(|| format!("{} waiting in queues", are(queued, "request")));
     // The samples of the first second are extrapolated.
-    if now_us <= secs(1) || recent(Measure::Load) == 0 {
+    if now_us <= secs(1) || recent(Measure::Load) < RECENT_MIN {
         return Situation::new(overall).and(queued);
     }
-    Situation::new(format!("in the last second, {}", results(&recent, ["", ""])))
+    let good = number_of(recent(Measure::Goodput), "request");
+    let bad = others(recent(Measure::Errors), ["failed"; 2]);
+    Situation::new(format!("in the last second, {good} succeeded and {bad}"))
         .and(format!("in the whole run, {overall}"))
         .and(queued)
 }
