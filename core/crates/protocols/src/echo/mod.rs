@@ -10,6 +10,7 @@ mod tests;
 pub use declare::Config;
 pub use message::{Message, Mirror, Shout};
 
+use crate::common::explain::situation::answered;
 use crate::kit::*;
 use declare::{Event, Rule, State};
 
@@ -79,7 +80,7 @@ impl Protocol for Echo {
     hooks! {
         config = Config::new,
         narration = include_str!("narration.txt"),
-        situation = |view| Situation::new(crate::common::explain::situation::answered(view.operations(), "request")),
+        situation = |view| Situation::new(answered(view.operations(), "request")),
         diagram = picture::diagram,
         observe = |_, id, events, history| picture::observe(id, events, history),
         label = |message| Some(picture::label(message)),
