@@ -182,7 +182,7 @@ fn a_liveness_failure_keeps_its_clients_and_its_repairs() {
     let mut shrink = Shrink::of_line(&text("7s..8s"), PROFILES).expect("there is no progress");
     while shrink.step() {}
     let small = shrink.text();
-    assert!(!small.contains("chaos") && shrink.progress().now.faults <= 3, "{small}");
+    assert!(!small.contains("chaos") && shrink.progress().now.faults <= 7, "{small}");
     for kept in ["client c1", "nodes 3", "at 16s heal core", "expect progress within 3s of core"] {
         assert!(small.contains(kept), "{small}");
     }

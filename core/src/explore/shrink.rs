@@ -203,7 +203,7 @@ impl Shrink {
         let line = before.statements[number as usize - 1].kind.clone();
         let scenario = without_annotations(&before, |kind| *kind == line);
         let also_violated = world.violations().iter().map(|violation| violation.check).collect();
-        let failure = Failure { of: Subject::Line(line), also_violated };
+        let failure = Failure { of: Subject::Line(line.into()), also_violated };
         Ok(Shrink::start(protocol, failure, Reductions::FAULTS, before, Best { scenario, hit }))
     }
 

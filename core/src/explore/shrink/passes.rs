@@ -215,8 +215,9 @@ fn propose(
         Pass::Selectors if position == 0 && has_selectors(scenario) => {
             Candidate::Try(resolve_selectors(scenario, &recording()))
         }
-        Pass::IdleRepairs if position == 0 => {
-            Candidate::Try(without_idle_settings(resolve_selectors(scenario, &recording())))
+        Pass::IdleRepairs => {
+            let cleaned = without_idle_settings(resolve_selectors(scenario, &recording()));
+            without_idle_lines(scenario, cleaned, position)
         }
         Pass::Clients => match scenario.clients().nth(position).map(|client| client.name) {
             Some(name) => Candidate::Try(scenario.without_client(name)),
@@ -368,6 +369,29 @@ fn without_fault_source(scenario: &Scenario, allowed: Reductions, position: usiz
             Candidate::Try(smaller)
         }
         None => Candidate::PassFinished,
+    }
+}
+
+/// Proposes the scenario without any idle line, and then with more and more of them. They can matter
+/// after all, because `heal core` draws its quorum by its position among the lines.
+fn without_idle_lines(scenario: &Scenario, cleaned: Scenario, kept: usize) -> Candidate {
+    let gist = |kind: &Kind| match kind {
+        Kind::At { time_us, action } => Some((*time_us, discriminant(action))),
+        _ => None,
+    };
+    let is_idle =
+        |kind: &Kind| gist(kind).is_some() && cleaned.lines().all(|(_, it)| gist(it) != gist(kind));
+    let draws_core =
+        cleaned.lines().any(|(_, it)| matches!(it, Kind::At { action: Action::HealCore, .. }));
+    let (mut fewer, mut seen) = (scenario.clone(), 0);
+    fewer.statements.retain(|it| {
+        seen += usize::from(is_idle(&it.kind));
+        !is_idle(&it.kind) || seen <= kept
+    });
+    match kept {
+        0 => Candidate::Try(cleaned),
+        _ if draws_core && kept < seen => Candidate::Try(fewer),
+        _ => Candidate::PassFinished,
     }
 }
 

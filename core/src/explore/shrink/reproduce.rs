@@ -6,6 +6,7 @@ use crate::language::{Kind, Scenario};
 use crate::protocols::Registered;
 use crate::run::{Judge, PLAY_US, world_of};
 use crate::world::World;
+use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 /// The failure that a smaller scenario must reproduce.
@@ -24,7 +25,7 @@ pub(super) enum Subject {
     /// for each smaller one.
     Check { check: u8, is_promised: bool },
     /// An `expect`, `always` or `never` line.
-    Line(Kind),
+    Line(Box<Kind>),
     /// Something that only the caller can judge.
     External,
 }
