@@ -54,7 +54,7 @@ const DESIGN: u16 = 1 << 15;
 /// A menu entry: (required conditions, submenu, label, action).
 type Row = (u16, &'static str, &'static str, &'static str);
 
-/// `{n}` is the node, and `{others}` is the other servers.
+/// `{n}` is the node, and `{others}` is all other nodes, with services and clients.
 const NODE: &[Row] = &[
     (DOWN, "", "Restart", "restart {n}"),
     (UP, "", "Crash (power cut)", "crash {n}"),
@@ -237,7 +237,7 @@ impl Run {
                     && node.timers.iter().any(|t| t.armed),
                 CAN_TIME_OUT,
             ),
-            (!is_server || kernel.servers > 1, HAS_PEERS),
+            (kernel.nodes.len() > 1, HAS_PEERS),
             (self.is_cut() || !kernel.links.clogs.is_empty(), CUT),
         ] {
             conditions |= if holds { bit } else { 0 };
@@ -253,14 +253,14 @@ impl Run {
         }
         let mut menu = Vec::new();
         let Some(id) = self.node_named(name) else { return menu };
-        let servers = &self.names[..usize::from(self.world.kernel.servers)];
-        let others: Vec<&str> =
-            servers.iter().map(String::as_str).filter(|other| *other != name).collect();
-        let words = [("{n}", name), ("{others}", &others.join(" "))];
+        let others_among = |count: usize| -> Vec<&str> {
+            self.names[..count].iter().map(String::as_str).filter(|other| *other != name).collect()
+        };
+        let words = [("{n}", name), ("{others}", &others_among(self.names.len()).join(" "))];
         let conditions = self.conditions_of(id);
         self.offer(&mut menu, NODE, conditions, "", &words);
         if conditions & (UP | SERVER) == UP | SERVER {
-            self.add_commands(&mut menu, id, &others);
+            self.add_commands(&mut menu, id, &others_among(self.world.kernel.servers.into()));
         }
         menu
     }
