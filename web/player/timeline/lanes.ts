@@ -2,6 +2,7 @@
 
 import { epochColours } from "../../shared/palette.js";
 import type { Palette } from "../../shared/palette.js";
+import { flagWords } from "./flag-words.js";
 
 /** A node's state from this time until its next span. */
 export interface LaneSpan {
@@ -208,7 +209,9 @@ export function drawFlag(
   cx.textAlign = "left";
   cx.textBaseline = "middle";
   cx.fillStyle = played ? palette.ink : palette.ink2;
-  cx.fillText(fitted(cx, label, room - x - 17), x + 17, top + 5.5);
+  // Half a word says less than the flag's tooltip.
+  const words = flagWords(label);
+  if (cx.measureText(words).width <= room - x - 17) cx.fillText(words, x + 17, top + 5.5);
 }
 
 /** A text, shortened to a width in the current font. */
