@@ -31,7 +31,10 @@ export function drawingsOf(name: string, text: string, rooms: readonly Size[]): 
       const isLogs = picture.diagram === undefined;
       // On a phone, a design's plots are below the fold.
       const mayScroll = isServiceMap(picture) && !isWide;
-      const overflows = scrolls && hasFigure(picture) && !mayScroll;
+      // So may "How it happened" be, as long as the figure itself is in view.
+      const [, , right = 0, bottom = 0] = picture.diagram?.area ?? [];
+      const isFigureInView = right <= room.width && bottom <= room.height;
+      const overflows = scrolls && hasFigure(picture) && !mayScroll && !isFigureInView;
       for (const part of ["ring", "rack"] as const) {
         const groups = picture.groups.filter(({ drawing }) => drawing === part);
         // Only text is measured, and paths are most of the markup.

@@ -58,6 +58,18 @@ impl<P: Protocol> Harness<P> {
         // The run knows only the protocol's own checks, so add any other failure to the recording.
         let is_known = matches!(detector, Detector::Check | Detector::Assumption);
         let until_us = if time_us == 0 && detector == Detector::Run { PLAY_US } else { time_us };
+        if matches!(detector, Detector::Test | Detector::Deadline | Detector::Line) {
+            run.seek(time_us);
+            let title = format!("“{check}” is violated.");
+            let last = run.event_count().checked_sub(1).filter(|_| detector == Detector::Test);
+            run.explain_failure(&title, &statement, last, &mut |changed| {
+                let played = self.play_until(&changed.to_string(), u64::MAX).ok()?;
+                // Another failure may have ended the run before this one was due.
+                played
+                    .found
+                    .map_or(Some(false), |it| it.is_same_kind(&failing.found).then_some(true))
+            });
+        }
         let extra = (!is_known).then_some(ExternalViolation { check, statement, time_us });
         let until_us = until_us.min(run.end_us().unwrap_or(u64::MAX));
         let mut file = String::new();

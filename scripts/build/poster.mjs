@@ -6,28 +6,17 @@ import { HORIZON_US, readCatalogue } from "../lib/engine.mjs";
 
 const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 
-/** The player's own limits, in web/player/input/main-actions.ts and web/player/stage/fit.ts. */
+/** The player's own limit, in web/player/input/main-actions.ts. */
 const BUTTONS = 3;
-const LARGEST_SCALE = 1.6;
-const BETWEEN_DRAWINGS = 8;
+/** The picture's room in a laptop's window and on a phone. In any other, the poster is scaled. */
+const WIDE = { width: 1280, height: 620 };
+const PHONE = { width: 390, height: 538 };
 
-/** Sizes a picture's drawings so that together they fill their box, as the player does.
- * @param {string} markup @param {"row" | "column"} direction */
-function scaled(markup, direction) {
-  const root = /<svg (?=[^>]*data-drawing)(?=[^>]*viewBox="0 0 ([\d.]+) ([\d.]+)")/g;
-  const sizes = [...markup.matchAll(root)].map(([, w, h]) => ({ w: Number(w), h: Number(h) }));
-  if (sizes.length === 0) throw new Error("the poster has no drawing with a viewBox");
-  const isRow = direction === "row";
-  const gap = isRow ? BETWEEN_DRAWINGS : 0;
-  const along = sizes.reduce((sum, { w, h }) => sum + (isRow ? w : h) + gap, -gap);
-  const across = Math.max(...sizes.map(({ w, h }) => (isRow ? h : w)));
-  const [width, height] = isRow ? [along, across] : [across, along];
-  const unit = `min(100cqw / ${width}, 100cqh / ${height}, ${LARGEST_SCALE}px)`;
-  const drawings = markup.replaceAll(
-    root,
-    (_, w, h) => `<svg style="width:calc(${w} * var(--unit));height:calc(${h} * var(--unit))" `,
-  );
-  return `<div style="--unit:${unit};flex-direction:${direction};gap:calc(${gap} * var(--unit))">${drawings}</div>`;
+/** The figure for a room, sized to fill its box.
+ * @param {{ poster_for(width: number, height: number): string }} engine @param {typeof WIDE} room */
+function figure(engine, { width, height }) {
+  const [drawing = ""] = engine.poster_for(width, height).split("</svg>", 1);
+  return `<div>${drawing.replace("<svg ", '<svg style="width:100cqw;height:100cqh" ')}</svg></div>`;
 }
 
 /** @param {string} text */
@@ -58,7 +47,7 @@ export async function poster() {
     events: spoken
       .map(({ time, text }) => `<li>${(time / 1e6).toFixed(3)} s: ${escaped(text)}</li>`)
       .join(""),
-    wide: `<style>${readFileSync(STYLE, "utf8")}</style>${scaled(Engine.poster(hero.text, timeUs, "wide"), "row")}`,
-    phone: scaled(Engine.poster(hero.text, timeUs, "phone"), "column"),
+    wide: `<style>${readFileSync(STYLE, "utf8")}</style>${figure(engine, WIDE)}`,
+    phone: figure(engine, PHONE),
   };
 }

@@ -202,8 +202,8 @@ test("what is wrong with a node is drawn, said, and told when it is pointed at",
   await expect(node("n1")).toHaveAttribute("aria-label", /paused, suspended$/);
   await expect(node("n4")).toHaveAttribute("aria-label", /disk slow by 20ms$/);
   await expect(node("n3")).toContainText("wall clock -5s");
-  await expect(page.locator(`.ring [data-key="links"]`)).toContainText("loss 20%");
-  await expect(page.locator(`.rack [data-key="key"]`)).toContainText("suspended");
+  await expect(page.locator(`.ring [data-key="notes"]`)).toContainText("loss 20%");
+  await expect(node("n1")).toContainText("suspended");
   const box = await page.locator(`[data-node="n4"] .target`).boundingBox();
   if (!box) throw new Error("n4 is not on stage");
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);

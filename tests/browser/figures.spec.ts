@@ -9,6 +9,8 @@ import { expect, test } from "./test.js";
 const SCENARIO = "poison-message";
 /** The broker b1 is delivering a message to the consumer n1, virtual µs. */
 const DELIVERING_US = 1_200_000;
+/** No check is violated yet, so the figure has the whole room. */
+const EARLY_US = 400_000;
 
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
@@ -56,7 +58,7 @@ const measure = (stage: Locator) =>
 const REAL_SIZE = { scale: 1, fillsWidth: true, scrolls: false, isLegible: true };
 
 test("a figure is laid out for its room, whatever changes that", async ({ page }) => {
-  await openFigure(page);
+  await openFigure(page, EARLY_US);
   const fit = () => measure(page.locator(".picture"));
   expect(await fit()).toEqual(REAL_SIZE);
   await node(page, "b1").focus();
@@ -72,7 +74,7 @@ test("a figure is laid out for its room, whatever changes that", async ({ page }
 });
 
 test("each run of a comparison has a figure of its own size", async ({ page }) => {
-  await openFigure(page);
+  await openFigure(page, EARLY_US);
   await page.keyboard.press("d");
   await expect(page.locator(".ring [data-node=b1]")).toHaveCount(2);
   for (const picture of await page.locator(".picture").all())
@@ -213,14 +215,14 @@ for (const reducedMotion of ["no-preference", "reduce"] as const) {
     });
     expect(slides).toBe(0);
     const duration = reducedMotion === "reduce" ? "0s" : "0.16s";
-    await expect(page.locator(".hb-part").first()).toHaveCSS("transition-duration", duration);
+    await expect(page.locator(".ring .hb-part").first()).toHaveCSS("transition-duration", duration);
   });
 }
 
 test("on a phone the figure fits, and a tap on a box opens its menu", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
-  await openFigure(page);
+  await openFigure(page, EARLY_US);
   expect(await measure(page.locator(".picture"))).toEqual(REAL_SIZE);
   await expect(page.locator(".ring")).toBeInViewport({ ratio: 1 });
   const { x, y } = await boxOf(node(page, "b1").locator(".target"));
@@ -260,7 +262,7 @@ test("the widget shows a whole picture at every width, and is not much taller th
     await expect
       .poll(() => measure(second.locator(".stage")))
       .toMatchObject({ scrolls: false, isLegible: true });
-    await expect(second.locator(".rack")).toBeInViewport({ ratio: 0.99 });
+    await expect(second.locator(".ring")).toBeInViewport({ ratio: 0.99 });
     for (const tag of [first, second]) expect((await boxOf(tag)).height).toBeLessThan(680);
   }
   expect(complaints).toEqual([]);

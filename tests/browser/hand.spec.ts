@@ -231,14 +231,14 @@ test("a line dragged across the stage is a partition; Escape takes it back", asy
   };
   await drag();
   await expect(page.locator(".cut-count")).toHaveText(["3 of 5", "2 of 5"]);
-  await expect(page.locator(".cut-side")).toHaveCount(3);
+  await expect(page.locator(".cut-side")).toHaveCount(2);
   await page.keyboard.press("Escape");
   await page.mouse.up();
   expect(await scenario(page)).toBe(before);
   await drag();
   await page.mouse.up();
   expect(await added(page, before)).toEqual([
-    expect.stringMatching(/partition n3 n4 c1 \| n1 n2 n5$/),
+    expect.stringMatching(/partition n3 n4 \| n1 n2 n5 c1$/),
   ]);
 });
 
@@ -255,7 +255,7 @@ test("a press on the wall heals", async ({ page }) => {
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
 });
 
-test("nodes move into regions with their targets, and move back after healing", async ({
+test("nodes move to their side with their targets, and move back after healing", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -263,17 +263,19 @@ test("nodes move into regions with their targets, and move back after healing", 
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n1 n3 c1 | n2 n4 n5"),
   );
-  await expect(page.locator(".ring .hb-count")).toHaveText(["2 of 5", "3 of 5"]);
+  await expect(page.locator(".ring text", { hasText: /^\d of 5$/ })).toHaveText([
+    "2 of 5",
+    "3 of 5",
+  ]);
   const grip = await page.locator(".hb-grip").first().boundingBox();
-  const target = await page.locator(`.ring [data-node="n3"] > .target`).boundingBox();
-  if (!grip || !target) throw new Error("the wall has no grip, or n3 has no target");
-  expect(target.x + target.width).toBeLessThan(grip.x);
+  if (!grip) throw new Error("the wall has no grip");
+  await expect.poll(async () => (await centreOf(page, "n3")).y).toBeLessThan(home.y - 100);
   const before = await scenario(page);
   await page.mouse.click(grip.x + grip.width / 2, grip.y + grip.height / 2);
   await page.getByRole("menuitem", { name: /^Heal/ }).click();
   expect(await added(page, before)).toEqual([expect.stringMatching(/ heal$/)]);
-  await expect(page.locator(".hb-region")).toHaveCount(0);
-  expect((await centreOf(page, "n3")).x).toBeCloseTo(home.x, 0);
+  await expect(page.locator(".ring .hb-wall")).toHaveCount(0);
+  await expect.poll(async () => (await centreOf(page, "n3")).y).toBeGreaterThan(home.y - 40);
 });
 
 /** Parts n3 and n4 from the rest by a wall; gives the middle of its right end. */
@@ -314,7 +316,7 @@ test("a wall's end is dragged to part other nodes; Escape takes it back", async 
   await drag(n2.y - 40);
   await page.mouse.up();
   expect(await added(page, before)).toEqual([
-    expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/),
+    expect.stringMatching(/partition n1 n5 c1 \| n2 n3 n4$/),
   ]);
 });
 
@@ -337,7 +339,7 @@ test("a finger drags a wall's end without arming anything", async ({ browser }) 
   await touch("touchEnd");
   await expect
     .poll(() => added(page, before))
-    .toEqual([expect.stringMatching(/partition n1 n5 \| n2 n3 n4 c1$/)]);
+    .toEqual([expect.stringMatching(/partition n1 n5 c1 \| n2 n3 n4$/)]);
   await context.close();
 });
 
@@ -362,10 +364,9 @@ test("the signs are explained, on a phone too", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
-  await expect(page.getByText("Tap a node").filter({ visible: true })).toHaveCount(1);
   await chooseFromMore(page, "Legend");
   const dialog = page.getByRole("dialog", { name: "Legend" });
-  for (const word of ["committed", "on disk", "heartbeat", "RequestVote"])
+  for (const word of ["committed", "on disk", "heartbeat"])
     await expect(dialog.locator("svg text", { hasText: word }).first()).toBeVisible();
   await context.close();
 });

@@ -44,7 +44,7 @@ test("a phone has one main action, and the picture gets the rest", async ({ page
 });
 
 for (const viewport of [WIDE, PHONE])
-  test(`no caption, question or action moves the picture or the slider: ${viewport.width}`, async ({
+  test(`only an overlong caption moves the picture, and nothing moves the slider: ${viewport.width}`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
@@ -66,7 +66,11 @@ end 40ms`;
       await expect(page.getByRole("group", { name: "Captions" })).toHaveText(`${place} of 3`);
       if (place === 2)
         await expect(page.getByRole("button", { name: "Nobody" })).toBeInViewport({ ratio: 1 });
-      expect(await boxes()).toEqual(before);
+      const [picture, slider] = await boxes();
+      const text = await boxOf(page, place === 1 ? ".under" : ".caption");
+      if (place === 1) expect(picture?.y).toBeGreaterThanOrEqual(text.y + text.height);
+      else expect(picture).toEqual(before[0]);
+      expect(slider).toEqual(before[1]);
     }
   });
 

@@ -9,6 +9,10 @@ test("a swipe turns from the cluster to its logs, and a dot turns back", async (
   const context = await browser.newContext({ viewport: SHORT, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page, "./#leader-dies");
+  // Only so large a cluster is not drawn as one figure.
+  await page.locator("happens-before").evaluate((player: Player) => {
+    player.scenario = player.scenario.replace("nodes 5", "nodes 11");
+  });
   const pages = page.getByRole("group", { name: "Pages of the stage" });
   const [cluster, logs] = [pages.getByRole("button").first(), pages.getByRole("button").last()];
   await expect(cluster).toHaveAttribute("aria-current", "true");
@@ -73,7 +77,7 @@ test("a tap on a node opens its menu, and chooses nothing in it", async ({ brows
   const text = () => player.evaluate((element: Player) => element.scenario);
   const before = await text();
   for (const name of ["n1", "n2", "n3", "n4", "n5", "c1"]) {
-    await page.locator(`[data-node="${name}"]`).tap();
+    await page.locator(`[data-node="${name}"] .target`).tap();
     await expect(page.getByRole("menu", { name: new RegExp(`^${name}`) })).toBeVisible();
     expect(await text()).toBe(before);
     await page.keyboard.press("Escape");

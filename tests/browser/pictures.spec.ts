@@ -26,13 +26,11 @@ const MOMENTS: [name: string, timeUs: number][] = [
   ["chosen-again", 330_000],
 ];
 
-/** A figure draws its messages itself, so only these other pictures have them on the canvas. */
+/** A figure draws its messages itself. With 11 nodes, these have them on the canvas. */
 const CANVAS_MOMENTS: [name: string, timeUs: number][] = [
   ["leader-dies", 560_000],
   ["leader-dies", 1_730_000],
-  ["chord-churn", 1_300_000],
   ["forgotten-vote", 905_000],
-  ["chord-successor-list", 1_400_000],
 ];
 
 /** Compares what is on the page with a picture, which is drawn in its size. */
@@ -124,7 +122,15 @@ async function openAt(page: Page, name: string, timeUs: number) {
 
 for (const [name, timeUs] of share(CANVAS_MOMENTS)) {
   test(`${name} at ${timeUs / 1000} ms: messages and timers`, async ({ page }) => {
-    await openAt(page, name, timeUs);
+    await openAt(page, name, 0);
+    await page.locator("happens-before").evaluate((element: Asked) => {
+      element.scenario = element.scenario.replace("nodes 5", "nodes 11");
+    });
+    await expect(page.locator("[data-node=n11]")).toBeVisible();
+    await page.locator("happens-before").evaluate((element: Asked, time) => {
+      element.pause();
+      element.seek(time);
+    }, timeUs);
     const room = (await page.locator(".picture").boundingBox()) ?? { width: 0, height: 0 };
     const file = await page
       .locator("happens-before")

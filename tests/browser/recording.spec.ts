@@ -26,10 +26,12 @@ async function choose(page: Page, file: string | { name: string; content: string
   );
 }
 
-test("a recording plays up to its violation and can be watched like a run", async ({ page }) => {
+test("a recording opens at its violation and can be watched like a run", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("mistaken · 1 node · seed 0 · recorded");
+  await expect(page.locator(".stage.violated")).toBeVisible();
+  await page.keyboard.press("Home");
   await expect(page.locator(".help-line")).toContainText("you can watch it but not change it");
   await expect(page.locator(".script h2").first()).toHaveText("Recorded scenario");
   await expect(page.getByRole("button", { name: "Find a seed that violates a check" })).toHaveCount(

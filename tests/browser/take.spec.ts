@@ -37,13 +37,13 @@ test("the moment is saved as SVG and PNG, in the theme shown", async ({ page }) 
   expect(svg.name).toBe("the-leader-dies.svg");
   const drawn = await readFile(svg.path, "utf8");
   expect(drawn).toContain("--hb-stage:#14171D");
-  expect(drawn).toMatch(/data-key="messages"><\w/);
+  expect(drawn).toMatch(/data-key="(paths|traffic)"><\w/);
   expect(drawn).toContain("seed 2045 · 0.560 s");
 
   const png = await saved(page, "Save as PNG");
   const bytes = await readFile(png.path);
   expect(bytes.subarray(1, 4).toString()).toBe("PNG");
-  expect(bytes.readUInt32BE(16)).toBe(2 * 904);
+  expect(bytes.readUInt32BE(16)).toBe(2 * 884);
 });
 
 test("a file can be read for as long as a slow browser needs", async ({ page }) => {
@@ -70,9 +70,8 @@ test("the picture has its nodes where a hand has put them", async ({ page }) => 
   const placeInFile = async () => {
     const { path } = await saved(page, "Save as SVG");
     const [, x = "", y = ""] =
-      /data-key="node:n1".*?<circle [^>]*?cx="([\d.]+)" cy="([\d.]+)"/s.exec(
-        await readFile(path, "utf8"),
-      ) ?? [];
+      /data-key="node:n1".*?translate\(([\d.]+) ([\d.]+)\)/s.exec(await readFile(path, "utf8")) ??
+      [];
     return { x: Number(x), y: Number(y) };
   };
   await openDialog(page);

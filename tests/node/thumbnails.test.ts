@@ -38,7 +38,7 @@ test("a still shows the lead figure with its text, not much smaller than on the 
   const svg = still?.svg ?? "";
   for (const text of ["Broker", "Dead-letter queue", "m1"]) expect(svg).toContain(`>${text}<`);
   expect(svg).not.toMatch(/text\{[^}]*display:none/);
-  const [, width, height] = (/viewBox="0 0 (\d+) (\d+)"/.exec(svg) ?? []).map(Number);
+  const [, width, height] = (/viewBox="\d+ \d+ (\d+) (\d+)"/.exec(svg) ?? []).map(Number);
   expect(width).toBeLessThanOrEqual(600);
   expect(height).toBeLessThanOrEqual(450);
 });
@@ -50,5 +50,8 @@ test("every run has a still, and no still a theme of its own", async () => {
   for (const { svg } of all) {
     expect(svg).toMatch(/^<svg xmlns="http:\/\/www\.w3\.org\/2000\/svg" [^>]*><style>/);
     expect(svg).not.toContain("data-theme");
+    const width = Number(/viewBox="\S+ \S+ (\S+) /.exec(svg)?.[1]);
+    expect(width).toBeLessThanOrEqual(540);
+    expect(svg).not.toContain("How it happened");
   }
 });

@@ -8,7 +8,9 @@ mod ids;
 
 mod allocations;
 mod bugs;
+mod calm;
 mod causality;
+mod causes;
 mod designs;
 mod evidence;
 mod exports;

@@ -24,7 +24,7 @@ mod tools;
 
 use happens_before::declare::{Declaration, Family};
 use happens_before::language::Diagnostic;
-use happens_before::picture::{Shape, Size};
+use happens_before::picture::{Outlook, Shape, Size};
 use happens_before::run::{Run, Stop};
 use happens_before::view::{MovedNode, StageView, Status};
 use happens_before::world::TraceEvent;
@@ -282,13 +282,34 @@ impl Engine {
     /// Layout and all groups of the picture.
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
-        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)))
+        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)), self.run.outlook())
     }
 
     /// Like `picture`, laid out for a room of this size in px.
     #[must_use]
     pub fn picture_for(&mut self, width: f64, height: f64) -> JsValue {
-        self.shown.picture(self.instant(), Room::Measured(Size { width, height }))
+        self.shown.picture(
+            self.instant(),
+            Room::Measured(Size { width, height }),
+            self.run.outlook(),
+        )
+    }
+
+    /// Keeps "How it happened" in the picture while the cursor goes back to its steps.
+    pub fn keep_causes(&mut self) {
+        self.shown.keep_causes();
+    }
+
+    /// Says whether a figure draws heartbeats and other routine messages.
+    pub fn show_routine(&mut self, is_shown: bool) {
+        self.shown.shows_routine = Some(is_shown);
+    }
+
+    /// Like `picture_for`, with only the lead figure, and no room kept free for other instants.
+    #[must_use]
+    pub fn figure_for(&self, width: f64, height: f64) -> JsValue {
+        let room = Room::Measured(Size { width, height });
+        Shown::bare().picture(self.instant(), room, &Outlook::default())
     }
 
     /// Whether `changed_groups` has found another arrangement than the last `picture` had.
@@ -300,7 +321,7 @@ impl Engine {
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        self.shown.changes(self.instant())
+        self.shown.changes(self.instant(), self.run.outlook())
     }
 
     /// Messages and timers as `picture` or `changed_groups` drew the stage last, packed: see

@@ -7,7 +7,7 @@ use crate::shown::{Instant, Room, Shown};
 use crate::tools::place_node;
 use happens_before::declare::Declaration;
 use happens_before::language::Diagnostic;
-use happens_before::picture::{Shape, Size, spacetime};
+use happens_before::picture::{Outlook, Shape, Size, spacetime};
 use happens_before::recorded::{Recorded, Value, Violated};
 use happens_before::run::{ActionView, Beat, Stop, former_check_name};
 use happens_before::stamps::StampKind;
@@ -105,6 +105,7 @@ pub struct Recording {
     /// Nodes that a hand has put somewhere else.
     moved: Vec<MovedNode>,
     shown: Shown,
+    outlook: Outlook,
 }
 
 #[wasm_bindgen]
@@ -115,9 +116,14 @@ impl Recording {
     /// What is wrong with the file, as a list of one diagnostic.
     #[wasm_bindgen(constructor)]
     pub fn new(file: &str) -> Result<Recording, JsValue> {
-        let recorded = Recorded::read(file.lines().map(parse))
+        let mut recorded = Recorded::read(file.lines().map(parse))
             .map_err(|wrong| complaint(wrong.line, wrong.message))?;
-        Ok(Recording { recorded, shown: Shown::default(), moved: Vec::new() })
+        Ok(Recording {
+            outlook: recorded.outlook(),
+            recorded,
+            shown: Shown::default(),
+            moved: Vec::new(),
+        })
     }
 
     /// The text that was played.
@@ -385,13 +391,13 @@ impl Recording {
     /// Layout and all groups of the picture.
     #[must_use]
     pub fn picture(&mut self, shape: &str) -> JsValue {
-        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)))
+        self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)), &self.outlook)
     }
 
     /// Like `picture`, laid out for a room of this size in px.
     #[must_use]
     pub fn picture_for(&mut self, width: f64, height: f64) -> JsValue {
-        self.shown.picture(self.instant(), Room::Measured(Size { width, height }))
+        self.shown.picture(self.instant(), Room::Measured(Size { width, height }), &self.outlook)
     }
 
     /// Puts a node somewhere else on the stage: thousandths of the drawing's width and height.
@@ -404,6 +410,16 @@ impl Recording {
         self.moved.clear();
     }
 
+    /// Keeps "How it happened" in the picture while the cursor goes back to its steps.
+    pub fn keep_causes(&mut self) {
+        self.shown.keep_causes();
+    }
+
+    /// Says whether a figure draws heartbeats and other routine messages.
+    pub fn show_routine(&mut self, is_shown: bool) {
+        self.shown.shows_routine = Some(is_shown);
+    }
+
     /// Whether `changed_groups` has found another arrangement than the last `picture` had.
     #[must_use]
     pub fn rearranged(&self) -> bool {
@@ -413,7 +429,7 @@ impl Recording {
     /// Groups that are not what the page has of them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
-        self.shown.changes(self.instant())
+        self.shown.changes(self.instant(), &self.outlook)
     }
 
     /// The legend's markup and size.

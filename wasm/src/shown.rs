@@ -2,10 +2,10 @@
 
 use crate::objects::object;
 use happens_before::declare::Declaration;
-use happens_before::diagram::{Diagram, ServiceMap};
+use happens_before::diagram::{Causes, Diagram, ServiceMap};
 use happens_before::draw::StableHasher;
 use happens_before::measure::SAMPLE_US;
-use happens_before::picture::{Group, Picture, Places, Shape, Size, Stage, StageLayout};
+use happens_before::picture::{Group, Outlook, Picture, Places, Shape, Size, Stage, StageLayout};
 use happens_before::view::StageView;
 use js_sys::Float64Array;
 use serde::Serialize;
@@ -37,6 +37,10 @@ struct DiagramView {
     figure: String,
     /// The figures that a scenario can choose from, if there are several.
     figures: Vec<String>,
+    /// Whether heartbeats and other routine messages are drawn.
+    shows_routine: bool,
+    /// What the lead figure is about at this instant.
+    subject: Option<[f64; 4]>,
     /// The nodes that are drawn as boxes.
     boxes: Vec<NodeBox>,
 }
@@ -68,11 +72,11 @@ struct Legend {
 }
 
 impl Instant {
-    fn stage(&self, room: Room) -> Stage<'_> {
+    fn stage(&self, room: Room, outlook: &Outlook) -> Stage<'_> {
         let diagram = self.diagram.as_ref();
         match room {
-            Room::Usual(shape) => Stage::new(&self.view, self.declaration, diagram, shape),
-            Room::Measured(size) => Stage::sized(&self.view, self.declaration, diagram, size),
+            Room::Usual(shape) => outlook.stage(&self.view, self.declaration, diagram, shape),
+            Room::Measured(size) => outlook.sized(&self.view, self.declaration, diagram, size),
         }
     }
 
@@ -87,6 +91,8 @@ impl Instant {
             figure: if diagram.map.is_empty() { &diagram.figure.name } else { ServiceMap::NAME }
                 .into(),
             figures: diagram.figures.clone(),
+            shows_routine: diagram.figure.shows_quiet,
+            subject: stage.subject(),
             boxes: stage.node_boxes().into_iter().map(named).collect(),
         })
     }
@@ -100,7 +106,7 @@ impl Instant {
 
     /// The legend's markup and size.
     pub fn legend(&self) -> JsValue {
-        let (svg, size) = self.stage(Room::Usual(Shape::Phone)).legend();
+        let (svg, size) = self.stage(Room::Usual(Shape::Phone), &Outlook::default()).legend();
         object(&Legend { svg, width: size.width, height: size.height })
     }
 }
@@ -119,13 +125,53 @@ pub struct Shown {
     is_diagram: bool,
     /// The messages and timers of the last instant, packed.
     frame: Vec<f64>,
+    /// Whether routine messages are drawn, if the user has chosen.
+    pub shows_routine: Option<bool>,
+    /// Only the lead figure is drawn, as in a thumbnail.
+    is_bare: bool,
+    /// "How it happened", while the user visits its steps.
+    kept_causes: Option<Causes>,
 }
 
 impl Shown {
+    /// For a picture of nothing but the lead figure.
+    pub fn bare() -> Shown {
+        Shown { is_bare: true, ..Shown::default() }
+    }
+
+    /// Keeps "How it happened" in the picture for as long as the cursor is among its steps.
+    pub fn keep_causes(&mut self) {
+        let diagram = self.last.as_ref().and_then(|(last, _)| last.diagram.as_ref());
+        self.kept_causes = diagram.map(|it| it.causes.clone()).filter(|it| !it.is_empty());
+    }
+
+    /// The scenario has changed, so what was kept may no longer be true.
+    pub fn forget_causes(&mut self) {
+        self.kept_causes = None;
+    }
+
+    /// The instant as the user wants to see it.
+    fn adjusted(&mut self, mut instant: Instant) -> Instant {
+        let now_us = instant.view.time_us;
+        self.kept_causes.take_if(|Causes { steps, .. }| {
+            steps.iter().all(|it| it.time_us > now_us) || steps.iter().all(|it| it.time_us < now_us)
+        });
+        let Some(diagram) = &mut instant.diagram else { return instant };
+        diagram.figure.shows_quiet = self.shows_routine.unwrap_or(diagram.figure.shows_quiet);
+        if let Some(kept) = &self.kept_causes {
+            diagram.causes.clone_from(kept);
+        }
+        if self.is_bare {
+            (diagram.causes, diagram.legend, diagram.figure.shows_quiet) = Default::default();
+        }
+        instant
+    }
+
     /// A whole picture, which replaces everything that the page has.
-    pub fn picture(&mut self, instant: Instant, room: Room) -> JsValue {
+    pub fn picture(&mut self, instant: Instant, room: Room, outlook: &Outlook) -> JsValue {
         self.room = room;
-        let stage = instant.stage(room);
+        let instant = self.adjusted(instant);
+        let stage = instant.stage(room, outlook);
         let (picture, diagram) = (stage.picture(), instant.diagram_view(&stage));
         self.hashes = picture.groups.iter().map(|group| (key(group), hash(group))).collect();
         self.arrangement = Some((stage.places(), panels(&picture.groups)));
@@ -138,11 +184,12 @@ impl Shown {
     }
 
     /// The groups that differ from what the page has.
-    pub fn changes(&mut self, instant: Instant) -> JsValue {
+    pub fn changes(&mut self, instant: Instant, outlook: &Outlook) -> JsValue {
+        let instant = self.adjusted(instant);
         if self.last.as_ref().is_some_and(|(last, _)| instant.has_map_of(last)) {
             return object(&Vec::<Group>::new());
         }
-        let stage = instant.stage(self.room);
+        let stage = instant.stage(self.room, outlook);
         let mut groups = match &self.last {
             Some((last, layout)) => stage.changes_since(&last.view, last.diagram.as_ref(), layout),
             None => stage.groups(),

@@ -11,7 +11,7 @@ use happens_before::language::{
     CHAOS, NEVER_DRAWN, completions, freeze_chaos, parse, remove_line, set_chaos, set_seed, switch,
 };
 use happens_before::picture::spacetime::{self, Window};
-use happens_before::picture::{Shape, Size, Stage, Theme};
+use happens_before::picture::{Shape, Size, Theme};
 use happens_before::recorded::record;
 use happens_before::run::{Edit, PLAY_US, Run, compare, words_of};
 use happens_before::stamps::StampKind;
@@ -114,7 +114,18 @@ impl Engine {
         let mut run = protocols::run(text)?;
         run.seek(micros(time));
         let (view, diagram) = (run.stage(), run.diagram());
-        Ok(Stage::new(&view, run.declaration(), Some(&diagram), Shape::named(shape)).poster())
+        Ok(run
+            .outlook()
+            .stage(&view, run.declaration(), Some(&diagram), Shape::named(shape))
+            .poster())
+    }
+
+    /// Like `poster`, at the cursor and for a room of this size in px.
+    #[must_use]
+    pub fn poster_for(&self, width: f64, height: f64) -> String {
+        let (view, diagram) = (self.run.stage(), self.run.diagram());
+        let room = Size { width, height };
+        self.run.outlook().sized(&view, self.run.declaration(), Some(&diagram), room).poster()
     }
 
     /// The run at its cursor as a picture that stands alone, in SVG. `view` is "stage" or
@@ -236,6 +247,7 @@ impl Engine {
     /// # Errors
     /// What is wrong with the action.
     pub fn act(&mut self, action: &str) -> Result<JsValue, JsValue> {
+        self.shown.forget_causes();
         self.run.act(action).map(|edit: Edit| object(&edit)).map_err(|wrong| diagnostics(&wrong))
     }
 
@@ -252,6 +264,7 @@ impl Engine {
     /// # Errors
     /// What is wrong with the text; the run stays.
     pub fn edit(&mut self, text: &str) -> Result<(), JsValue> {
+        self.shown.forget_causes();
         self.run.edit(text).map_err(|wrong| protocols::errors(text, wrong))
     }
 

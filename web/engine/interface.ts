@@ -88,6 +88,10 @@ export interface Watching {
   place_node(node: string, x: number, y: number): void;
   /** All nodes stand where they belong again. */
   put_back(): void;
+  /** Keeps "How it happened" in the picture while the cursor goes back to its steps. */
+  keep_causes(): void;
+  /** Says whether a figure draws heartbeats and other routine messages. */
+  show_routine(isShown: boolean): void;
 }
 
 /** A run of a scenario, which can also be changed and explained. */
@@ -679,6 +683,10 @@ export interface Picture {
     area: Area;
     /** The nodes that a figure draws as boxes. */
     boxes?: { name: string; area: Area }[];
+    /** What the lead figure is about at this instant. */
+    subject?: Area | undefined;
+    /** Heartbeats and other routine messages are drawn. */
+    shows_routine?: boolean;
     /** The nodes are at the starts of lanes, and cannot be moved. */
     is_space_time: boolean;
     /** The names of the figures that can lead, such as "merkle-tree", and the one that does. */

@@ -46,6 +46,7 @@ import { Preferences } from "./preferences.js";
 import { Projector } from "./projector.js";
 import { RenderLoop } from "./render-loop.js";
 import type { Shell } from "./shell.js";
+import { followSteps } from "./stage/cause-steps.js";
 import { Drawings, NOT_MOVED } from "./stage/drawings.js";
 import { stageState } from "./stage/stage-state.js";
 import { stageTemplate } from "./stage/stage-template.js";
@@ -404,6 +405,7 @@ export function createParts(shell: Shell): Parts {
     const surface = drawings.attach();
     controller.announcer.attach(shell.root.querySelector<HTMLElement>(".announcer"));
     pointer.attach(surface.ringBox);
+    followSteps(surface.box, () => run.session);
     surroundings.observe(surface.sized);
     void document.fonts.ready.then(() => loop.readTheme());
     controller.enable();

@@ -85,7 +85,7 @@ pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
 }
 
 /// Replaces the `chaos` line with the faults that it draws.
-pub(super) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
+pub(crate) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
     let Some((line, _)) = scenario.chaos() else { return scenario.clone() };
     let drawn = expand(scenario, declaration).into_iter();
     let lines = drawn.map(|(time_us, action)| Statement::new(Kind::At { time_us, action }));

@@ -5,7 +5,7 @@
 use super::describe::describe;
 use crate::declare::Family;
 use crate::picture::spacetime::{self, Bar, CutLine, Flying, Scene, Span, Window, troubles};
-use crate::picture::{Shape, Size, Stage, Theme, Words};
+use crate::picture::{Shape, Size, Theme, Words};
 use crate::run::{Beat, PLAY_US, Run, seconds};
 use crate::view::{Flight, MovedNode, StageView, Status};
 use crate::world::TraceEventKind;
@@ -76,8 +76,8 @@ pub fn still_in(run: &Run, still: &Still, room: Option<Size>) -> String {
             let shape = if still.narrow { Shape::Phone } else { Shape::Wide };
             let diagram = run.diagram();
             let drawn = match room {
-                Some(room) => Stage::sized(&stage, run.declaration(), Some(&diagram), room),
-                None => Stage::new(&stage, run.declaration(), Some(&diagram), shape),
+                Some(room) => run.outlook().sized(&stage, run.declaration(), Some(&diagram), room),
+                None => run.outlook().stage(&stage, run.declaration(), Some(&diagram), shape),
             };
             drawn.document(&words, still.theme)
         }

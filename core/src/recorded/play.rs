@@ -3,7 +3,9 @@
 use super::change::Snapshot;
 use super::recording::Recorded;
 use crate::declare::Symbol;
-use crate::run::{Beat, Stop};
+use crate::order::CompactSort;
+use crate::picture::Outlook;
+use crate::run::{Beat, CAPTIONS_SAMPLED_MAX, Stop};
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 
@@ -50,6 +52,7 @@ impl Recorded {
 
     /// Highlights what the latest caption points at, while it is recent.
     fn update_highlights(&mut self) {
+        self.composed.take();
         let Some(diagram) = self.snapshot.diagram.as_mut().filter(|_| !self.points.is_empty())
         else {
             return;
@@ -133,6 +136,27 @@ impl Recorded {
         } else {
             times.filter(|&time| time < self.now_us).max()
         }
+    }
+
+    /// What the picture will have to show in the course of the recording. See
+    /// [`Run::outlook`](crate::run::Run::outlook). The cursor stays where it is.
+    pub fn outlook(&mut self) -> Outlook {
+        let (applied, now_us) = (self.applied, self.now_us);
+        let captions = self.captions.iter().map(|caption| caption.time).take(CAPTIONS_SAMPLED_MAX);
+        let mut times_us: Vec<u64> = Outlook::times_us(self.end_us).chain(captions).collect();
+        let violated_us = self.violations.first().map(|violated| violated.time_us);
+        times_us.extend(violated_us.into_iter().flat_map(|us| [us.saturating_sub(1), us]));
+        times_us.order();
+        self.rewind();
+        let outlook = Outlook::new(times_us.into_iter().map_while(|time_us| {
+            self.seek(time_us);
+            Some((self.stage(), self.diagram()?.clone()))
+        }));
+        self.rewind();
+        while self.applied < applied && self.apply_next() {}
+        self.now_us = now_us;
+        self.update_highlights();
+        outlook
     }
 
     fn rewind(&mut self) {

@@ -3,6 +3,7 @@
 use super::change::{Changes, Snapshot};
 use super::measured::Series;
 use crate::declare::Declaration;
+use crate::diagram::Diagram;
 use crate::run::{
     Beat, CaptionPoint, Chronicle, FlagView, LineView, OperationView, Verdict, with_text,
 };
@@ -81,6 +82,8 @@ pub struct Recorded {
     pub(super) applied: usize,
     /// The picture after those events.
     pub(super) snapshot: Snapshot,
+    /// The diagram at the cursor, if it differs from the recorded one. It is composed on demand.
+    pub(super) composed: OnceCell<Option<Diagram>>,
 }
 
 impl Recorded {
@@ -96,6 +99,7 @@ impl Recorded {
             title: String::new(),
             seed: String::new(),
             made_by: String::new(),
+            composed: OnceCell::new(),
             table_note: String::new(),
             median_flight_us: 0,
             events: Vec::new(),

@@ -3,8 +3,9 @@
 use super::change::InFlight;
 use super::diagram::is_drawable;
 use super::recording::{Recorded, Violated};
-use crate::diagram::Diagram;
+use crate::diagram::{Arrangement, Diagram};
 use crate::order::CompactSort;
+use crate::picture::draw_logs_as_figure;
 use crate::run::{
     Beat, FlagView, LineState, LineView, OperationState, OperationView, Outcome, Verdict,
 };
@@ -47,7 +48,13 @@ impl Recorded {
     /// The protocol's diagram as of the last event before the cursor. There is none if the file has
     /// none, or one that is too large to draw; `picture::Stage` then draws the ring and log table.
     pub fn diagram(&self) -> Option<&Diagram> {
-        self.snapshot.diagram.as_ref().filter(|diagram| is_drawable(diagram))
+        let recorded = self.snapshot.diagram.as_ref();
+        let composed = self.composed.get_or_init(|| {
+            let mut diagram = recorded.filter(|it| it.arrangement == Arrangement::Logs)?.clone();
+            draw_logs_as_figure(&self.stage(), self.declaration, &mut diagram);
+            Some(diagram)
+        });
+        composed.as_ref().or(recorded).filter(|diagram| is_drawable(diagram))
     }
 
     fn message(&self, id: u32, sent: u32, copy: InFlight) -> MessageView {

@@ -7,8 +7,9 @@ use super::Run;
 use super::outages::Outages;
 use super::properties::threshold;
 use crate::design::{Metric, Subject};
-use crate::diagram::{Diagram, History, Panel, Past, RequestTrace, duration_text};
+use crate::diagram::{Arrangement, Diagram, History, Panel, Past, RequestTrace, duration_text};
 use crate::language::{Expectation, Goal, Kind, Reached};
+use crate::picture::draw_logs_as_figure;
 use crate::world::jobs::Pictures;
 use crate::world::{EventId, TraceEventKind, World};
 use alloc::collections::BTreeMap;
@@ -46,6 +47,9 @@ impl Run {
     pub fn diagram(&self) -> Diagram {
         let mut diagram = self.diagram_without_highlights();
         diagram.highlights = self.highlights();
+        if diagram.arrangement == Arrangement::Logs && !self.declaration().rack.is_empty() {
+            draw_logs_as_figure(&self.stage(), self.declaration(), &mut diagram);
+        }
         diagram
     }
 
@@ -63,6 +67,7 @@ impl Run {
             diagram = self.plain_diagram();
         }
         diagram.names.clone_from(&notes.names);
+        diagram.causes = self.causes().cloned().unwrap_or_default();
         past.complete(&mut diagram, world, trace);
         (diagram.delay_us, diagram.end_us) = (self.median_flight_us(), self.end_us());
 

@@ -180,6 +180,8 @@ impl Run {
             self.scenario = scenario;
             self.released.take();
             self.picture_notes.take();
+            self.outlook.take();
+            self.causes = Rc::default();
             self.forget_from(from_us, Rc::new(plan));
         }
         self.seek(now_us);

@@ -80,6 +80,7 @@ mod buttons;
 mod caption_pins;
 mod captions;
 mod causality;
+mod causes;
 mod checkpoints;
 mod chronicle;
 mod cite;
@@ -108,6 +109,7 @@ mod menus;
 mod narration;
 mod operations;
 mod outages;
+mod outlook;
 #[cfg(test)]
 mod paper_cost_tests;
 mod partition_report;
@@ -158,6 +160,7 @@ pub use line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
 pub use measurements::Measurements;
 pub use menus::Choice;
 pub use operations::{OperationState, OperationView};
+pub(crate) use outlook::CAPTIONS_SAMPLED_MAX;
 pub use partition_report::{PartitionReport, Side};
 pub use state_change::{FieldChange, StateChange};
 pub use tasks::{Assessment, Change};
@@ -221,11 +224,11 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Judge | [`verdicts`](Self::verdicts), [`violation`](Self::violation), [`goals`](Self::goals), [`warnings`](Self::warnings) |
 /// | Look at nodes and clients | [`inspect`](Self::inspect), [`active_faults`](Self::active_faults), [`operations`](Self::operations), [`world`](Self::world) |
 /// | Read the trace | [`events`](Self::events), [`event`](Self::event), [`notable_events`](Self::notable_events), [`digest`](Self::digest), [`words_of`], [`compare`] |
-/// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
+/// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`causes`](Self::causes), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
 /// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
-/// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage) |
+/// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage), [`outlook`](Self::outlook) |
 /// | Mark an answer | [`assess`](Self::assess), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
 /// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
 ///
@@ -334,6 +337,8 @@ pub struct Run {
     diagram_cache: RefCell<diagram::DiagramCache>,
     narration: RefCell<narration::NarrationCache>,
     picture_notes: OnceCell<picture_notes::PictureNotes>,
+    causes: causes::CauseCache,
+    outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
 }
 
@@ -388,6 +393,8 @@ impl Run {
             diagram_cache: RefCell::default(),
             narration: RefCell::default(),
             picture_notes: OnceCell::new(),
+            causes: Rc::default(),
+            outlook: OnceCell::new(),
             yielding: Yielding::default(),
         };
         // The start needs no checkpoint, because it can be rebuilt from the scenario.

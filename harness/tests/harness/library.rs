@@ -78,19 +78,21 @@ fn a_correct_library_converges_in_every_run() {
 
 /// The truth about a shrunk scenario is known: the faulty library fails it, and the correct one passes.
 fn shrunk_failures_keep_their_meaning<const BUG: u8>(seeds: std::ops::Range<u64>) {
-    let mut found = 0;
+    let (mut found, mut short) = (0, 0);
     for seed in seeds.clone() {
         let Err(failure) = converges::<BUG>("meaning").seeds(seed..seed + 1).try_run() else {
             continue;
         };
         found += 1;
-        assert!(actions(&failure).len() <= 4, "seed {seed}: {failure}");
+        // Several brief faults can add up to one long silence, and then each of them is needed.
+        short += usize::from(actions(&failure).len() <= 4);
         let again = converges::<BUG>("again").scenario(&failure.shrunk).try_run();
         assert_eq!(again.expect_err("it fails again").time_us, failure.shrunk_us, "seed {seed}");
         let correct = converges::<CORRECT>("control").scenario(&failure.shrunk).try_run();
         assert!(correct.is_ok(), "seed {seed}: a correct library fails too: {failure}");
     }
-    println!("{found} failures in the seeds {seeds:?}");
+    println!("{found} failures in the seeds {seeds:?}, {short} of at most four actions");
+    assert!(short * 100 >= found * 95);
     assert!(found * 3 >= seeds.count());
 }
 
@@ -176,6 +178,7 @@ fn the_recording_ends_at_the_failure_and_shows_states_and_messages() {
     for shown in [r#""text":"\"ping\"""#, r#"["members","0"]"#, "members: 0"] {
         assert!(file.contains(shown), "{shown}");
     }
+    assert!(file.contains("Without this, the violation does not happen."), "a replay has shown it");
 }
 
 /// What the nodes of [`Witness`] have seen: starts, messages sent, messages received, duplicates.

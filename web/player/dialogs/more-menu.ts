@@ -98,6 +98,8 @@ function entries(deps: MoreDeps): Entry[] {
   const answers = answerCommands(run, dialogs).map(([label, ask]) => entry(label, ask));
   const figures = figureChoice(deps);
   const lanes = preferences.showsLanes ? texts.hideFullTimeline : texts.showFullTimeline;
+  const { showsRoutine } = deps.drawings;
+  const routine = showsRoutine ? texts.hideHeartbeats : texts.showHeartbeats;
   const site = section(
     texts.siteHeading,
     shell.element.siteLinks.map(({ title, href }) => ({ ...entry(title, () => undefined), href })),
@@ -125,6 +127,7 @@ function entries(deps: MoreDeps): Entry[] {
     ...section(texts.viewHeading, [
       keyed(texts.viewNamed(other.name), "V", () => deps.views.show(other.mode)),
       figures && submenu(figures.label, figures.entries),
+      showsRoutine !== undefined && entry(routine, () => deps.drawings.toggleRoutine()),
       entry(lanes, () => preferences.toggleLanes()),
       entry(texts.legend, () => dialogs.open("signs")),
       command(texts.projectorMenu, "P", "!talk"),

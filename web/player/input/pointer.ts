@@ -109,6 +109,8 @@ export class Pointer {
   down(event: PointerEvent): void {
     const stage = this.#deps.drawings.stage;
     if (stage === undefined || event.button !== 0 || this.#from) return;
+    // Capturing the pointer would take the click away from a step.
+    if (event.target instanceof Element && event.target.closest(".hb-step")) return;
     this.#openedByTouch = false;
     const ring = stage.toRing(event);
     const touch = event.pointerType === "touch";

@@ -4,6 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
+import { classMap } from "lit/directives/class-map.js";
 import { keyed } from "lit/directives/keyed.js";
 import * as icons from "../../shared/icons.js";
 import type { Menus } from "../dialogs/menus.js";
@@ -25,6 +26,8 @@ export interface CaptionDeps extends FigureDeps {
 
 /** A longer caption, such as the statement of a violation, is set in smaller type. */
 const LONG_CAPTION = 72;
+/** Beside a longer caption, buttons have their short labels. */
+const SHORT_CAPTION = 44;
 
 export function captionTemplate(deps: CaptionDeps, state: StageState): TemplateResult {
   const { phone } = deps.shell;
@@ -35,7 +38,12 @@ export function captionTemplate(deps: CaptionDeps, state: StageState): TemplateR
   const isNotice = notice !== undefined || (isWaiting && !phone);
   const verdict = texts.violatedWord;
   const length = state.caption.length + (state.violated ? verdict.length : 0);
-  return html`<div class=${state.violated ? "caption-box explains" : "caption-box"}>
+  const looks = {
+    "caption-box": true,
+    explains: state.violated,
+    "is-crowded": length > SHORT_CAPTION,
+  };
+  return html`<div class=${classMap(looks)}>
     ${keyed(
       state.caption,
       html`<p class=${length > LONG_CAPTION ? "caption long" : "caption"}>

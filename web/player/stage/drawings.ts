@@ -7,6 +7,7 @@ import type { Point } from "../../shared/geometry.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Shell } from "../shell.js";
 import type { Timeline } from "../timeline/timeline.js";
+import { hasFigure } from "./fit.js";
 import type { LiveStage } from "./live-stage.js";
 import { Surface } from "./surface.js";
 
@@ -65,6 +66,20 @@ export class Drawings {
   placeNodes(moved: Moved): void {
     const { session } = this.#deps.run;
     if (session) this.#surface?.place(session, moved);
+    this.redraw();
+  }
+
+  /** Whether the figure draws heartbeats. Undefined if the picture offers no such choice. */
+  get showsRoutine(): boolean | undefined {
+    const picture = this.stage?.picture;
+    const hasChoice =
+      picture && hasFigure(picture) && !this.#deps.run.view?.description.shows_flows;
+    return hasChoice ? picture.diagram?.shows_routine : undefined;
+  }
+
+  toggleRoutine(): void {
+    const { session } = this.#deps.run;
+    if (session) this.#surface?.showRoutine(session, !this.showsRoutine);
     this.redraw();
   }
 

@@ -8,8 +8,8 @@ import type { Distance } from "./distance.js";
 
 /** From this width on, the core lays a picture out in its wide shape. */
 export const WIDE_STAGE_PX = 700;
-/** A wide diagram without a figure is at least this tall. */
-const LEAST_WIDE_HEIGHT_PX = 380;
+/** A diagram is not enlarged so much that its room would be lower than this. */
+const LEAST_WIDE_HEIGHT_PX = 350;
 /** In a room that is at least this wide and lower than this, the log table fits better beside the
  * ring than below it. */
 const LOW_ROOM = { width: 600, height: 400 };

@@ -71,8 +71,7 @@ export class Stage {
     this.#sizes = "";
     this.elements.ring.replaceChildren();
     this.elements.rack.replaceChildren();
-    // The role "img" would hide the panels' own labels.
-    this.elements.rack.setAttribute("role", picture.diagram ? "group" : "img");
+    this.#setRackRole(picture);
     this.update(picture.groups);
   }
 
@@ -80,6 +79,7 @@ export class Stage {
   movePicture(picture: Picture): void {
     this.picture = picture;
     this.#late = [];
+    this.#setRackRole(picture);
     const keys = new Set(picture.groups.map(keyOf));
     for (const [key, g] of this.groups) {
       if (keys.has(key)) continue;
@@ -89,6 +89,12 @@ export class Stage {
     this.canvas.forget();
     this.#order(picture.groups);
     this.update(picture.groups);
+  }
+
+  /** The role "img" would hide the labels of panels and steps. */
+  #setRackRole({ diagram, groups }: Picture): void {
+    const hasPanels = diagram !== undefined || groups.some(({ key }) => key.startsWith("panel:"));
+    this.elements.rack.setAttribute("role", hasPanels ? "group" : "img");
   }
 
   /** Puts the groups' elements in the order of the picture. */
@@ -203,6 +209,10 @@ export class Stage {
     const node = /^node:(.+)$/.exec(group.key)?.[1];
     if (node !== undefined && group.drawing === "ring") this.makeNode(g, node);
     if (group.key.startsWith("panel:")) g.setAttribute("role", "img");
+    if (group.key.startsWith("step:")) {
+      g.setAttribute("role", "button");
+      g.setAttribute("tabindex", "0");
+    }
     // The figure's description covers its parts, whose texts would be read as loose words.
     if (/^(?:part|replicas):/.test(group.key)) g.setAttribute("aria-hidden", "true");
     this.groups.set(key, g);

@@ -38,10 +38,11 @@ export interface Drawing {
 export class Surface {
   readonly stage: LiveStage;
   readonly timeline: Timeline;
+  /** Holds both drawings. */
+  readonly box: HTMLElement;
   readonly ringBox: HTMLElement;
   readonly #root: ShadowRoot;
   readonly #host: HTMLElement;
-  readonly #box: HTMLElement;
   readonly #line: HTMLElement;
   readonly #frame: HTMLElement;
   readonly #fitter: Fitter;
@@ -50,12 +51,12 @@ export class Surface {
   constructor(root: ShadowRoot, host: HTMLElement) {
     this.#root = root;
     this.#host = host;
-    this.#box = this.#find(".picture", HTMLElement);
+    this.box = this.#find(".picture", HTMLElement);
     this.#line = this.#find(".timeline", HTMLElement);
     this.ringBox = this.#find(".ring-box", HTMLElement);
     this.stage = new LiveStage(
       {
-        box: this.#box,
+        box: this.box,
         ring: this.#find(".ring", SVGSVGElement),
         rack: this.#find(".rack", SVGSVGElement),
         canvas: this.#find(".moving", HTMLCanvasElement),
@@ -64,13 +65,13 @@ export class Surface {
       SIGNS,
     );
     this.#frame = this.#find(".frame", HTMLElement);
-    this.#fitter = new Fitter(this.stage, this.#box, (fit) => this.#styleFor(fit));
+    this.#fitter = new Fitter(this.stage, this.box, (fit) => this.#styleFor(fit));
     this.timeline = new Timeline(this.#find(".timeline canvas", HTMLCanvasElement));
   }
 
   /** Elements whose size decides the layout. */
   get sized(): readonly HTMLElement[] {
-    return [this.#box, this.#line, this.#host];
+    return [this.box, this.#line, this.#host];
   }
 
   /** How the picture is shown. */
@@ -96,6 +97,12 @@ export class Surface {
     if (ring) this.place(session, new Map(this.#moved).set(name, shareOf(to, ring)));
   }
 
+  /** Shows or hides heartbeats and other routine messages, for the rest of this run. */
+  showRoutine(session: Session, isShown: boolean): void {
+    session.read((engine) => engine.show_routine(isShown));
+    this.#fitter.rearrange(session);
+  }
+
   /** Starts from scratch for another run. */
   reset(session: Session, moved: Moved): void {
     this.#moved = new Map(moved);
@@ -113,7 +120,7 @@ export class Surface {
   }
 
   #room(): Room {
-    const box = this.#box;
+    const box = this.box;
     // The second run of a comparison grows beyond its element if its picture needs that.
     const isTwin = this.#host.hasAttribute("twin");
     const grown = isTwin ? this.#frame.offsetHeight - this.#host.offsetHeight : 0;

@@ -3,21 +3,23 @@
 import { css } from "lit";
 
 export const captionStyles = css`
-  /* The height is fixed. The rare text that needs more overlaps the picture instead of moving it. */
+  /* There is room for nearly every caption, so that the picture below rarely has to make way. */
   .caption-box {
     z-index: 1;
     display: grid;
     grid-template: max-content max-content / minmax(0, 1fr) auto;
     column-gap: 16px;
     --hb-caption-height: 68px;
-    height: var(--hb-caption-height);
+    min-height: var(--hb-caption-height);
     padding: 12px 24px 0;
     pointer-events: none;
   }
-  /* The run stops at a violation, so its explanation can take the room that it needs. */
-  .caption-box:where(.explains) {
-    height: auto;
-    min-height: var(--hb-caption-height);
+  /* The buttons give way to a heading that needs their room. */
+  .caption-box.is-crowded .caption-tools .long {
+    display: none;
+  }
+  .caption-box.is-crowded .caption-tools .short {
+    display: inline;
   }
   .caption,
   .under {

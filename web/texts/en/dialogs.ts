@@ -15,7 +15,7 @@ export const runDiffersFromLink = "This run differs from the shared one";
 export const stateOf = (subject: string) => `State of ${subject}`;
 export const close = "Close";
 export const legendExplained =
-  "A colour stands for a term, a ballot or a similar number, which is also printed. A message's shape shows its type. The more solid a cell is, the safer its data. The ring around a node is a timeout, which fires when the ring runs out.";
+  "A colour stands for a term, a ballot or a similar number, which is also printed. The more solid a cell is, the safer its data. The ring around a node is a timeout, which fires when the ring runs out.";
 export const playItAnyway = "Play it anyway";
 export const showWhere = "Show where they differ";
 export const noViolationNow = "No check is violated at this moment.";

@@ -7,11 +7,13 @@
 #![forbid(unsafe_code)]
 extern crate alloc;
 
+mod cluster;
 mod diagram;
 mod frame;
 mod labels;
 mod layout;
 mod moving;
+mod outlook;
 mod pen;
 mod place;
 mod places;
@@ -32,9 +34,11 @@ mod walls;
 mod whole;
 mod words;
 
+pub use cluster::draw_logs_as_figure;
 pub use diagram::request_trace;
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
 pub use layout::{Shape, Size};
+pub use outlook::Outlook;
 pub use places::Places;
 pub use rack::{COLUMNS, first_column, legend};
 pub use sheet::{Theme, Words};

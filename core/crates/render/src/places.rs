@@ -37,6 +37,12 @@ impl crate::Stage<'_> {
         self.is_diagram().then_some(self.layout.area)
     }
 
+    /// What a figure is about at this instant: the parts that the caption points at or that are red,
+    /// or else all that is drawn. It is left, top, right and bottom.
+    pub fn subject(&self) -> Option<[f64; 4]> {
+        self.figure.as_ref().map(|figure| figure.subject())
+    }
+
     /// Whether the nodes are at the starts of lanes, where they cannot be moved.
     pub fn is_space_time(&self) -> bool {
         self.layout.axis.is_some() || self.figure.as_ref().is_some_and(|it| it.is_only_lanes())

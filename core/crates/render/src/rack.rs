@@ -334,7 +334,7 @@ fn ghost(pen: &mut Pen, rack: &Rack, ghost: &Ghost, at: (f64, f64)) {
 }
 
 /// What is written in a cell: its term, else the begin of what its command writes.
-fn number(epoch: u64, label: &str) -> String {
+pub(super) fn number(epoch: u64, label: &str) -> String {
     if epoch > 0 {
         return Pen::default().int(epoch).take();
     }

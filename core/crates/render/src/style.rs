@@ -62,7 +62,7 @@ const CLASSES: &str = r#"
 .hb-no{font-weight:650}.hb-cell+.hb-no{letter-spacing:-.7px}.hb-note{font-weight:400}
 .hb-halo{paint-order:stroke;stroke:var(--hb-stage);stroke-width:10px;stroke-linejoin:round}
 .hb-link,.hb-cut,.hb-way,.hb-bar,.hb-tail,.hb-track,.hb-arc,.hb-crown,.hb-accused,.hb-arrow,.hb-mark,.hb-rule,.hb-base,.hb-region,.hb-hatch,.hb-need{fill:none}
-.hb-link{stroke:var(--hb-line);stroke-width:1.25px}
+.hb-link{stroke:var(--hb-edge);stroke-opacity:.45;stroke-width:1.25px}
 .hb-own{fill:none;stroke:var(--hb-ink-3);stroke-width:2px;stroke-dasharray:8 4}
 .hb-cut{stroke:var(--hb-edge);stroke-width:1.25px;stroke-dasharray:2 6}
 .hb-bar{stroke:var(--hb-ink);stroke-width:3px}.hb-picture .hb-bar{stroke-linecap:butt}
@@ -106,20 +106,23 @@ const CLASSES: &str = r#"
 .hb-eb{--hb-f:var(--hb-bad);--hb-o:var(--hb-on-bad);--hb-l:var(--hb-bad);--hb-t:var(--hb-bad-tint)}
 .hb-box{stroke:var(--hb-l);stroke-width:1.5px}.hb-box.hb-hair{stroke-width:1px}.hb-box.hb-bold{stroke-width:2.6px}
 .hb-paper{fill:var(--hb-bg)}.hb-region-tint{opacity:.6}
-.hb-wire{fill:none;stroke:var(--hb-l)}.hb-wire.hb-link{stroke:var(--hb-line)}.hb-trunk{stroke-width:4.5px}
+.hb-wire{fill:none;stroke:var(--hb-l)}.hb-wire.hb-link{stroke:var(--hb-edge)}.hb-trunk{stroke-width:4.5px}
 .hb-rail,.hb-lane,.hb-strike-out,.hb-glow{fill:none}.hb-rail{stroke:var(--hb-l);stroke-width:2px}
 .hb-lane{stroke:var(--hb-edge);stroke-width:1.25px}.hb-strike-out{stroke:var(--hb-ink);stroke-width:1.1px;opacity:.7}
 .hb-glow{stroke:var(--hb-ink);stroke-width:6px;opacity:.24}
 .hb-traffic{fill:none;stroke:var(--hb-f);opacity:.28}.hb-traffic.hb-e2{opacity:.65}
-.hb-call{fill:none;stroke:transparent;stroke-width:16px}.hb-clear{fill:transparent}.hb-offer{display:none}
+.hb-call{fill:none;stroke:transparent;stroke-width:16px}.hb-clear{fill:transparent}.hb-offer,.hb-hint{display:none}
 "#;
 
 /// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints
 /// what is cleared of a canvas as white, over the nodes, unless it is asked for pixels.
 const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}.hb-part{transition:transform .16s cubic-bezier(.2,0,0,1)}}
 [data-still] :is(.hb-node,.hb-part),:host([data-still]) :is(.hb-node,.hb-part){transition:none}
-[data-key^="part:"],[data-key=links],[data-key=arrows],[data-key=paths],[data-key=accused]{pointer-events:none}
+[data-key^="part:"],[data-key=links],[data-key=arrows],[data-key=paths],[data-key=traffic],[data-key=accused]{pointer-events:none}
 .hb-target{pointer-events:auto}
+[role=button] .hb-step{cursor:pointer}[data-key="panel:causes"]:has(~[role=button]) .hb-hint{display:inline}
+[role=button]:hover .hb-step-area{fill:var(--hb-line);opacity:.45}
+[data-key^="step:"]{outline:none}:focus-visible>*>.hb-step .hb-step-area{stroke:var(--hb-focus);stroke-width:2px;fill:transparent;opacity:1}
 @media print{canvas{image-rendering:pixelated}}
 "#;
 

@@ -69,7 +69,7 @@ impl Stage<'_> {
     /// A picture that stands alone: both drawings under some words.
     pub fn document(&self, words: &Words, theme: Theme) -> String {
         let (ring, rack, shape) = (self.layout.ring, self.layout.rack, self.layout.shape);
-        let has_rack = self.is_diagram() || !self.view.rack.is_empty();
+        let has_rack = self.is_diagram() || !self.view.rack.is_empty() || self.causes.is_some();
         let below = ring.height + if has_rack { rack.height } else { 0.0 };
         // A narrow diagram has no legend of its own; the page has it in a dialog.
         let legend = (shape == Shape::Phone && self.placed.is_some()).then(|| self.legend());
@@ -80,7 +80,7 @@ impl Stage<'_> {
                     None if self.is_diagram() => ring.width,
                     None => 904.0,
                 };
-                (Size { width, height: ring.height + BELOW }, (588.0, 0.0))
+                (Size { width, height: ring.height.max(rack.height) + BELOW }, (588.0, 0.0))
             }
             Shape::Phone => {
                 let legend = legend.as_ref().map_or(0.0, |(_, size)| size.height + BELOW);

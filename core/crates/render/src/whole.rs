@@ -1,14 +1,14 @@
 //! The whole stage at one instant, laid out once for everything that is drawn from it.
 
 use crate::declare::Declaration;
-use crate::diagram::{self, MapScene, Placed, Scene};
+use crate::diagram::{self, CausePanel, MapScene, Placed, Scene, Setting, Split};
 use crate::layout::{Layout, Shape, Size};
 use crate::pen::Pen;
 use crate::view::StageView;
-use crate::{Group, LinkPlace, NodePlace, Picture, rack, route, stage};
+use crate::{Group, LinkPlace, NodePlace, Outlook, Picture, cluster, rack, route, stage};
 use alloc::string::String;
 use alloc::vec::Vec;
-use happens_before_sim::diagram::{Arrangement, Diagram};
+use happens_before_sim::diagram::{Arrangement, Causes, Diagram};
 
 /// A run's stage, ready to draw.
 pub struct Stage<'a> {
@@ -20,6 +20,8 @@ pub struct Stage<'a> {
     pub(crate) placed: Option<Placed<'a>>,
     pub(crate) figure: Option<Scene<'a>>,
     pub(crate) map: Option<MapScene<'a>>,
+    /// "How it happened", with its drawing and its upper left corner there.
+    pub(crate) causes: Option<(CausePanel<'a>, &'static str, [f64; 2])>,
 }
 
 /// The rooms that a figure has unless it is given one.
@@ -38,12 +40,7 @@ impl<'a> Stage<'a> {
         diagram: Option<&'a Diagram>,
         shape: Shape,
     ) -> Stage<'a> {
-        let size = match shape {
-            _ if diagram.is_none_or(|it| !it.has_lead()) => diagram::usual_size(shape),
-            Shape::Wide => WIDE_FIGURE,
-            Shape::Phone => PHONE_FIGURE,
-        };
-        Stage::laid_out(view, declaration, diagram, shape, size)
+        Outlook::default().stage(view, declaration, diagram, shape)
     }
 
     /// Like [`new`](Stage::new), for a room of this size in px.
@@ -59,19 +56,15 @@ impl<'a> Stage<'a> {
         diagram: Option<&'a Diagram>,
         room: Size,
     ) -> Stage<'a> {
-        let (shape, mut size) = diagram::fitted(room);
-        if diagram.is_some_and(Diagram::has_lead) {
-            size = figure_size(room, shape);
-        }
-        Stage::laid_out(view, declaration, diagram, shape, size)
+        Outlook::default().sized(view, declaration, diagram, room)
     }
 
-    fn laid_out(
+    pub(crate) fn laid_out(
         view: &'a StageView,
         declaration: &'a Declaration,
         diagram: Option<&'a Diagram>,
-        shape: Shape,
-        size: Size,
+        (shape, room): (Shape, Size),
+        outlook: &Outlook,
     ) -> Stage<'a> {
         let bare = |layout| Stage {
             view,
@@ -81,24 +74,53 @@ impl<'a> Stage<'a> {
             placed: None,
             figure: None,
             map: None,
+            causes: None,
         };
-        if let Some(map) = diagram.and_then(|it| MapScene::new(view, it, size)) {
+        let Some(own) = diagram.filter(|it| it.has_lead() || it.arrangement != Arrangement::Logs)
+        else {
+            return bare(Layout::new(view, shape)).with_causes_below_logs();
+        };
+        let plan = outlook.plan(view, own, room);
+        let (lead, moved) = (plan.split.lead, plan.split.moved(view, own, room));
+        let stage = if let Some(map) = MapScene::new(view, own, lead) {
             let layout = Layout::of_figure(shape, map.size, map.spots());
-            return Stage { map: Some(map), ..bare(layout) };
-        }
-        if let Some(own) = diagram.filter(|it| !it.figure.is_empty()) {
-            let scene = Scene::new(view, own, size);
+            Stage { map: Some(map), ..bare(layout) }
+        } else if !own.figure.is_empty() {
+            let (kinds, reserved) = (declaration.messages, plan.reserved.as_ref());
+            let setting = Setting { room: lead, kinds, moved: Some(&moved), reserved };
+            let scene = Scene::new(view, own, &setting);
             let layout = Layout::of_figure(shape, scene.size, scene.spots());
-            return Stage { figure: Some(scene), ..bare(layout) };
-        }
-        let (placed, layout) = match diagram.filter(|it| it.arrangement != Arrangement::Logs) {
-            Some(diagram) => {
-                let (placed, layout) = Placed::new(view, diagram, shape, size);
-                (Some(placed), layout)
-            }
-            None => (None, Layout::new(view, shape)),
+            Stage { figure: Some(scene), ..bare(layout) }
+        } else if own.arrangement == Arrangement::Logs {
+            return bare(Layout::new(view, shape));
+        } else {
+            let (placed, layout) = Placed::new(view, own, shape, lead, &moved);
+            Stage { placed: Some(placed), ..bare(layout) }
         };
-        Stage { placed, ..bare(layout) }
+        stage.with_causes(plan.split)
+    }
+
+    fn shown_causes(&self) -> Option<&'a Causes> {
+        self.diagram.map(|it| &it.causes).filter(|it| !it.is_empty())
+    }
+
+    /// Extends a drawing by "How it happened". Panels that have a drawing of their own come first.
+    fn with_causes(mut self, split: Split) -> Stage<'a> {
+        let Some(causes) = self.shown_causes() else { return self };
+        let Layout { ring, rack, .. } = &mut self.layout;
+        let (drawing, size) = if rack.height > 0.0 { ("rack", rack) } else { ("ring", ring) };
+        let height = if split.is_beside { size.height } else { 0.0 };
+        let panel =
+            CausePanel::within(causes, Size { width: split.panel_width(size.width), height });
+        let origin = if split.is_beside { [size.width, 0.0] } else { [0.0, size.height] };
+        size.width = origin[0] + panel.size.width;
+        size.height = size.height.max(origin[1] + panel.size.height);
+        Stage { causes: Some((panel, drawing, origin)), ..self }
+    }
+
+    fn with_causes_below_logs(self) -> Stage<'a> {
+        let lead = self.layout.rack;
+        self.with_causes(Split { lead, is_beside: false })
     }
 
     /// Its layout and all groups.
@@ -171,6 +193,14 @@ impl<'a> Stage<'a> {
     }
 
     fn groups_since(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
+        let mut groups = self.lead_groups(before);
+        if let Some((panel, drawing, origin)) = &self.causes {
+            groups.extend(panel.groups(drawing, *origin, self.view));
+        }
+        groups
+    }
+
+    fn lead_groups(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
         if let Some(map) = &self.map {
             return map.groups();
         }
@@ -223,16 +253,21 @@ impl<'a> Stage<'a> {
     /// The legend by itself, for a stage that has no room for it.
     pub fn legend(&self) -> (String, Size) {
         match self.diagram.filter(|_| self.is_diagram()) {
+            Some(it) if it.figure.name == cluster::NAME => {
+                rack::legend_of(self.view, self.declaration, Some(&it.figure.quiet))
+            }
             Some(diagram) => diagram::legend(diagram, self.declaration),
             None => rack::legend_of(self.view, self.declaration, self.kinds()),
         }
     }
 
-    /// Its figure and each of its panels as text, and its flows if it has any.
+    /// Its figure and each of its panels as text, its flows if it has any, and how a violation came
+    /// about.
     pub fn describe(&self) -> Vec<String> {
         let panels = self.diagram.map(|it| diagram::describe(self.view, it)).unwrap_or_default();
         let map = self.map.iter().map(MapScene::describe);
-        self.figure.iter().map(Scene::describe).chain(map).chain(panels).collect()
+        let causes = self.shown_causes().map(diagram::causes::describe);
+        self.figure.iter().map(Scene::describe).chain(map).chain(panels).chain(causes).collect()
     }
 
     /// Whether it is anything but the ring and log table.
@@ -255,6 +290,36 @@ impl<'a> Stage<'a> {
     /// to a part that does not exist. Each is one sentence.
     pub fn problems(&self) -> &[String] {
         self.figure.as_ref().map_or(&[], |figure| &figure.problems)
+    }
+}
+
+/// Whether a diagram is laid out for all of its room, and not for a smaller one that is then enlarged.
+fn fills_room(diagram: Option<&Diagram>) -> bool {
+    diagram.is_some_and(|it| it.has_lead() || !it.causes.is_empty())
+}
+
+/// The size to lay out for if the room is not known.
+pub(crate) fn usual_size(diagram: Option<&Diagram>, shape: Shape) -> Size {
+    match shape {
+        _ if !fills_room(diagram) => diagram::usual_size(shape),
+        Shape::Wide => WIDE_FIGURE,
+        Shape::Phone => PHONE_FIGURE,
+    }
+}
+
+/// The shape and size to lay out for in a room.
+pub(crate) fn fitted(diagram: Option<&Diagram>, room: Size) -> (Shape, Size) {
+    let (shape, least) = diagram::fitted(room);
+    if !fills_room(diagram) {
+        return (shape, least);
+    }
+    let size = figure_size(room, shape);
+    match diagram.is_some_and(Diagram::has_lead) {
+        true => (shape, size),
+        false => (
+            shape,
+            Size { width: size.width.max(least.width), height: size.height.max(least.height) },
+        ),
     }
 }
 

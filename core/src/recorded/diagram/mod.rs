@@ -17,9 +17,10 @@ use crate::diagram::figure::{
     Bracket, Connector, Direction, Element, ElementKind, EndedMessage, Figure, Note, Scale, Side,
 };
 use crate::diagram::{
-    Arrangement, Arrow, Bar, Bars, Chip, Diagram, Edge, Fill, Flow, Gauge, Graph, KeyRing, Lane,
-    Lanes, Look, MapCall, MapCard, Panel, Plot, Point, Queue, Queues, RingArc, Row, Scatter,
-    ScatterBand, ScatterDot, Series, ServiceMap, Span, Table, TraceSpan, Waterfall,
+    Arrangement, Arrow, Bar, Bars, CauseArrow, CauseSpan, CauseStep, Causes, Chip, Diagram, Edge,
+    Fill, Flow, Gauge, Graph, KeyRing, Lane, Lanes, Look, MapCall, MapCard, Panel, Plot, Point,
+    Queue, Queues, RingArc, Row, Scatter, ScatterBand, ScatterDot, Series, ServiceMap, Span, Table,
+    TraceSpan, Waterfall,
 };
 use crate::view::Votes;
 use part::{Part, Schema, Typed, keywords, structs, variants};
@@ -41,12 +42,16 @@ variants! {
 
 structs! {
     Diagram: arrangement links columns flows hides_messages looks panels legend window messages
-        kinds delay_us end_us figure figures names highlights map;
+        kinds delay_us end_us figure figures names highlights map causes;
+    Causes: steps lanes arrows spans remark;
+    CauseStep: time_us node text under necessary_line;
+    CauseArrow: from to label is_lost;
+    CauseSpan: node places chip;
     ServiceMap: cards calls regions violation is_violation_traced;
     MapCard: part title kind fault reading backlog busy_percent instances controller region
         is_replica is_detached;
     MapCall: from to noun rate retry_rate trouble;
-    Figure: name parts arrows notes brackets hidden quiet linger ended;
+    Figure: name parts arrows notes brackets hidden quiet linger ended shows_quiet;
     Element: depth kind name chip title subtitle node direction scale side count spacing width
         is_struck is_marked is_round is_optional grows is_flush keeps_order shows_timer;
     Connector: name from to label weight is_line is_mutual is_straight carries kinds;

@@ -219,7 +219,7 @@ pub(super) fn resumed(nodes: &[&str]) -> Sentences {
     (Subject(nodes).does("resumes", "resume"), under.into())
 }
 
-fn named(message: &MessageName) -> String {
+pub(super) fn named(message: &MessageName) -> String {
     format!("{}'s “{}” message to {}", message.link.from, message.kind, message.link.to)
 }
 

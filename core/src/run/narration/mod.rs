@@ -8,6 +8,7 @@ mod narrator;
 mod outcome;
 #[cfg(test)]
 mod outcome_tests;
+mod phrases;
 mod sentences;
 mod table;
 #[cfg(test)]
@@ -22,6 +23,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use narrator::Narrator;
+pub(super) use phrases::Phrases;
 use table::Table;
 
 /// The narration so far. It is dropped when the scenario changes.

@@ -428,7 +428,7 @@ impl Narrator {
 }
 
 /// A name from a `# name:` comment replaces the node's own if it is one word, such as "Alice".
-fn spoken_names(run: &Run) -> Vec<String> {
+pub(super) fn spoken_names(run: &Run) -> Vec<String> {
     let mut names = run.names().to_vec();
     for (node, name) in run.picture_notes().names.iter().filter(|(_, name)| !name.contains(' ')) {
         names[usize::from(*node)].clone_from(name);

@@ -2,10 +2,11 @@
 //! best successor while it is not. Colour is the ring that a node is on.
 
 use super::ids::Id;
-use super::message::{Message, Purpose};
+use super::message::{Kind, Message, Purpose};
 use super::peer::Peer;
 use super::topology::Topology;
 use super::{Chord, Node};
+use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::format;
 
@@ -32,13 +33,28 @@ fn chip(view: &View, node: NodeId) -> Chip {
 }
 
 pub(super) fn diagram(view: &View) -> Diagram {
-    let diagram = Diagram::new(Arrangement::KeyRing)
-        .looks(view.servers().map(|node| Look::new(node, chip(view, node))))
-        .panel(circle(view));
     let is_about_lookups =
         view.clients().next().is_some() && view.config().spares(view.kernel().servers) == 0;
-    let diagram = diagram.panel(if is_about_lookups { fingers(view) } else { pointers(view) });
-    diagram.legend([
+    let table = if is_about_lookups { fingers(view) } else { pointers(view) };
+    let servers: Vec<NodeId> = view.servers().collect();
+    let servers = view.config().circle.clockwise(0, &servers).into_iter();
+    let nodes = servers.map(|node| Part::node(node, chip(view, node)).small());
+    let nodes =
+        Part::grid(usize::from(view.kernel().servers).div_ceil(2).clamp(4, 8)).with_all(nodes);
+    let clients = view.clients().map(|client| Part::node(client, Chip::outlined("")).small());
+    let side = Part::column()
+        .with(Part::from(table).optional())
+        .with(nodes)
+        .with(Part::row().with_all(clients));
+    let lead = Part::flow().with(Part::from(circle(view)).grow()).with(side);
+    // The circle shows a lookup's hops, and the table shows what the nodes have told each other.
+    let figure = Figure::new("circle", lead).quiet(
+        Kind::ALL
+            .iter()
+            .filter(|kind| !matches!(kind, Kind::Request | Kind::Reply))
+            .map(|kind| kind.index()),
+    );
+    Diagram::of(figure).legend([
         Chip::held("on the ring").colour(1),
         Chip::held("on a second ring").colour(2),
         Chip::pending("a member that is on no ring").colour(1),

@@ -1,7 +1,9 @@
 //! The picture: which nodes have heard the latest update, and how their number grows. Colour is the
 //! update's stamp.
 
+use super::message::Kind;
 use super::{Gossip, Message, Node, Server, Stamp, Update};
+use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use alloc::format;
 
@@ -13,6 +15,8 @@ const INFORMED: &str = "informed";
 const CURVES_MAX: usize = 3;
 /// Among more nodes than this, the table counts them instead of listing them.
 const LISTED_MAX: u16 = 7;
+/// More nodes than this are in a grid.
+const RING_MAX: u16 = 12;
 
 /// A node's part in spreading the latest update, in the terms of Demers et al.
 #[derive(Clone, Copy, PartialEq)]
@@ -89,14 +93,15 @@ pub(super) fn observe(view: &View, events: &[TraceEvent], history: &mut History)
 }
 
 /// A node shows what it has of the latest update's key. It is only outlined if that is out of date.
-fn look(view: &View, id: NodeId, latest: Option<&Update>) -> Option<Look> {
-    let server = server(view, id)?;
-    let Some(Update { key, .. }) = latest else { return Some(Look::new(id, Chip::outlined(""))) };
-    let Some(item) = server.find(key) else { return Some(Look::new(id, Chip::outlined(""))) };
+fn node(view: &View, id: NodeId, latest: Option<&Update>) -> Part {
+    let server = server(view, id);
+    let own =
+        server.zip(latest).and_then(|(server, latest)| Some((server, server.find(&latest.key)?)));
+    let Some((server, item)) = own else { return Part::node(id, Chip::outlined("")) };
     let (.., fill) = Phase::of(server, latest).describe();
     let is_listed = view.kernel().servers <= LISTED_MAX;
     let value = if is_listed { text(&item.update) } else { String::new() };
-    Some(Look::new(id, Chip::new(fill, value).colour(item.update.stamp.count)))
+    Part::node(id, Chip::new(fill, value).colour(item.update.stamp.count))
 }
 
 fn node_row(view: &View, id: NodeId, latest: Option<&Update>) -> Row {
@@ -147,15 +152,24 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         Table::new(round, "").rows(Phase::ALL.map(count_row))
     };
     let present = Phase::ALL.into_iter().filter(|&phase| counts[phase as usize] > 0);
-    let diagram = Diagram::new(Arrangement::Ring).link(view.servers(), view.servers());
-    let diagram = view.clients().fold(diagram, |diagram, id| match view.process(id) {
-        Some(Node::Client(client)) => diagram.link([client.target()], [id]),
-        _ => diagram,
-    });
-    diagram
-        .looks(view.servers().filter_map(|id| look(view, id, latest)))
-        .panel(table)
-        .panel(curves(view, past))
+    let (servers, nodes) = (view.kernel().servers, view.servers().map(|id| node(view, id, latest)));
+    let cluster = match servers {
+        _ if servers <= LISTED_MAX => {
+            Part::ring().spaced_for("x=1").with_all(nodes.map(Part::large))
+        }
+        _ if servers <= RING_MAX => Part::ring().with_all(nodes),
+        _ => Part::grid(usize::from(servers + servers / 2).isqrt()).with_all(nodes),
+    };
+    let clients =
+        Part::across().with_all(view.clients().map(|id| Part::node(id, Chip::outlined(""))));
+    let panels = Part::column().grow().with(table).with(Part::from(curves(view, past)).optional());
+    let lead = Part::flow().with(clients).with(cluster).with(panels);
+    // In a town, the arrows of those who only ask or acknowledge would hide the spreading.
+    let routine = [Kind::Pull, Kind::Feedback].map(Kind::index);
+    let figure =
+        Figure::new("spread", lead).quiet(routine.into_iter().filter(|_| servers > RING_MAX));
+    Diagram::of(figure)
+        .link(view.servers(), view.servers())
         .legend(present.map(Phase::describe).map(|(_, meaning, fill)| Chip::new(fill, meaning)))
 }
 
@@ -175,7 +189,7 @@ mod tests {
     fn the_curve_rises_to_the_number_of_filled_nodes() {
         let diagram = diagram_at(include_str!("scenarios/town-loses-a-third.hb"), 680_000);
         let [Panel::Table(table), Panel::Plot(plot)] = &diagram.panels[..] else { panic!() };
-        let filled = diagram.looks.iter().filter(|look| look.value.fill == Fill::Settled).count();
+        let filled = diagram.figure.parts.iter().filter(|it| it.chip.fill == Fill::Settled).count();
         assert!((2..200).contains(&filled), "{filled}");
         assert_eq!(table.title, "Round 6");
         assert_eq!(table.rows[1].cells[0][0].text, filled.to_string());
@@ -187,7 +201,8 @@ mod tests {
     #[test]
     fn a_node_that_missed_a_deletion_still_shows_the_value() {
         let diagram = diagram_at(include_str!("scenarios/tombstone-too-soon.hb"), 1_600_000);
-        let values: Vec<_> = diagram.looks.iter().map(|look| &*look.value.text).collect();
+        let value = |node| &*diagram.figure.part_of(NodeId(node)).unwrap().chip.text;
+        let values = [0, 1, 2].map(value);
         assert_eq!(values, ["x=†", "x=†", "x=1"]);
     }
 }

@@ -202,7 +202,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     );
     let figure = Figure::new("replicas", lead)
         .notes(violation(view, &tapes).or_else(|| remark(view, past, &tapes)))
-        .quiet([Kind::Alive, Kind::Nothing].map(Kind::index))
+        .quiet([Kind::Alive, Kind::Nothing, Kind::Metadata].map(Kind::index))
         .linger(1)
         .support(Lanes::history(view, |_| 0));
     let mut diagram = Diagram::of(figure).link([CONTROLLER], brokers());

@@ -14,10 +14,13 @@ const LINE: f64 = 18.0;
 const SWATCH: f64 = 24.0;
 const GAP: f64 = 14.0;
 const LINES_MAX: f64 = 3.0;
+const ROUTINE: &str = "heartbeat or other routine message";
 
 enum Sample {
     Swatch(Chip),
     Message(Symbol),
+    /// The dot of a routine message in a figure.
+    Routine,
 }
 
 /// Every chip of a panel.
@@ -69,8 +72,9 @@ fn figure_chips(figure: &Figure) -> impl Iterator<Item = &Chip> {
 /// The height that a figure's legend needs if all its entries are shown, so that it never changes.
 pub(super) fn height(diagram: &Diagram, width: f64) -> f64 {
     let (mut lines, mut x) = (0.0_f64, width);
-    for entry in &diagram.legend {
-        let own = SWATCH + Style::NOTE.width(&entry.text);
+    let routine = diagram.figure.shows_quiet.then_some(ROUTINE);
+    for text in routine.into_iter().chain(diagram.legend.iter().map(|entry| &*entry.text)) {
+        let own = SWATCH + Style::NOTE.width(text);
         if x + own > width {
             (lines, x) = (lines + 1.0, 0.0);
         }
@@ -103,12 +107,11 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let of_plots = plots.into_iter().flat_map(chips);
     let of_panels = others.into_iter().flat_map(chips).chain(of_nodes).chain(of_plots);
     let shown: Vec<&Chip> = figure_chips(&diagram.figure).chain(of_panels).collect();
-    // A swatch has the colour of the first thing on the stage that it explains.
+    // An entry without a colour explains only a fill, so its swatch is grey.
     let swatch = |entry: &Chip| {
         let is_like =
             |it: &&&Chip| it.fill == entry.fill && (entry.colour == 0 || it.colour == entry.colour);
-        let colour = shown.iter().find(is_like)?.colour;
-        Some((Sample::Swatch(entry.clone().colour(colour)), entry.text.clone()))
+        shown.iter().find(is_like).map(|_| (Sample::Swatch(entry.clone()), entry.text.clone()))
     };
     let fault = Chip::faulty("fault");
     // A protocol that explains hatching itself needs no second entry for it.
@@ -125,8 +128,9 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
     let messages = message_signs(declaration, kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
-    for (symbol, text) in swatches.chain(messages.map(|(sign, text)| (Sample::Message(sign), text)))
-    {
+    let routine = diagram.figure.shows_quiet.then(|| (Sample::Routine, ROUTINE.into()));
+    let messages = messages.map(|(sign, text)| (Sample::Message(sign), text));
+    for (symbol, text) in routine.into_iter().chain(swatches).chain(messages) {
         let lines = super::text::wrap(Style::NOTE, &text, right - left - SWATCH);
         let width = SWATCH + lines.iter().map(|line| Style::NOTE.width(line)).fold(0.0, f64::max);
         if x + width > right && x > left {
@@ -138,6 +142,7 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
         let at = (x + 9.0, y);
         match symbol {
             Sample::Swatch(chip) => ink.chip_box(&chip, around(at, 18.0, 12.0)),
+            Sample::Routine => _ = ink.pen.circle("hb-fe", at, 3.5),
             Sample::Message(sign) => {
                 ink.pen.open("g", "hb-ei").raw(">");
                 signs::write(&mut ink.pen, sign as usize, at, 0.8, 0);

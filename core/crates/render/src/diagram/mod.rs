@@ -3,6 +3,7 @@
 mod arrange;
 mod axis;
 mod bars;
+pub(crate) mod causes;
 mod columns;
 mod figure;
 mod flows;
@@ -32,7 +33,8 @@ mod text;
 mod waterfall;
 
 pub(crate) use axis::Axis;
-pub(crate) use figure::Scene;
+pub(crate) use causes::{CausePanel, Split};
+pub(crate) use figure::{Reserved, Scene, Setting};
 pub(crate) use map::MapScene;
 pub(crate) use plan::{fitted, usual_size};
 
@@ -40,7 +42,7 @@ use crate::declare::{Declaration, Family};
 use crate::layout::{Layout, Shape, Size};
 use crate::pen::{Anchor, Pen};
 use crate::place::Area;
-use crate::view::StageView;
+use crate::view::{MovedNode, StageView};
 use crate::{Group, stage, walls};
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
@@ -119,6 +121,7 @@ impl<'a> Placed<'a> {
         diagram: &'a Diagram,
         shape: Shape,
         size: Size,
+        moved: &[MovedNode],
     ) -> (Placed<'a>, Layout) {
         let servers = view.nodes.iter().filter(|node| node.family != Family::Client).count();
         let plan = Plan::new(diagram, shape, size, servers, view.nodes.len());
@@ -130,7 +133,9 @@ impl<'a> Placed<'a> {
         };
         let looks = looks(view, diagram);
         let of_main = main.as_ref().map(|(lanes, grid)| (*lanes, grid));
-        let layout = arrange::layout(view, diagram, &looks, shape, &plan, of_main);
+        let own = (view.moved != moved).then(|| StageView { moved: moved.into(), ..view.clone() });
+        let layout =
+            arrange::layout(own.as_ref().unwrap_or(view), diagram, &looks, shape, &plan, of_main);
         (Placed { view, diagram, looks, plan, main }, layout)
     }
 

@@ -16,6 +16,7 @@ pub(super) const LEGEND: f64 = 36.0;
 const PHONE: Size = Size { width: 390.0, height: 454.0 };
 /// A narrower room has the shape of a phone.
 const WIDE_MIN: f64 = 700.0;
+const WIDE_HEIGHT_MIN: f64 = 380.0;
 /// The page enlarges a wide drawing by no more than this.
 const ZOOM_MAX: f64 = 1.3;
 pub(super) const PHONE_MARGIN: f64 = 14.0;
@@ -40,8 +41,16 @@ pub(crate) fn fitted(room: Size) -> (Shape, Size) {
     let (width, height) = (width / zoom + 1e-6, height / zoom + 1e-6);
     (
         Shape::Wide,
-        Size { width: whole(width, WIDE_MIN, 2_400.0), height: whole(height, 380.0, 900.0) },
+        Size {
+            width: whole(width, WIDE_MIN, 2_400.0),
+            height: whole(height, WIDE_HEIGHT_MIN, 900.0),
+        },
     )
+}
+
+/// Whether nodes and panels have room side by side.
+pub(super) fn is_roomy(size: Size) -> bool {
+    size.width >= WIDE_MIN && size.height >= WIDE_HEIGHT_MIN
 }
 
 /// A width that suits the usual wide stage, adapted to one of another size.

@@ -214,6 +214,7 @@ impl<'a> Past<'a> {
             }
             let notes = &mut diagram.figure.notes;
             if let Some(violation) = world.violations().first()
+                && diagram.causes.is_empty()
                 && !notes.iter().any(|note| note.is_wrong)
             {
                 notes.insert(0, Note::of_violation(violation));

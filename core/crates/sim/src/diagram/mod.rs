@@ -5,6 +5,7 @@
 //! reads it from the [`History`] that [`Protocol::observe`](crate::world::Protocol::observe) fills.
 //! Neither is called unless somebody draws the run, and neither can change it.
 
+mod causes;
 mod chip;
 pub mod figure;
 mod history;
@@ -17,6 +18,7 @@ mod service_map;
 mod table;
 mod waterfall;
 
+pub use causes::{CauseArrow, CauseSpan, CauseStep, Causes};
 pub use chip::{Chip, Fill};
 pub use history::{History, Past};
 pub use key_ring::{KeyRing, RingArc};
@@ -210,6 +212,9 @@ pub struct Diagram {
     /// The parts that the current caption points at.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     pub highlights: Vec<String>,
+    /// How a violation came about, once there is one.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Causes::is_empty"))]
+    pub causes: Causes,
 }
 
 #[cfg(feature = "serde")]

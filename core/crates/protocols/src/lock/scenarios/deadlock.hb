@@ -3,6 +3,7 @@
 # summary: Two clients take two locks in opposite orders, and the lock service finds the cycle in its wait-for graph.
 # keywords: deadlock, deadlock detection, distributed deadlock, wait-for graph, circular wait, lock ordering, deadlock prevention, victim
 # digest: 584be5d3dac24f95 (world 3, lock 3)
+# figure: wait-for
 # button: "Do not detect deadlocks" set deadlocks ignore
 
 scenario "Deadlock detection"

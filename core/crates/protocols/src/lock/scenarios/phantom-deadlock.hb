@@ -3,6 +3,7 @@
 # summary: A wait-for graph with an outdated edge reports a deadlock that does not exist.
 # keywords: phantom deadlock, false deadlock, wait-for graph, deadlock detection, distributed deadlock
 # digest: 9eb8a95f1eda467a (world 3, lock 3)
+# figure: wait-for
 # button: "Remove stale edges" fix
 
 scenario "A phantom deadlock"

@@ -43,7 +43,12 @@ fn staged<T>(run: &Run, room: Size, read: impl Fn(&Stage) -> T) -> T {
 
 #[track_caller]
 fn shows(lines: &str, texts: &[&str]) {
-    let (svg, words) = staged(&shop(lines, 3_000), BESIDE_PANEL, |it| (it.poster(), it.describe()));
+    shows_in(BESIDE_PANEL, lines, texts);
+}
+
+#[track_caller]
+fn shows_in(room: Size, lines: &str, texts: &[&str]) {
+    let (svg, words) = staged(&shop(lines, 3_000), room, |it| (it.poster(), it.describe()));
     for text in texts {
         assert!(svg.contains(&format!("{text}</text>")), "no “{text}” in {words:?}");
     }
@@ -58,7 +63,8 @@ fn the_map_shows_names_load_and_faults() {
     shows("set app->db breaker on\nat 100ms kill db", &["breaker open"]);
     shows("part eu region\nset cache region eu\nat 1s crash eu", &["eu, down"]);
     let stale = "set db lag 1s\nset shoppers read-back 100ms\nexpect users read their own writes";
-    shows(stale, &["1 s behind, async", "Users read their own writes: violated"]);
+    let texts = ["1 s behind, async", "Users read their own writes: violated", "How it happened"];
+    shows_in(Size { height: 860.0, ..BESIDE_PANEL }, stale, &texts);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use super::geometry::{Extent, extent, grown, inset, kept_inside, mid, shifted};
 use super::leaves::tag_size;
 use super::level::Level;
 use super::measure::{ELISION, Measure, heading_padding, on_ring, ring_reach};
+use super::reserved::free_sides;
 use super::tree::{ROOT, Tree};
 use crate::diagram::ink::{around, centre};
 use crate::place::Area;
@@ -62,7 +63,7 @@ impl Arranged {
     fn place(&mut self, tree: &Tree, part: usize, outer: Area, cell: Area) {
         let (own, element) = (&self.measures[part], &tree.items[part].element);
         // Whole pixels keep outlines sharp.
-        let area = inset(outer, own.margin).map(libm::round);
+        let area = inset(inset(outer, own.margin), free_sides(element.kind, own)).map(libm::round);
         let (mut core, mut words) = (area, aligned(area, own.words.size, [0.5; 2]));
         match element.kind {
             ElementKind::Node | ElementKind::Switch | ElementKind::Meter => {
@@ -112,6 +113,10 @@ impl Arranged {
         let (shown, tracks) = (own.shown.clone(), own.tracks.clone());
         let (main, is_strip) = (tracks.axis, element.kind == ElementKind::Strip);
         let mut leads = [if element.is_flush { 0.0 } else { 0.5 }; 2];
+        if element.kind == ElementKind::Sequence {
+            // The heads of its lanes stay where they are while it grows.
+            leads[main] = 0.0;
+        }
         if is_strip {
             leads[main] = if element.side == Side::Right { 1.0 } else { 0.0 };
             let room = if own.elided > 0 { ELISION } else { 0.0 };

@@ -7,11 +7,13 @@ use super::tree::{Item, Tree, joined};
 use super::words::{Words, heading_colour};
 use crate::diagram::text::Style;
 use crate::diagram::{plan, table};
-use happens_before_sim::diagram::figure::{Element, ElementKind, Scale, Side};
+use happens_before_sim::diagram::figure::{Direction, Element, ElementKind, Scale, Side};
 use happens_before_sim::diagram::{Diagram, Panel};
 
 /// Between a node or a switch and its words.
 pub const WORDS_GAP: f64 = 4.0;
+/// More nodes than this are smaller dots.
+const DENSE_DOTS: usize = 300;
 /// The least width of a panel, and the width that it would like.
 const PANEL_WIDTH: (f64, f64) = (250.0, 330.0);
 
@@ -130,7 +132,13 @@ fn cell(Item { element, node_name, .. }: &Item, level: Level, width: f64) -> Mea
 fn node(tree: &Tree, level: Level, part: usize, width: f64) -> Measure {
     let Item { element, node_name, is_dot, parent, .. } = &tree.items[part];
     if *is_dot {
-        return beside([10.0; 2], Words::default(), Side::Below, 0.0);
+        let is_dense = tree.items[*parent].children.len() > DENSE_DOTS;
+        return beside(
+            [level.px(if is_dense { 8.0 } else { 16.0 }); 2],
+            Words::default(),
+            Side::Below,
+            0.0,
+        );
     }
     let scale = if level.detail == Detail::Bare { Scale::Small } else { element.scale };
     let (diameter, name) = match scale {
@@ -154,9 +162,15 @@ fn node(tree: &Tree, level: Level, part: usize, width: f64) -> Measure {
             .with(level.note(), subtitle(level, element), width),
     };
     let container = &tree.items[*parent].element;
+    let is_short_row = container.direction == Direction::Across
+        && level.is_upright
+        && level.detail <= Detail::Terse
+        && tree.items[*parent].children.len() <= 2;
     let side = match container.kind {
         ElementKind::Sequence if level.axis(container.direction) == 0 => Side::Right,
         ElementKind::Sequence => Side::Below,
+        // In a phone's row of one or two, words beside a node save the height that is short.
+        ElementKind::Group if is_short_row && element.side == Side::Below => Side::Right,
         _ => element.side,
     };
     let gap = WORDS_GAP + if element.shows_timer || side == Side::Right { 5.0 } else { 0.0 };

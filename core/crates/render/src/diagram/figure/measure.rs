@@ -7,6 +7,7 @@ use super::demands::{Demands, gap_for};
 use super::geometry::Extent;
 use super::leaves::{self, subtitle, tag_size};
 use super::level::{Detail, Level};
+use super::reserved::Reserved;
 use super::tracks::{Elastic, Tracks};
 use super::tree::{Item, ROOT, Tree, is_container, joined};
 use super::words::{Words, label_size};
@@ -27,6 +28,8 @@ pub struct Measure {
     pub size: Extent,
     pub slack: Extent,
     pub margin: [f64; 4],
+    /// The part of its size that is only kept free for other instants.
+    pub free: Extent,
     /// Around its children. The top includes its heading.
     pub padding: [f64; 4],
     pub words: Words,
@@ -51,6 +54,7 @@ struct Measurer<'a> {
     diagram: &'a Diagram,
     level: Level,
     demands: &'a Demands,
+    reserved: Option<&'a Reserved>,
     all: Vec<Measure>,
     fuel: usize,
 }
@@ -61,10 +65,12 @@ pub fn measure(
     diagram: &Diagram,
     level: Level,
     demands: &Demands,
+    reserved: Option<&Reserved>,
     room: Extent,
 ) -> Vec<Measure> {
     let all = alloc::vec![Measure::default(); tree.items.len()];
-    let mut measurer = Measurer { tree, diagram, level, demands, all, fuel: REMEASURED_MAX };
+    let mut measurer =
+        Measurer { tree, diagram, level, demands, reserved, all, fuel: REMEASURED_MAX };
     measurer.part(ROOT, if level.squeezes { room } else { [UNBOUNDED; 2] });
     measurer.all
 }
@@ -88,9 +94,14 @@ impl Measurer<'_> {
         let (element, level) = (&self.tree.items[part].element, self.level);
         let mut margin = self.demands.margins[part];
         if element.shows_timer {
-            margin = margin.map(|side| side + 8.0);
+            // Where the node has words, they leave room for the arc.
+            let words = if element.side == Side::Above { 1 } else { 3 };
+            let has_words = !element.title.is_empty() || !subtitle(level, element).is_empty();
+            let arc = |side: usize| if has_words && side == words { 0.0 } else { 8.0 };
+            margin = [0, 1, 2, 3].map(|side| margin[side] + arc(side));
         }
-        let room = [0, 1].map(|axis| room[axis] - margin[axis] - margin[axis + 2]);
+        let (whole_room, room) =
+            (room, [0, 1].map(|axis| room[axis] - margin[axis] - margin[axis + 2]));
         let mut own = match is_container(element.kind) {
             true => self.container(part, room),
             false => leaves::measure(self.tree, self.diagram, level, part, room[0]),
@@ -111,6 +122,9 @@ impl Measurer<'_> {
             ElementKind::Strip => own.slack[level.axis(element.direction)] = UNBOUNDED,
             ElementKind::Meter => own.slack[0] = UNBOUNDED,
             _ => own.slack = [UNBOUNDED; 2],
+        }
+        if let Some(reserved) = self.reserved {
+            reserved.enlarge(&self.tree.items[part], &mut own, whole_room);
         }
         self.all[part] = own;
     }
@@ -184,6 +198,7 @@ impl Measurer<'_> {
             ElementKind::Group if parent.kind == ElementKind::Tree => {
                 gaps([6.0, 12.0], [20.0, 70.0])
             }
+            _ if children().all(|it| it.is_dot) => gaps([2.0, 2.0], [14.0, 14.0]),
             _ if children().all(|it| it.element.scale == Scale::Small && !it.is_bulky) => {
                 gaps([3.5, 3.5], [0.0; 2])
             }
@@ -232,6 +247,9 @@ impl Measurer<'_> {
         if let (ROOT, [lead, _, ..]) = (part, &mut tracks.tracks[1][..]) {
             // What is below the lead stays at the bottom.
             lead.slack = lead.slack.max(500.0);
+        }
+        if let Some(reserved) = self.reserved {
+            reserved.widen_gaps(&self.tree.items[part], &mut tracks);
         }
         own.tracks = tracks;
     }
@@ -367,11 +385,16 @@ impl Measurer<'_> {
         }
         let largest =
             |axis: usize| own.shown.iter().map(|&it| self.all[it].size[axis]).fold(0.0, f64::max);
+        // Two neighbours keep clear of each other along the axis on which they are further apart.
         let apart = |place: usize| {
             let (a, b) = (on_ring(level, place, count), on_ring(level, place + 1, count));
-            (a[0] - b[0]).abs().max((a[1] - b[1]).abs())
+            [0, 1].map(|axis| (a[axis] - b[axis]).abs())
         };
-        let closest = (0..count).map(apart).fold(2.0, f64::min);
+        let closest = [0, 1].map(|axis| {
+            let deciding =
+                (0..count).map(apart).filter(|it| (it[0] + 1e-6 >= it[1]) == (axis == 0));
+            deciding.map(|it| it[axis]).fold(if count > 3 { 1.3 } else { 2.0 }, f64::min)
+        });
         let label = label_size(level, &Chip::outlined(&element.spacing));
         let gap = if label[0] > 0.0 && count <= 6 {
             gap_for(level, label)
@@ -385,10 +408,17 @@ impl Measurer<'_> {
             let [low, high] = ring_reach(level, count, axis);
             let clear = if words.is_empty() { 0.0 } else { (words.size[axis] + core[axis]) * 0.7 };
             let gap = if level.squeezes { gap[axis] * 0.4 } else { gap[axis] };
-            core[axis] + (high - low) * ((core[axis] + gap) / closest).max(clear)
+            let span = |gap: f64| {
+                core[axis] + (high - low) * ((core[axis] + gap) / closest[axis]).max(clear)
+            };
+            // In a narrow room, the labels have to do with less.
+            let least = span(gap.min(level.space(6.0)));
+            if level.squeezes && axis == 0 { span(gap).min(room[0].max(least)) } else { span(gap) }
         });
         // It becomes a grid only when its nodes cannot get any smaller.
-        let may_fold = level.squeezes && count > 4 && (level.detail == Detail::Bare || count > 12);
+        let is_last_resort = size[0] > room[0] || count > 4 && !element.keeps_order;
+        let may_fold =
+            level.squeezes && (level.detail == Detail::Bare && is_last_resort || count > 12);
         let fits = !may_fold || size[0] <= room[0] && size[1] <= room[1];
         if fits {
             let slack = [

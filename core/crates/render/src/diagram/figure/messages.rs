@@ -1,34 +1,33 @@
-//! Messages in a figure. A labelled one is an arrow along its whole path, on which a dot travels,
-//! and it stays for a moment after it has arrived. Any other is only the dot.
+//! Messages in a figure. Each is an arrow along its whole path, on which a dot travels, and it stays
+//! for a moment after it has arrived. Those without a label of their own, and all in a crowd, are on thin lines
+//! behind the nodes.
 
-use super::arrows::{Stroke, draw_path};
+use super::arrows::{Arrow, Stroke, draw_path};
 use super::geometry::Path;
-use super::router::{Request, Route, route, straight};
+use super::partition::beside;
+use super::router::{Port, Request, Route, route, straight};
 use super::scene::Scene;
+use super::traffic::{self, Wanted};
 use super::words::{colour_class, draw_label, label_size};
+use crate::declare::MessageKind;
 use crate::diagram::ink::{Ink, centre};
+use crate::pen::Pen;
 use crate::place::Area;
-use crate::plane::Point;
+use crate::plane::{Point, distance};
 use crate::view::{Flight, MessageView};
-use crate::{moving, signs};
+use crate::{epoch_class, moving, signs};
 use alloc::format;
 use alloc::vec::Vec;
-use happens_before_sim::diagram::figure::EndedMessage;
-use happens_before_sim::diagram::{Chip, Fill};
+use happens_before_sim::diagram::{Chip, Fill, Panel};
 
 /// With more labelled messages than this, a label that several of them have is written once.
 const REPEATS_MAX: usize = 5;
 /// On an arrow of the figure, a label of no more letters than this travels with its message, so that
 /// the order of the messages can be seen.
 const RIDING_LABEL_MAX: usize = 4;
-/// Beyond this many arrows, messages are dots, and beyond this many dots they fly straight.
-const ARROWS_MAX: usize = 28;
-const ROUTED_DOTS_MAX: usize = 12;
-const DOTS_MAX: usize = 400;
-/// Messages that have arrived stay only while there are no more than this many in all.
-const LINGERING_MAX: usize = 6;
-/// A lost message stays for at least this many typical delays.
-const LOST_DELAYS: u64 = 6;
+/// More messages than this are a crowd, in which no more than so many labels are written.
+const ARROWS_MAX: usize = 16;
+const CROWD_LABELS_MAX: usize = 6;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Stage {
@@ -43,13 +42,27 @@ pub struct Message<'a> {
     pub flight: Option<&'a MessageView>,
     pub ends: [u16; 2],
     pub stage: Stage,
-    pub label: Option<Chip>,
+    pub label: Chip,
+    /// It is only a dot, which the legend explains.
+    pub is_routine: bool,
     path: Path,
     place: Option<Area>,
     /// The label of the figure's arrow that it travels along.
     carriers_label: Option<Area>,
-    /// It has an arrow of its own.
-    is_arrow: bool,
+    line: Line,
+}
+
+/// What a message travels on.
+#[derive(Clone, Copy, PartialEq)]
+enum Line {
+    /// An arrow of its own.
+    Arrow,
+    /// An arrow that is drawn anyway.
+    Shared,
+    /// A thin line behind the nodes.
+    Thin,
+    /// A thin line from where it was sent, between lanes.
+    Trail,
 }
 
 impl Message<'_> {
@@ -65,204 +78,222 @@ impl Message<'_> {
     }
 
     pub fn red_label(&self) -> Option<Area> {
-        self.place.filter(|_| self.label.as_ref().is_some_and(|label| label.is_wrong))
+        self.place.filter(|_| self.label.is_wrong)
     }
-}
 
-/// A message that is to be drawn.
-struct Wanted<'a> {
-    flight: Option<&'a MessageView>,
-    ends: [u16; 2],
-    kind: u8,
-    stage: Stage,
-    label: Option<&'a Chip>,
+    fn draw_dot(&self, ink: &mut Ink) {
+        let (Some(flight), (x, y)) = (self.flight, self.dot()) else { return };
+        let (class, radius) = match self.is_routine {
+            true => (["hb-routine hb-fl ", epoch_class(self.label.colour)], 3.5),
+            false => (
+                ["hb-fl ", colour_class(&self.label)],
+                if self.line == Line::Thin { 3.0 } else { 5.0 },
+            ),
+        };
+        ink.pen.circle(&class.concat(), (x, y), radius);
+        if flight.flight == Flight::Held {
+            signs::write(&mut ink.pen, signs::HELD, (x + 11.0, y - 11.0), 0.7, 0);
+        }
+    }
 }
 
 impl<'a> Scene<'a> {
-    fn wanted_messages(&self) -> Vec<Wanted<'a>> {
-        let (view, diagram, figure) = (self.view, self.diagram, &self.diagram.figure);
-        let flying = view.messages.iter().filter(|it| moving::flies(it, view.time_us));
-        let flying = flying.take(DOTS_MAX).map(|message| {
-            let label = diagram.messages.iter().find(|(send, _)| *send == message.id);
-            let label =
-                label.map(|(_, label)| label).filter(|_| !figure.quiet.contains(&message.kind));
-            let most = if message.flight == Flight::Waits { 0.9 } else { 1.0 };
-            let stage = Stage::Flying(moving::progress(message, view.time_us).min(most));
-            Wanted {
-                flight: Some(message),
-                ends: [message.from, message.to],
-                kind: message.kind,
-                stage,
-                label,
-            }
-        });
-        let mut wanted: Vec<Wanted> = flying.collect();
-        let is_recent = |it: &&EndedMessage| {
-            let delays = if it.is_lost { figure.linger.max(LOST_DELAYS) } else { figure.linger };
-            view.time_us.saturating_sub(it.time_us) < delays.saturating_mul(diagram.delay_us.max(1))
-                && !figure.quiet.contains(&it.kind)
-        };
-        for ended in figure.ended.iter().rev().filter(is_recent) {
-            let labelled = || wanted.iter().filter(|it| it.label.is_some());
-            let ends = [ended.from, ended.to];
-            if labelled().count() < LINGERING_MAX
-                && labelled()
-                    .all(|it| it.ends != ends || ended.is_lost && it.label != Some(&ended.label))
-            {
-                let stage = if ended.is_lost { Stage::Lost } else { Stage::Arrived };
-                wanted.push(Wanted {
-                    flight: None,
-                    ends,
-                    kind: ended.kind,
-                    stage,
-                    label: Some(&ended.label),
-                });
-            }
-        }
-        wanted
-    }
-
-    pub(super) fn route_messages(&mut self) {
+    pub(super) fn route_messages(&mut self, kinds: &[MessageKind]) {
         if !self.diagram.shows_messages() {
             return;
         }
-        let wanted = self.wanted_messages();
-        let labelled = wanted.iter().filter(|it| it.label.is_some()).count();
-        let mut written: Vec<&Chip> = Vec::new();
-        for Wanted { flight, ends, kind, stage, label } in wanted.iter().map(|it| Wanted { ..*it })
-        {
-            if let Some(message) = self.on_lanes(flight, ends) {
+        let all = traffic::wanted(self.view, self.diagram, kinds);
+        let labelled = all.iter().filter(|it| !it.is_routine).count();
+        let (mut written, mut unwritten): (Vec<&Chip>, Vec<&Chip>) = Default::default();
+        for wanted in &all {
+            if let Some(message) = self.on_lanes(wanted) {
                 self.messages.extend(message);
                 continue;
             }
-            let [Some(from), Some(to)] = ends.map(|node| self.port_of(node.into())) else {
+            let [Some(from), Some(to)] = wanted.ends.map(|node| self.port_of(node.into())) else {
                 continue;
             };
             if from.core == to.core {
                 continue;
             }
-            let label = label.filter(|_| labelled <= ARROWS_MAX);
-            let carrier = self.arrows.iter().find(|arrow| {
-                let (carries, kinds) = (&arrow.connector.carries, &arrow.connector.kinds);
-                carries.contains(&ends.into()) && (kinds.is_empty() || kinds.contains(&kind))
-            });
-            let rides = carrier.is_some()
-                && label.is_some_and(|label| label.text.chars().count() <= RIDING_LABEL_MAX);
-            let is_new = |label: &&Chip| {
-                labelled <= REPEATS_MAX && stage != Stage::Lost
-                    || rides
-                    || label.is_wrong
-                    || !written.contains(label)
-            };
+            let (label, is_crowd) = (&wanted.label, labelled > ARROWS_MAX);
+            let carrier = self.carrier_of(wanted);
             let is_named = carrier
                 .is_some_and(|it| !it.connector.label.text.is_empty() || it.connector.is_straight);
-            let pill = label.filter(is_new).filter(|_| !is_named).map(|label| {
+            let rides =
+                carrier.is_some() && !is_crowd && label.text.chars().count() <= RIDING_LABEL_MAX;
+            let has_room = !is_crowd || written.len() < CROWD_LABELS_MAX;
+            let is_first = has_room && !written.contains(&label);
+            let may_repeat = || {
+                labelled <= REPEATS_MAX
+                    && wanted.is_subject
+                    && wanted.stage != Stage::Lost
+                    && wanted.bundle(&all, false).is_none()
+            };
+            let has_pill = !wanted.is_routine
+                && !is_named
+                && (is_first || rides || label.is_wrong || may_repeat());
+            let pill = has_pill.then(|| {
                 let mut pill = label.clone();
                 pill.fill = if pill.fill == Fill::Plain { Fill::Outlined } else { pill.fill };
+                if let Some(count) =
+                    wanted.bundle(&all, is_crowd).filter(|_| !rides && !label.is_wrong)
+                {
+                    // "entry 2 × 4" would read as a product.
+                    pill.text = match pill.text.ends_with(|it: char| it.is_ascii_digit()) {
+                        true => format!("{count} × {}", pill.text),
+                        false => format!("{} × {count}", pill.text),
+                    };
+                }
                 pill
             });
-            let size = pill.as_ref().map_or([0.0; 2], |pill| label_size(self.arranged.level, pill));
-            // A message joins one that is on the same link, so that a link never has two arrows.
-            let before = self.messages.iter().find(|it| it.ends == ends && it.is_arrow);
-            let shared = carrier.map(|it| &it.route.path).or(before.map(|it| &it.path));
-            let is_arrow = shared.is_none() && label.is_some();
-            let Route { path, label: place } = match shared {
-                Some(path) => {
-                    let place = pill.as_ref().and_then(|_| {
-                        let riding = match stage {
-                            Stage::Flying(share) if rides => self.space.riding(path, size, share),
-                            _ => None,
-                        };
-                        riding.or_else(|| self.space.on_path(path, size))
-                    });
-                    Route { path: path.clone(), label: place.map(|(area, _)| area) }
-                }
-                None if label.is_none() && wanted.len() > ROUTED_DOTS_MAX => {
-                    Route { path: straight([from, to], 6.0), label: None }
-                }
-                None => {
-                    // A request and its reply keep to different sides.
-                    let side = if ends[0] > ends[1] { -1.0 } else { 1.0 };
-                    let offset = [side * (size[1] / 2.0 + 3.0).max(8.0), side * 16.0];
-                    route(
-                        &self.tree,
-                        &self.space,
-                        &Request { ports: [from, to], label: size, offset },
-                    )
-                }
-            };
-            let is_lost = flight.map_or(stage == Stage::Lost, |it| it.flight == Flight::Lost);
-            let (path, place) = match self.before_wall(ends, &path).filter(|_| is_lost) {
-                Some(cut) => {
-                    let before = pill.as_ref().and_then(|_| self.space.on_path(&cut, size));
-                    (cut, before.map(|(area, _)| area).or(place))
-                }
-                None => (path, place),
-            };
-            if is_arrow {
-                self.space.add_path(&path);
+            let is_thin = !wanted.is_subject || is_crowd;
+            let message = self.routed(wanted, [from, to], pill, (is_thin, rides));
+            if message.line == Line::Arrow {
+                self.space.add_path(&message.path);
             }
-            match (place, label.filter(|_| pill.is_some())) {
-                (Some(area), Some(label)) => {
-                    self.space.add_label(area);
-                    written.push(label);
-                }
-                (None, Some(label)) if is_arrow && flight.is_some() && labelled <= REPEATS_MAX => {
-                    self.problems.push(format!("The message “{}” has no room.", label.text));
-                }
-                _ => {}
+            if let Some(area) = message.place {
+                self.space.add_label(area);
+                written.push(label);
+            } else if has_pill
+                && message.line == Line::Arrow
+                && wanted.flight.is_some()
+                && may_repeat()
+            {
+                unwritten.push(label);
             }
-            let label = pill.or(label.cloned());
-            let carriers_label = carrier.and_then(|it| it.route.label);
-            self.messages.push(Message {
-                flight,
-                ends,
-                stage,
-                label,
-                path,
-                place,
-                carriers_label,
-                is_arrow,
-            });
+            self.messages.push(message);
+        }
+        // One label explains all messages that have it.
+        for label in unwritten.into_iter().filter(|label| !written.contains(label)) {
+            self.problems.push(format!("The message “{}” has no room.", label.text));
         }
     }
 
-    /// If both nodes only head lanes, those draw the message. It is then only a dot to click.
-    fn on_lanes(
+    /// The arrow of the figure that a message travels along.
+    fn carrier_of(&self, &Wanted { ends, kind, .. }: &Wanted) -> Option<&Arrow<'a>> {
+        self.arrows.iter().find(|arrow| {
+            let (carries, kinds) = (&arrow.connector.carries, &arrow.connector.kinds);
+            carries.contains(&ends.into()) && (kinds.is_empty() || kinds.contains(&kind))
+        })
+    }
+
+    fn routed(
         &self,
-        flight: Option<&'a MessageView>,
-        ends: [u16; 2],
-    ) -> Option<Option<Message<'a>>> {
+        wanted: &Wanted<'a>,
+        ports: [Port; 2],
+        pill: Option<Chip>,
+        (is_thin, rides): (bool, bool),
+    ) -> Message<'a> {
+        let &Wanted { flight, ends, stage, is_routine, .. } = wanted;
+        let size = pill.as_ref().map_or([0.0; 2], |pill| label_size(self.arranged.level, pill));
+        let place_on = |path: &Path| {
+            let riding = match stage {
+                Stage::Flying(share) if rides => {
+                    pill.as_ref().and_then(|_| self.space.riding(path, size, share))
+                }
+                _ => None,
+            };
+            riding
+                .or_else(|| pill.as_ref().and_then(|_| self.space.on_path(path, size)))
+                .map(|(area, _)| area)
+        };
+        let carrier = self.carrier_of(wanted);
+        // A message joins one that is on the same link, so that a link never has two arrows.
+        let before = || self.messages.iter().find(|it| it.ends == ends && it.line == Line::Arrow);
+        let shared = carrier.map(|it| &it.route.path).or_else(|| Some(&before()?.path));
+        let (line, Route { path, label: place }) = match shared {
+            Some(path) => (Line::Shared, Route { path: path.clone(), label: place_on(path) }),
+            None if is_thin => {
+                let path = straight(ports, 0.0);
+                (Line::Thin, Route { label: place_on(&path), path })
+            }
+            None => {
+                // A request and its reply keep to different sides.
+                let side = if ends[0] > ends[1] { -1.0 } else { 1.0 };
+                let offset = [side * (size[1] / 2.0 + 3.0).max(8.0), side * 16.0];
+                (
+                    Line::Arrow,
+                    route(&self.tree, &self.space, &Request { ports, label: size, offset }),
+                )
+            }
+        };
+        let is_lost = flight.map_or(stage == Stage::Lost, |it| it.flight == Flight::Lost);
+        let (path, place) = match self.before_wall(ends, &path).filter(|_| is_lost) {
+            Some(cut) => (cut.clone(), place_on(&cut).or(place)),
+            None => (path, place),
+        };
+        // A label that fits nowhere on its arrow goes beside the sender, or else the receiver.
+        let at_an_end = || {
+            let centres = ports.into_iter().flat_map(|port| beside(port.area, size, 3.0));
+            let middle = path.at(path.length() / 2.0).0;
+            self.space
+                .best(size, centres.map(|(at, _)| (at, distance(at, middle))))
+                .map(|(area, _)| area)
+        };
+        let place = place.or_else(|| (pill.is_some() && line == Line::Arrow).then(at_an_end)?);
+        let carriers_label = carrier.and_then(|it| it.route.label);
+        let label = pill.unwrap_or_else(|| wanted.label.clone());
+        Message { flight, ends, stage, label, is_routine, path, place, carriers_label, line }
+    }
+
+    /// If both nodes only head lanes, those draw the message or leave it out. It is at most a dot to
+    /// click.
+    fn on_lanes(&self, wanted: &Wanted<'a>) -> Option<Option<Message<'a>>> {
+        let ends = wanted.ends;
         let [from, to] =
             ends.map(|node| self.heads.iter().find(|head| head.node == usize::from(node)));
         let (from, to) = from.zip(to).filter(|(from, to)| from.panel == to.panel)?;
-        Some(flight.map(|flight| {
+        let panel = self.diagram.panels.get(usize::from(self.tree.items[from.panel].element.count));
+        let is_drawn = match panel {
+            Some(Panel::Lanes(lanes)) => lanes.kinds.contains(&wanted.kind),
+            _ => false,
+        };
+        Some(wanted.flight.map(|flight| {
             let (axis, now_us) = (from.axis, self.view.time_us);
             let most = if flight.flight == Flight::Arrives { 1.0 } else { 0.9 };
             let share = moving::progress(flight, now_us).min(most);
             let (start, end) = (centre(from.core).1, centre(to.core).1);
             let at = (axis.clamped(now_us), start + (end - start) * share);
-            let (path, stage) = (Path(alloc::vec![at, at]), Stage::Flying(share));
+            let sent = if is_drawn { at } else { (axis.clamped(flight.sent_us), start) };
             Message {
                 flight: Some(flight),
                 ends,
-                stage,
-                label: None,
-                path,
+                stage: Stage::Flying(1.0),
+                label: wanted.label.clone(),
+                is_routine: wanted.is_routine,
+                path: Path(alloc::vec![sent, at]),
                 place: None,
                 carriers_label: None,
-                is_arrow: false,
+                line: if is_drawn { Line::Shared } else { Line::Trail },
             }
         }))
     }
 
+    /// Draws the thin lines with their dots.
+    pub(super) fn draw_traffic(&self, ink: &mut Ink) {
+        let thin = || self.messages.iter().filter(|it| it.line == Line::Thin);
+        let is_linked = |ends: [usize; 2]| {
+            self.network.links.iter().any(|it| it.nodes == ends || it.nodes == [ends[1], ends[0]])
+        };
+        let mut lines = Pen::default();
+        for message in thin().filter(|it| !is_linked(it.ends.map(usize::from))) {
+            lines.stroke(message.path.start(), message.path.end());
+        }
+        if !lines.out.is_empty() {
+            ink.pen.path("hb-link", &lines.out);
+        }
+        thin().for_each(|message| message.draw_dot(ink));
+    }
+
     pub(super) fn draw_message_paths(&self, ink: &mut Ink) {
-        for message in &self.messages {
-            let colour = message.label.as_ref().map_or("hb-e0", colour_class);
+        for message in self.messages.iter().filter(|it| it.line != Line::Thin) {
+            let colour = colour_class(&message.label);
             let (path, length) = (&message.path, message.path.length());
             let stroke = |width, class, has_head| Stroke { width, class, heads: [false, has_head] };
             match message.stage {
-                _ if !message.is_arrow => {}
+                _ if message.line == Line::Trail => ink.line("hb-link", path.start(), path.end()),
+                _ if message.line != Line::Arrow => {}
                 Stage::Flying(share) => {
                     draw_path(ink, path, colour, stroke(1.6, " hb-dashed", true));
                     let done = (length * share).min(length - 8.0);
@@ -271,27 +302,20 @@ impl<'a> Scene<'a> {
                 Stage::Arrived => draw_path(ink, path, colour, stroke(1.4, "", true)),
                 Stage::Lost => draw_path(ink, path, colour, stroke(1.4, " hb-dotted", false)),
             }
-            if let Some(flight) = message.flight {
-                let radius = if message.label.is_some() { 5.0 } else { 3.5 };
-                ink.pen.circle(&["hb-fl ", colour].concat(), message.dot(), radius);
-                if flight.flight == Flight::Held {
-                    let (x, y) = message.dot();
-                    signs::write(&mut ink.pen, signs::HELD, (x + 11.0, y - 11.0), 0.7, 0);
-                }
-            }
+            message.draw_dot(ink);
         }
     }
 
     pub(super) fn draw_message_labels(&self, ink: &mut Ink) {
+        for message in self.messages.iter().filter(|it| it.stage == Stage::Lost) {
+            let at = message.path.at(message.path.length() - 9.0).0;
+            ink.pen.open("g", "hb-ei").raw(">");
+            signs::write(&mut ink.pen, signs::LOST, at, 1.0, 0);
+            ink.pen.raw("</g>");
+        }
         for message in &self.messages {
-            if let Some((label, area)) = message.label.as_ref().zip(message.place) {
-                draw_label(ink, self.arranged.level, label, area);
-            }
-            if message.stage == Stage::Lost {
-                let at = message.path.at(message.path.length() - 9.0).0;
-                ink.pen.open("g", "hb-ei").raw(">");
-                signs::write(&mut ink.pen, signs::LOST, at, 1.0, 0);
-                ink.pen.raw("</g>");
+            if let Some(area) = message.place {
+                draw_label(ink, self.arranged.level, &message.label, area);
             }
         }
     }

@@ -16,6 +16,8 @@ mod network;
 mod notes;
 pub(super) mod paint;
 mod panels;
+mod partition;
+mod reserved;
 mod router;
 mod scene;
 mod space;
@@ -23,10 +25,14 @@ mod speech;
 #[cfg(test)]
 mod tests;
 mod tracks;
+mod traffic;
 mod tree;
 pub(super) mod words;
 
-pub(crate) use scene::Scene;
+pub(super) use arrows::{Stroke, draw_path};
+pub(super) use notes::violation_sign;
+pub(crate) use reserved::Reserved;
+pub(crate) use scene::{Scene, Setting};
 
 use super::ink::{Ink, centre};
 use super::text::Style;
@@ -107,6 +113,11 @@ impl Scene<'_> {
     /// All groups, from below to above.
     pub(crate) fn groups(&self, declaration: &Declaration) -> Vec<Group> {
         let mut groups = self.part_groups();
+        let mut ink = Ink::new(self.legend);
+        self.draw_traffic(&mut ink);
+        let first_node =
+            groups.iter().position(|it| it.key.starts_with("node:")).unwrap_or(groups.len());
+        groups.insert(first_node, Group::of("ring", "traffic", "", &mut ink.pen, String::new()));
         for drawn in &self.panels {
             let name = self.tree.items[drawn.part].element.count.to_string();
             let label = super::speech::panel(drawn.panel, self.diagram.plots_load());
@@ -132,6 +143,7 @@ impl Scene<'_> {
             self.draw_notes(ink);
             self.draw_arrow_labels(ink, self.arranged.level);
             self.draw_network_labels(ink);
+            self.draw_step_badges(ink);
         });
         layer("labels", String::new(), &|ink| self.draw_message_labels(ink));
         layer("key", String::new(), &|ink| _ = super::legend::draw(ink, self.diagram, declaration));
@@ -157,13 +169,12 @@ impl Scene<'_> {
             let (owner, _, ink) = &mut drawn[owners[part]];
             let origin = (places[*owner].area[0], places[*owner].area[1]);
             Painter { tree: &self.tree, arranged: &self.arranged, origin }.part(ink, part);
-            if let Some(node) = item.element.node {
-                self.badges(
-                    ink,
-                    node.into(),
-                    geometry::shifted(places[part].core, (-origin.0, -origin.1)),
-                    item.element.is_round,
-                );
+            if let Some(node) = item.element.node.map(usize::from) {
+                let core = geometry::shifted(places[part].core, (-origin.0, -origin.1));
+                if item.element.shows_timer && self.view.nodes[node].timer.is_some() {
+                    ink.pen.circle("hb-track", centre(core), extent(core)[0] / 2.0 + TIMER_GAP);
+                }
+                self.badges(ink, node, core, item.element.is_round);
             }
         }
         let group = |(part, key, ink): (usize, String, Ink)| {

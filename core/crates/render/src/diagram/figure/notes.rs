@@ -1,13 +1,16 @@
-//! Places and draws notes, brackets, and the highlights that a caption asks for.
+//! Places and draws notes, brackets, the numbers of a violation's steps, and the highlights that a
+//! caption asks for.
 
 use super::demands::{BRACKET_GAP, bracket_of};
 use super::geometry::{Extent, Path, extent, grown, kept_inside, mid, nearest_in, on_axis, union};
 use super::level::Level;
 use super::paint::rect;
+use super::partition::beside;
 use super::router::Port;
 use super::scene::Scene;
 use super::space::THROUGH_TEXT;
 use super::words::{Words, colour_class};
+use crate::diagram::causes::{BADGE_RADIUS, badge, numbered};
 use crate::diagram::ink::{Ink, around, centre};
 use crate::diagram::text::Style;
 use crate::pen::{Anchor, Pen};
@@ -23,13 +26,14 @@ pub const BRACKETS_MAX: usize = 12;
 const PADDING: Extent = [11.0, 7.0];
 /// The room for the sign of a violation before the title.
 const SIGN: f64 = 22.0;
+const BADGE_PITCH: f64 = 2.0 * BADGE_RADIUS + 2.0;
 /// A note that costs more than this to place is better off with room of its own.
 pub const ACCEPTABLE: f64 = 520.0;
 
 pub struct PlacedNote<'a> {
     pub note: &'a Note,
     words: NoteWords,
-    area: Area,
+    pub area: Area,
     leader: (Point, Point),
 }
 
@@ -224,6 +228,38 @@ impl<'a> Scene<'a> {
         }
     }
 
+    /// The numbers of the steps of "How it happened" that are at a node.
+    fn steps_at(&self, node: usize) -> impl Iterator<Item = Option<usize>> {
+        let own =
+            numbered(&self.diagram.causes).filter(move |(_, it)| it.node == Some(node as u16));
+        own.map(|(number, _)| number)
+    }
+
+    /// Puts the numbers as near to each node's upper left corner as there is room.
+    pub(super) fn place_step_badges(&mut self) {
+        for &(node, _) in self.diagram.causes.lanes.iter().take(BRACKETS_MAX) {
+            let node = usize::from(node);
+            let size = [self.steps_at(node).count() as f64 * BADGE_PITCH, BADGE_PITCH];
+            let Some(port) = self.port_of(node).filter(|_| size[0] > 0.0) else { continue };
+            let corner = (port.core[0], port.core[1]);
+            let centres = [port.core, port.area].into_iter().flat_map(|it| beside(it, size, 2.5));
+            if let Some((area, _)) =
+                self.space.best(size, centres.map(|(at, _)| (at, distance(at, corner))))
+            {
+                self.space.add_label(area);
+                self.step_badges.push((node, area));
+            }
+        }
+    }
+
+    pub(super) fn draw_step_badges(&self, ink: &mut Ink) {
+        for &(node, area) in &self.step_badges {
+            for (position, number) in self.steps_at(node).enumerate() {
+                badge(ink, (area[0] + (position as f64 + 0.5) * BADGE_PITCH, mid(area, 1)), number);
+            }
+        }
+    }
+
     pub(super) fn draw_notes(&self, ink: &mut Ink) {
         for PlacedBracket { label, path, words, area } in &self.brackets {
             let mut data = Pen::default();
@@ -240,7 +276,7 @@ impl<'a> Scene<'a> {
             let (left, top) = (area[0] + PADDING[0], area[1] + PADDING[1]);
             let mut title = [left, top, area[2], area[3]];
             if note.is_wrong {
-                violation_sign(ink, (left + 8.0, top + words.title.middle_of("")));
+                violation_sign(ink, (left + 8.0, top + words.title.middle_of("")), 8.0);
                 title[0] += SIGN;
             }
             words.title.draw(ink, title, Anchor::Start, None);
@@ -270,10 +306,10 @@ impl<'a> Scene<'a> {
 }
 
 /// A cross in a red disc, so that a violation does not rely on colour alone.
-fn violation_sign(ink: &mut Ink, (x, y): Point) {
+pub fn violation_sign(ink: &mut Ink, (x, y): Point, radius: f64) {
     let mut cross = Pen::default();
     cross
         .stroke((x - 3.0, y - 3.0), (x + 3.0, y + 3.0))
         .stroke((x - 3.0, y + 3.0), (x + 3.0, y - 3.0));
-    ink.pen.circle("hb-fb", (x, y), 8.0).path("hb-sc hb-thin", &cross.out);
+    ink.pen.circle("hb-fb", (x, y), radius).path("hb-sc hb-thin", &cross.out);
 }

@@ -68,9 +68,6 @@ fn words_on(ink: &mut Ink, element: &Element, words: &Words, area: Area, anchor:
 /// Draws a round node, or a square one for a client, with the words inside it.
 pub fn node(ink: &mut Ink, element: &Element, inner: &Words, core: Area) {
     let radius = extent(core)[0] * if element.is_round { 0.5 } else { 0.18 };
-    if element.shows_timer {
-        ink.pen.circle("hb-track", centre(core), extent(core)[0] / 2.0 + super::TIMER_GAP);
-    }
     shape(ink, element, ground(&element.chip), core, radius);
     words_on(
         ink,

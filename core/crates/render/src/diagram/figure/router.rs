@@ -1,5 +1,5 @@
-//! Finds the way of an arrow between two parts: straight if it can be, and otherwise the cheapest
-//! of the ways with one or two right angles.
+//! Finds the way of an arrow between two parts. It is level or upright if it can be. Otherwise it
+//! slants or has one or two right angles, whichever the figure prefers, unless that runs through text.
 
 use super::geometry::{Extent, Path, contains, crossing, grown, mid, nearest_in, on_axis, union};
 use super::space::Space;
@@ -12,7 +12,8 @@ use happens_before_primitives::order::CompactSort;
 
 /// Costs are in pixels of detour.
 const BEND: f64 = 55.0;
-const SLANT: f64 = 75.0;
+/// For a slant among right angles, or a right angle among slants. Crossing a text costs more.
+const OTHER_STYLE: f64 = 420.0;
 const NO_LABEL: f64 = 700.0;
 /// An arrow ends this far from its part, and keeps this far from the part's corners.
 const TIP_GAP: f64 = 2.0;
@@ -180,9 +181,8 @@ fn ways_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path
 /// The cheapest way, and a place for the label if there is one.
 pub fn route(tree: &Tree, space: &Space, request: &Request) -> Route {
     let Request { ports, label, offset } = *request;
-    // Between boxes a right angle looks tidier than a slant.
-    let slant = SLANT * ports.iter().filter(|port| !port.is_round).count() as f64;
-    let slant = if ports.iter().any(|port| port.is_round) { slant / 3.0 } else { slant };
+    let [slant, square] =
+        if space.prefers_slants { [0.0, OTHER_STYLE] } else { [OTHER_STYLE, 0.0] };
     let mut ways = Vec::new();
     (0..2).for_each(|axis| ways_along(axis, request, space.bounds, &mut ways));
     // The offset is towards greater coordinates, whichever way the arrow points.
@@ -190,10 +190,14 @@ pub fn route(tree: &Tree, space: &Space, request: &Request) -> Route {
     let wanted =
         if dy.abs() > dx.abs() { offset[0] * dy.signum() } else { offset[1] * dx.signum() };
     for shift in [0.0, 14.0, -14.0] {
-        ways.push((straight(ports, within(wanted, -12.0, 12.0) + shift), slant + f64::abs(shift)));
+        ways.push((
+            straight(ports, within(wanted, -12.0, 12.0) + shift),
+            slant + 10.0 + f64::abs(shift),
+        ));
     }
     for (path, cost) in &mut ways {
-        *cost += path.length() + BEND * (path.0.len() - 2) as f64;
+        let bends = path.0.len() - 2;
+        *cost += path.length() + BEND * bends as f64 + if bends > 0 { square } else { 0.0 };
         if !path.0.iter().all(|&at| contains(space.bounds, around(at, 0.0, 0.0))) {
             *cost += 2.0 * NO_LABEL;
         }

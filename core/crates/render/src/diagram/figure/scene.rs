@@ -14,13 +14,16 @@ use super::messages::Message;
 use super::network::Network;
 use super::notes::{BRACKETS_MAX, Misfit, PlacedBracket, PlacedNote};
 use super::panels::{DrawnPanel, Head};
+use super::partition::Partition;
+use super::reserved::Reserved;
 use super::router::Port;
 use super::space::Space;
 use super::tree::{LEAD, ROOT, Tree};
+use crate::declare::MessageKind;
 use crate::diagram::ink::around;
 use crate::layout::Size;
 use crate::place::Area;
-use crate::view::StageView;
+use crate::view::{MovedNode, StageView};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -41,6 +44,10 @@ pub(crate) struct Scene<'a> {
     pub(crate) size: Size,
     pub(super) legend: Area,
     pub(super) tree: Tree,
+    /// The position of its level among [`Level::all`].
+    pub(super) level: usize,
+    /// The room that has been made for notes.
+    pub(super) note_rooms: Vec<Reserve>,
     pub(super) arranged: Arranged,
     pub(super) space: Space,
     pub(super) panels: Vec<DrawnPanel<'a>>,
@@ -48,52 +55,120 @@ pub(crate) struct Scene<'a> {
     pub(super) brackets: Vec<PlacedBracket<'a>>,
     pub(super) arrows: Vec<Arrow<'a>>,
     pub(super) notes: Vec<PlacedNote<'a>>,
+    pub(super) partition: Partition,
+    /// Where the numbers of the steps at a node are.
+    pub(super) step_badges: Vec<(usize, Area)>,
     pub(super) network: Network,
     pub(super) messages: Vec<Message<'a>>,
     /// What could not be drawn as the figure asks.
     pub(crate) problems: Vec<String>,
 }
 
-/// The first level at which a figure fits, or else the one at which it overflows least.
-fn fit(
+/// What a figure is laid out for.
+#[derive(Clone, Copy)]
+pub(crate) struct Setting<'s> {
+    pub room: Size,
+    /// The protocol's kinds of message, which name the messages that have no label.
+    pub kinds: &'s [MessageKind],
+    /// The nodes that the user has moved, if not as the view has them.
+    pub moved: Option<&'s [MovedNode]>,
+    pub reserved: Option<&'s Reserved>,
+}
+
+impl Setting<'_> {
+    pub fn of(room: Size) -> Setting<'static> {
+        Setting { room, kinds: &[], moved: None, reserved: None }
+    }
+}
+
+fn margin(room: Size) -> Extent {
+    if room.width >= WIDE_MIN { [24.0, 8.0] } else { [10.0, 6.0] }
+}
+
+/// The part of a room that is left for the parts, without the margins and the legend.
+pub(super) fn inner_room(diagram: &Diagram, room: Size) -> Extent {
+    let [x, y] = margin(room).map(|side| 2.0 * side);
+    [room.width - x, room.height - y - crate::diagram::legend::height(diagram, room.width - x)]
+}
+
+pub(super) fn measure_at(
     tree: &Tree,
     diagram: &Diagram,
+    level: Level,
     room: Extent,
-    reserves: &[Reserve],
-) -> (Level, Vec<Measure>) {
+    notes: &[Reserve],
+    reserved: Option<&Reserved>,
+) -> Vec<Measure> {
     let figure = &diagram.figure;
     let ends = |arrow| -> Option<Joined> {
         Some((arrow, [tree.find(&arrow.from)?, tree.find(&arrow.to)?]))
     };
-    let arrows: Vec<Joined> = figure
-        .arrows
-        .iter()
-        .take(ARROWS_MAX)
-        .filter(|it| !it.is_straight)
-        .filter_map(ends)
-        .collect();
+    let routed = figure.arrows.iter().take(ARROWS_MAX).filter(|it| !it.is_straight);
+    let arrows: Vec<Joined> = routed.filter_map(ends).collect();
     let brackets = &figure.brackets[..figure.brackets.len().min(BRACKETS_MAX)];
-    let mut best: Option<(f64, Level, Vec<Measure>)> = None;
-    for level in Level::all(room[0]) {
-        let demands = Demands::new(tree, level, &arrows, brackets, reserves);
-        let measures = measure(tree, diagram, level, &demands, room);
-        let [wider, taller] =
-            [0, 1].map(|axis| (measures[ROOT].size[axis] - room[axis] - 0.5).max(0.0));
-        let overflow = WIDTH_COST * wider + taller;
-        if best.as_ref().is_none_or(|(least, ..)| overflow < *least) {
-            best = Some((overflow, level, measures));
+    let demands = Demands::new(tree, level, &arrows, brackets, notes);
+    measure(tree, diagram, level, &demands, reserved, room)
+}
+
+/// How badly a measured figure exceeds its room.
+pub(super) fn overflow(measures: &[Measure], room: Extent) -> f64 {
+    let [wider, taller] =
+        [0, 1].map(|axis| (measures[ROOT].size[axis] - room[axis] - 0.5).max(0.0));
+    WIDTH_COST * wider + taller
+}
+
+/// A level with its position among all levels, and the parts as measured at it.
+type Fitted = (usize, Level, Vec<Measure>);
+
+/// The first level at which a figure fits, or else the one at which it overflows least. It tries the
+/// reserved level and room first.
+fn fit(
+    tree: &Tree,
+    diagram: &Diagram,
+    room: Extent,
+    notes: &[Reserve],
+    reserved: Option<&Reserved>,
+) -> Fitted {
+    let levels = || Level::all(room[0]).enumerate().skip(reserved.map_or(0, |it| it.level));
+    let steady = levels().take(reserved.iter().len()).map(|level| (level, reserved));
+    let mut best: Option<(f64, Fitted)> = None;
+    for ((position, level), reserved) in steady.chain(levels().map(|level| (level, None))) {
+        let measures = measure_at(tree, diagram, level, room, notes, reserved);
+        let overflow = overflow(&measures, room);
+        if best.as_ref().is_none_or(|(least, _)| overflow < *least) {
+            best = Some((overflow, (position, level, measures)));
         }
         if overflow == 0.0 {
             break;
         }
     }
-    best.map(|(_, level, measures)| (level, measures)).expect("there is at least one level")
+    best.map(|(_, fitted)| fitted).expect("there is at least one level")
 }
 
 impl<'a> Scene<'a> {
-    pub(crate) fn new(view: &'a StageView, diagram: &'a Diagram, room: Size) -> Scene<'a> {
+    pub(crate) fn new(view: &'a StageView, diagram: &'a Diagram, setting: &Setting) -> Scene<'a> {
+        Scene::settled(view, diagram, setting).with_traffic(setting.kinds)
+    }
+
+    /// Adds what finds room last.
+    pub(crate) fn with_traffic(mut self, kinds: &[MessageKind]) -> Scene<'a> {
+        self.place_step_badges();
+        self.place_links();
+        self.route_messages(kinds);
+        self
+    }
+
+    /// A scene with everything that decides where its parts are.
+    pub(crate) fn settled(
+        view: &'a StageView,
+        diagram: &'a Diagram,
+        setting: &Setting,
+    ) -> Scene<'a> {
+        let height = setting.reserved.map_or(setting.room.height, |it| it.height);
+        let room = Size { height, ..setting.room };
+        let setting = &Setting { room, ..*setting };
         let attempt = |reserves: &[Reserve]| {
-            let mut scene = Scene::arranged(view, diagram, room, reserves);
+            let mut scene = Scene::arranged(view, diagram, setting, reserves);
             scene.draw_panels();
             scene.place_brackets();
             scene.place_partition();
@@ -119,36 +194,39 @@ impl<'a> Scene<'a> {
                 }
             }
         }
-        scene.place_links();
-        scene.route_messages();
         scene
+    }
+
+    /// How much the figure has had to give up: 0 if it is complete and large, and about 10 if it
+    /// is bare.
+    pub(crate) fn crampedness(&self) -> f64 {
+        self.arranged.level.crampedness(self.size.width)
     }
 
     fn arranged(
         view: &'a StageView,
         diagram: &'a Diagram,
-        room: Size,
+        &Setting { room, moved, reserved, .. }: &Setting,
         reserves: &[Reserve],
     ) -> Scene<'a> {
         let tree = Tree::new(view, diagram);
-        let is_wide = room.width >= WIDE_MIN;
-        let margin = if is_wide { [24.0, 8.0] } else { [10.0, 6.0] };
-        let legend = crate::diagram::legend::height(diagram, room.width - 2.0 * margin[0]);
-        let around = [2.0 * margin[0], 2.0 * margin[1] + legend];
-        let inner = [room.width - around[0], room.height - around[1]];
-        let (mut level, mut measures) = fit(&tree, diagram, inner, reserves);
+        let (margin, inner) = (margin(room), inner_room(diagram, room));
+        let around = [room.width - inner[0], room.height - inner[1]];
+        let legend = around[1] - 2.0 * margin[1];
+        let (mut position, mut level, mut measures) =
+            fit(&tree, diagram, inner, reserves, reserved);
         if measures[ROOT].size[0] > inner[0] + 0.5 {
             // Wrapping columns to save height may be what makes it too wide.
-            let taller = fit(&tree, diagram, [inner[0], inner[1] * 1.5], reserves);
-            if taller.1[ROOT].size[0] < measures[ROOT].size[0] {
-                (level, measures) = taller;
+            let taller = fit(&tree, diagram, [inner[0], inner[1] * 1.5], reserves, None);
+            if taller.2[ROOT].size[0] < measures[ROOT].size[0] {
+                (position, level, measures) = taller;
             }
         }
         let needed = [0, 1].map(|axis| libm::floor(measures[ROOT].size[axis] + around[axis]));
         let size = Size { width: room.width.max(needed[0]), height: room.height.max(needed[1]) };
         let area = [margin[0], margin[1], size.width - margin[0], size.height - margin[1] - legend];
         let mut arranged = Arranged::new(&tree, level, measures, area);
-        for moved in &view.moved {
+        for moved in moved.unwrap_or(&view.moved) {
             if let Some(&Some(part)) = tree.of_node.get(usize::from(moved.node)) {
                 let to = (
                     f64::from(moved.x) * size.width / 1_000.0,
@@ -169,8 +247,12 @@ impl<'a> Scene<'a> {
             size,
             legend: [area[0], size.height - legend, area[2], size.height],
             tree,
+            level: position,
+            note_rooms: reserves.into(),
             arranged,
             space,
+            partition: Partition::default(),
+            step_badges: Vec::new(),
             panels: Vec::new(),
             heads: Vec::new(),
             brackets: Vec::new(),
@@ -299,6 +381,15 @@ impl<'a> Scene<'a> {
         }
         .or_else(arrow)
         .or_else(|| self.chip_port(|chip| chip.text == name))
+    }
+
+    /// The area of what the caption points at, of what is red and of the notes, or else of the lead.
+    pub(crate) fn subject(&self) -> Area {
+        let pointed = self.diagram.highlights.iter().filter_map(|name| self.port_named(name));
+        let areas = pointed.chain(self.first_red()).map(|port| port.area);
+        let areas = areas.chain(self.notes.iter().take(1).map(|note| note.area));
+        let whole = self.arranged.places.get(LEAD).unwrap_or(&self.arranged.places[ROOT]).area;
+        areas.reduce(super::geometry::union).unwrap_or(whole)
     }
 
     /// Whether something of this name is drawn.

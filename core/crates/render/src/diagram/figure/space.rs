@@ -39,6 +39,8 @@ pub enum Obstacle {
 
 pub struct Space {
     pub bounds: Area,
+    /// Most nodes are round, so arrows are straight. Between boxes they have right angles.
+    pub prefers_slants: bool,
     /// Each with the part that it belongs to.
     obstacles: Vec<(Obstacle, usize, Area)>,
     labels: Vec<Area>,
@@ -75,7 +77,11 @@ impl Space {
             [((l, t), (r, t)), ((r, t), (r, b)), ((r, b), (l, b)), ((l, b), (l, t))]
         };
         let borders = frames.flat_map(sides).collect();
-        Space { bounds, obstacles, labels: Vec::new(), lines: Vec::new(), borders }
+        let nodes = || tree.of_node.iter().flatten().map(|&part| &tree.items[part].element);
+        let round = nodes().filter(|it| it.kind == ElementKind::Node).count();
+        let is_ring = arranged.measures.iter().any(|it| it.is_ring);
+        let prefers_slants = is_ring || 2 * round > nodes().count();
+        Space { bounds, prefers_slants, obstacles, labels: Vec::new(), lines: Vec::new(), borders }
     }
 
     pub fn add_label(&mut self, area: Area) {

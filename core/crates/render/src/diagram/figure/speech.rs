@@ -3,6 +3,7 @@
 use super::messages::Stage;
 use super::scene::Scene;
 use super::tree::{Item, ROOT};
+use crate::cluster;
 use crate::diagram::display_name;
 use crate::diagram::speech::{chip, joined};
 use alloc::format;
@@ -59,7 +60,16 @@ impl Scene<'_> {
             None => [display_name(self.diagram, node).unwrap_or("").into(), "".into(), "".into()],
         };
         let general = crate::words::node(&self.view.nodes[node]);
-        let own: Vec<String> = own.into_iter().filter(|words| !general.contains(words)).collect();
+        // That figure only repeats these words, and adds a waiting time that would be announced without end.
+        if self.diagram.figure.name == cluster::NAME {
+            return general;
+        }
+        let own: Vec<String> = own
+            .iter()
+            .flat_map(|it| it.split(" · "))
+            .filter(|it| !general.contains(it))
+            .map(String::from)
+            .collect();
         joined([general].into_iter().chain(own), ", ")
     }
 
@@ -78,21 +88,27 @@ impl Scene<'_> {
             figure.notes.iter().take(ITEMS_MAX).map(|note| {
                 joined([note.title.clone(), note.text.trim_end_matches('.').into()], ": ")
             });
-        let messages = self.messages.iter().filter_map(|message| {
+        let messages = self.messages.iter().filter(|it| !it.is_routine).map(|message| {
             let [from, to] = message.ends.map(|node| &self.view.nodes[usize::from(node)].name);
             let stage = match message.stage {
                 Stage::Flying(_) => "in flight",
                 Stage::Arrived => "delivered",
                 Stage::Lost => "lost",
             };
-            Some(format!("{} from {from} to {to}, {stage}", message.label.as_ref()?.text))
+            format!("{} from {from} to {to}, {stage}", message.label.text)
         });
         let list = |title: &str, items: String| match items.is_empty() {
             true => items,
             false => format!("{title}: {items}."),
         };
         let sentences = [
-            list(&format!("Figure, {}", figure.name.replace('-', " ")), self.all_words(ROOT)),
+            match figure.name == cluster::NAME && !self.view.rack.is_empty() {
+                true => cluster::describe(self.view),
+                false => list(
+                    &format!("Figure, {}", figure.name.replace('-', " ")),
+                    self.all_words(ROOT),
+                ),
+            },
             list("Arrows", joined(arrows.take(ITEMS_MAX).chain(brackets), "; ")),
             list("Notes", joined(notes, "; ")),
             list("Messages", joined(messages.take(ITEMS_MAX), "; ")),

@@ -2,8 +2,8 @@
 
 extern crate std;
 
-use super::Scene;
 use super::geometry::{contains, crossing, extent, mid};
+use super::{Scene, Setting};
 use crate::layout::Size;
 use crate::place::{Area, meet};
 use crate::run::Run;
@@ -126,8 +126,8 @@ fn a_flow_turns_on_a_phone_and_supports_give_way() {
     let tall = Part::column().with_all((0..6).map(|it| Part::cell(Chip::held(it)).large()));
     let diagram =
         Diagram::of(pipeline(2).support(Part::from(plot).named("plot")).support(tall.clone()));
-    let [wide, phone] =
-        [Size { height: 900.0, ..WIDE }, PHONE].map(|it| Scene::new(&view, &diagram, it));
+    let [wide, phone] = [Size { height: 900.0, ..WIDE }, PHONE]
+        .map(|it| Scene::new(&view, &diagram, &Setting::of(it)));
     assert!(area(&wide, "c1")[2] < area(&wide, "n1")[0] && wide.has_part("plot"));
     assert!(area(&phone, "c1")[3] < area(&phone, "n1")[1] && !phone.has_part("plot"));
 }
@@ -136,7 +136,7 @@ fn a_flow_turns_on_a_phone_and_supports_give_way() {
 fn a_long_strip_keeps_its_end_and_counts_the_rest() {
     let (run, diagram) = (run(2, ""), Diagram::of(pipeline(200)));
     let view = run.stage();
-    let scene = Scene::new(&view, &diagram, PHONE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(PHONE));
     assert_eq!(scene.size, PHONE);
     let drawn = (1..=200).filter(|it| scene.has_part(&format!("r{it}"))).count();
     assert!(drawn >= 3 && scene.has_part("r200") && !scene.has_part("r1"));
@@ -160,7 +160,7 @@ fn a_long_strip_counts_filled_cells_without_text_but_not_empty_places() {
 fn the_levels_of_a_tree_line_up() {
     let (view, diagram) =
         (run(1, "").stage(), Diagram::of(Figure::new("tree", tree("t".into(), 3))));
-    let scene = Scene::new(&view, &diagram, WIDE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(WIDE));
     assert_eq!(area(&scene, "t000")[1], area(&scene, "t111")[1]);
     let between = (mid(area(&scene, "t0"), 0) + mid(area(&scene, "t1"), 0)) / 2.0;
     assert!((mid(area(&scene, "t"), 0) - between).abs() <= 1.0);
@@ -171,7 +171,7 @@ fn an_arrow_goes_around_what_is_between_its_ends() {
     let past = Connector::new("c1", "n2", Chip::outlined("get x"));
     let (view, diagram) = (run(2, "").stage(), Diagram::of(pipeline(2).arrow(past)));
     for room in [WIDE, PHONE] {
-        let scene = Scene::new(&view, &diagram, room);
+        let scene = Scene::new(&view, &diagram, &Setting::of(room));
         let (route, primary) = (&scene.arrows[1].route, area(&scene, "n1"));
         assert!(route.path.segments().all(|(from, to)| crossing(from, to, primary).is_none()));
         assert!(route.label.is_some_and(|label| !meet(&label, &primary)));
@@ -202,7 +202,7 @@ fn a_partition_sorts_peers_by_side_and_puts_a_wall_between_them() {
     let run = run(5, "at 800ms partition n1 n3 | n2 n4 n5 c1");
     let view = run.stage();
     let diagram = Diagram::of(Figure::new("row", Part::row().with_all((0..6).map(node))));
-    let scene = Scene::new(&view, &diagram, WIDE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(WIDE));
     let x = |name| mid(area(&scene, name), 0);
     assert!(x("n1").max(x("n3")) < x("n2") || x("n1").min(x("n3")) > x("c1"));
     let drawn = poster(&run, &view, &diagram, WIDE);
@@ -211,7 +211,8 @@ fn a_partition_sorts_peers_by_side_and_puts_a_wall_between_them() {
     let fixed =
         Diagram::of(Figure::new("row", Part::row().keep_order().with_all((0..6).map(node))));
     let drawn = poster(&run, &view, &fixed, WIDE);
-    assert_eq!((drawn.matches("hb-wall").count(), drawn.matches(">side ").count()), (3, 6));
+    // n1 and n3 each get four walls, and a label that says that they belong together.
+    assert_eq!((drawn.matches("hb-wall").count(), drawn.matches(">group 1<").count()), (8, 2));
 }
 
 #[test]
@@ -222,7 +223,7 @@ fn a_message_that_a_partition_stops_ends_at_the_wall() {
     let mut lost = EndedMessage::default();
     (lost.to, lost.label, lost.time_us, lost.is_lost) = (2, Chip::outlined("ok"), 900_000, true);
     diagram.figure.ended.push(lost);
-    let scene = Scene::new(&view, &diagram, WIDE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(WIDE));
     let [dot, ..] = scene.messages[0].target();
     let wall = (area(&scene, "n1")[2] + area(&scene, "n2")[0]) / 2.0;
     assert!(dot.0 < wall, "{dot:?} is beyond {wall}");
@@ -238,7 +239,7 @@ fn a_plot_below_lanes_with_nodes_has_the_same_time_axis() {
     let diagram =
         Diagram::of(Figure::new("time", Part::column().with(lanes).with(Plot::new("", ""))));
     let view = run.stage();
-    let scene = Scene::new(&view, &diagram, WIDE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(WIDE));
     assert_eq!((scene.heads.len(), scene.panels.len()), (1, 2));
     assert_eq!(scene.panels[0].ink.bounds[0], scene.panels[1].ink.bounds[0]);
 }
@@ -252,7 +253,7 @@ fn a_node_shows_its_display_name_and_its_faults_and_can_be_moved() {
     let view = StageView { moved, ..run.stage() };
     let drawn = poster(&run, &view, &diagram, WIDE);
     assert!(drawn.contains(">&lt;Orders&gt; &amp; co<") && drawn.contains(">down<"));
-    let backup = area(&Scene::new(&view, &diagram, WIDE), "n2");
+    let backup = area(&Scene::new(&view, &diagram, &Setting::of(WIDE)), "n2");
     assert_eq!((mid(backup, 0), mid(backup, 1)), (1_024.0, 124.0));
 }
 
@@ -261,7 +262,7 @@ fn a_name_that_nothing_has_is_reported_and_a_highlight_rings_its_part() {
     let run = run(2, "");
     let (view, mut diagram) =
         (run.stage(), Diagram::of(pipeline(1).note(Note::new("r9", "Lost", ""))));
-    let scene = Scene::new(&view, &diagram, WIDE);
+    let scene = Scene::new(&view, &diagram, &Setting::of(WIDE));
     assert_eq!(scene.problems, ["No part is named “r9”."]);
     assert!(!poster(&run, &view, &diagram, WIDE).contains("hb-glow"));
     diagram.highlights.push("r1".into());
@@ -273,7 +274,7 @@ fn a_hundred_nodes_fit_a_phone() {
     let view = run(99, "").stage();
     for lead in [Part::row(), Part::ring(), Part::across()] {
         let diagram = Diagram::of(Figure::new("crowd", lead.with_all((0..100).map(node))));
-        let scene = Scene::new(&view, &diagram, PHONE);
+        let scene = Scene::new(&view, &diagram, &Setting::of(PHONE));
         assert_eq!(
             (scene.size, scene.spots().iter().filter(|it| it.r > 0.0).count()),
             (PHONE, 100)
@@ -331,7 +332,7 @@ fn any_figure_is_drawn_with_its_parts_inside_the_picture_and_apart() {
             Size { width: rng.between(300, 1_400) as f64, height: rng.between(200, 700) as f64 };
         let drawn = poster(&run, &view, &diagram, room);
         assert!(!drawn.contains("NaN") && !drawn.contains("inf"), "seed {seed}");
-        let scene = Scene::new(&view, &diagram, room);
+        let scene = Scene::new(&view, &diagram, &Setting::of(room));
         let bounds = [-1.0, -1.0, scene.size.width + 1.0, scene.size.height + 1.0];
         let nodes: Vec<Area> =
             (0..4).map(|it| scene.port_of(it).expect("every node").core).collect();

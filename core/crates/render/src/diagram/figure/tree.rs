@@ -6,6 +6,8 @@ use crate::diagram::display_name;
 use crate::view::{NodeView, StageView, Status};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
+use happens_before_primitives::draw::StableHasher;
 use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::figure::{Direction, Element, ElementKind, PartName, Scale, Side};
 use happens_before_sim::diagram::{Chip, Diagram, Fill, Panel};
@@ -26,6 +28,10 @@ pub struct Item {
     pub element: Element,
     /// The node's own name, such as `n1`, if it is a node.
     pub node_name: String,
+    /// Identifies it at other instants: by its node or its name, or else by its place in its parent.
+    pub key: u64,
+    /// A change of its size can move a node.
+    pub moves_nodes: bool,
     pub parent: usize,
     pub children: Vec<usize>,
     /// Its descendants come before this position.
@@ -72,6 +78,13 @@ impl Tree {
         }
         tree.describe_nodes(view, diagram);
         tree.summarise(view);
+        // The heads of lanes move with their panel, whose room depends on the largest parts.
+        if tree.of_node.contains(&None) {
+            for position in 0..tree.items.len() {
+                tree.items[position].moves_nodes |=
+                    tree.items[tree.items[position].parent].parent == ROOT;
+            }
+        }
         tree
     }
 
@@ -86,6 +99,8 @@ impl Tree {
             element.kind = ElementKind::Cell;
         }
         self.items.push(Item {
+            key: self.key_of(parent, &element),
+            moves_nodes: false,
             element,
             node_name: String::new(),
             parent,
@@ -101,6 +116,21 @@ impl Tree {
             self.items[parent].children.push(position);
         }
         position
+    }
+
+    fn key_of(&self, parent: usize, element: &Element) -> u64 {
+        let mut hasher = StableHasher::default();
+        match (element.node, self.items.get(parent)) {
+            (Some(node), _) => node.hash(&mut hasher),
+            (_, Some(parent)) if element.name.is_empty() => {
+                let siblings = parent.children.iter().map(|&child| &self.items[child].element);
+                let is_alike = |it: &&Element| it.kind == element.kind && it.name.is_empty();
+                (parent.key, element.kind as u8, siblings.filter(is_alike).count())
+                    .hash(&mut hasher);
+            }
+            _ => element.name.hash(&mut hasher),
+        }
+        hasher.finish()
     }
 
     /// Adds elements in preorder. Those inside a part that can have no children are left out.
@@ -175,15 +205,32 @@ impl Tree {
             let is_bulky = items().any(|it| it.is_bulky)
                 || node.is_some()
                 || matches!(kind, ElementKind::Frame | ElementKind::Strip | ElementKind::Panel);
-            let is_sortable = !keeps_order && count == 0 && self.are_peers(position, &children);
-            if is_sortable && items().all(|it| it.side.is_some()) {
+            let is_crowd = items().all(|it| it.element.kind == ElementKind::Node);
+            let is_sortable =
+                !keeps_order && (count == 0 || is_crowd) && self.are_peers(position, &children);
+            let (holds_nodes, has_nodes) = (items().any(|it| it.has_nodes), first.is_some());
+            if is_sortable
+                && items().all(|it| it.side.is_some())
+                && !self.are_grouped(kind, &children)
+            {
                 children.order_by_key(|&child| self.items[child].side);
             }
+            children.iter().for_each(|&child| self.items[child].moves_nodes |= holds_nodes);
             self.fit_crowd(kind, &children);
             let item = &mut self.items[position];
             (item.children, item.end, item.side) = (children, end, side);
-            (item.has_nodes, item.is_bulky) = (first.is_some(), is_bulky);
+            (item.has_nodes, item.moves_nodes, item.is_bulky) = (has_nodes, has_nodes, is_bulky);
         }
+    }
+
+    /// Whether the children on each side of the partition are next to each other already.
+    fn are_grouped(&self, parent: ElementKind, children: &[usize]) -> bool {
+        let mut sides: Vec<_> = children.iter().map(|&child| self.items[child].side).collect();
+        sides.dedup();
+        if parent == ElementKind::Ring && sides.len() > 1 && sides.first() == sides.last() {
+            sides.pop();
+        }
+        (0..sides.len()).all(|at| !sides[..at].contains(&sides[at]))
     }
 
     /// Shrinks round nodes that are many, and turns the words of those in a ring outwards.

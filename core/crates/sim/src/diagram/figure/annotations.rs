@@ -156,8 +156,7 @@ impl Note {
         Note::new(at, title, &violation.statement).wrong_if(true)
     }
 
-    /// Makes it red if `is_wrong`. After a violation, a figure without a red note gets one that
-    /// quotes the check.
+    /// Makes it red if `is_wrong`.
     pub fn wrong_if(self, is_wrong: bool) -> Note {
         Note { is_wrong, ..self }
     }

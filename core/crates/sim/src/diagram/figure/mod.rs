@@ -53,8 +53,10 @@ pub struct Figure {
     pub brackets: Vec<Bracket>,
     /// Nodes that are left out. Any other node without a part is drawn in a row below the figure.
     pub hidden: Vec<u16>,
-    /// Kinds of message that are drawn as small dots, like those that have no label.
+    /// Kinds of message that are routine, like heartbeats that have no label. They are left out.
     pub quiet: Vec<u8>,
+    /// Routine messages are drawn after all, as small dots.
+    pub shows_quiet: bool,
     /// For how many typical message delays a message stays after it has arrived.
     pub linger: u64,
     /// The latest labelled messages that have arrived or been lost. The run fills this in.
@@ -115,10 +117,16 @@ impl Figure {
         self
     }
 
-    /// Draws these kinds of message as small dots, because they are not the subject.
+    /// Leaves out these kinds of message, because they are not the subject. The reader can still ask
+    /// to see them.
     pub fn quiet(mut self, kinds: impl IntoIterator<Item = u8>) -> Figure {
         self.quiet.extend(kinds);
         self
+    }
+
+    /// Draws heartbeats and the [`quiet`](Figure::quiet) kinds as small dots on their links.
+    pub fn show_quiet(self) -> Figure {
+        Figure { shows_quiet: true, ..self }
     }
 
     /// Keeps the latest message on each link for this many typical delays. The default is 2.

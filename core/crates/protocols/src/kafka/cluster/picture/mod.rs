@@ -107,7 +107,7 @@ pub fn diagram(view: &View, past: &Past) -> Diagram {
     let mut figure = Figure::new("pipeline", lead)
         .arrows(consumers::arrows(view))
         .notes(brokers::violation(view).or_else(|| consumers::remark(view)))
-        .quiet([Kind::Alive, Kind::Nothing, Kind::Heartbeat].map(Kind::index))
+        .quiet([Kind::Alive, Kind::Nothing, Kind::Heartbeat, Kind::Metadata].map(Kind::index))
         .linger(if has_group { 0 } else { 3 });
     let series = |plot: Plot, ledger: &Ledger| {
         let label = Chip::plain(ledger.log).colour(colour(ledger.log));

@@ -1,0 +1,149 @@
+//! The level and the room that a figure keeps throughout a run, so that its nodes do not move.
+//!
+//! A part is recognised at another instant by its [`key`](super::tree::Item::key).
+
+use super::demands::Reserve;
+use super::geometry::Extent;
+use super::level::Level;
+use super::measure::Measure;
+use super::scene::{Scene, Setting, inner_room, measure_at, overflow};
+use super::tracks::{Elastic, Tracks};
+use super::tree::{Item, Tree, is_container};
+use crate::layout::Size;
+use crate::view::StageView;
+use alloc::collections::BTreeMap;
+use alloc::vec::Vec;
+use happens_before_sim::diagram::Diagram;
+use happens_before_sim::diagram::figure::{ElementKind, Side};
+
+/// To keep its nodes in place, a figure goes down by no more than this many further levels.
+const LEVELS_GIVEN_UP_MAX: usize = 4;
+
+/// The most that a part has needed.
+#[derive(Clone, Default)]
+struct Most {
+    /// Without its margin and padding.
+    size: [Elastic; 2],
+    margin: [f64; 4],
+    padding: [f64; 4],
+    gaps: [Vec<Elastic>; 2],
+}
+
+pub(crate) struct Reserved {
+    /// The height of the room, or more if the figure needs more at some instant.
+    pub(super) height: f64,
+    /// The position of the level among [`Level::all`].
+    pub(super) level: usize,
+    parts: BTreeMap<u64, Most>,
+}
+
+fn most_of(a: [f64; 4], b: [f64; 4]) -> [f64; 4] {
+    [0, 1, 2, 3].map(|side| a[side].max(b[side]))
+}
+
+fn across(sides: [f64; 4], axis: usize) -> f64 {
+    sides[axis] + sides[axis + 2]
+}
+
+impl Reserved {
+    /// What these instants of one figure need in a room. There is nothing to reserve without any.
+    pub(crate) fn new(samples: &[(&StageView, &Diagram)], room: Size) -> Option<Reserved> {
+        let scenes = |room: Size| -> Vec<Scene> {
+            let setting = Setting::of(room);
+            samples.iter().map(|(view, diagram)| Scene::settled(view, diagram, &setting)).collect()
+        };
+        let mut all = scenes(room);
+        let height = all.iter().map(|scene| scene.size.height).fold(room.height, f64::max);
+        let room = Size { height, ..room };
+        if all.iter().any(|scene| scene.size.height != height) {
+            all = scenes(room);
+        }
+        let first = all.iter().map(|scene| scene.level).max()?;
+        let levels: Vec<Level> = Level::all(inner_room(samples[0].1, room)[0]).collect();
+        // Room that is kept free is not worth any of the figure's content.
+        let is_as_rich = |&level: &usize| levels[level].is_as_rich_as(levels[first]);
+        let steady = (first..levels.len())
+            .take(LEVELS_GIVEN_UP_MAX + 1)
+            .filter(is_as_rich)
+            .find_map(|level| {
+                let mut reserved = Reserved { height, level, parts: BTreeMap::new() };
+                let measure = |scene: &Scene, reserved: &Reserved, notes: &[Reserve]| {
+                    let inner = inner_room(scene.diagram, room);
+                    let measures = measure_at(
+                        &scene.tree,
+                        scene.diagram,
+                        levels[level],
+                        inner,
+                        notes,
+                        Some(reserved),
+                    );
+                    (overflow(&measures, inner) == 0.0).then_some(measures)
+                };
+                // A container grows with the room that its children have kept, so that takes two rounds.
+                let empty = Reserved { height, level, parts: BTreeMap::new() };
+                for scene in &all {
+                    reserved.absorb(&scene.tree, &measure(scene, &empty, &scene.note_rooms)?);
+                }
+                for scene in &all {
+                    let measures = measure(scene, &reserved, &[])?;
+                    reserved.absorb(&scene.tree, &measures);
+                }
+                all.iter().all(|scene| measure(scene, &reserved, &[]).is_some()).then_some(reserved)
+            });
+        Some(steady.unwrap_or(Reserved { height, level: first, parts: BTreeMap::new() }))
+    }
+
+    fn absorb(&mut self, tree: &Tree, measures: &[Measure]) {
+        for (item, own) in tree.items.iter().zip(measures).filter(|(it, _)| it.moves_nodes) {
+            let most = self.parts.entry(item.key).or_default();
+            most.margin = most_of(most.margin, own.margin);
+            most.padding = most_of(most.padding, own.padding);
+            for axis in [0, 1] {
+                let size = own.size[axis] - across(own.margin, axis) - across(own.padding, axis);
+                most.size[axis].widen(size, own.slack[axis]);
+                let (gaps, own) = (&mut most.gaps[axis], &own.tracks.gaps[axis]);
+                gaps.resize(gaps.len().max(own.len()), Elastic::default());
+                gaps.iter_mut().zip(own).for_each(|(most, own)| most.widen(own.size, own.slack));
+            }
+        }
+    }
+
+    /// Widens the gaps between a container's children.
+    pub(super) fn widen_gaps(&self, item: &Item, tracks: &mut Tracks) {
+        let Some(most) = self.parts.get(&item.key) else { return };
+        for (own, most) in tracks.gaps.iter_mut().zip(&most.gaps) {
+            own.iter_mut().zip(most).for_each(|(own, most)| own.widen(most.size, most.slack));
+        }
+    }
+
+    /// Enlarges a part that has been measured, as far as its room allows.
+    pub(super) fn enlarge(&self, item: &Item, own: &mut Measure, room: Extent) {
+        let Some(most) = self.parts.get(&item.key) else { return };
+        let (margin, padding) =
+            (most_of(own.margin, most.margin), most_of(own.padding, most.padding));
+        let kind = item.element.kind;
+        for axis in [0, 1] {
+            let natural = own.size[axis] - across(own.margin, axis) - across(own.padding, axis);
+            let around = across(margin, axis) + across(padding, axis);
+            let mut size = Elastic { size: natural, slack: own.slack[axis] };
+            size.widen(most.size[axis].size.min(room[axis] - around), most.size[axis].slack);
+            (own.size[axis], own.slack[axis]) = (size.size + around, size.slack);
+            // A box grows, but a shape or a text only has free room beside it.
+            if !is_container(kind) && !matches!(kind, ElementKind::Panel | ElementKind::Cell) {
+                own.free[axis] = size.size - natural;
+            }
+        }
+        (own.margin, own.padding) = (margin, padding);
+    }
+}
+
+/// The insets that leave a part its free room. A round node keeps its circle in one place.
+pub fn free_sides(kind: ElementKind, own: &Measure) -> [f64; 4] {
+    let [x, y] = match own.side {
+        _ if kind != ElementKind::Node => [0.5, 0.5],
+        Side::Right => [0.0, 0.5],
+        Side::Above => [0.5, 1.0],
+        _ => [0.5, 0.0],
+    };
+    [own.free[0] * x, own.free[1] * y, own.free[0] * (1.0 - x), own.free[1] * (1.0 - y)]
+}

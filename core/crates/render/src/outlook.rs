@@ -1,0 +1,94 @@
+//! What a picture will have to show in the course of a run, so that its layout stays the same.
+
+use crate::declare::Declaration;
+use crate::diagram::{Reserved, Split};
+use crate::layout::{Shape, Size};
+use crate::view::StageView;
+use crate::whole::Stage;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::cell::RefCell;
+use happens_before_sim::diagram::Diagram;
+
+/// A run is sampled at this many even intervals.
+const INTERVALS: u64 = 32;
+/// A figure with more parts than this is a crowd of nodes, which keep their places anyway.
+const PARTS_MAX: usize = 400;
+/// The plans for this many rooms and figures are kept.
+const PLANS_MAX: usize = 8;
+
+/// Some instants from all over a run. A stage that is laid out through it leaves each part the room
+/// that the part needs at any of them, so nodes do not move while the run plays.
+#[derive(Default)]
+pub struct Outlook {
+    instants: Vec<(StageView, Diagram)>,
+    plans: RefCell<Vec<(Key, Rc<Plan>)>>,
+}
+
+/// The room, the figure's name, and whether "How it happened" is shown.
+type Key = (Size, String, bool);
+
+/// How a room is used throughout a run.
+pub(crate) struct Plan {
+    pub split: Split,
+    pub reserved: Option<Reserved>,
+}
+
+impl Outlook {
+    /// The even instants at which to sample a run that ends at this time, in virtual µs.
+    pub fn times_us(end_us: u64) -> impl Iterator<Item = u64> {
+        (0..=INTERVALS).map(move |step| end_us - end_us / INTERVALS * (INTERVALS - step))
+    }
+
+    /// Takes the view and the diagram of each instant. It stops at a diagram that is no figure.
+    pub fn new(instants: impl IntoIterator<Item = (StageView, Diagram)>) -> Outlook {
+        let is_useful = |(_, it): &(_, Diagram)| (1..=PARTS_MAX).contains(&it.figure.parts.len());
+        Outlook {
+            instants: instants.into_iter().take_while(is_useful).collect(),
+            ..Outlook::default()
+        }
+    }
+
+    /// Like [`Stage::new`].
+    pub fn stage<'a>(
+        &self,
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        shape: Shape,
+    ) -> Stage<'a> {
+        let size = crate::whole::usual_size(diagram, shape);
+        Stage::laid_out(view, declaration, diagram, (shape, size), self)
+    }
+
+    /// Like [`Stage::sized`].
+    pub fn sized<'a>(
+        &self,
+        view: &'a StageView,
+        declaration: &'a Declaration,
+        diagram: Option<&'a Diagram>,
+        room: Size,
+    ) -> Stage<'a> {
+        Stage::laid_out(view, declaration, diagram, crate::whole::fitted(diagram, room), self)
+    }
+
+    /// The plan for a room. Without any sample of this figure, the instant itself divides the room.
+    pub(crate) fn plan(&self, view: &StageView, diagram: &Diagram, room: Size) -> Rc<Plan> {
+        let key_of = |it: &Diagram| (room, it.figure.name.clone(), !it.causes.is_empty());
+        let (key, mut plans) = (key_of(diagram), self.plans.borrow_mut());
+        if let Some((_, plan)) = plans.iter().find(|(known, _)| *known == key) {
+            return plan.clone();
+        }
+        let alike = self.instants.iter().filter(|(_, it)| key_of(it) == key);
+        let samples: Vec<_> = alike.map(|(view, diagram)| (view, diagram)).collect();
+        let own = [(view, diagram)];
+        let split = Split::new(if samples.is_empty() { &own } else { &samples }, room);
+        let plan = Rc::new(Plan { reserved: Reserved::new(&samples, split.lead), split });
+        if plans.len() == PLANS_MAX {
+            plans.remove(0);
+        }
+        plans.push((key, plan.clone()));
+        plan
+    }
+}

@@ -1,0 +1,158 @@
+//! A sentence for any one event or fault, whatever has been said before it.
+
+use super::actions::{self, Effect};
+use super::names::Roles;
+use super::narrator::spoken_names;
+use super::sentences::{self, Sentences};
+use super::table::{Condition, Entry, Table};
+use crate::language::{Action, Fate, shorten};
+use crate::process::NodeId;
+use crate::run::event_fields::fill_placeholders;
+use crate::run::{Run, parameters_at, words};
+use crate::world::jobs::{Operations, Pictures};
+use crate::world::{EventId, TraceEvent, TraceEventKind};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The most characters of a message's label, and of a line that a program logs.
+const LABEL_MAX: usize = 40;
+const LOG_MAX: usize = 80;
+
+pub(in crate::run) struct Phrases<'a> {
+    run: &'a Run,
+    table: Table,
+    names: Vec<String>,
+    roles: Roles,
+}
+
+impl<'a> Phrases<'a> {
+    pub fn new(run: &'a Run) -> Phrases<'a> {
+        let table = run.narration_table();
+        Phrases { run, roles: Roles::new(run, &table), table, names: spoken_names(run) }
+    }
+
+    /// The sentences with the names that the picture gives to nodes.
+    pub fn with_roles(&self, sentences: Sentences) -> Sentences {
+        self.roles.apply(sentences)
+    }
+
+    /// What the sentences call a node in the end, such as "Consumer n1".
+    pub fn role(&self, node: u16) -> String {
+        self.with_roles((self.name(node).into(), String::new())).0
+    }
+
+    fn name(&self, node: u16) -> &str {
+        self.names.get(usize::from(node)).map_or("", String::as_str)
+    }
+
+    /// Whether the protocol has captions for its own events.
+    pub fn has_narration(&self) -> bool {
+        !self.table.entries.is_empty()
+    }
+
+    fn entry(&self, event: &TraceEvent) -> Option<&Entry> {
+        let run = self.run;
+        let holds = |condition: &Condition| match condition {
+            Condition::Bug(bug) => run.parsed().bugs().iter().any(|other| other == bug),
+            Condition::Node(name) => {
+                run.names().get(event.node.index()).is_some_and(|it| it == name)
+            }
+            Condition::Choice(index, choices) => {
+                let node = run.world().kernel.nodes.get(event.node.index()).map(|it| it.name);
+                choices.contains(&parameters_at(run.parsed(), run.declaration(), node)[*index].0)
+            }
+        };
+        let mut entries = self.table.entries.iter().filter(|_| event.what == TraceEventKind::Mark);
+        let applies =
+            |it: &&Entry| it.event == usize::from(event.sub) && it.conditions.iter().all(holds);
+        entries.find(applies).filter(|it| !it.text.is_empty())
+    }
+
+    /// Whether this is one of the protocol's own events, and worth a caption.
+    pub fn is_narrated(&self, event: &TraceEvent) -> bool {
+        self.entry(event).is_some() || event.what == TraceEventKind::Mark && !self.has_narration()
+    }
+
+    /// Whether the caption for this event is about one of the scenario's bugs.
+    pub fn is_about_bug(&self, event: &TraceEvent) -> bool {
+        let is_bug = |it: &Condition| matches!(it, Condition::Bug(_));
+        self.entry(event).is_some_and(|entry| entry.conditions.iter().any(is_bug))
+    }
+
+    /// What a line's action did to these nodes.
+    pub fn action(&self, action: &Action, nodes: &[NodeId]) -> String {
+        if let Action::Fate(Fate::Drop, message) = action {
+            return format!("{} is lost.", actions::named(message));
+        }
+        let nodes: Vec<&str> = nodes.iter().map(|node| self.name(node.0)).collect();
+        let effect = Effect { nodes: &nodes, up: &[], spares_servers: true, are_disks_sound: true };
+        let described = actions::describe(self.run, action, &effect);
+        described.map_or_else(|| format!("The scenario applies “{action}”."), |(text, _)| text)
+    }
+
+    /// The label that the picture gives to the message that an event sends.
+    pub fn label(&self, send: EventId) -> String {
+        let run = self.run;
+        let own = run.world_before(send).and_then(|mut world| {
+            world.step();
+            let flight = world.kernel.flights().find(|flight| flight.face.send == send)?;
+            Some(world.members.label(flight.payload)?.text).filter(|text| !text.is_empty())
+        });
+        let kind = || run.declaration().messages.get(usize::from(run.trace.get(send)?.sub));
+        shorten(own.as_deref().or_else(|| Some(kind()?.label)).unwrap_or_default(), LABEL_MAX)
+    }
+
+    /// What happened at an event. Only where a bug acts is there a second sentence, because what
+    /// the protocol normally guarantees may not be true of this run.
+    pub fn event(&self, id: EventId, event: &TraceEvent) -> Option<Sentences> {
+        use TraceEventKind as Kind;
+        let (run, node) = (self.run, self.name(event.node.0));
+        let fill = |text: &str| fill_placeholders(text, event, &self.names, run.world());
+        let text = match event.what {
+            Kind::Mark => match (self.entry(event), run.text_of(id)) {
+                (Some(entry), _) if self.is_about_bug(event) => {
+                    return Some((fill(entry.text), fill(entry.under)));
+                }
+                (Some(entry), _) => fill(entry.text),
+                (None, Some(text)) => format!("{node} logs “{}”.", shorten(text, LOG_MAX)),
+                (None, None) => match run.declaration().events.get(usize::from(event.sub))? {
+                    kind if kind.about.is_empty() => format!("{node} reports “{}”.", kind.name),
+                    kind => kind.about.into(),
+                },
+            },
+            Kind::Request | Kind::Answer | Kind::GiveUp => {
+                let operation = run.world().members.history().get(event.a as usize)?;
+                sentences::operation(event, node, operation).0
+            }
+            Kind::Receive => {
+                let (label, peer) = (self.label(event.cause), self.name(event.peer.0));
+                format!("{node} receives “{label}” from {peer}.")
+            }
+            Kind::Send => {
+                format!("{node} sends “{}” to {}.", self.label(id), self.name(event.peer.0))
+            }
+            Kind::Lost => {
+                sentences::lost(
+                    event,
+                    &run.trace.get(event.cause)?,
+                    &self.names,
+                    run.declaration(),
+                )?
+                .0
+            }
+            Kind::Timer => format!("A timer fires at {node}."),
+            Kind::Durable => format!("{node} finishes writing to its disk."),
+            Kind::Boot | Kind::Restart if event.time_us > 0 => format!("{node} restarts."),
+            Kind::Resume => format!("{node} resumes."),
+            Kind::Exit => format!("{node} shuts itself down."),
+            Kind::Told => {
+                let command = run.declaration().commands().nth(event.sub.into())?;
+                format!("{node} receives the command “{}”.", command.name)
+            }
+            Kind::Boot | Kind::Line | Kind::Skipped | Kind::Face | Kind::Violated => return None,
+            _ => format!("{}.", words(event, &self.names, run.declaration())),
+        };
+        Some((text, String::new()))
+    }
+}

@@ -1,0 +1,127 @@
+//! Pictures are calm throughout a run: every dot is explained, and nodes keep their places.
+
+use happens_before::catalogue::{CATALOGUE, Entry};
+use happens_before::diagram::Diagram;
+use happens_before::picture::{NodePlace, Picture, Size};
+use happens_before::run::{PLAY_US, Run};
+
+const WIDE: Size = Size { width: 1_280.0, height: 620.0 };
+/// A node that moves further than this, in px, has jumped.
+const JUMP: f64 = 40.0;
+/// These instants are not the ones from which the layout is planned.
+const INTERVALS: u64 = 23;
+
+fn picture(run: &Run, diagram: &Diagram) -> Picture {
+    let view = run.stage_for(diagram);
+    run.outlook().sized(&view, run.declaration(), Some(diagram), WIDE).picture()
+}
+
+fn markup<'a>(picture: &'a Picture, key: &str) -> &'a str {
+    picture.groups.iter().find(|it| it.key == key).map_or("", |it| &it.svg)
+}
+
+/// How often a node jumps, except when the partition changes or "How it happened" appears.
+fn jumps(entry: &Entry) -> usize {
+    let mut run = Run::new(entry.text).unwrap();
+    let end_us = run.end_us().unwrap_or(PLAY_US);
+    run.seek(end_us);
+    let mut times_us: Vec<u64> = (0..=INTERVALS).map(|step| end_us * step / INTERVALS).collect();
+    times_us.extend(run.beats().0.iter().map(|it| it.time));
+    times_us.sort_unstable();
+    let instants = times_us.into_iter().map(|time_us| {
+        run.seek(time_us);
+        let diagram = run.diagram();
+        let drawn = picture(&run, &diagram);
+        let has_dots = drawn.groups.iter().any(|it| it.svg.contains("hb-routine"));
+        let is_explained = markup(&drawn, "key").contains("routine message");
+        assert!(is_explained || !has_dots, "{} has bare dots at {time_us} µs", entry.name);
+        ((run.stage().groups, diagram.causes.is_empty(), drawn.nodes.len()), drawn.nodes)
+    });
+    let instants: Vec<_> = instants.collect();
+    let has_jumped = |pair: &&[(_, Vec<_>)]| {
+        let is_far = |(a, b): (&NodePlace, &NodePlace)| {
+            let (x, y) = (a.x - b.x, a.y - b.y);
+            x * x + y * y > JUMP * JUMP
+        };
+        pair[0].0 == pair[1].0 && pair[0].1.iter().zip(&pair[1].1).any(is_far)
+    };
+    instants.windows(2).filter(has_jumped).count()
+}
+
+fn assert_calm(share: usize, percent_max: usize) {
+    let all = CATALOGUE.iter().filter(|it| !it.text.contains("protocol system")).step_by(share);
+    let counts: Vec<(&str, usize)> = all.map(|entry| (entry.name, jumps(entry))).collect();
+    let jumping: Vec<_> = counts.iter().filter(|(_, count)| *count > 0).collect();
+    println!("nodes jump in {} of {} scenarios: {jumping:?}", jumping.len(), counts.len());
+    // Some figures rearrange themselves on purpose, as when a partition of a topic gets its leader.
+    assert!(jumping.len() * 100 <= counts.len() * percent_max);
+}
+
+#[test]
+fn a_sample_of_the_catalogue_is_calm() {
+    assert_calm(16, 15);
+}
+
+#[test]
+#[ignore = "long"]
+fn the_catalogue_is_calm() {
+    assert_calm(1, 8);
+}
+
+fn at(text: &str, time_us: u64) -> (Run, Picture) {
+    let mut run = Run::new(text).unwrap();
+    run.seek(time_us);
+    let drawn = picture(&run, &run.diagram());
+    (run, drawn)
+}
+
+#[test]
+fn a_broadcast_has_one_label() {
+    let (_, drawn) = at("protocol raft\nnodes 5\nat 20ms timeout n1\nend 1s", 40_000);
+    assert_eq!(markup(&drawn, "labels").matches("RequestVote").count(), 1);
+    assert!(markup(&drawn, "labels").contains(">RequestVote × 4<"));
+}
+
+#[test]
+fn heartbeats_are_left_out_unless_they_are_asked_for() {
+    let text = CATALOGUE.iter().find(|it| it.name == "partitions-by-key").unwrap().text;
+    let (run, drawn) = at(text, 1_127_000);
+    let dots = |it: &Picture| it.groups.iter().map(|it| it.svg.matches("hb-routine").count()).sum();
+    let mut diagram = run.diagram();
+    diagram.figure.shows_quiet = true;
+    let counts: [usize; 2] = [dots(&drawn), dots(&picture(&run, &diagram))];
+    assert!(counts[0] == 0 && counts[1] > 0, "{counts:?}");
+}
+
+/// In every protocol whose nodes are not only lanes, cutting off a server draws a wall, and no
+/// message gets to it or from it any more.
+#[test]
+fn a_node_that_is_cut_off_is_behind_a_wall_and_hears_nothing() {
+    use happens_before::world::TraceEventKind::Receive;
+    let mut protocols = std::collections::BTreeSet::new();
+    for entry in CATALOGUE {
+        let mut run = Run::new(entry.text).unwrap();
+        let changes_network = entry.text.contains(" heal") || entry.text.contains(" partition ");
+        if changes_network
+            || run.declaration().runs_designs()
+            || !protocols.insert(run.declaration().name)
+        {
+            continue;
+        }
+        let Some(choice) = run.menu("n1").into_iter().find(|it| it.label == "Cut off") else {
+            continue;
+        };
+        let cut_us = run.act(&choice.action).unwrap().at;
+        run.seek(cut_us + 300_000);
+        let has_crossed = run.events().iter().any(|it| {
+            it.what == Receive && it.time_us > cut_us && (it.node.0 == 0) != (it.peer.0 == 0)
+        });
+        assert!(!has_crossed, "{}", entry.name);
+        let diagram = run.diagram();
+        let drawn = picture(&run, &diagram);
+        let parts = || diagram.figure.parts.iter().filter_map(|it| it.node);
+        let has_both_sides = parts().any(|node| node == 0) && parts().any(|node| node > 0);
+        assert!(markup(&drawn, "walls").contains("hb-wall") || !has_both_sides, "{}", entry.name);
+    }
+    assert!(protocols.len() > 40);
+}

@@ -1,0 +1,147 @@
+//! "How it happened", compared with what replays of its own and planted faults show.
+
+use crate::test_seeds::test_seeds;
+use happens_before::catalogue::{CATALOGUE, Entry};
+use happens_before::diagram::Causes;
+use happens_before::explore::random_text_of;
+use happens_before::export::{Still, describe, still};
+use happens_before::protocols::DECLARATIONS;
+use happens_before::run::Run;
+
+fn played(text: &str) -> Run {
+    let mut run = Run::new(text).unwrap_or_else(|wrong| panic!("{wrong:?} in\n{text}"));
+    run.finish();
+    run
+}
+
+fn scenario(name: &str) -> &'static str {
+    CATALOGUE.iter().find(|it| it.name == name).unwrap().text
+}
+
+fn violating(share: usize) -> impl Iterator<Item = &'static Entry> {
+    let all = CATALOGUE.iter().filter(|it| it.text.contains("expect violat"));
+    all.filter(|it| !it.text.contains("protocol system")).step_by(share)
+}
+
+fn sentences(causes: &Causes) -> Vec<&str> {
+    causes.steps.iter().map(|it| &*it.text).collect()
+}
+
+/// Removes each line that is called necessary from the text, and plays that. Returns their number.
+fn assert_claims_are_true(text: &str) -> usize {
+    let run = played(text);
+    let Some(causes) = run.causes() else { return 0 };
+    let violation = &run.violations()[0];
+    assert!(causes.steps.is_sorted_by_key(|it| it.time_us), "{causes:#?} in\n{text}");
+    assert!((1..=6).contains(&causes.steps.len()), "{causes:#?} in\n{text}");
+    assert_eq!(causes.steps.last().unwrap().time_us, violation.time_us);
+    for step in &causes.steps {
+        assert!(step.text.ends_with('.') && !step.text.contains('{'), "{step:?} in\n{text}");
+        assert!(step.node.is_none_or(|node| causes.lanes.iter().any(|it| it.0 == node)));
+        assert_eq!(step.under.starts_with("Without this,"), step.necessary_line.is_some());
+    }
+    let lines: Vec<u32> = causes.steps.iter().filter_map(|it| it.necessary_line).collect();
+    for &line in &lines {
+        let others = (1..).zip(text.lines()).filter(|(number, _)| *number != line);
+        let others = others.map(|(_, it)| it).filter(|it| !it.starts_with("expect"));
+        let without = played(&others.collect::<Vec<_>>().join("\n"));
+        let recurs = without.violations().iter().any(|it| it.check == violation.check);
+        assert!(!recurs, "line {line} is not necessary in\n{text}");
+    }
+    lines.len()
+}
+
+#[test]
+fn a_lost_message_is_explained_by_the_early_acknowledgement_and_the_crash() {
+    let run = played(scenario("ack-before-work"));
+    let causes = run.causes().unwrap();
+    let [.., bug, crash, violation] = &causes.steps[..] else { panic!("{causes:#?}") };
+    assert!(bug.text.contains("n1 acknowledges m1") && bug.under.starts_with("With this bug"));
+    assert!(crash.text.ends_with("n1 crashes.") && crash.necessary_line.is_some(), "{crash:?}");
+    assert_eq!(violation.text, "A confirmed message is lost.");
+    assert!(causes.spans.iter().any(|it| it.chip.text == "down" && it.node == crash.node));
+    assert!(describe(&run).join(" ").contains(&format!("at 400 ms: {}", crash.text)));
+    assert!(still(&run, &Still::default()).contains(">How it happened<"));
+}
+
+#[test]
+fn they_appear_with_the_violation_and_follow_an_edit() {
+    let text = scenario("ack-before-work");
+    let mut run = played(text);
+    let (before, violated_us) = (run.causes().unwrap().clone(), run.violations()[0].time_us);
+    run.seek(violated_us - 1);
+    assert!(run.causes().is_none() && run.diagram().causes.is_empty());
+    run.edit(&text.replace("crash n1", "kill n1")).unwrap();
+    run.finish();
+    assert!(sentences(run.causes().unwrap()).iter().any(|it| it.ends_with("n1 is killed.")));
+    run.edit(text).unwrap();
+    assert_eq!(run.causes(), Some(&before));
+}
+
+#[test]
+fn of_two_faults_that_each_suffice_neither_is_called_necessary() {
+    let run = played(&format!("{}at 401ms kill n1\n", scenario("ack-before-work")));
+    let causes = run.causes().unwrap();
+    assert!(causes.steps.iter().all(|it| it.necessary_line.is_none()), "{causes:#?}");
+    assert_eq!(causes.remark, "No single fault was necessary.");
+}
+
+#[test]
+fn a_failure_that_does_not_repeat_proves_nothing() {
+    let mut run = played("protocol raft\nnodes 3\nat 100ms crash n2\nend 1s");
+    run.explain_failure("It went wrong.", "", None, &mut |_| Some(false));
+    let causes = run.causes().unwrap();
+    assert!(causes.steps.iter().all(|it| it.necessary_line.is_none()), "{causes:#?}");
+    assert_eq!(causes.remark, "No fault could be tested by a replay.");
+}
+
+/// A clock that gains one part in a million for a moment is a fault that changes nothing.
+fn catalogue(share: usize) {
+    let (mut scenarios, mut claims, mut explained) = (0, 0, 0);
+    for entry in violating(share) {
+        claims += assert_claims_are_true(entry.text);
+        let run = played(entry.text);
+        let Some(causes) = run.causes() else { continue };
+        (scenarios, explained) = (scenarios + 1, explained + usize::from(causes.steps.len() > 2));
+        let planted = format!("{}\nat 0s step n1 by 1us\nat 0s step n1 by -1us\n", entry.text);
+        let Ok(mut run) = Run::new(&planted) else { continue };
+        run.finish();
+        assert_claims_are_true(&planted);
+        let blamed = run.causes().into_iter().flat_map(|it| &it.steps);
+        let mut blamed = blamed.filter(|it| it.text.contains("1us"));
+        assert!(blamed.all(|it| it.necessary_line.is_some()), "{}", entry.name);
+    }
+    println!(
+        "{scenarios} violations, {explained} with two steps or more, {claims} necessary faults"
+    );
+    assert!(claims * 2 > scenarios && explained * 10 >= scenarios * 8);
+}
+
+#[test]
+fn necessary_faults_are_necessary_in_a_sample_of_the_catalogue() {
+    catalogue(12);
+}
+
+#[test]
+#[ignore = "long"]
+fn necessary_faults_are_necessary_in_the_catalogue() {
+    catalogue(1);
+}
+
+#[test]
+#[ignore = "long"]
+fn necessary_faults_are_necessary_in_random_runs_with_bugs() {
+    let (mut violations, mut claims) = (0, 0);
+    for seed in test_seeds(9) {
+        for declaration in DECLARATIONS.iter().filter(|it| !it.runs_designs()) {
+            let Some(bug) = declaration.bugs.iter().cycle().nth(seed as usize) else { continue };
+            let text = random_text_of(declaration.name, seed, &[bug.name.to_string()]);
+            // A `chaos` line is many faults, so it cannot be removed to test one.
+            let text = happens_before::explore::freeze(&text).unwrap().text;
+            violations += usize::from(!played(&text).violations().is_empty());
+            claims += assert_claims_are_true(&text);
+        }
+    }
+    println!("{violations} violations, {claims} necessary faults");
+    assert!(claims > 0);
+}
