@@ -61,6 +61,8 @@ function leadFigure(engine) {
     if (best && best.span <= width) break;
     const picture = engine.figure_for(width, width * HEIGHT_PER_WIDTH);
     if (!picture.groups.some(({ key }) => key === "panel:figure")) return undefined;
+    // In less room, Raft's ring would be folded into a grid.
+    if (picture.diagram?.figure === "cluster" && width < CROP_WIDTH_MAX) continue;
     // A figure that does not fit is larger than its room.
     const span = Math.max(picture.ring.width, picture.ring.height / HEIGHT_PER_WIDTH);
     if (!best || span < best.span) best = { picture, span };

@@ -147,7 +147,9 @@ impl<'a> Scene<'a> {
                 }
                 pill
             });
-            let is_thin = !wanted.is_subject || is_crowd;
+            // Among many nodes an arrow finds no way around them.
+            let is_among_many = [from, to].iter().any(|port| self.tree.is_crowded(port.part));
+            let is_thin = !wanted.is_subject || is_crowd || is_among_many;
             let message = self.routed(wanted, [from, to], pill, (is_thin, rides));
             if message.line == Line::Arrow {
                 self.space.add_path(&message.path);
