@@ -17,6 +17,8 @@ const CURVES_MAX: usize = 3;
 const LISTED_MAX: u16 = 7;
 /// More nodes than this are in a grid.
 const RING_MAX: u16 = 12;
+/// Among more nodes than this, not even the pushes are drawn.
+const TRAFFIC_MAX: u16 = 120;
 
 /// A node's part in spreading the latest update, in the terms of Demers et al.
 #[derive(Clone, Copy, PartialEq)]
@@ -164,10 +166,14 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         Part::across().with_all(view.clients().map(|id| Part::node(id, Chip::outlined(""))));
     let panels = Part::column().grow().with(table).with(Part::from(curves(view, past)).optional());
     let lead = Part::flow().with(clients).with(cluster).with(panels);
-    // In a town, the arrows of those who only ask or acknowledge would hide the spreading.
-    let routine = [Kind::Pull, Kind::Feedback].map(Kind::index);
-    let figure =
-        Figure::new("spread", lead).quiet(routine.into_iter().filter(|_| servers > RING_MAX));
+    // Among many nodes, the messages would hide how far the update has spread.
+    let is_routine = |kind: &&Kind| match kind {
+        Kind::Request | Kind::Reply => false,
+        Kind::Pull | Kind::Feedback => servers > RING_MAX,
+        _ => servers > TRAFFIC_MAX,
+    };
+    let routine = Kind::ALL.iter().filter(is_routine).map(|kind| kind.index());
+    let figure = Figure::new("spread", lead).quiet(routine);
     Diagram::of(figure)
         .link(view.servers(), view.servers())
         .legend(present.map(Phase::describe).map(|(_, meaning, fill)| Chip::new(fill, meaning)))

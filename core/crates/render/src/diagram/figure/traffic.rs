@@ -97,6 +97,8 @@ impl Wanted<'_> {
         let alike = || all.iter().filter(|it| !it.is_routine && it.label == self.label);
         let sharing = |end: usize| alike().filter(|it| it.ends[end] == self.ends[end]).count();
         let count = alike().count();
-        (is_crowd && count > 1 || sharing(0).max(sharing(1)) >= BUNDLE_MIN).then_some(count)
+        let is_bundle = is_crowd && count > 1 || sharing(0).max(sharing(1)) >= BUNDLE_MIN;
+        // Beyond the limit, the count would leave out those that are not drawn.
+        (is_bundle && all.len() < IN_FLIGHT_MAX).then_some(count)
     }
 }
