@@ -1,8 +1,8 @@
 //! The design of a run: its measurements, and the actions that a player offers for it.
 
 use super::action_bar::action;
-use super::{ActionView, Run};
-use crate::design::{Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject};
+use super::{ActionView, PLAY_US, Run};
+use crate::design::{DataError, Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject};
 use crate::language::{Action, Selector};
 use crate::process::NodeId;
 use crate::view::Status;
@@ -23,9 +23,15 @@ impl Run {
         self.world.members.measure_design(&self.world, self.now_us, (subject, metric), period)
     }
 
-    /// The design's bottleneck or the cause of its failures, as far as the cursor.
+    /// What the measurements up to the cursor suggest about the design's bottleneck or its failures.
     pub fn diagnose_design(&self, period: Period) -> Option<Diagnosis> {
         self.world.members.diagnose_design(&self.world, self.now_us, period)
+    }
+
+    /// The first data error of each kind up to the cursor, promised against or not, in order of time.
+    pub fn data_errors(&self) -> Vec<Rc<DataError>> {
+        let is_over = self.now_us >= self.end_us().unwrap_or(PLAY_US);
+        self.world.members.data_errors(&self.world, self.now_us, is_over)
     }
 
     /// The buttons for a design: repairs, a crash, and more traffic.

@@ -227,7 +227,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Explain | [`evidence`](Self::evidence), [`proof`](Self::proof), [`causes`](Self::causes), [`account`](Self::account), [`state_change`](Self::state_change), [`why_not`](Self::why_not) |
 /// | Follow causality | [`relation`](Self::relation), [`past`](Self::past), [`future`](Self::future), [`cuts`](Self::cuts) |
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
-/// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
+/// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design), [`data_errors`](Self::data_errors) |
 /// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage), [`outlook`](Self::outlook) |
 /// | Mark an answer | [`assess`](Self::assess), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
 /// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |

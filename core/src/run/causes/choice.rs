@@ -28,6 +28,8 @@ const FIRST_FAULTS: usize = 2;
 /// The chain of messages is followed through no more events than this.
 const CHAIN_MAX: usize = 8;
 
+pub(super) const NECESSARY: &str = "Without this, the violation does not happen.";
+
 pub(super) struct Step<'a> {
     /// Only a fault that applies from the start has none.
     pub event: Option<EventId>,
@@ -105,7 +107,7 @@ impl<'a> Chooser<'a> {
         }
         let text = self.phrases.action(&fault.action, &fault.nodes);
         let under = match fault.is_necessary {
-            Some(true) => "Without this, the violation does not happen.",
+            Some(true) => NECESSARY,
             _ => "",
         };
         let node = fault.nodes.iter().find(|node| self.failure.nodes.contains(node));

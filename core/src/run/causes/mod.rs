@@ -2,9 +2,11 @@
 //!
 //! [`faults`] finds out by replay which faults were necessary, [`choice`] chooses the steps, and
 //! [`sequence`] puts them into lanes. Nothing is computed until somebody draws the violation.
+//! A design has too many requests for that choice, and tells the [`history`] of the key itself.
 
 mod choice;
 mod faults;
+mod history;
 mod past;
 mod sequence;
 
@@ -14,6 +16,7 @@ use crate::diagram::Causes;
 use crate::language::{Scenario, shorten};
 use crate::process::NodeId;
 use crate::world::EventId;
+use crate::world::jobs::Designs;
 use alloc::format;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -141,7 +144,12 @@ impl Run {
         let is_live = self.declaration().has_guests() && self.scenario.program().next().is_none();
         let can_replay = !is_live && u64::from(violation.event) < REPLAY_STEPS_MAX;
         let mut budget = (if can_replay { REPLAY_STEPS_MAX } else { 0 }, REPLAY_GUEST_WORK_MAX);
-        self.derive_causes(&failure, &mut |changed| self.recurs(changed, violation, &mut budget))
+        let recurs = &mut |changed: &Scenario| self.recurs(changed, violation, &mut budget);
+        let errors = self.world.members.data_errors(&self.world, self.now_us, true);
+        match errors.iter().find(|it| it.check == Some(violation.check)) {
+            Some(error) => history::with_faults(self, &failure, error.history.clone(), recurs),
+            None => self.derive_causes(&failure, recurs),
+        }
     }
 
     fn derive_causes(&self, failure: &Failure, recurs: Recurs) -> Causes {

@@ -2,13 +2,19 @@
 
 use super::sentences::Sentences;
 use crate::design::{Diagnosis, Period};
+use crate::diagram::duration_text;
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::run::Run;
+use alloc::format;
+
+const CALM: &str = "The numbers in the picture cover the last second.";
 
 /// A diagnosis covers this much time. It waits as long after any other caption.
 const WINDOW_US: u64 = INTERVALS * SAMPLE_US;
 /// A diagnosis is shown for at least this long before the next.
 const GAP_US: u64 = 3_000_000;
+/// Measurements are not shown for longer than this.
+const AGE_MAX_US: u64 = 4_000_000;
 /// A new cause must be found in this many samples in a row.
 const SAMPLES_MIN: u32 = 3;
 
@@ -18,23 +24,46 @@ pub(super) struct Commentary {
     shown: Option<(Diagnosis, u64)>,
     /// In how many samples in a row it has been outdated.
     outdated: u32,
+    /// How many of the run's data errors have had their turn.
+    errors: usize,
+    /// Such an error's caption stays until then.
+    quiet_until_us: u64,
 }
 
 impl Commentary {
     /// The caption that is due at a sample, given the time of the latest caption of any kind.
     pub fn at(&mut self, run: &Run, sample_us: u64, latest_us: u64) -> Option<Sentences> {
         let from_us = sample_us.checked_sub(WINDOW_US).filter(|&it| it > latest_us)?;
+        if sample_us < self.quiet_until_us {
+            return None;
+        }
+        if let Some(said) = self.unpromised_error(run, sample_us) {
+            return Some(said);
+        }
         let found = run.diagnose_design(Period::Between(from_us, sample_us))?;
         if let Some((shown, shown_us)) = self.shown.as_ref().filter(|it| it.1 == latest_us) {
             // Two parts may take turns at being the busiest, which is no news.
             let is_calm = !shown.is_trouble && !found.is_trouble;
             let samples_min = if is_calm { 4 * SAMPLES_MIN } else { SAMPLES_MIN };
             self.outdated = if shown.sentence == found.sentence { 0 } else { self.outdated + 1 };
-            if self.outdated < samples_min || sample_us < shown_us + GAP_US {
+            let is_old = shown.is_trouble && sample_us >= shown_us + AGE_MAX_US;
+            if !is_old && (self.outdated < samples_min || sample_us < shown_us + GAP_US) {
                 return None;
             }
         }
-        *self = Commentary { shown: Some((found.clone(), sample_us)), outdated: 0 };
-        Some((found.sentence, found.evidence))
+        (self.shown, self.outdated) = (Some((found.clone(), sample_us)), 0);
+        // A calm caption can stay for long, and the picture has the current numbers.
+        Some((found.sentence, if found.is_trouble { found.evidence } else { CALM.into() }))
+    }
+
+    /// The next data error that violates a check, but fails no run because that is not promised.
+    fn unpromised_error(&mut self, run: &Run, sample_us: u64) -> Option<Sentences> {
+        let (design, errors) = (run.design()?, run.data_errors());
+        let due = errors.iter().skip(self.errors).take_while(|it| it.time_us <= sample_us);
+        let mut due = due.inspect(|_| self.errors += 1);
+        let error = due.find(|it| it.check.is_some_and(|check| !design.promises.contains(&check)))?;
+        self.quiet_until_us = sample_us + GAP_US;
+        let time = duration_text(error.time_us / 1_000 * 1_000);
+        Some((error.statement.clone(), format!("That was at {time}. The design does not promise to avoid it.")))
     }
 }

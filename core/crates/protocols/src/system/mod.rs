@@ -21,7 +21,7 @@ mod why;
 use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 use declare::Config;
-use happens_before_sim::design::{Design, Diagnosis, Metric, Period, Subject};
+use happens_before_sim::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use message::{Message, Outcome, Reply};
 
 /// The protocol.
@@ -73,5 +73,9 @@ impl Protocol for OwnSystem {
 
     fn diagnose_design(view: &View, period: Period) -> Option<Diagnosis> {
         why::diagnose(view, period)
+    }
+
+    fn data_errors(view: &View, is_over: bool) -> Vec<Rc<DataError>> {
+        watch::data_errors(view, is_over)
     }
 }

@@ -126,7 +126,7 @@ impl Designer<'_> {
         match self.rng.between(0, 4) {
             0 => format!("call {callee} and call {}", self.add_service(0)),
             // Another service may write elsewhere than the reads look.
-            1 if self.needs_fresh_reads() => format!("call {callee}, else call {callee}"),
+            1 if self.needs_fresh_reads() || self.promises.contains(&Invariant::Durability) => format!("call {callee}, else call {callee}"),
             1 => format!("call {callee}, else call {}", self.add_service(0)),
             2 => format!("call {callee} and work"),
             _ => format!("call {callee}{}", self.times()),
@@ -169,7 +169,7 @@ impl Designer<'_> {
 
     fn configure(&mut self, part: &str, kind: PartKind) {
         use Setting::*;
-        for &setting in Setting::ALL.iter().filter(|setting| setting.applies_to(kind)) {
+        for &setting in Setting::ALL.iter().filter(|it| it.applies_to(kind) && **it != Slowdown) {
             let word = setting.word();
             if let Some(value) = self.safe_value(setting) {
                 self.draft.put(format!("set {part} {word} {value}"));
@@ -197,13 +197,15 @@ impl Designer<'_> {
     fn safe_value(&self, setting: Setting) -> Option<&'static str> {
         let (is_fresh, promises) =
             (self.needs_fresh_reads(), |check| self.promises.contains(&check));
+        let keeps_messages = promises(Invariant::Processing) || promises(Invariant::Durability);
         match setting {
             Setting::Replication if is_fresh || promises(Invariant::Durability) => Some("sync"),
             Setting::Leases | Setting::Required if is_fresh => Some("on"),
             Setting::Combine if is_fresh => Some("off"),
             Setting::Idempotency if promises(Invariant::EffectsOnce) => Some("on"),
-            Setting::Durable if promises(Invariant::Processing) => Some("on"),
-            Setting::MaxDeliveries if promises(Invariant::Processing) => Some("off"),
+            Setting::Required if promises(Invariant::Durability) => Some("on"),
+            Setting::Durable if keeps_messages => Some("on"),
+            Setting::MaxDeliveries if keeps_messages => Some("off"),
             _ => None,
         }
     }

@@ -5,8 +5,8 @@ use super::message::Outcome;
 use super::node::Server;
 use super::plan::Plan;
 use super::watch::{Count, Watch, Window, share};
-use crate::kit::NodeId;
-use happens_before_sim::design::{Metric, PartId, Period, Setting, Subject};
+use crate::kit::{NodeId, Vec};
+use happens_before_sim::design::{Metric, PartId, Period, Setting, Subject, TimeSpent};
 use happens_before_sim::measure::{INTERVALS, SAMPLE_US};
 
 #[derive(Clone, Copy)]
@@ -41,11 +41,18 @@ impl<'a> Readings<'a> {
         let now_us = self.view.now_us();
         let counts_open = period != Period::Recent && window.end_us == now_us;
         let open = counts_open.then(|| self.watch.traces.open()).into_iter().flatten();
-        let own = open.filter(|(users, _)| {
-            [Subject::Whole, Subject::Part(self.plan.part_of(*users).id)].contains(&subject)
+        let own = open.filter(|(users, request)| {
+            let users = Subject::Part(self.plan.part_of(*users).id);
+            [Subject::Whole, users, Subject::Requests(request.request_type.into())].contains(&subject)
         });
-        let ages_us = own.map(|(_, began_us)| now_us.saturating_sub(began_us));
+        let ages_us = own.map(|(_, request)| now_us.saturating_sub(request.stamp.began_us()));
         self.watch.ledger.measure(subject, metric, &window, ages_us, self.plan)
+    }
+
+    /// Where the slowest requests of a period spent their time.
+    pub fn critical_path(&self, period: Period) -> Vec<TimeSpent> {
+        let within = |window: Window| self.watch.slowest.within(window.intervals, self.plan);
+        self.window(period).map(within).unwrap_or_default()
     }
 
     /// How many of a subject's requests or attempts ended like this.

@@ -43,7 +43,7 @@ pub enum Report {
     Waited(Ticket),
     /// A `work` step of this length begins.
     Works(u64),
-    Answered(Ticket, Outcome),
+    Answered(Ticket, Outcome, Values),
     /// `parent` is the attempt that the caller is working on.
     Sent {
         attempt: Attempt,
@@ -62,6 +62,10 @@ pub enum Report {
     Leads(u32),
     /// A primary has applied a write.
     Stored(u32, Stamp),
+    /// A replica has applied a write.
+    Copied(u32, Stamp),
+    /// A cache or a CDN has stored these values, which still name the nodes that they were read from.
+    Filled(Values),
     Effect(Stamp, u32),
     Enqueued {
         number: u64,
@@ -83,4 +87,6 @@ pub struct Occupancy {
     pub busy: u64,
     pub workers: u64,
     pub waiting: u64,
+    /// What a cache or a CDN holds.
+    pub entries: u64,
 }

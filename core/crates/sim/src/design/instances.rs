@@ -87,6 +87,14 @@ impl Part {
 }
 
 impl Design {
+    /// How many times as long the node with this ID takes for its work: the largest `slowdown` of
+    /// the node, its part and its region.
+    pub fn slowdown(&self, id: usize, node: &Instance) -> u64 {
+        let groups = node.region.into_iter().chain([node.part]);
+        let shared = groups.map(|part| self.parts[part].get(Setting::Slowdown));
+        shared.chain(self.slowdowns.get(&id).copied()).max().unwrap_or(1)
+    }
+
     /// The run's nodes, by ID. Users come last, as the run's clients, and all others are servers.
     /// A part's nodes are adjacent, and its controller is the last of them.
     pub fn instances(&self) -> Vec<Instance> {

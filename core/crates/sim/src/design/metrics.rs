@@ -1,7 +1,6 @@
 //! What can be measured in a run of a design, of what, and over which time.
 
-use super::{PartId, Unit};
-use alloc::string::String;
+use super::{PartId, TypeId, Unit};
 
 /// What a measurement is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,6 +16,8 @@ pub enum Subject {
     Call(PartId, PartId),
     /// The attempts to call a database's replicas, as in `app->db replica`.
     ReplicaCall(PartId, PartId),
+    /// The users' requests of one type, as in `checkout`.
+    Requests(TypeId),
 }
 
 /// The time that a measurement covers.
@@ -86,6 +87,7 @@ metrics! {
     DeadLetters "dead-letters" Count "How many messages went to the dead-letter queue.",
     Effects "effects" Count "How many effects a third party carried out.",
     Instances "instances" Count "The most instances, shards and replicas in use at once, running or not.",
+    Entries "entries" Count "How many entries a cache or CDN held, on average.",
 }
 
 impl Metric {
@@ -111,26 +113,15 @@ impl super::Design {
             Metric::QueueLength | Metric::MaxQueueLength | Metric::Instances => {
                 is_whole || is_server
             }
-            Metric::HitRatio => matches!(kind, Some(Cache | Cdn)),
+            Metric::HitRatio | Metric::Entries => matches!(kind, Some(Cache | Cdn)),
             Metric::Lag => matches!(kind, Some(Database | Queue)),
-            Metric::StaleReads => is_whole || matches!(kind, Some(Users | Cache | Cdn | Database)),
+            Metric::StaleReads => {
+                matches!(subject, Subject::Whole | Subject::Requests(_))
+                    || matches!(kind, Some(Users | Cache | Cdn | Database))
+            }
             Metric::DeadLetters => is_whole || kind == Some(Queue),
             Metric::Effects => is_whole || kind == Some(ThirdParty),
             _ => true,
         }
     }
-}
-
-/// Why a design behaves as it does: its bottleneck, or the cause of its failures.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Diagnosis {
-    /// The answer, in one sentence.
-    pub sentence: String,
-    /// The measurements that support it, in a sentence or two.
-    pub evidence: String,
-    /// The part or call that it names. If all is well, that is the busiest part.
-    pub subject: Option<Subject>,
-    /// Whether anything is wrong.
-    pub is_trouble: bool,
 }

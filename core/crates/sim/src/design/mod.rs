@@ -4,6 +4,7 @@
 //! lines. This module is the result as plain data. The simulator derives the run's nodes from it,
 //! and the protocol gives them their behaviour.
 
+mod findings;
 mod graph;
 mod instances;
 mod metrics;
@@ -13,9 +14,10 @@ mod steps;
 pub(crate) mod syntax;
 mod text;
 
+pub use findings::{DataError, Diagnosis, TimeSpent};
 pub use graph::Call;
 pub use instances::{Duty, Instance};
-pub use metrics::{Diagnosis, Metric, Period, Subject};
+pub use metrics::{Metric, Period, Subject};
 pub use roster::Roster;
 pub use settings::{Setting, Settings, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
@@ -24,6 +26,7 @@ pub use syntax::{
     check_name,
 };
 
+use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -179,6 +182,8 @@ pub struct Design {
     /// The checks that the design promises, as indexes into the declaration's checks: those that
     /// any `expect`, `goal`, `always` or `never` line names.
     pub promises: Vec<u8>,
+    /// The latest `slowdown` of each node that a line has named, by its ID.
+    slowdowns: BTreeMap<usize, u64>,
 }
 
 impl Design {

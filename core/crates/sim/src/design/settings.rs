@@ -77,6 +77,8 @@ const ANY: (u64, u64) = (0, u64::MAX);
 const PLACED: &[PartKind] =
     &[Users, Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty];
 const SERVERS: &[PartKind] = &[Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty];
+const SLOWED: &[PartKind] =
+    &[Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty, Region];
 const CALLEES: &[PartKind] = &[Balancer, Service, Cache, Database, Queue, Cdn, ThirdParty];
 const CALLERS: &[PartKind] = &[Users, Balancer, Service, Worker, Cdn];
 const SCALED: &[PartKind] = &[Service, Worker];
@@ -159,6 +161,8 @@ settings! {
     ReplicaRegion "replica-region" &[Database], Unit::Region, ANY, 0, "The region that the replicas are in, if it is not the primary's.";
     Latency "latency" &[Region], Unit::Duration, (0, 10 * S), 40 * MS,
         "What a message to or from another region takes in addition. Of two regions' values, the larger counts.";
+    Slowdown "slowdown" SLOWED, Unit::Count, (1, 1_000), 1,
+        "All work takes this many times as long, counting at least 500us for it. An `at` line can name a single instance.";
 
     Timeout "timeout" CALLERS, Unit::Duration, (MS, 600 * S), S, "How long the caller waits for the reply to one attempt.";
     Attempts "attempts" CALLERS, Unit::Count, (1, 10), 1, "The most attempts at one call, including the first.";

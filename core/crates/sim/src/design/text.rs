@@ -52,6 +52,7 @@ impl Design {
             Subject::Replicas(part) => format!("{} replica", name(part)),
             Subject::Call(from, to) => format!("{}->{}", name(from), name(to)),
             Subject::ReplicaCall(from, to) => format!("{}->{} replica", name(from), name(to)),
+            Subject::Requests(request_type) => self.types[request_type].clone(),
         }
     }
 

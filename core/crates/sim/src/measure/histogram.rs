@@ -10,7 +10,9 @@ const PRECISION_BITS: u32 = 6;
 /// Counts of values, in buckets that grow with the values.
 #[derive(Clone, Debug, Default)]
 pub struct Histogram {
+    /// The counts from the bucket `first` on. Latencies are rarely near 0.
     buckets: Vec<u64>,
+    first: usize,
     count: u64,
     sum: u64,
 }
@@ -34,7 +36,8 @@ impl Histogram {
     /// The same counts in less memory.
     pub fn pack(&self) -> PackedHistogram {
         let mut buckets = Vec::new();
-        for (bucket, mut left) in (0..).zip(self.buckets.iter().copied()) {
+        let used = self.buckets.iter().enumerate().filter(|(_, count)| **count > 0);
+        for (bucket, mut left) in used.map(|(index, count)| ((self.first + index) as u16, *count)) {
             while left > 0 {
                 let count = u16::try_from(left).unwrap_or(u16::MAX);
                 buckets.push((bucket, count));
@@ -46,10 +49,8 @@ impl Histogram {
 
     /// Counts another histogram's values too.
     pub fn merge(&mut self, other: &PackedHistogram) {
-        let needed = other.buckets.last().map_or(0, |(bucket, _)| usize::from(*bucket) + 1);
-        self.buckets.resize(self.buckets.len().max(needed), 0);
         for &(bucket, count) in other.buckets.iter() {
-            self.buckets[usize::from(bucket)] += u64::from(count);
+            *self.bucket(bucket.into()) += u64::from(count);
             self.count += u64::from(count);
         }
         self.sum = self.sum.saturating_add(other.sum);
@@ -59,12 +60,31 @@ impl Histogram {
     pub fn add(&mut self, value: u64) {
         let shift = (value | 1).ilog2().saturating_sub(PRECISION_BITS);
         let bucket = ((u64::from(shift) << PRECISION_BITS) + (value >> shift)) as usize;
-        if bucket >= self.buckets.len() {
-            self.buckets.resize(bucket + 1, 0);
-        }
-        self.buckets[bucket] += 1;
+        *self.bucket(bucket) += 1;
         self.count += 1;
         self.sum = self.sum.saturating_add(value);
+    }
+
+    #[inline]
+    fn bucket(&mut self, bucket: usize) -> &mut u64 {
+        if bucket.wrapping_sub(self.first) >= self.buckets.len() {
+            self.make_room(bucket);
+        }
+        &mut self.buckets[bucket - self.first]
+    }
+
+    /// It grows by whole doublings of the value.
+    #[cold]
+    fn make_room(&mut self, bucket: usize) {
+        let start = bucket >> PRECISION_BITS << PRECISION_BITS;
+        if self.buckets.is_empty() {
+            self.first = start;
+        } else if start < self.first {
+            self.buckets.splice(0..0, core::iter::repeat_n(0, self.first - start));
+            self.first = start;
+        }
+        let needed = start + (1 << PRECISION_BITS) - self.first;
+        self.buckets.resize(self.buckets.len().max(needed), 0);
     }
 
     /// The exact mean.
@@ -79,7 +99,7 @@ impl Histogram {
             seen += count;
             seen >= rank
         };
-        let bucket = self.buckets.iter().position(reaches_rank)? as u64;
+        let bucket = (self.first + self.buckets.iter().position(reaches_rank)?) as u64;
         let shift = (bucket >> PRECISION_BITS).saturating_sub(1);
         let lowest = (bucket - (shift << PRECISION_BITS)) << shift;
         Some(lowest + (1 << shift) / 2)

@@ -26,7 +26,7 @@ use crate::check::Checker;
 use crate::check::{Finding, Judgement, Remains, Verdict, Violation};
 use crate::chunks::Chunked;
 use crate::declare::Declaration;
-use crate::design::{Design, Diagnosis, Metric, Period, Subject};
+use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::language::OperationCall;
 use crate::measure::Meter;
@@ -117,6 +117,11 @@ pub trait Designs {
     ) -> Option<u64>;
     /// See [`Protocol::diagnose_design`].
     fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis>;
+    /// See [`Protocol::data_errors`].
+    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>> {
+        let _ = (world, now_us, is_over);
+        Vec::new()
+    }
 }
 
 /// Starts the clients' operations, and keeps their history.

@@ -9,7 +9,7 @@ use super::trace::TraceEvent;
 use super::{Question, Reason, Situation, WhyNot, WorldView};
 use crate::check::{Checker, Finding, Judgement, Remains, Violation};
 use crate::declare::{Declaration, Names};
-use crate::design::{Design, Diagnosis, Metric, Period, Subject};
+use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::language::Draft;
 use crate::language::OperationCall;
@@ -161,7 +161,7 @@ pub struct Setup {
 /// | Caption a run | [`narration`](Self::narration), [`situation`](Self::situation) |
 /// | Draw the protocol | [`diagram`](Self::diagram), [`observe`](Self::observe), [`label`](Self::label), [`traces`](Self::traces), [`cells_while_down`](Self::cells_while_down) |
 /// | Shape random scenarios | [`RANDOM_RUNS`](Self::RANDOM_RUNS), [`HANGING_DISK`](Self::HANGING_DISK), [`adjust_random_run`](Self::adjust_random_run), [`adjust_live_run`](Self::adjust_live_run) |
-/// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design) |
+/// | Run a user's design | [`load_design`](Self::load_design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design), [`data_errors`](Self::data_errors) |
 /// | Run a program from the scenario on each node | [`load`](Self::load), [`coordinate`](Self::coordinate), [`activity`](Self::activity), [`body`](Self::body) |
 pub trait Protocol: 'static {
     /// The code of every node: servers, services and clients. Its requests and responses are the
@@ -483,6 +483,16 @@ pub trait Protocol: 'static {
     {
         let _ = (view, period);
         None
+    }
+
+    /// For the protocol that runs designs: the first data error of each kind, in order of time.
+    /// Some take a search of the whole system, which is made only if the run `is_over`.
+    fn data_errors(view: &WorldView<'_, Self>, is_over: bool) -> Vec<Rc<DataError>>
+    where
+        Self: Sized,
+    {
+        let _ = (view, is_over);
+        Vec::new()
     }
 
     // Guest nodes

@@ -55,9 +55,10 @@ impl CacheShard {
         miss
     }
 
-    pub(super) fn fill(&mut self, key: u32, values: &Values, lease: u64, io: &Io) {
+    pub(super) fn fill(&mut self, key: u32, values: &Values, lease: u64, io: &mut Io) {
         if !io.is_on(Setting::Leases) || self.leases.get(&key) == Some(&lease) {
             self.leases.remove(&key);
+            io.report(Report::Filled(values.clone()));
             self.insert(key, values.copied_to(io.cx.id()), io);
         }
     }

@@ -40,6 +40,7 @@ impl Edge {
         let (request, now_us) = (&ticket.request, io.cx.now_us());
         let actions = match (origin, reply.outcome.is_success()) {
             (Origin::Fetch(id), true) => {
+                io.report(Report::Filled(reply.values.clone()));
                 let ended = self.cache.on_response(id, &response(&reply.values, io), now_us);
                 ended.map(|(_, actions)| actions).unwrap_or_default()
             }

@@ -72,6 +72,10 @@ impl<'a, 'cx> Io<'a, 'cx> {
         self.part.tuning.is_on(setting)
     }
 
+    pub fn slowdown(&self) -> u64 {
+        self.plan.slowdowns[self.cx.id().index()]
+    }
+
     /// Where a counter starts at boot, so that it repeats no number from before a restart.
     pub fn first_number(&self) -> u64 {
         self.now_us << 16
@@ -108,7 +112,7 @@ impl<'a, 'cx> Io<'a, 'cx> {
 
     pub fn answer_after(&mut self, ticket: &Ticket, reply: Reply, after: WriteId) {
         let (caller, number) = ticket.attempt;
-        self.report(Report::Answered(*ticket, reply.outcome));
+        self.report(Report::Answered(*ticket, reply.outcome, reply.values.clone()));
         self.cx.send(caller, Message::Reply(number, reply), after);
     }
 }

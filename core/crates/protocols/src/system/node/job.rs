@@ -10,6 +10,9 @@ use crate::system::plan::{Action, PartPlan};
 use crate::system::report::{Report, Ticket};
 use happens_before_sim::design::{PartId, PartKind, Setting, Step, Verb};
 
+/// A slowdown also affects a part whose work usually takes no time.
+const SLOW_WORK_MIN_US: u64 = 500;
+
 /// Who waits for a job. Only a caller's job needs a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
@@ -158,15 +161,21 @@ impl Job {
 
     /// A CDN has done its own work before it fetches.
     fn work_us(&self, action: &Action, io: &Io) -> u64 {
-        let own_us = if self.origin == Origin::Caller { io.part.work.mean_us } else { 0 };
-        if action.link.is_none() { action.step.time_us.unwrap_or(own_us) } else { 0 }
+        match (action.link, self.origin) {
+            (Some(_), _) => 0,
+            (None, Origin::Caller) => {
+                let least_us = if io.slowdown() > 1 { SLOW_WORK_MIN_US } else { 0 };
+                action.step.time_us.unwrap_or(io.part.work.mean_us).max(least_us)
+            }
+            (None, _) => action.step.time_us.unwrap_or(0),
+        }
     }
 
     fn start(&mut self, action: &Action, waiter: Waiter, caller: &mut Caller, io: &mut Io) {
         let (Some(link), step) = (action.link, action.step) else {
             if let time_us @ 1.. = self.work_us(action, io) {
                 let own_us = io.plan.design.parts[io.part.id].settings.get(Setting::Time);
-                let drawn_us = io.part.tuning.draw_us(time_us, own_us, io.cx);
+                let drawn_us = io.part.tuning.draw_us(time_us, own_us, io.cx) * io.slowdown();
                 io.report(Report::Works(drawn_us));
                 io.after(drawn_us, Alarm::Worked(waiter.job));
                 self.open += 1;

@@ -187,6 +187,10 @@ impl Server {
             busy,
             workers: if self.is_in_use { busy.max(part.work.workers as u64) } else { busy },
             waiting: (self.pool.waiting().len() + self.specialty.waiting()) as u64,
+            entries: match self.specialty {
+                Specialty::Cache(_) | Specialty::Cdn(_) => self.specialty.entries() as u64,
+                _ => 0,
+            },
         }
     }
 

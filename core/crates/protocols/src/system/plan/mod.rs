@@ -5,13 +5,15 @@ mod program;
 mod tuning;
 
 pub use effects::Effects;
-pub use program::{Action, Program};
+pub use program::{Action, Footprint, Program};
 pub use tuning::Tuning;
 
+use super::message::Request;
 use crate::common::parts::placement::jump;
 use crate::common::traffic::pool::Work;
-use crate::kit::{NodeId, Rc, Vec};
+use crate::kit::{NodeId, Rc, String, Vec};
 use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::format;
 use core::ops::Range;
 use happens_before_sim::design::{
     Design, Duty, Instance, PartId, PartKind, Setting, Stage, Step, Verb,
@@ -21,6 +23,8 @@ use happens_before_sim::design::{
 pub struct Plan {
     pub design: Rc<Design>,
     pub instances: Vec<Instance>,
+    /// How many times as long each of them takes for its work.
+    pub slowdowns: Vec<u64>,
     pub parts: Vec<PartPlan>,
     /// In the order of their ends.
     pub links: Vec<LinkPlan>,
@@ -57,7 +61,8 @@ impl Plan {
         let (instances, links) = (design.instances(), links(design));
         let part = |id| PartPlan::new(design, id, &instances, &links);
         let parts = (0..design.parts.len()).map(part).collect();
-        let mut plan = Plan { design: design.clone(), instances, parts, links };
+        let slowdowns = (0..).zip(&instances).map(|(id, it)| design.slowdown(id, it)).collect();
+        let mut plan = Plan { design: design.clone(), instances, slowdowns, parts, links };
         // The first pass finds the groups, by which the second numbers the effects.
         for _ in 0..2 {
             plan.parts.iter_mut().for_each(|part| part.programs.clear());
@@ -73,6 +78,7 @@ impl Plan {
         self.links.binary_search_by_key(&(from, to, is_replica), ends).ok()
     }
 
+    #[inline]
     pub fn part_of(&self, node: NodeId) -> &PartPlan {
         &self.parts[self.instances[node.index()].part]
     }
@@ -83,6 +89,26 @@ impl Plan {
 
     pub fn node_name(&self, node: NodeId) -> &str {
         &self.instances[node.index()].name
+    }
+
+    /// A key as a sentence names it.
+    pub fn key_name(&self, key: u32) -> String {
+        format!("key {key}")
+    }
+
+    /// What a request does at a part that it has reached, and beyond it.
+    pub fn footprint(&self, part: PartId, request: &Request) -> &Footprint {
+        &self.parts[part].programs[&request.request_type].footprint
+    }
+
+    /// Whether this call to a part can change anything.
+    pub fn writes(&self, part: PartId, request: &Request) -> bool {
+        let program = self.parts[part].programs.get(&request.request_type);
+        match request.verb {
+            Verb::Get => false,
+            Verb::Call => program.is_none_or(|it| it.footprint.is_write),
+            _ => true,
+        }
     }
 
     /// The nodes that call a part, or deliver to it.

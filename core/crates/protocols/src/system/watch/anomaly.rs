@@ -1,14 +1,24 @@
-//! A violated data check, as a short statement and an explanation.
+//! An error in the data, as a check has found it.
 
-use crate::kit::{Cause, Citation, Finding, NodeId, String, duration_text};
+use crate::kit::{Cause, Citation, Finding, NodeId, String};
 use crate::system::declare::Invariant;
-use crate::system::message::Stamp;
-use crate::system::plan::Plan;
+use crate::system::message::{Stamp, Value};
 use alloc::format;
+
+#[derive(Clone, Copy)]
+pub enum Kind {
+    /// An answer had this value, and lacked this write. `is_own` if the reader had made it.
+    StaleRead { value: Value, write: Stamp, users: NodeId, is_own: bool },
+    /// A write or a message is gone.
+    Loss,
+    RepeatedEffect,
+}
 
 #[derive(Clone)]
 pub struct Anomaly {
-    pub check: Invariant,
+    /// A stale read that is within the bound violates none.
+    pub check: Option<Invariant>,
+    pub kind: Kind,
     /// The request that shows it.
     pub stamp: Stamp,
     /// The node at which it shows.
@@ -17,45 +27,20 @@ pub struct Anomaly {
     pub earlier: (NodeId, u64),
     /// It has no full stop, and leaves room in a caption for the request's name.
     pub statement: String,
+    /// One sentence that says how it came about.
+    pub reason: String,
 }
 
 impl Anomaly {
-    /// The finding at the time `now_us`. Its key is the name of the request, if that has a trace.
-    pub fn finding(&self, request: Option<String>, plan: &Plan, now_us: u64) -> Finding {
+    /// The finding of a check. Its key is the name of the request, if that has a trace.
+    pub fn finding(&self, check: Invariant, request: Option<String>) -> Finding {
         let (other, then_us) = self.earlier;
         let named = request.as_ref().map(|name| format!(" (request {name})")).unwrap_or_default();
-        let mut finding = self.check.finding(self.node, format!("{}{named}.", self.statement));
+        let mut finding = check.finding(self.node, format!("{}{named}.", self.statement));
         finding.nodes.extend(Some(other).filter(|it| *it != self.node));
         finding.evidence.keys.extend(request);
-        finding.evidence.cause = self.cause(plan, now_us);
+        let sentence = self.reason.clone();
+        finding.evidence.cause = Some(Cause { sentence, time_us: Some(then_us), ..Cause::default() });
         finding.cite(Citation::moment(other, then_us))
-    }
-
-    fn cause(&self, plan: &Plan, now_us: u64) -> Option<Cause> {
-        let name = |node: NodeId| plan.instances.get(node.index()).map(|it| &it.name);
-        let (node, other) = (name(self.node)?, name(self.earlier.0)?);
-        let [then, now] = [self.earlier.1, now_us].map(duration_text);
-        let sentence = match self.check {
-            Invariant::Durability if node == other => format!(
-                "{node} acknowledged the write at {then}, but did not have it after its restart."
-            ),
-            Invariant::Durability => format!(
-                "{other} acknowledged the write at {then}, but {node} became the primary without it."
-            ),
-            Invariant::OwnWrites | Invariant::Staleness => format!(
-                "The write was acknowledged at {then}, but the answer from {node} at {now} lacked it."
-            ),
-            Invariant::EffectsOnce if node == other => format!(
-                "{node} carried it out at {then}, and took the repeated call at {now} for a new one."
-            ),
-            Invariant::EffectsOnce => {
-                format!("{other} carried it out at {then}, and {node} did so again at {now}.")
-            }
-            Invariant::Processing => {
-                format!("{node} accepted the message at {then}, and will not deliver it again.")
-            }
-            Invariant::Assertions => return None,
-        };
-        Some(Cause { sentence, time_us: Some(self.earlier.1), ..Cause::default() })
     }
 }

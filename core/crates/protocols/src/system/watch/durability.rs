@@ -1,9 +1,10 @@
 //! Checks that each shard's newest primary has every write that the database has acknowledged, or a
 //! later value of its key.
 
-use super::{Anomaly, Case};
+use super::Case;
+use super::anomaly::{Anomaly, Kind};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{NodeId, String};
+use crate::kit::{NodeId, String, duration_text};
 use crate::system::declare::Invariant;
 use crate::system::message::{Outcome, Request, Stamp};
 use crate::system::node::{Data, Specialty};
@@ -73,15 +74,33 @@ impl Durability {
                 _,
             ) => {
                 let Request { verb: Verb::Put, key, stamp, .. } = request else { return };
-                let Some(shard) = self.0.get_mut(&shard_of(by, case.plan)) else { return };
-                let write = Acknowledged { stamp, by, time_us: case.now_us };
-                let highest = shard.acknowledged.or_insert((key.into(), 0), write);
-                *highest = core::cmp::max_by_key(write, *highest, |it| it.stamp);
-                case.examined.note(Invariant::Durability.index());
-                shard.require(key, &write, case);
+                self.acknowledge(by, key, stamp, case);
             }
             _ => {}
         }
+    }
+
+    fn acknowledge(&mut self, by: NodeId, key: u32, stamp: Stamp, case: &mut Case) {
+        let Some(shard) = self.0.get_mut(&shard_of(by, case.plan)) else { return };
+        let write = Acknowledged { stamp, by, time_us: case.now_us };
+        let highest = shard.acknowledged.or_insert((key.into(), 0), write);
+        *highest = core::cmp::max_by_key(write, *highest, |it| it.stamp);
+        case.examined.note(Invariant::Durability.index());
+        shard.require(key, &write, case);
+    }
+
+    /// A primary that has the write of a user's request, or a later value.
+    pub fn keeper(&self, users: NodeId, request: &Request, plan: &Plan) -> Option<NodeId> {
+        plan.footprint(plan.part_of(users).id, request).writes.keys().find_map(|&store| {
+            let shard = self.0.get(&(store, plan.parts[store].shard_of(request.key)))?;
+            shard.primary.filter(|_| shard.data.get(request.key) >= request.stamp)
+        })
+    }
+
+    /// Watches a write that only its user has been told of, if any primary has it.
+    pub(super) fn adopt(&mut self, users: NodeId, request: &Request, case: &mut Case) -> bool {
+        let keeper = self.keeper(users, request, case.plan);
+        keeper.inspect(|by| self.acknowledge(*by, request.key, request.stamp, case)).is_some()
     }
 
     pub fn note_empty_disk(&mut self, node: NodeId) {
@@ -109,15 +128,22 @@ impl Durability {
 
 impl Shard {
     fn require(&self, key: u32, write: &Acknowledged, case: &mut Case) {
-        let Some(primary) = self.primary.filter(|_| self.data.get(key) < write.stamp) else {
+        let Some(primary) = self.primary.filter(|_| self.data.get(key) < write.stamp && case.is_open(Invariant::Durability)) else {
             return;
         };
+        let [node, by] = [primary, write.by].map(|it| case.plan.node_name(it));
+        let fate = match primary == write.by {
+            true => "did not have it after its restart".into(),
+            false => format!("{node} became the primary without it"),
+        };
         case.violate(Anomaly {
-            check: Invariant::Durability,
+            check: Some(Invariant::Durability),
+            kind: Kind::Loss,
             stamp: write.stamp,
             node: primary,
             earlier: (write.by, write.time_us),
-            statement: format!("An acknowledged write of key {key} is lost"),
+            statement: format!("An acknowledged write of {} is lost", case.plan.key_name(key)),
+            reason: format!("{by} acknowledged the write at {}, but {fate}.", duration_text(write.time_us)),
         });
     }
 }

@@ -1,8 +1,9 @@
 //! Checks that third parties carry out each effect of a user's request at most once.
 
-use super::{Anomaly, Case};
+use super::Case;
+use super::anomaly::{Anomaly, Kind};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::NodeId;
+use crate::kit::{NodeId, duration_text};
 use crate::system::declare::Invariant;
 use crate::system::message::Stamp;
 use alloc::format;
@@ -21,9 +22,15 @@ impl Effects {
             self.0.or_insert((stamp.0, effect), (case.node, case.now_us));
             return;
         };
-        let (check, node) = (Invariant::EffectsOnce, case.node);
-        let statement = format!("{} repeated an effect", case.plan.node_name(node));
-        case.violate(Anomaly { check, stamp, node, earlier, statement });
+        let (check, kind, node) = (Some(Invariant::EffectsOnce), Kind::RepeatedEffect, case.node);
+        let [name, other] = [node, earlier.0].map(|it| case.plan.node_name(it));
+        let [then, now] = [earlier.1, case.now_us].map(duration_text);
+        let reason = match name == other {
+            true => format!("{name} carried it out at {then}, and took the repeated call at {now} for a new one."),
+            false => format!("{other} carried it out at {then}, and {name} did so again at {now}."),
+        };
+        let statement = format!("{name} repeated an effect");
+        case.violate(Anomaly { check, kind, stamp, node, earlier, statement, reason });
     }
 
     pub fn heap_size(&self, later: Option<&Effects>) -> usize {

@@ -16,11 +16,12 @@ pub struct Account {
     pub workers: Level,
     waiting: Level,
     instances: Level,
+    entries: Level,
 }
 
 #[derive(Clone, Default)]
 pub struct Ledger {
-    /// The whole system, then each part and its replicas, then each link.
+    /// The whole system, then each part and its replicas, then each link and each type of request.
     accounts: Vec<Account>,
     /// Each node's last known occupancy, and its busy workers over time if it holds a shard.
     pub nodes: Vec<(Occupancy, Level)>,
@@ -39,6 +40,10 @@ fn of_link(link: usize, plan: &Plan) -> usize {
     of_part(plan.parts.len(), false) + link
 }
 
+fn of_type(request_type: impl Into<usize>, plan: &Plan) -> usize {
+    of_link(plan.links.len(), plan) + request_type.into()
+}
+
 /// A quotient in parts per million, rounded down.
 pub fn share(part: u64, whole: u64) -> Option<u64> {
     Some((u128::from(part) * 1_000_000).checked_div(whole.into())? as u64)
@@ -49,7 +54,7 @@ impl Ledger {
         let plan = &config.plan;
         let account = Account { series: Series::new(config.warm_up_us), ..Account::default() };
         Ledger {
-            accounts: alloc::vec![account; of_link(plan.links.len(), plan)],
+            accounts: alloc::vec![account; of_type(plan.design.types.len(), plan)],
             nodes: alloc::vec![Default::default(); plan.instances.len()],
         }
     }
@@ -60,6 +65,7 @@ impl Ledger {
             Subject::Replicas(part) => of_part(part, true),
             Subject::Call(from, to) => of_link(plan.link(from, to, false)?, plan),
             Subject::ReplicaCall(from, to) => of_link(plan.link(from, to, true)?, plan),
+            Subject::Requests(request_type) => of_type(request_type, plan),
             _ => WHOLE,
         })
     }
@@ -75,24 +81,28 @@ impl Ledger {
     pub fn record(&mut self, node: NodeId, report: &Report, plan: &Plan, now_us: u64) {
         let (own, part) = (self.of_node(node, plan), plan.part_of(node));
         match *report {
-            Report::Began(_) => self.update(&[own, WHOLE], now_us, |it| it.begin(false)),
+            Report::Began(request) => {
+                let accounts = [own, WHOLE, of_type(request.request_type, plan)];
+                self.update(&accounts, now_us, |it| it.begin(false));
+            }
             Report::Ended { request, outcome, .. } => {
                 let latency_us = now_us.saturating_sub(request.stamp.began_us());
-                self.update(&[own, WHOLE], now_us, |it| it.end(outcome, latency_us));
+                let accounts = [own, WHOLE, of_type(request.request_type, plan)];
+                self.update(&accounts, now_us, |it| it.end(outcome, latency_us));
             }
             Report::Arrived { is_retry } => self.update(&[own], now_us, |it| it.begin(is_retry)),
             Report::Works(time_us) => {
                 self.update(&[own], now_us, |it| it.add(Count::WorkUs, time_us))
             }
-            Report::Answered(ticket, outcome) => {
+            Report::Answered(ticket, outcome, _) => {
                 self.update(&[own], now_us, |it| it.end(outcome, now_us - ticket.arrived_us));
             }
             Report::Sent { attempt, .. } if attempt.to.is_some() => {
                 let is_retry = attempt.request.is_retry;
                 self.update(&[of_link(attempt.link, plan)], now_us, |it| it.begin(is_retry));
                 if is_retry {
-                    let accounts: &[usize] =
-                        if part.kind == PartKind::Users { &[WHOLE, own] } else { &[WHOLE] };
+                    let all = [WHOLE, own, of_type(attempt.request.request_type, plan)];
+                    let accounts = if part.kind == PartKind::Users { &all } else { &all[..1] };
                     self.update(accounts, now_us, |it| it.add(Count::Retries, true));
                 }
             }
@@ -124,15 +134,15 @@ impl Ledger {
     /// Counts an answer with values. `stale_source` is the node that gave its stalest value.
     pub fn record_read(
         &mut self,
-        users: NodeId,
+        (users, request_type): (NodeId, u16),
         stale_source: Option<NodeId>,
         plan: &Plan,
         now_us: u64,
     ) {
-        let users = self.of_node(users, plan);
-        self.update(&[WHOLE, users], now_us, |it| it.add(Count::Reads, true));
+        let (users, of_type) = (self.of_node(users, plan), of_type(request_type, plan));
+        self.update(&[WHOLE], now_us, |it| it.add(Count::Reads, true));
         if let Some(source) = stale_source {
-            self.update(&[WHOLE, users, self.of_node(source, plan)], now_us, |it| {
+            self.update(&[WHOLE, users, of_type, self.of_node(source, plan)], now_us, |it| {
                 it.add(Count::StaleReads, true)
             });
         }
@@ -161,7 +171,8 @@ impl Ledger {
 
     /// A node that is down has no workers and no queue, but is still paid for.
     pub fn stop(&mut self, node: NodeId, plan: &Plan, now_us: u64) {
-        let idle = Occupancy { busy: 0, workers: 0, waiting: 0, ..self.nodes[node.index()].0 };
+        let known = self.nodes[node.index()].0;
+        let idle = Occupancy { busy: 0, workers: 0, waiting: 0, entries: 0, ..known };
         self.occupy(node, idle, plan, now_us);
     }
 
@@ -223,6 +234,7 @@ impl Ledger {
             Metric::DeadLetters => Some(count(Count::DeadLetters)),
             Metric::Effects => Some(count(Count::Effects)),
             Metric::Instances => Some(account.instances.peak(window)),
+            Metric::Entries => per_time(account.entries.area(window)),
             _ => None,
         }
     }
@@ -247,6 +259,7 @@ impl Account {
         self.workers.replace(old.workers, new.workers, now_us);
         self.waiting.replace(old.waiting, new.waiting, now_us);
         self.instances.replace(old.is_in_use.into(), new.is_in_use.into(), now_us);
+        self.entries.replace(old.entries, new.entries, now_us);
     }
 
     fn heap_size(&self, later: Option<&Account>) -> usize {
@@ -255,5 +268,6 @@ impl Account {
             + self.workers.heap_size(later.map(|it| &it.workers))
             + self.waiting.heap_size(later.map(|it| &it.waiting))
             + self.instances.heap_size(later.map(|it| &it.instances))
+            + self.entries.heap_size(later.map(|it| &it.entries))
     }
 }

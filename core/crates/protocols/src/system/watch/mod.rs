@@ -1,12 +1,18 @@
 //! The run's observer. It passes the nodes' reports to the measurements, the traces and the checks.
+//!
+//! All checks look at every run, but only those that the design promises can fail it.
 
 mod anomaly;
 mod durability;
 mod effects;
+mod history;
+mod journal;
 mod ledger;
 mod processing;
 mod reads;
+mod saves;
 mod series;
+mod slowest;
 mod traces;
 
 pub use ledger::share;
@@ -17,12 +23,13 @@ use super::View;
 use super::declare::{Config, Invariant};
 use super::message::Record;
 use super::node::{Node, Specialty};
-use super::plan::Plan;
+use super::plan::{PartPlan, Plan};
 use super::report::Report;
 use crate::kit::*;
 use alloc::collections::BTreeMap;
+use alloc::format;
 use anomaly::Anomaly;
-use happens_before_sim::design::PartId;
+use happens_before_sim::design::{DataError, PartId};
 
 #[derive(Clone, Default)]
 pub struct Watch {
@@ -30,13 +37,18 @@ pub struct Watch {
     /// When each node began to act as a primary, and in which epoch.
     pub(super) primaries: Chunked<(u64, NodeId, u32)>,
     pub(super) traces: traces::Traces,
+    pub(super) slowest: slowest::Slowest,
+    journal: journal::Journal,
     reads: reads::Reads,
+    saves: saves::Saves,
     durability: durability::Durability,
     effects: effects::Effects,
     processing: processing::Processing,
     examined: Examined,
-    /// The first finding of each check.
-    findings: Vec<Anomaly>,
+    /// The first error of each kind.
+    errors: Vec<Rc<DataError>>,
+    /// One [bit](bit) for each of them.
+    found: u32,
     /// The nodes that have gone down since the last handler.
     stopped: Vec<NodeId>,
     queues: BTreeMap<NodeId, PartId>,
@@ -46,28 +58,53 @@ pub struct Watch {
 struct Case<'a> {
     config: &'a Config,
     plan: &'a Plan,
+    part: &'a PartPlan,
     node: NodeId,
     now_us: u64,
     examined: &'a mut Examined,
-    findings: &'a mut Vec<Anomaly>,
+    found: &'a mut u32,
+    anomalies: Vec<Anomaly>,
+}
+
+fn bit(check: Option<Invariant>) -> u32 {
+    check.map_or(1, |it| 2 << it.index())
 }
 
 impl Case<'_> {
-    /// Whether a check is promised, and has not been violated yet.
-    fn is_open(&self, check: Invariant) -> bool {
-        self.config.promises(check) && self.findings.iter().all(|it| it.check != check)
+    /// Whether no error of this kind has been found yet.
+    #[inline]
+    fn is_new(&self, check: Option<Invariant>) -> bool {
+        *self.found & bit(check) == 0
     }
 
-    fn violate(&mut self, finding: Anomaly) {
-        if self.is_open(finding.check) {
-            self.findings.push(finding);
+    #[inline]
+    fn is_open(&self, check: Invariant) -> bool {
+        self.is_new(Some(check))
+    }
+
+    fn violate(&mut self, anomaly: Anomaly) {
+        if self.is_new(anomaly.check) {
+            *self.found |= bit(anomaly.check);
+            self.anomalies.push(anomaly);
         }
     }
 }
 
 impl Watch {
-    fn finding(&self, anomaly: &Anomaly, plan: &Plan, now_us: u64) -> Finding {
-        anomaly.finding(self.traces.name(anomaly.stamp, plan), plan, now_us)
+    /// The finding, if the design promises the check.
+    fn finding(&self, anomaly: &Anomaly, config: &Config) -> Option<Finding> {
+        let check = anomaly.check.filter(|it| config.promises(*it))?;
+        Some(anomaly.finding(check, self.traces.name(anomaly.stamp, &config.plan)))
+    }
+
+    /// A write or a message that is nowhere any more, although no single event has shown that.
+    fn abandoned(&self, check: Invariant, view: &View) -> Option<Anomaly> {
+        match check {
+            _ if self.found & bit(Some(check)) != 0 => None,
+            Invariant::Durability => self.saves.abandoned(&self.durability, view),
+            Invariant::Processing => self.processing.abandoned(view),
+            _ => None,
+        }
     }
 }
 
@@ -83,6 +120,7 @@ impl Checker<Node> for Watch {
         if let Some(Specialty::Queue(broker)) = process.server().map(|it| &it.specialty) {
             let queue = process.config.plan.part_of(node).id;
             self.queues.insert(node, queue);
+            self.saves.recover(queue, |number, worker| broker.holds(number, worker));
             self.processing.recover(queue, |number, worker| broker.holds(number, worker));
         }
     }
@@ -100,21 +138,28 @@ impl Checker<Node> for Watch {
             self.ledger.stop(stopped, plan, now_us);
         }
         let Some(server) = process.server() else { return };
-        self.ledger.occupy(node, server.occupancy(plan.part_of(node)), plan, now_us);
+        let part = plan.part_of(node);
+        self.ledger.occupy(node, server.occupancy(part), plan, now_us);
 
-        let known = self.findings.len();
-        let (examined, findings) = (&mut self.examined, &mut self.findings);
-        let case = &mut Case { config, plan, node, now_us, examined, findings };
+        let (examined, anomalies) = (&mut self.examined, Vec::new());
+        let case = &mut Case { config, plan, part, node, now_us, examined, found: &mut self.found, anomalies };
         for report in &process.reports {
             self.ledger.record(node, report, plan, now_us);
             self.traces.record(report, case);
+            self.journal.record(report, case);
             self.durability.record(report, &server.specialty, case);
+            self.saves.record(report, case);
             self.processing.record(report, case);
             match report {
-                Report::Ended { request, user, outcome, values } if outcome.is_success() => {
+                Report::Ended { request, user, outcome, values } => {
+                    let path = || self.traces.critical_path(request.stamp, now_us);
+                    self.slowest.offer(now_us, now_us.saturating_sub(request.stamp.began_us()), path);
+                    if !outcome.is_success() {
+                        continue;
+                    }
                     let stale = self.reads.record(request, *user, values.all(), case);
                     if !values.all().is_empty() {
-                        self.ledger.record_read(node, stale.map(|it| it.source), plan, now_us);
+                        self.ledger.record_read((node, request.request_type), stale.map(|it| it.source), plan, now_us);
                     }
                     if let Some(value) = stale {
                         self.traces.mark_stale(request.stamp, value);
@@ -126,17 +171,23 @@ impl Checker<Node> for Watch {
             }
         }
         self.processing.report_loss(case);
-        for finding in &self.findings[known..] {
-            self.traces.pin(finding.stamp);
-            found.push(self.finding(finding, plan, now_us));
+        self.saves.settle(&mut self.durability, case);
+        for anomaly in core::mem::take(&mut case.anomalies) {
+            self.errors.push(history::tell(&anomaly, &self.journal, plan, now_us).into());
+            if let Some(finding) = self.finding(&anomaly, config) {
+                self.traces.pin(anomaly.stamp);
+                found.push(finding);
+            }
         }
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.stopped.push(node);
+        self.saves.note_stop(node);
         if records.is_empty() {
             self.durability.note_empty_disk(node);
             if let Some(&queue) = self.queues.get(&node) {
+                self.saves.recover(queue, |_, _| false);
                 self.processing.recover(queue, |_, _| false);
             }
         }
@@ -145,6 +196,9 @@ impl Checker<Node> for Watch {
     fn heap_size(&self, later: Option<&Watch>) -> usize {
         self.ledger.heap_size(later.map(|it| &it.ledger))
             + self.traces.heap_size(later.map(|it| &it.traces))
+            + self.slowest.heap_size(later.map(|it| &it.slowest))
+            + self.journal.heap_size(later.map(|it| &it.journal))
+            + self.saves.heap_size(later.map(|it| &it.saves))
             + self.reads.heap_size(later.map(|it| &it.reads))
             + self.durability.heap_size(later.map(|it| &it.durability))
             + self.effects.heap_size(later.map(|it| &it.effects))
@@ -157,13 +211,20 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
     let examined = |singular, plural| watch.examined.judgement(check, singular, plural);
     match Invariant::at(check) {
         None | Some(Invariant::Assertions) => Judgement::Unreported,
-        Some(check) if !config.promises(check) => {
-            Judgement::not_judged("the design does not promise it")
+        Some(it) if !config.promises(it) => {
+            let error = watch.errors.iter().find(|it| it.check == Some(check));
+            let broken = error.map(|it| format!(", and does not keep it at {}", duration_text(it.time_us)));
+            Judgement::NotJudged(format!("the design does not promise it{}", broken.unwrap_or_default()))
         }
-        Some(Invariant::Durability) => match watch.durability.doubt(&config.plan) {
-            Some(doubt) => Judgement::TooEarly(doubt),
-            None => examined("write to a database", "writes to a database"),
-        },
+        Some(Invariant::Durability) => {
+            let doubt = watch.durability.doubt(&config.plan).or_else(|| watch.saves.doubt(&config.plan));
+            match (doubt, examined("write to a database", "writes to a database"), watch.saves.on_their_way()) {
+                (Some(doubt), ..) => Judgement::TooEarly(doubt),
+                (_, judgement, 0) => judgement,
+                (_, Judgement::Holds(what), more) => Judgement::Holds(format!("{what}, and {more} still on the way")),
+                _ => Judgement::TooEarly("no saved write has reached a database yet".into()),
+            }
+        }
         Some(Invariant::OwnWrites) => {
             examined("read of a user's own write", "reads of a user's own write")
         }
@@ -179,10 +240,17 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
 
 pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Finding> {
     let watch = view.checker();
-    if check == Invariant::Processing.index()
-        && let Some(finding) = watch.processing.abandoned(view)
-    {
-        return Err(watch.finding(&finding, &view.config().plan, view.now_us()));
+    let anomaly = Invariant::at(check).and_then(|it| watch.abandoned(it, view));
+    match anomaly.and_then(|it| watch.finding(&it, view.config())) {
+        Some(finding) => Err(finding),
+        None => Ok(judgement(view, check)),
     }
-    Ok(judgement(view, check))
+}
+
+pub fn data_errors(view: &View, is_over: bool) -> Vec<Rc<DataError>> {
+    let watch = view.checker();
+    let checks = Invariant::ALL.iter().filter(|_| is_over);
+    let abandoned = checks.filter_map(|check| watch.abandoned(*check, view));
+    let told = abandoned.map(|it| history::tell(&it, &watch.journal, &view.config().plan, view.now_us()));
+    watch.errors.iter().cloned().chain(told.map(Rc::new)).collect()
 }

@@ -1,6 +1,7 @@
 //! Checks that each message that a queue has acknowledged is processed by each of its workers.
 
-use super::{Anomaly, Case};
+use super::Case;
+use super::anomaly::{Anomaly, Kind};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Judgement, NodeId, Vec, duration_text};
 use crate::system::View;
@@ -57,7 +58,7 @@ impl Processing {
         if !case.is_open(Invariant::Processing) {
             return;
         }
-        let (plan, part) = (case.plan, case.plan.part_of(case.node));
+        let (plan, part) = (case.plan, case.part);
         match *report {
             Report::Enqueued { number, stamp } => {
                 for key in keys(number, part.id, plan) {
@@ -75,7 +76,7 @@ impl Processing {
                 let key = key(message_number(attempt.number), part.id, plan.links[attempt.link].to);
                 self.update(key, |it| it.open += 1);
             }
-            Report::Answered(ticket, outcome) if part.kind == PartKind::Worker => {
+            Report::Answered(ticket, outcome, _) if part.kind == PartKind::Worker => {
                 let (queue, attempt) = ticket.attempt;
                 let key = key(message_number(attempt), plan.part_of(queue).id, part.id);
                 if !outcome.is_success() {
@@ -124,8 +125,11 @@ impl Processing {
             Loss::Deleted => "was deleted too early",
         };
         let statement = format!("A message for {} {loss}", plan.part_name(worker));
-        let (check, node) = (Invariant::Processing, plan.parts[queue].node(0));
-        Some(Anomaly { check, stamp: message.stamp, node, earlier: (node, key.0), statement })
+        let (check, node) = (Some(Invariant::Processing), plan.parts[queue].node(0));
+        let (name, then) = (plan.node_name(node), duration_text(key.0));
+        let reason = format!("{name} accepted the message at {then}, and will not deliver it again.");
+        let (stamp, earlier) = (message.stamp, (node, key.0));
+        Some(Anomaly { check, kind: Kind::Loss, stamp, node, earlier, statement, reason })
     }
 
     fn acknowledged(&self) -> impl Iterator<Item = (Key, &Unprocessed)> {

@@ -1,6 +1,7 @@
 //! Compares what users read with the writes that users had been told of before the read began.
 
-use super::{Anomaly, Case};
+use super::Case;
+use super::anomaly::{Anomaly, Kind};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
@@ -22,7 +23,7 @@ struct Saved {
 pub struct Reads {
     /// By key and store, in the order of their acknowledgements.
     saved: PagedMap<Chunked<Saved, 8>, 4>,
-    /// When each user first saved each key. It is kept only while users must read their own writes.
+    /// When each user first saved each key. It is kept until a user has missed their own write.
     first_saved_us: PagedMap<u64, 16>,
 }
 
@@ -56,8 +57,7 @@ impl Reads {
         let stale = shown.filter_map(|it| Some((self.judge(stamp, user, it, case)?, *it)));
         let stalest = stale.min_by_key(|(since_us, _)| *since_us).map(|(_, value)| value);
 
-        let program = &case.plan.part_of(case.node).programs[&request.request_type];
-        for (&store, &keys) in &program.footprint.writes {
+        for (&store, &keys) in &plan.footprint(case.part.id, request).writes {
             for key in request.key..request.key + keys {
                 let saved = self.saved.or_insert((key.into(), store as u32), Chunked::default());
                 let highest = saved.last().map_or(stamp, |it| it.highest.max(stamp));
@@ -83,20 +83,26 @@ impl Reads {
         let is_overdue = |it: &Saved| it.time_us + case.config.max_staleness_us < began_us;
         let first_missed = saved.partition_point(|it| it.highest <= stamp);
         let missed = || saved.iter_from(first_missed).take_while(|it| it.time_us < began_us);
+        let (plan, now_us) = (case.plan, case.now_us);
         let finding = |check, write: &Saved, statement| Anomaly {
             check,
+            kind: Kind::StaleRead { value: *value, write: write.stamp, users: write.user.0, is_own: write.user == user },
             stamp: read,
             node: source,
             earlier: (source, write.time_us),
             statement,
+            reason: format!(
+                "The write was acknowledged at {}, but the answer from {} at {} lacked it.",
+                duration_text(write.time_us), plan.node_name(source), duration_text(now_us)
+            ),
         };
 
         if case.is_open(Invariant::Staleness) && saved.get(0).is_some_and(is_overdue) {
             case.examined.note(Invariant::Staleness.index());
             if let Some(write) = missed().next().filter(|it| is_overdue(it)) {
                 let age = duration_text(began_us - write.time_us);
-                let statement = format!("A read of key {key} lacked a write from {age} ago");
-                case.violate(finding(Invariant::Staleness, write, statement));
+                let statement = format!("A read of {} lacked a write from {age} ago", plan.key_name(key));
+                case.violate(finding(Some(Invariant::Staleness), write, statement));
             }
         }
         if case.is_open(Invariant::OwnWrites)
@@ -104,11 +110,15 @@ impl Reads {
         {
             case.examined.note(Invariant::OwnWrites.index());
             if let Some(write) = missed().find(|it| it.user == user && it.stamp > stamp) {
-                let statement = format!("A user saved key {key}, and then read an older value");
-                case.violate(finding(Invariant::OwnWrites, write, statement));
+                let statement = format!("A user saved {}, and then read an older value", plan.key_name(key));
+                case.violate(finding(Some(Invariant::OwnWrites), write, statement));
             }
         }
-        missed().next().map(|write| write.time_us)
+        let write = missed().next()?;
+        if case.is_new(None) {
+            case.violate(finding(None, write, format!("A read of {} was stale", plan.key_name(key))));
+        }
+        Some(write.time_us)
     }
 
     pub fn heap_size(&self, later: Option<&Reads>) -> usize {

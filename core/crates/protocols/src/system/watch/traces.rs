@@ -1,6 +1,7 @@
 //! The spans of the latest requests, and of those that violated a check, as waterfalls.
 
 use super::Case;
+use super::slowest::{Activity, Path};
 use crate::kit::*;
 use crate::system::View;
 use crate::system::declare::Invariant;
@@ -39,6 +40,8 @@ struct Span {
     sent_us: u64,
     /// From when to when it waited in the callee's queue.
     queued_us: (u64, u64),
+    /// When the callee got it, and when it had its answer.
+    served_us: Option<(u64, u64)>,
     end: Option<(u64, Outcome)>,
 }
 
@@ -103,12 +106,17 @@ impl Traces {
                     is_retry,
                     sent_us: now_us,
                     queued_us: (0, 0),
+                    served_us: None,
                     end: None,
                 });
             }
             Report::Waited(ticket) => {
                 self.span(ticket.request.stamp, ticket.attempt)?.queued_us =
                     (ticket.arrived_us, now_us)
+            }
+            Report::Answered(ticket, ..) => {
+                self.span(ticket.request.stamp, ticket.attempt)?.served_us =
+                    Some((ticket.arrived_us, now_us))
             }
             Report::Returned { attempt, outcome, .. } => {
                 // A queue gives the same number to its deliveries to different workers.
@@ -124,8 +132,8 @@ impl Traces {
                 }
                 let of_writes =
                     [Invariant::Durability, Invariant::EffectsOnce, Invariant::Processing];
-                if of_writes.into_iter().any(|check| case.is_open(check))
-                    && plan.part_of(node).programs[&request.request_type].footprint.is_write
+                if of_writes.into_iter().any(|it| case.is_open(it) && case.config.promises(it))
+                    && plan.writes(case.part.id, &request)
                 {
                     self.shelve(request.stamp, Shelf::Writing);
                 }
@@ -151,10 +159,20 @@ impl Traces {
         }
     }
 
-    /// The users and the start of each request that has not ended, the oldest first.
-    pub fn open(&self) -> impl Iterator<Item = (NodeId, u64)> {
+    /// The users and the contents of each request that has not ended, the oldest first.
+    pub fn open(&self) -> impl Iterator<Item = (NodeId, &Request)> {
         let open = self.kept.iter().filter(|(_, (trace, _))| trace.end.is_none());
-        open.map(|(stamp, (trace, _))| (trace.users, stamp.began_us()))
+        open.map(|(_, (trace, _))| (trace.users, &trace.request))
+    }
+
+    /// Where a request that ends now has spent its time.
+    pub fn critical_path(&self, stamp: Stamp, now_us: u64) -> Path {
+        let mut path = Path::new();
+        if let Some((trace, _)) = self.kept.get(&stamp) {
+            let pauses_us = trace.follow(None, (stamp.began_us(), now_us), &mut path);
+            path.extend(trace.spans.first().map(|it| (it.link, Activity::Backoff, pauses_us)));
+        }
+        path
     }
 
     pub fn mark_stale(&mut self, stamp: Stamp, value: Value) {
@@ -188,11 +206,8 @@ pub fn waterfalls(view: &View) -> Vec<RequestTrace> {
     let (watch, plan) = (view.checker(), &view.config().plan);
     let [violating, troubled, latest, _] = &watch.traces.shelves;
     let mut stamps: Vec<Stamp> = violating.iter().copied().collect();
-    if view.violations().iter().any(|it| it.check == Invariant::Processing.index())
-        && watch.findings.iter().all(|it| it.check != Invariant::Processing)
-    {
-        stamps.extend(watch.processing.abandoned(view).map(|finding| finding.stamp));
-    }
+    let violated = view.violations().iter().filter_map(|it| Invariant::at(it.check));
+    stamps.extend(violated.filter_map(|check| watch.abandoned(check, view)).map(|it| it.stamp));
     let wrong = stamps.len();
     stamps.extend(latest.iter().rev().chain(troubled.iter().rev()));
     let distinct = stamps.iter().enumerate().filter(|(index, it)| !stamps[..*index].contains(it));
@@ -213,6 +228,43 @@ fn chip(end: Option<(u64, Outcome)>, is_stale: bool) -> Chip {
 }
 
 impl Trace {
+    /// Goes back through a span's time, and follows the call that it was waiting for at each
+    /// instant. Returns the time in which it waited for none.
+    fn follow(&self, parent: Option<u8>, (from_us, mut to_us): (u64, u64), path: &mut Path) -> u64 {
+        let mut own_us = 0;
+        loop {
+            let end_us = |span: &Span| span.end.map_or(u64::MAX, |it| it.0);
+            let calls = (0u8..).zip(&self.spans).filter(|(_, it)| it.parent == parent && it.sent_us < to_us);
+            let last = calls.max_by_key(|(_, it)| (end_us(it).min(to_us), end_us(it) <= to_us));
+            let Some((position, span)) = last else { return own_us + to_us.saturating_sub(from_us) };
+            let end_us = end_us(span).min(to_us);
+            own_us += to_us - end_us;
+            to_us = span.sent_us;
+            let (queued_from_us, queued_to_us) = span.queued_us;
+            let first_call = self.spans.iter().find(|it| it.parent == Some(position));
+            let begun = [first_call.map(|it| it.sent_us), Some(queued_from_us).filter(|it| *it > 0)];
+            let unfinished = begun.into_iter().flatten().min().map(|it| (it, end_us));
+            let Some((arrived_us, left_us)) = span.served_us.or(unfinished) else {
+                path.push((span.link, Activity::Silence, end_us - span.sent_us));
+                continue;
+            };
+            let (arrived_us, left_us) = (arrived_us.min(end_us), left_us.min(end_us));
+            let started_us = queued_to_us.clamp(arrived_us, left_us);
+            let work_us = match span.verb {
+                // Nobody waits for a queue's deliveries.
+                Verb::Publish => left_us - started_us,
+                _ => self.follow(Some(position), (started_us, left_us), path),
+            };
+            let is_late = span.end.is_some_and(|it| it.1 == Outcome::Timeout);
+            let rest = if is_late { Activity::Silence } else { Activity::Transit };
+            path.extend([
+                (span.link, Activity::Waiting, started_us - arrived_us),
+                (span.link, Activity::Work, work_us),
+                (span.link, rest, (end_us - span.sent_us).saturating_sub(left_us - arrived_us)),
+            ]);
+        }
+    }
+
     fn name(&self, plan: &Plan) -> String {
         format!("{} {}", plan.design.types[usize::from(self.request.request_type)], self.number)
     }
@@ -221,7 +273,7 @@ impl Trace {
         let (name, began_us) = (self.name(plan), self.request.stamp.began_us());
         let offset = |time_us: u64| time_us.saturating_sub(began_us) as i64;
         let until = |end: Option<(u64, Outcome)>| offset(end.map_or(now_us, |it| it.0));
-        let mut subtitle = format!("key {}", self.request.key);
+        let mut subtitle = plan.key_name(self.request.key);
         if self.spans.len() == SPANS_MAX {
             subtitle += &format!(", the first {SPANS_MAX} calls");
         }

@@ -1,14 +1,16 @@
-//! Names the cause of a design's trouble, or else its busiest part, from measurements and faults.
+//! Describes a design's trouble, or else its busiest part, from measurements and faults. This is
+//! cheap enough for captions. The answer to "Why" tests such suspicions by replay.
 //!
 //! A period is split into short phases without a change of faults or settings, and the worst of
 //! them is reported. `calls` follows failures and waiting down the call graph to where they begin.
-//! `faults`, `load` and `data` put what is found there into words.
+//! `faults`, `load`, `latency` and `data` put what is found there into words.
 //!
 //! A sentence holds no measurement, so it changes only when the cause does. The evidence has them.
 
 mod calls;
 mod data;
 mod faults;
+mod latency;
 mod load;
 #[cfg(test)]
 mod tests;
@@ -50,6 +52,7 @@ impl Explanation {
         diagnosis.evidence = format!("{} {}", self.evidence, impact(survey)).trim().into();
         diagnosis.subject = Some(self.subject).filter(|it| *it != Subject::Whole);
         diagnosis.is_trouble = is_trouble;
+        diagnosis.critical_path = survey.readings.critical_path(survey.period());
         diagnosis
     }
 }
@@ -116,8 +119,7 @@ fn trouble(survey: &Survey, noise: u64) -> Option<Explanation> {
     failing(true, noise)
         .or_else(saturated)
         .or_else(|| data::backlog(survey))
-        .or_else(|| faults::any(survey))
-        .or_else(|| failing(false, 5 * PERCENT))
+        .or_else(|| latency::with_cause(survey, faults::any(survey).or_else(|| failing(false, 5 * PERCENT))))
         .or_else(|| survey.tiers().find_map(|tier| load::cold_cache(survey, tier.part)))
         .or_else(|| data::stale_reads(survey))
 }

@@ -3,7 +3,7 @@
 use super::names::{Target, Word, is_a};
 use super::{Mistake, Origin};
 use crate::declare::Suffix;
-use crate::design::{Design, PartId, PartKind, Setting, Settings, Unit};
+use crate::design::{Design, Duty, PartId, PartKind, Setting, Settings, Unit};
 use crate::language::cursor::{Cursor, Mention, Offer, ParseResult};
 use crate::language::diagnose::suggest;
 use crate::language::lex::TokenKind;
@@ -23,6 +23,8 @@ pub struct Assignment {
     /// The value in the setting's unit, unless it is a region.
     pub number: u64,
     region: Option<Word>,
+    /// Whether it is an action.
+    is_live: bool,
 }
 
 impl Display for Assignment {
@@ -73,6 +75,7 @@ impl Assignment {
             setting_origin: Origin(setting_location),
             number,
             region,
+            is_live,
         };
         cursor.mention(it.target.location(), Mention::Assignment(it.clone()));
         Ok(it)
@@ -88,8 +91,24 @@ impl Assignment {
         self.region.as_ref().map_or_else(|| self.setting.text(self.number), Word::to_string)
     }
 
+    /// The ID and the part of the one instance that it slows down, if it names one.
+    fn slowed_node(&self, design: &Design) -> Option<(usize, PartId)> {
+        let name = &self.target.part.text;
+        if !self.is_live || self.setting != Setting::Slowdown || design.part_named(name).is_some() {
+            return None;
+        }
+        let mut nodes = design.instances().into_iter().enumerate();
+        let (id, node) = nodes.find(|(_, it)| it.name == *name && it.duty != Duty::Controls)?;
+        Some((id, node.part))
+    }
+
     pub(super) fn resolve(&self, design: &Design) -> Result<Change, Mistake> {
-        let (part, callee) = self.target.resolve(design)?;
+        let node = self.slowed_node(design);
+        let (part, callee) = match node {
+            Some((_, part)) => (part, None),
+            None => self.target.resolve(design)?,
+        };
+        let node = node.map(|(id, _)| id);
         let (kind, word) = (design.parts[part].kind, self.setting.word());
         if !self.setting.applies_to(kind) {
             let message = format!("{}, so it has no setting “{word}”.", is_a(design, part));
@@ -100,7 +119,7 @@ impl Assignment {
             };
             return Err(Mistake::new(self.setting_origin.0, message, hint));
         }
-        let change = |value| Ok(Change { part, callee, setting: self.setting, value });
+        let change = |value| Ok(Change { part, callee, node, setting: self.setting, value });
         let Some(name) = &self.region else { return change(self.number) };
         let region = name.part(design)?;
         if design.parts[region].kind != PartKind::Region {
@@ -117,13 +136,19 @@ pub(crate) struct Change {
     pub part: PartId,
     /// The other end, if it is about a call.
     pub callee: Option<PartId>,
+    /// The node's ID, if it slows down only one.
+    node: Option<usize>,
     pub setting: Setting,
     pub value: u64,
 }
 
 impl Change {
     pub(crate) fn apply(self, design: &mut Design) {
-        let Change { part, callee, setting, value } = self;
+        let Change { part, callee, node, setting, value } = self;
+        if let Some(node) = node {
+            design.slowdowns.insert(node, value);
+            return;
+        }
         let calls = &mut design.call_settings;
         let settings = match callee {
             None => &mut design.parts[part].settings,

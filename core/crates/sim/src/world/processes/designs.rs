@@ -2,10 +2,11 @@
 
 use super::Processes;
 use super::configuration::config;
-use crate::design::{Design, Diagnosis, Metric, Period, Subject};
+use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::world::jobs::Designs;
 use crate::world::{Protocol, World, WorldView};
 use alloc::rc::Rc;
+use alloc::vec::Vec;
 
 impl<P: Protocol> Designs for Processes<P> {
     fn design(&self) -> Option<Rc<Design>> {
@@ -29,5 +30,9 @@ impl<P: Protocol> Designs for Processes<P> {
 
     fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis> {
         P::diagnose_design(&WorldView::of_world(self, world, &[], now_us), period)
+    }
+
+    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>> {
+        P::data_errors(&WorldView::of_world(self, world, &[], now_us), is_over)
     }
 }

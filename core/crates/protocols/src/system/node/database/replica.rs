@@ -65,6 +65,7 @@ impl Replica {
             self.early.extend((first..).zip(writes.iter().copied()).filter(|it| it.0 >= applied));
             while let Some(write) = self.early.remove(&self.applied) {
                 self.store(Record::Write(write.key, write.stamp), data, io);
+                io.report(Report::Copied(write.key, write.stamp));
                 io.report(Report::Lag(io.now_us - write.written_us));
             }
         }

@@ -1,0 +1,104 @@
+//! The histories of a write or message that was lost, and of an effect that was repeated.
+
+use super::{Deed, Ending, Entry, Moment, Story};
+use crate::kit::{NodeId, String};
+use crate::system::message::Outcome;
+use crate::system::watch::anomaly::Anomaly;
+use alloc::format;
+use happens_before_sim::design::PartKind;
+
+pub(super) fn lost(story: &mut Story, anomaly: &Anomaly) -> Ending {
+    let key = story.first(|it| it.deed != Deed::Leads).map(|it| story.plan.key_name(it.1.key));
+    let write = key.map_or("the write".into(), |key| format!("a write of {key}"));
+    let told = story.first(|it| it.deed == Deed::Told);
+    let user = match told {
+        Some((_, it)) => story.named_lane(it.node.0, "The user"),
+        None => story.request_lane(0, "The request"),
+    };
+    let stored = story.first(|it| it.deed == Deed::Stored && it.node == anomaly.earlier.0);
+    let held = [(Deed::Published, "publishes", "accepts"), (Deed::Cached, "puts", "keeps")];
+    for (deed, label, verb) in held.into_iter().filter(|_| stored.is_none()) {
+        if let Some(it) = story.first(|it| it.deed == deed) {
+            story.step_from(user, it, label, format!("{} {verb} {write}.", story.name(it.1.node)));
+        }
+    }
+    if let Some(it) = stored {
+        story.step_from(user, it, "saves", format!("{} stores {write}.", story.name(it.1.node)));
+        story.add_promotion(anomaly.node, it);
+        let lane = story.lane(anomaly.node);
+        story.arrows.push(((it.1.node.0, it.0), (lane, None), "replication".into()));
+    } else if let Some(it) = story.last_before(story.end(), |it| has_failed_itself(it, story)) {
+        add_failure(story, it);
+    }
+    if let Some((moment, _)) = told {
+        story.step(moment, user, "The user is told that it is saved.".into());
+    }
+    Ending {
+        lane: story.lane(anomaly.node),
+        statement: format!("{}.", anomaly.statement),
+        explanation: anomaly.reason.clone(),
+        write: Some(anomaly.stamp),
+    }
+}
+
+/// Whether it is a failed call that does not merely pass on a failure from further down.
+fn has_failed_itself(entry: &Entry, story: &Story) -> bool {
+    matches!(entry.deed, Deed::Failed(outcome) if outcome != Outcome::CallFailed)
+        && story.kind(entry.node) != PartKind::Users
+}
+
+fn caller_name(story: &Story, node: NodeId) -> String {
+    if story.kind(node) == PartKind::Users { "The user".into() } else { story.name(node) }
+}
+
+fn add_failure(story: &mut Story, (moment, entry): (Moment, Entry)) {
+    let (caller, callee) = (caller_name(story, entry.node), story.name(entry.peer));
+    let text = match entry.deed {
+        Deed::Failed(Outcome::Timeout) => format!("{caller} gets no answer from {callee} in time."),
+        _ => format!("{caller} sees its call to {callee} fail."),
+    };
+    let lane = story.named_lane(entry.node.0, &caller);
+    story.step(moment, lane, text);
+}
+
+pub(super) fn repeated(story: &mut Story, anomaly: &Anomaly) -> Ending {
+    let (first_party, first_us) = anomaly.earlier;
+    let (first_name, name) = (story.name(first_party), story.name(anomaly.node));
+    let is_first = |it: &Entry| (it.deed, it.node, it.time_us) == (Deed::Effect, first_party, first_us);
+    let first = story.first(is_first);
+    let retry = story.last_before(story.end(), |it| it.deed == Deed::Retried);
+    let is_cause = |it: &Entry| {
+        matches!(it.deed, Deed::Failed(_)) && retry.is_none_or(|(_, retry)| retry.node == it.node)
+    };
+    let failure = story.last_before(retry.map_or(story.end(), |it| it.0), is_cause);
+    failure.into_iter().for_each(|it| add_failure(story, it));
+    let mut explanation = format!("{name} cannot know that {first_name} has already carried it out.");
+    if let Some((moment, entry)) = retry {
+        let caller = caller_name(story, entry.node);
+        let what = match story.kind(entry.node) {
+            PartKind::Queue => "delivers the message again",
+            _ if failure.is_none() => "sends a second attempt without waiting any longer",
+            _ => "tries again",
+        };
+        let lane = story.named_lane(entry.node.0, &caller);
+        story.step(moment, lane, format!("{caller} {what}."));
+    }
+    if first_party == anomaly.node {
+        explanation = format!("{name} takes the repeated call for a new one.");
+    }
+    if let Some(it) = first {
+        let text = format!("{first_name} carries out the call.");
+        let call = story.first(|it| it.deed == Deed::Called && it.node == first_party);
+        let caller = story.lane(call.map_or(first_party, |it| it.1.peer));
+        story.step_from(caller, it, "calls", text);
+    }
+    let lane = story.lane(anomaly.node);
+    if let Some((moment, entry)) = retry.or(failure) {
+        story.arrows.push(((entry.node.0, moment), (lane, Some(story.end())), "again".into()));
+    }
+    let statement = match first_party == anomaly.node {
+        true => format!("{name} carries out the same request twice."),
+        false => format!("{first_name} and {name} both carry out the same request."),
+    };
+    Ending { lane, statement, explanation, write: None }
+}

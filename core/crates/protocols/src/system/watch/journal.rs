@@ -1,0 +1,145 @@
+//! A log of the latest things that were done with keys, from which a data error's history is told.
+
+use super::Case;
+use crate::kit::{NodeId, Rc, Vec};
+use crate::system::message::{Outcome, Request, Stamp, Values};
+use crate::system::report::Report;
+use alloc::collections::VecDeque;
+use happens_before_sim::design::{PartKind, Verb};
+
+const PAGE_ENTRIES: usize = 512;
+const PAGES_MAX: usize = 256;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deed {
+    /// A primary has applied a write.
+    Stored,
+    /// A replica has applied it.
+    Copied,
+    /// A database, a cache or a CDN has answered with a value.
+    Read,
+    Missed,
+    /// A writer has put its value into a cache.
+    Cached,
+    /// A cache or a CDN has stored a value that was read from the peer.
+    Filled,
+    Invalidated,
+    Published,
+    /// A third party has been called.
+    Called,
+    Effect,
+    /// An attempt at a write has failed, as its caller sees it.
+    Failed(Outcome),
+    Retried,
+    /// A user has been told that a write succeeded.
+    Told,
+    /// A copy has begun to act as a primary. It concerns all keys.
+    Leads,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Entry {
+    pub time_us: u64,
+    pub deed: Deed,
+    pub node: NodeId,
+    /// The other end of the call, or else the node itself.
+    pub peer: NodeId,
+    pub key: u32,
+    /// The request that did it, if that is known.
+    pub request: Stamp,
+    /// The value that was read or stored.
+    pub value: Stamp,
+}
+
+#[derive(Clone, Default)]
+pub struct Journal {
+    /// Checkpoints share the full pages.
+    pages: VecDeque<Rc<[Entry]>>,
+    latest: Vec<Entry>,
+}
+
+impl Journal {
+    pub(super) fn record(&mut self, report: &Report, case: &Case) {
+        let Case { node, now_us: time_us, plan, .. } = *case;
+        let entry =
+            |deed, key, request| Entry { time_us, deed, node, peer: node, key, request, value: request };
+        let of = |deed, request: &Request, peer| Entry { peer, ..entry(deed, request.key, request.stamp) };
+        match report {
+            &Report::Stored(key, stamp) => self.push(entry(Deed::Stored, key, stamp)),
+            &Report::Copied(key, stamp) => self.push(entry(Deed::Copied, key, stamp)),
+            &Report::Effect(stamp, _) => self.push(entry(Deed::Effect, u32::MAX, stamp)),
+            Report::Leads(_) => self.push(entry(Deed::Leads, u32::MAX, Stamp::default())),
+            Report::Filled(values) => {
+                for value in values.all() {
+                    let filled = entry(Deed::Filled, value.key, Stamp::default());
+                    self.push(Entry { peer: value.source, value: value.stamp, ..filled });
+                }
+            }
+            Report::Answered(ticket, outcome, values) if outcome.is_success() => {
+                let (request, caller) = (&ticket.request, ticket.attempt.0);
+                match (case.part.kind, request.verb) {
+                    (_, Verb::Delete) => self.push(of(Deed::Invalidated, request, caller)),
+                    (_, Verb::Publish) => self.push(of(Deed::Published, request, caller)),
+                    (PartKind::Cache, Verb::Put) => self.push(of(Deed::Cached, request, caller)),
+                    (PartKind::ThirdParty, _) => self.push(of(Deed::Called, request, caller)),
+                    _ if *outcome == Outcome::Miss => self.push(of(Deed::Missed, request, caller)),
+                    (PartKind::Cdn, _) if plan.writes(case.part.id, request) => {
+                        self.push(of(Deed::Invalidated, request, caller));
+                    }
+                    (PartKind::Cdn, _) | (_, Verb::Get) => {
+                        self.push_reads(of(Deed::Read, request, caller), values);
+                    }
+                    _ => {}
+                }
+            }
+            Report::Sent { attempt, .. } if attempt.request.is_retry => {
+                let is_write = plan.writes(plan.links[attempt.link].to, &attempt.request);
+                if let Some(to) = attempt.to.filter(|_| is_write) {
+                    self.push(of(Deed::Retried, &attempt.request, to));
+                }
+            }
+            Report::Returned { attempt, outcome, .. } if !outcome.is_success() => {
+                let callee = &plan.parts[plan.links[attempt.link].to];
+                if plan.writes(callee.id, &attempt.request) {
+                    let to = attempt.to.unwrap_or(callee.node(0));
+                    self.push(of(Deed::Failed(*outcome), &attempt.request, to));
+                }
+            }
+            Report::Ended { request, outcome: Outcome::Ok, .. }
+                if plan.writes(case.part.id, request) =>
+            {
+                self.push(of(Deed::Told, request, node));
+            }
+            _ => {}
+        }
+    }
+
+    fn push_reads(&mut self, read: Entry, values: &Values) {
+        for value in values.all() {
+            self.push(Entry { key: value.key, value: value.stamp, ..read });
+        }
+    }
+
+    fn push(&mut self, entry: Entry) {
+        self.latest.push(entry);
+        if self.latest.len() == PAGE_ENTRIES {
+            self.pages.push_back(self.latest.as_slice().into());
+            self.latest.clear();
+            if self.pages.len() > PAGES_MAX {
+                self.pages.pop_front();
+            }
+        }
+    }
+
+    /// The entries that pass a test, and all changes of primary, in order.
+    pub fn select(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<Entry> {
+        let all = self.pages.iter().flat_map(|page| page.iter()).chain(&self.latest);
+        all.filter(|it| it.deed == Deed::Leads || is_wanted(it)).copied().collect()
+    }
+
+    pub fn heap_size(&self, later: Option<&Journal>) -> usize {
+        let kept_from_us = later.and_then(|it| Some(it.pages.front()?[0].time_us));
+        let own = self.pages.partition_point(|it| kept_from_us.is_none_or(|us| it[0].time_us < us));
+        (own * PAGE_ENTRIES + self.latest.len()) * size_of::<Entry>() + 16 * self.pages.len()
+    }
+}
