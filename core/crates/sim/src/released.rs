@@ -466,7 +466,7 @@ pub(crate) mod members {
     use crate::check::{Finding, Judgement, Verdict, Violation};
     use crate::chunks::Chunked;
     use crate::declare::Declaration;
-    use crate::design::{Design, Diagnosis, Metric, Period, Subject};
+    use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
     use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
     use crate::measure::Meter;
     use crate::process::{BootError, Cells, NodeId, NodeStatus};
@@ -565,6 +565,9 @@ pub(crate) mod members {
             fn diagnose_design as diagnose_design(
                 self: &Self, world: &World, now_us: u64, period: Period
             ) -> Option<Diagnosis> = None;
+            fn data_errors as data_errors(
+                self: &Self, world: &World, now_us: u64, is_over: bool
+            ) -> Vec<Rc<DataError>> = Vec::new();
         }
         Operations "use the trait `world::jobs::Operations`" {
             fn request as invoke(

@@ -42,7 +42,7 @@ impl Goal {
 }
 
 /// Whether a better system would meet it too.
-fn asks_for_better(threshold: &Threshold) -> bool {
+pub(super) fn asks_for_better(threshold: &Threshold) -> bool {
     use Metric::*;
     threshold.is_met_by(match threshold.metric {
         Availability | HitRatio => 1_000_000,

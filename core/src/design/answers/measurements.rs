@@ -5,18 +5,18 @@ use crate::design::{Design, Metric, PartKind, Period, Setting, Subject};
 use crate::run::Run;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
-use alloc::vec;
+use alloc::{format, vec};
 use alloc::vec::Vec;
 
 /// The name of [`Subject::Whole`]. No part can have it, because it contains a space.
 pub(super) const WHOLE: &str = "whole system";
 
-/// The measurements of the whole system, a part or a call.
+/// The measurements of the whole system, a part, a call or a type of request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[non_exhaustive]
 pub struct Measured {
-    /// Its name, such as `app` or `app->db`.
+    /// Its name, such as `app`, `app->db` or `checkout requests`.
     pub subject: String,
     /// The values by [`Metric::word`]. Times are in µs, and shares in parts per million.
     pub values: BTreeMap<String, u64>,
@@ -37,7 +37,7 @@ impl Measured {
     }
 }
 
-/// Measures the whole system, then each part, then each call.
+/// Measures the whole system, then each part, then each call, then each type of request.
 pub fn measure_all(run: &Run, period: Period) -> Vec<Measured> {
     let Some(design) = run.design() else { return Vec::new() };
     let measure = |subject| {
@@ -51,10 +51,14 @@ pub fn measure_all(run: &Run, period: Period) -> Vec<Measured> {
 }
 
 pub(super) fn name_of(design: &Design, subject: Subject) -> String {
-    if subject == Subject::Whole { WHOLE.into() } else { design.subject_name(subject) }
+    match subject {
+        Subject::Whole => WHOLE.into(),
+        Subject::Requests(_) => format!("{} requests", design.subject_name(subject)),
+        _ => design.subject_name(subject),
+    }
 }
 
-fn subjects(design: &Design) -> Vec<Subject> {
+pub(super) fn subjects(design: &Design) -> Vec<Subject> {
     let has_replicas = |part: usize| design.parts[part].is_on(Setting::Replicas);
     let mut subjects = vec![Subject::Whole];
     for (id, part) in design.parts.iter().enumerate() {
@@ -65,6 +69,8 @@ fn subjects(design: &Design) -> Vec<Subject> {
         subjects.push(Subject::Call(call.from, call.to));
         subjects.extend(has_replicas(call.to).then_some(Subject::ReplicaCall(call.from, call.to)));
     }
+    let is_sent = |id: &usize| design.routes.iter().any(|route| route.request_type == *id);
+    subjects.extend((0..design.types.len()).filter(is_sent).map(Subject::Requests));
     subjects
 }
 

@@ -1,5 +1,5 @@
-//! Answers questions about a [design](crate::design): why it behaves as it does, which single
-//! faults break it, how much load it takes, and how it compares with another.
+//! Answers questions about a [design](crate::design): why it behaves as it does, what would help,
+//! which single faults break it, how much load it takes, and how it compares with another.
 //!
 //! An [`Inquiry`] says which runs it needs, as ordinary scenarios, and makes a [`Report`] of their
 //! results. Its caller plays each run as a [`Trial`], on any number of threads or workers, and may
@@ -18,10 +18,13 @@
 //! ```
 
 mod capacity;
+mod change;
 mod compare;
 mod failures;
+mod gauge;
 mod goals;
 mod measurements;
+mod remedies;
 mod report;
 mod source;
 #[cfg(test)]
@@ -31,7 +34,7 @@ mod verdicts;
 mod why;
 
 pub use measurements::{Measured, measure_all};
-pub use report::{Cell, Conclusion, Findings, Report, Row, Table};
+pub use report::{Cell, Conclusion, Findings, Remedy, Report, Row, Table};
 pub use source::Source;
 pub use trial::{Job, Observation, Trial};
 
@@ -51,15 +54,16 @@ trait Question: Send {
     /// The runs that may be needed, given these results, with the most urgent first.
     fn runs(&self, results: &Results) -> Vec<RunId>;
 
-    fn job(&self, run: RunId) -> Option<Job>;
+    fn job(&self, run: RunId, results: &Results) -> Option<Job>;
 
     /// How many runs have counted so far, and about how many will in the end.
     fn progress(&self, results: &Results) -> (usize, usize) {
-        (results.values().filter(|it| !it.is_stopped).count(), self.runs(results).len())
+        let runs = self.runs(results);
+        (runs.iter().filter(|it| results.get(it).is_some_and(|it| !it.is_stopped)).count(), runs.len())
     }
 
     /// Whether it can report on a run that the user has stopped.
-    fn uses_stopped_runs(&self) -> bool {
+    fn uses_stopped(&self, _run: RunId) -> bool {
         false
     }
 
@@ -73,10 +77,15 @@ pub struct Inquiry {
 }
 
 impl Inquiry {
-    /// Asks for the bottleneck or the cause of failures, in a period in µs or else in the run's
-    /// worst second.
+    /// Asks for the cause of what goes wrong, in a period in µs or else in the whole run. A cause is
+    /// named only if a replay without it is cured.
     pub fn why(source: &Source, period_us: Option<(u64, u64)>) -> Inquiry {
         Inquiry::of(why::Why::new(source, period_us))
+    }
+
+    /// Asks the same as [`why`](Inquiry::why), and then what would help.
+    pub fn remedies(source: &Source, period_us: Option<(u64, u64)>) -> Inquiry {
+        Inquiry::of(remedies::Remedies::new(source, period_us))
     }
 
     /// Asks what each single fault does. By default a fault lasts long enough for the design's
@@ -110,12 +119,12 @@ impl Inquiry {
 
     /// What to play for a run that is wanted, or that a report's row names.
     pub fn job(&self, run: RunId) -> Option<Job> {
-        self.question.job(run)
+        self.question.job(run, &self.results)
     }
 
     /// Takes the result of a run, which may have been stopped before its end.
     pub fn record(&mut self, run: RunId, observation: Observation) {
-        if !observation.is_stopped || self.question.uses_stopped_runs() {
+        if !observation.is_stopped || self.question.uses_stopped(run) {
             self.results.insert(run, observation);
         }
     }

@@ -1,7 +1,7 @@
 //! An answer as sentences and tables, which the command and the page both show as they are.
 
 use super::{RunId, capacity, compare, failures, why};
-use crate::design::{Metric, Unit};
+use crate::design::{DataError, Metric, Unit};
 use crate::diagram::duration_text;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -43,6 +43,37 @@ pub struct Report {
     pub notes: Vec<String>,
     /// The same answer for programs.
     pub findings: Findings,
+    /// Whether the experiments of "Why" are over, so that the headline will not change any more.
+    pub is_explained: bool,
+    /// The data errors that "Why" has found, with their histories. The most serious is first.
+    pub data_errors: Vec<DataError>,
+    /// The changes that help, with the best first.
+    pub remedies: Vec<Remedy>,
+    /// The titles of the changes that were tried and did not help.
+    pub ineffective: Vec<String>,
+}
+
+/// A change to a design that was tried, and helps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Remedy {
+    /// What to do, such as "Run 4 instances of app".
+    pub title: String,
+    /// Whether the problem was gone with every seed.
+    pub cures: bool,
+    /// What it achieves, with figures.
+    pub effect: String,
+    /// What it makes worse, in one sentence each.
+    pub drawbacks: Vec<String>,
+    /// The lines that it adds to the scenario.
+    pub added_lines: Vec<String>,
+    /// The lines that it takes out or replaces.
+    pub removed_lines: Vec<String>,
+    /// The whole scenario with the change.
+    pub scenario: String,
+    /// Its run with the scenario's own seed.
+    pub run: RunId,
 }
 
 /// An answer as data, to be serialised. `docs/design-answers.md` lists its keys.
@@ -124,6 +155,11 @@ pub(super) fn value_text(metric: Metric, value: u64) -> String {
         Unit::Share if (100..=999_900).contains(&value) => Unit::Share.text(value / 100 * 100),
         unit => unit.text(value),
     }
+}
+
+pub(super) fn capitalised(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map(|first| first.to_uppercase().chain(chars).collect()).unwrap_or_default()
 }
 
 /// "a, b and c".

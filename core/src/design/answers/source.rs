@@ -8,6 +8,7 @@ use crate::language::{
 };
 use crate::protocols::{DECLARATIONS, VOCABULARIES};
 use crate::run::PLAY_US;
+use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use alloc::{format, vec};
@@ -23,6 +24,8 @@ pub(super) enum Role {
     Event,
     /// An expectation. A `goal` line is turned into one.
     Goal,
+    /// A timing or failure model, which could forbid the faults that a question needs.
+    Model,
 }
 
 #[derive(Clone, Debug)]
@@ -97,6 +100,21 @@ impl Source {
         self.lines.iter().filter(move |line| line.role == role)
     }
 
+    /// The same, each with its index among all lines.
+    pub(super) fn numbered(&self, role: Role) -> impl Iterator<Item = (usize, &Line)> {
+        self.lines.iter().enumerate().filter(move |(_, line)| line.role == role)
+    }
+
+    /// All lines, with new texts for some, by their index. An empty one removes its line.
+    pub(super) fn rewritten(&self, texts: &BTreeMap<usize, String>, seed: u64) -> String {
+        let lines = self.lines.iter().enumerate().map(|(index, it)| &**texts.get(&index).unwrap_or(&it.text));
+        let mut draft = Draft::new(&Vec::from_iter(lines.filter(|it| !it.is_empty())).join("\n"));
+        if seed != self.seed {
+            draft.put(format!("seed {seed}"));
+        }
+        draft.to_string()
+    }
+
     /// Whether no `at` line takes effect before this time.
     pub(super) fn is_steady_until(&self, until_us: u64) -> bool {
         !self
@@ -160,8 +178,8 @@ fn expectation_of(goal: &Goal) -> Option<Expectation> {
 
 fn role_of(kind: &Kind) -> Option<Role> {
     Some(match kind {
-        // A timing or failure model could forbid the faults that a question needs.
-        Kind::Blank | Kind::Timing(_) | Kind::Failures(_) => return None,
+        Kind::Blank => return None,
+        Kind::Timing(_) | Kind::Failures(_) => Role::Model,
         Kind::At { action: Action::Say(_), .. } | Kind::When { then: Action::Say(_), .. } => {
             return None;
         }

@@ -1,11 +1,13 @@
 //! Plays one run of an inquiry in slices, and observes what the questions need to know about it.
 
 use super::SECOND_US;
+use super::gauge::Gauge;
 use super::measurements::{Measured, measure_all, name_of};
 use super::report::{Cell, Conclusion};
 use super::verdicts::{self, GoalVerdict};
-use crate::design::{Metric, Period, Subject};
+use crate::design::{DataError, Metric, Period, Subject};
 use crate::diagram::duration_text;
+use crate::language::{Action, Kind};
 use crate::run::{PLAY_US, Run, Stop};
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -26,6 +28,10 @@ pub struct Job {
     pub watch_from_us: u64,
     pub(super) interval_us: u64,
     pub(super) focus: Focus,
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub(super) gauges: Vec<Gauge>,
+    /// Why there is no scenario, if the change that it was to have is not possible.
+    pub(super) refusal: Option<String>,
 }
 
 /// The period that is examined besides the whole run.
@@ -40,7 +46,7 @@ pub(super) enum Focus {
 impl Job {
     pub(super) fn new(name: &str, scenario: &dyn ToString, focus: Focus) -> Job {
         let (name, scenario) = (name.into(), scenario.to_string());
-        Job { name, scenario, watch_from_us: 0, interval_us: SECOND_US, focus }
+        Job { name, scenario, watch_from_us: 0, interval_us: SECOND_US, focus, gauges: Vec::new(), refusal: None }
     }
 }
 
@@ -64,14 +70,32 @@ pub(super) struct Examined {
     pub subject: Option<String>,
     pub is_trouble: bool,
     pub measurements: Vec<Measured>,
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub critical_path: Vec<Spent>,
+}
+
+/// A [share of the time](crate::design::TimeSpent) of slow requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) struct Spent {
+    pub subject: String,
+    pub activity: String,
+    pub time_us: u64,
 }
 
 impl Examined {
-    fn of(run: &Run, period: Period) -> Examined {
+    fn new(run: &Run, period: Period) -> Examined {
         let diagnosis = run.diagnose_design(period).unwrap_or_default();
         let subject = diagnosis.subject.filter(|it| *it != Subject::Whole);
+        let design = run.design().unwrap_or_default();
+        let spent = diagnosis.critical_path.into_iter().map(|it| Spent {
+            subject: name_of(&design, it.subject),
+            activity: it.activity,
+            time_us: it.time_us,
+        });
         Examined {
-            subject: run.design().zip(subject).map(|(design, it)| name_of(&design, it)),
+            critical_path: spent.collect(),
+            subject: subject.map(|it| name_of(&design, it)),
             sentence: diagnosis.sentence,
             evidence: diagnosis.evidence,
             is_trouble: diagnosis.is_trouble,
@@ -84,6 +108,11 @@ impl Examined {
         self.measurements.first()?.get(metric)
     }
 
+    /// A measurement of the subject with this name.
+    pub fn of(&self, subject: &str, metric: Metric) -> Option<u64> {
+        self.measurements.iter().find(|it| it.subject == subject)?.get(metric)
+    }
+
     pub fn cell(&self, metric: Metric) -> Cell {
         self.measurements.first().map_or("".into(), |whole| whole.cell(metric))
     }
@@ -91,7 +120,7 @@ impl Examined {
 
 /// The result of a [`Trial`], for [`Inquiry::record`](super::Inquiry::record).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default))]
 pub struct Observation {
     pub(super) is_stopped: bool,
     /// Why it did not reach its end, worded to follow "the run".
@@ -101,9 +130,19 @@ pub struct Observation {
     pub(super) whole: Examined,
     pub(super) focus_us: (u64, u64),
     pub(super) focus: Examined,
+    /// The measurements before the first fault or change.
+    pub(super) opening: Examined,
+    /// One for each of the job's gauges.
+    values: Vec<Option<u64>>,
+    pub(super) errors: Vec<DataError>,
 }
 
 impl Observation {
+    /// The value of the job's gauge at this position.
+    pub(super) fn value(&self, position: usize) -> Option<u64> {
+        *self.values.get(position)?
+    }
+
     pub(super) fn conclusion(&self) -> Conclusion {
         let cut_short = self.cut_short.as_ref().map(|_| Conclusion::Unknown);
         self.goals
@@ -133,6 +172,9 @@ impl Trial {
     pub fn new(job: Job) -> Trial {
         let mut run = Run::new(&job.scenario)
             .map_err(|errors| errors.into_iter().next().map(|it| it.message).unwrap_or_default());
+        if let Some(why) = &job.refusal {
+            run = Err(why.clone());
+        }
         run.iter_mut().for_each(Run::keep_no_checkpoints);
         Trial { job, is_over: run.is_err(), run }
     }
@@ -196,15 +238,27 @@ impl Trial {
             goals: verdicts::of(run, cut_short.is_none()),
             cut_short,
             intervals,
-            whole: Examined::of(run, Period::Run),
+            whole: Examined::new(run, Period::Run),
             focus_us,
-            focus: Examined::of(run, Period::Between(focus_us.0, focus_us.1)),
+            focus: Examined::new(run, Period::Between(focus_us.0, focus_us.1)),
+            opening: Examined { measurements: measure_all(run, opening(run)), ..Examined::default() },
+            values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
+            errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
         }
     }
 }
 
 fn end_of(run: &Run) -> u64 {
     run.end_us().unwrap_or(PLAY_US)
+}
+
+fn opening(run: &Run) -> Period {
+    let times = run.parsed().lines().filter_map(|(_, kind)| match kind {
+        Kind::At { action: Action::Say(_), .. } => None,
+        Kind::At { time_us, .. } => Some(*time_us),
+        _ => None,
+    });
+    Period::Between(0, times.min().unwrap_or(u64::MAX).clamp(SECOND_US, 10 * SECOND_US))
 }
 
 fn interval(run: &Run, (from_us, to_us): (u64, u64)) -> Interval {

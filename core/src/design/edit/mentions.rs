@@ -12,7 +12,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The new name of each part and instance, or `None` if it is gone.
-type Names = BTreeMap<String, Option<String>>;
+pub(super) type Names = BTreeMap<String, Option<String>>;
 
 /// An instance's name also changes with its part's settings: `db-primary` becomes `db` when the last
 /// replica goes.
@@ -54,9 +54,8 @@ fn is_name_place(words: &[&str], place: usize) -> bool {
     }
 }
 
-/// Whether a name can follow these first words of an action.
-fn is_target(action: &[&str], next: &str) -> bool {
-    const ON_NODES: &[&str] = &[
+/// The actions that are followed by the names of nodes.
+pub(super) const ON_NODES: &[&str] = &[
         "crash",
         "kill",
         "restart",
@@ -73,6 +72,9 @@ fn is_target(action: &[&str], next: &str) -> bool {
         "slew",
         "timeout",
     ];
+
+/// Whether a name can follow these first words of an action.
+fn is_target(action: &[&str], next: &str) -> bool {
     match action {
         ["set"] => Setting::named(next).is_some(),
         ["set", _, word] => word.ends_with("region"),
@@ -81,7 +83,7 @@ fn is_target(action: &[&str], next: &str) -> bool {
 }
 
 /// A statement with the new names, or `None` if what it is about is gone.
-fn renamed(source: &str, names: &Names) -> Option<String> {
+pub(super) fn renamed(source: &str, names: &Names) -> Option<String> {
     let (words, ranges) = (words_of(source), token_ranges(source));
     let fate =
         |place: usize| names.get(*words.get(place)?).filter(|_| is_name_place(&words, place));

@@ -16,6 +16,7 @@ mod connect;
 mod draft;
 mod goals;
 mod lines;
+mod machines;
 mod mentions;
 mod remove;
 mod requests;
@@ -26,6 +27,7 @@ mod tests;
 mod view;
 mod write;
 
+pub(super) use machines::{counterparts, keep_machines, retargeted};
 pub use steps::Join;
 pub use view::{Outline, PartState, PartView};
 
@@ -67,6 +69,8 @@ pub enum DesignEdit {
     /// Changes a setting of a part, or of its calls `to` another. The value is in the setting's
     /// [unit](crate::design::Unit).
     Set { part: String, to: Option<String>, setting: String, value: u64 },
+    /// Sends the reads of a database to its replicas, or to its primary.
+    ReadFrom { database: String, is_replica: bool },
     /// Appends a step. Only `work` has no target.
     AddStep { part: String, request: String, verb: String, target: Option<String> },
     /// Changes or removes a step.
@@ -165,6 +169,9 @@ fn perform(edit: &DesignEdit, draft: &mut Draft, lines: &mut Lines) -> Refusable
         DesignEdit::Disconnect { from, to } => draft.disconnect(draft.part(from)?, draft.part(to)?),
         DesignEdit::Set { part, to, setting, value } => {
             draft.configure(draft.part(part)?, optional(to)?, setting, *value)
+        }
+        DesignEdit::ReadFrom { database, is_replica } => {
+            Ok(draft.read_from(draft.part(database)?, *is_replica).into())
         }
         DesignEdit::AddStep { part, request, verb, target } => {
             draft.add_step(draft.part(part)?, draft.request(request)?, verb, optional(target)?)

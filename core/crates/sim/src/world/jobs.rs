@@ -118,10 +118,7 @@ pub trait Designs {
     /// See [`Protocol::diagnose_design`].
     fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis>;
     /// See [`Protocol::data_errors`].
-    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>> {
-        let _ = (world, now_us, is_over);
-        Vec::new()
-    }
+    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>>;
 }
 
 /// Starts the clients' operations, and keeps their history.

@@ -1,9 +1,12 @@
 //! Finds the highest steady load at which a design meets its goals, and the part that limits it.
 //!
-//! A run's ID is its *level*: the rate, or under closed load the number of users, of the largest
-//! users part. The other users parts keep their proportion to that one.
+//! A run's *level* is the rate, or under closed load the number of users, of the largest users part.
+//! The other users parts keep their proportion to that one. A level that has not reached a steady
+//! state is played again with a longer warm-up. A run's ID is its level, and above that its *stage*,
+//! which counts those repetitions.
 
 mod search;
+mod steady;
 
 use super::goals::{self, Goal, Varied};
 use super::report::{Conclusion, Found, Report, Table, list, listing, quoted};
@@ -14,10 +17,14 @@ use super::{Question, Results, RunId, SECOND_US};
 use crate::design::{Metric, Part, PartKind, Setting};
 use crate::diagram::duration_text;
 use crate::language::{Draft, Span};
+use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use search::Search;
+use steady::Steadiness;
+
+const STAGE_SHIFT: u32 = 20;
 
 /// A run is measured for as long as the design's own, within these bounds.
 const MEASURED_US: (u64, u64) = (10 * SECOND_US, 60 * SECOND_US);
@@ -32,6 +39,7 @@ pub(super) struct Capacity {
     /// Each users part, with the value of its load at the level where the search starts.
     users: Vec<(Part, u64)>,
     search: Search,
+    steadiness: Steadiness,
     warm_up_us: u64,
     measured_us: u64,
     notes: Vec<String>,
@@ -45,7 +53,21 @@ pub(super) struct Findings {
     /// The lowest load within the capacity at which a data check was violated.
     pub data_violated_at: Option<Tried>,
     pub limited_by: Option<String>,
+    /// Whether the loads on both sides of the capacity were measured in a steady state.
+    pub is_steady: bool,
 }
+
+/// A level's last run.
+struct Settled<'a> {
+    run: RunId,
+    seen: &'a Observation,
+    warm_up_us: u64,
+    /// What had not settled even then.
+    unsettled: Option<String>,
+}
+
+/// The last run of each level on the search's way.
+type Levels<'a> = BTreeMap<u32, Settled<'a>>;
 
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
@@ -74,8 +96,9 @@ impl Capacity {
             source.end_us.saturating_sub(warm_up_us).clamp(MEASURED_US.0, MEASURED_US.1);
         let [measured, warm_up] = [measured_us, warm_up_us].map(duration_text);
         let method = format!(
-            "Each load is measured for at least {measured} after a warm-up of {warm_up}, with seed \
-             {}.",
+            "Each load is measured for at least {measured} after a warm-up of at least \
+             {warm_up}, with seed {}. The warm-up grows until caches, autoscalers and queues have \
+             settled, and the load then rises gradually during it.",
             source.seed
         );
         notes.insert(0, method);
@@ -84,7 +107,8 @@ impl Capacity {
             notes.push(format!("The loads of {} keep their proportions.", list(&names)));
         }
         let search = Search { start, limit, passed: None, failed: None };
-        Capacity { steady, goals, users, search, warm_up_us, measured_us, notes }
+        let steadiness = Steadiness::new(&source.design);
+        Capacity { steady, goals, users, search, steadiness, warm_up_us, measured_us, notes }
     }
 
     fn loads(&self, level: RunId) -> impl Iterator<Item = (&Part, u64)> {
@@ -108,14 +132,41 @@ impl Capacity {
         list(&both.into_iter().flatten().collect::<Vec<_>>())
     }
 
+    /// About how many requests a second the users send.
+    fn rate(&self, level: u32) -> u64 {
+        self.loads(level).map(|(users, value)| request_rate(users, value)).sum()
+    }
+
+    /// The warm-up of each of a level's stages.
+    fn warm_ups(&self, level: u32) -> impl Iterator<Item = u64> {
+        let rate = self.rate(level);
+        core::iter::successors(Some(self.warm_up_us), move |us| self.steadiness.longer(*us, rate))
+    }
+
+    /// A level's last run, or else the one that is missing.
+    fn settle<'a>(&self, level: u32, results: &'a Results) -> Result<Settled<'a>, RunId> {
+        let mut last = Err(level);
+        for (stage, warm_up_us) in (0..).zip(self.warm_ups(level)) {
+            let run = stage << STAGE_SHIFT | level;
+            let seen = results.get(&run).ok_or(run)?;
+            let unsettled = self.steadiness.unsettled(seen, warm_up_us, passes(seen));
+            let is_last = unsettled.is_none() || seen.cut_short.is_some();
+            last = Ok(Settled { run, seen, warm_up_us, unsettled });
+            if is_last {
+                break;
+            }
+        }
+        last
+    }
+
     /// How far the results take the search, and the levels on its way.
-    fn follow(&self, results: &Results) -> (Search, Vec<RunId>) {
-        let (mut search, mut levels) = (self.search, Vec::new());
+    fn follow<'a>(&self, results: &'a Results) -> (Search, Levels<'a>) {
+        let (mut search, mut levels) = (self.search, Levels::new());
         while let Some(level) = search.next()
-            && let Some(seen) = results.get(&level)
+            && let Ok(settled) = self.settle(level, results)
         {
-            search = search.after(level, passes(seen));
-            levels.push(level);
+            search = search.after(level, passes(settled.seen));
+            levels.insert(level, settled);
         }
         (search, levels)
     }
@@ -144,10 +195,15 @@ impl Capacity {
         }
     }
 
-    fn details(&self, search: Search, results: &Results) -> Vec<String> {
+    fn details(&self, search: Search, levels: &Levels) -> Vec<String> {
         let mut details = Vec::new();
+        for level in search.passed.into_iter().chain(search.failed) {
+            let (load, warm_up) = (self.load_text(level), duration_text(levels[&level].warm_up_us));
+            let unsettled = levels[&level].unsettled.iter();
+            details.extend(unsettled.map(|it| format!("At {load}, {it} after a warm-up of {warm_up}.")));
+        }
         if let Some(level) = search.passed {
-            let (seen, start) = (&results[&level], self.search.start);
+            let (seen, start) = (levels[&level].seen, self.search.start);
             let (times, own) = (f64::from(level) / f64::from(start), self.load_text(start));
             if self.users.iter().any(|(part, _)| part.is_on(load_setting(part))) {
                 details.push(format!("That is {times:.2} times the design's load of {own}."));
@@ -161,7 +217,7 @@ impl Capacity {
             details.extend(listing("That run could not judge", &open.concat()));
         }
         if let Some(level) = search.failed {
-            let (seen, load) = (&results[&level], self.load_text(level));
+            let (seen, load) = (levels[&level].seen, self.load_text(level));
             let violated = Vec::from_iter(violated(seen, false).map(|it| &*it.goal));
             details.extend(seen.cut_short.iter().map(|why| format!("At {load}, the run {why}.")));
             if !violated.is_empty() {
@@ -204,18 +260,28 @@ fn limiting_part(seen: &Observation, goals: &[Goal]) -> Option<String> {
 
 impl Question for Capacity {
     fn runs(&self, results: &Results) -> Vec<RunId> {
-        self.search.ahead(|level| results.get(&level).map(passes))
+        let levels = self.search.ahead(|level| self.settle(level, results).ok().map(|it| passes(it.seen)));
+        levels.into_iter().filter_map(|level| self.settle(level, results).err()).collect()
     }
 
-    fn job(&self, level: RunId) -> Option<Job> {
-        let (mut draft, mut rate) = (self.steady.clone(), 0);
+    fn job(&self, run: RunId, _: &Results) -> Option<Job> {
+        let (stage, level) = (run >> STAGE_SHIFT, run % (1 << STAGE_SHIFT));
+        let (mut draft, warm_up_us) = (self.steady.clone(), self.warm_ups(level).nth(stage as usize)?);
+        draft.put(format!("set warm-up {}", Span(warm_up_us)));
         for (users, value) in self.loads(level) {
-            draft.put(format!("set {} {} {value}", users.name, load_setting(users).word()));
-            rate += request_rate(users, value);
+            let (name, setting) = (&users.name, load_setting(users));
+            if stage == 0 || setting != Setting::Rate {
+                draft.put(format!("set {name} {} {value}", setting.word()));
+                continue;
+            }
+            draft.put(format!("set {name} rate {}", value / 10));
+            draft.put(format!("set {name} ramp {}", Span(warm_up_us / 4)));
+            draft.put(format!("at 0s set {name} rate {value}"));
         }
-        let measured_us = self.measured_us.max(REQUESTS_MIN.div_ceil(rate.max(1)) * SECOND_US);
-        draft.put(format!("end {}", Span(self.warm_up_us + measured_us)));
-        Some(Job::new(&self.load_text(level), &draft, Focus::WorstFrom(self.warm_up_us)))
+        let measured_us = self.measured_us.max(REQUESTS_MIN.div_ceil(self.rate(level).max(1)) * SECOND_US);
+        draft.put(format!("end {}", Span(warm_up_us + measured_us)));
+        let job = Job::new(&self.load_text(level), &draft, Focus::WorstFrom(warm_up_us));
+        Some(Job { gauges: self.steadiness.gauges(warm_up_us, warm_up_us + measured_us), ..job })
     }
 
     fn progress(&self, results: &Results) -> (usize, usize) {
@@ -225,18 +291,18 @@ impl Question for Capacity {
 
     fn report(&self, results: &Results) -> Report {
         let mut report = Report { notes: self.notes.clone(), ..Report::default() };
-        let Some(own) = results.get(&self.search.start) else { return report };
-        let (search, mut levels) = self.follow(results);
+        let (search, levels) = self.follow(results);
+        let Some(own) = levels.get(&self.search.start).map(|it| it.seen) else { return report };
+        let seen = |level: RunId| levels[&level].seen;
         let tried = |level: RunId| Tried {
             rate: self.total(level, Setting::Rate),
             users: self.total(level, Setting::UserCount),
-            throughput: results[&level].whole.get(Metric::Throughput),
-            goals: results[&level].goals.clone(),
+            throughput: seen(level).whole.get(Metric::Throughput),
+            goals: seen(level).goals.clone(),
         };
-        levels.sort_unstable();
-        let mut passed = levels.iter().filter(|level| passes(&results[level]));
-        let wrong_data = passed.find_map(|it| Some((*it, violated(&results[it], true).next()?)));
-        let violated = search.failed.filter(|it| violated(&results[it], false).next().is_some());
+        let mut passed = levels.keys().filter(|level| passes(seen(**level)));
+        let wrong_data = passed.find_map(|it| Some((*it, violated(seen(*it), true).next()?)));
+        let violated = search.failed.filter(|it| violated(seen(*it), false).next().is_some());
         let findings = Findings {
             capacity: search.passed.map(tried),
             data_violated_at: wrong_data.map(|(level, _)| tried(level)),
@@ -244,14 +310,18 @@ impl Question for Capacity {
             limited_by: search
                 .passed
                 .and(violated)
-                .and_then(|it| limiting_part(&results[&it], &self.goals)),
+                .and_then(|it| limiting_part(seen(it), &self.goals)),
+            is_steady: search.passed.into_iter().chain(search.failed).all(|it| levels[&it].unsettled.is_none()),
         };
         report.status = own.conclusion();
-        if violated != search.failed {
+        if violated != search.failed || !findings.is_steady {
             report.status = report.status.max(Conclusion::Unknown);
         }
         report.headline = self.headline(search, &findings);
-        report.details = self.details(search, results);
+        if !findings.is_steady {
+            report.headline.insert_str(0, "No steady state was reached, so this is only a rough answer. ");
+        }
+        report.details = self.details(search, &levels);
         if let Some((level, GoalVerdict { goal, detail, .. })) = wrong_data {
             let load = self.load_text(level);
             report.status = Conclusion::Violated;
@@ -261,14 +331,14 @@ impl Question for Capacity {
         }
 
         let mut table =
-            Table::new("Loads tried", &["Load", "Throughput", "Availability", "p99", "Goals"]);
-        for level in levels {
-            let seen = &results[&level];
+            Table::new("Loads tried", &["Load", "Throughput", "Availability", "p99", "Goals", "Warm-up"]);
+        for (&level, Settled { run, seen, warm_up_us, unsettled }) in &levels {
             let [throughput, availability, p99] =
                 [Metric::Throughput, Metric::Availability, Metric::P99]
                     .map(|it| seen.whole.cell(it));
             let (load, goals) = (self.load_text(level).into(), verdicts::summary(&seen.goals));
-            table.add([load, throughput, availability, p99, goals], Some(level));
+            let warm_up = duration_text(*warm_up_us) + if unsettled.is_some() { ", not enough" } else { "" };
+            table.add([load, throughput, availability, p99, goals, warm_up.into()], Some(*run));
         }
         report.tables.push(table);
         let goals: Vec<&str> = own.goals.iter().map(|it| &*it.goal).collect();

@@ -3,7 +3,8 @@
 use crate::design::answers::goals::{self, Varied};
 use crate::design::answers::report::{list, listing};
 use crate::design::answers::source::{Role, Source};
-use crate::design::{Design, Duty, Part, PartKind, Setting, Unit};
+use crate::design::edit::{counterparts, retargeted};
+use crate::design::{Design, Part, PartKind, Setting, Unit};
 use crate::language::{Draft, parse};
 use crate::protocols::VOCABULARIES;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -29,7 +30,7 @@ struct Carrier<'a> {
     sources: [&'a Source; 2],
     names: [&'a str; 2],
     /// The second design's names for the first one's users and instances.
-    renamed: BTreeMap<String, &'a str>,
+    renamed: BTreeMap<String, String>,
     carried: Carried,
 }
 
@@ -62,7 +63,7 @@ impl Carrier<'_> {
                 self.note_extra_users(0, from);
                 continue;
             };
-            self.renamed.insert(from.name.clone(), &to.name);
+            self.renamed.insert(from.name.clone(), to.name.clone());
             for &setting in LOAD.iter().filter(|it| from.get(**it) != to.get(**it)) {
                 let value = self.sources[0].design.setting_text(setting, from.get(setting));
                 let line = format!("set {} {} {value}", to.name, setting.word());
@@ -117,8 +118,7 @@ impl Carrier<'_> {
         let [own, replaced] = self
             .sources
             .map(|it| Vec::from_iter(it.lines(Role::Event).map(|line| line.text.clone())));
-        self.match_instances(&own);
-        let translated: Vec<String> = own.iter().map(|line| self.translate(line)).collect();
+        let translated = self.match_machines(&own);
         let refused = refused(&self.carried.drafts[1], &translated);
         let Carried { drafts, gaps, notes } = &mut self.carried;
         for index in (0..own.len()).filter(|index| !refused.contains(index)) {
@@ -132,30 +132,20 @@ impl Carrier<'_> {
         notes.extend(listing(&format!("These lines of {second} are left out"), &dropped));
     }
 
-    /// A fault of one instance hits the whole part where that has only one node, and the reverse
-    /// deserves a warning.
-    fn match_instances(&mut self, events: &[String]) {
-        let [first, second] = self.sources.map(|source| &source.design);
-        let faults = events.iter().filter(|line| !line.contains(" set "));
-        let words: BTreeSet<&str> = faults.flat_map(|line| words(line)).collect();
-        let (others, design) = (second.instances(), self.names[1]);
-        for node in first.instances().into_iter().filter(|it| words.contains(&*it.name)) {
-            let Some(id) = second.part_named(&first.parts[node.part].name) else { continue };
-            let count =
-                others.iter().filter(|it| it.part == id && it.duty != Duty::Controls).count();
-            let (name, part) = (&node.name, &second.parts[id].name);
-            let serves = matches!(node.duty, Duty::Serves(_) | Duty::Stores { copy: 0, .. });
-            if name == part && count > 1 {
-                self.carried
-                    .gaps
-                    .push(format!("In {design}, a fault of {part} hits all {count} of its nodes."));
-            } else if name != part && count == 1 && serves {
-                self.carried
-                    .notes
-                    .push(format!("In {design}, the faults of {name} hit {part}, its only node."));
-                self.renamed.insert(node.name, part);
+    /// A fault of one machine hits one machine, however many the part has in the second design.
+    fn match_machines(&mut self, events: &[String]) -> Vec<String> {
+        let counterparts = counterparts(&self.sources[0].design, &self.sources[1].design);
+        let second = self.names[1];
+        for pair @ (own, other) in &counterparts {
+            if events.iter().any(|line| retargeted(line, core::slice::from_ref(pair)) != *line) {
+                self.carried.notes.push(format!("In {second}, the faults of {own} hit one machine too: {other}."));
             }
         }
+        // A link to an instance is a link to the whole part where that has no others.
+        let is_part = |name: &String| self.sources[1].design.part_named(name).is_some();
+        let merged = counterparts.iter().filter(|(_, other)| is_part(other));
+        self.renamed.extend(merged.cloned());
+        events.iter().map(|line| self.translate(&retargeted(line, &counterparts))).collect()
     }
 
     /// Each design is judged by the goals of both, except those about parts that it lacks.
@@ -178,7 +168,7 @@ impl Carrier<'_> {
             // In `set users users 50`, the second word is a setting.
             let is_setting = matches!(seen[..], [.., "set", _]) && before == " ";
             translated += before;
-            translated += self.renamed.get(word).filter(|_| !is_setting).unwrap_or(&word);
+            translated += self.renamed.get(word).filter(|_| !is_setting).map_or(word, String::as_str);
             rest = after;
             seen.push(word);
         }

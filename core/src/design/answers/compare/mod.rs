@@ -102,7 +102,7 @@ impl Question for Comparison {
         vec![0, 1]
     }
 
-    fn job(&self, run: RunId) -> Option<Job> {
+    fn job(&self, run: RunId, _: &Results) -> Option<Job> {
         let draft = self.carried.drafts.get(run as usize)?;
         Some(Job::new(&self.names[run as usize], draft, Focus::WorstFrom(self.warm_up_us)))
     }

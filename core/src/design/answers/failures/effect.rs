@@ -1,7 +1,7 @@
 //! What one fault did, judged against the same run without it.
 
 use super::faults::{Fault, Kind, SETTLED_INTERVALS, Schedule};
-use crate::design::Metric;
+use crate::design::{DATA_CHECKS, Metric};
 use crate::design::answers::RunId;
 use crate::design::answers::trial::{Interval, Observation};
 use crate::design::answers::verdicts::{self, GoalVerdict, Status};
@@ -38,6 +38,10 @@ pub struct Effect {
     /// During the fault, in parts per million.
     pub availability: Option<u64>,
     pub is_single_point_of_failure: bool,
+    /// The types of request that keep failing, if it is one.
+    pub failing_requests: Vec<String>,
+    /// The data checks that it violates although the design does not promise them.
+    pub breaks_unpromised: Vec<&'static str>,
     pub recovery: Recovery,
     pub outlasts_its_cause: bool,
     /// What is still wrong at the end of the run.
@@ -79,6 +83,10 @@ impl Effect {
             .is_some_and(|(normal, settled)| settled.iter().any(|it| normal.fails_more(it)));
         let already = verdicts::named(&baseline.goals, Status::Violated);
         let violated = verdicts::named(&seen.goals, Status::Violated).into_iter();
+        let is_new = |check: &u8| baseline.errors.iter().all(|it| it.check != Some(*check));
+        let checks = seen.errors.iter().filter_map(|it| it.check).filter(is_new);
+        let names = checks.filter_map(|it| DATA_CHECKS.get(usize::from(it)).copied());
+        let unpromised = names.filter(|name| seen.goals.iter().all(|it| it.goal != *name));
         Effect {
             run,
             fault: fault.name(),
@@ -90,6 +98,8 @@ impl Effect {
                 && fault.kind != Kind::Slow
                 && keeps_failing
                 && !schedule.is_too_short,
+            failing_requests: Vec::new(),
+            breaks_unpromised: unpromised.collect(),
             recovery,
             lasting_symptom,
             outlasts_its_cause: match recovery {

@@ -2,7 +2,7 @@
 
 use crate::design::answers::SECOND_US;
 use crate::design::answers::source::{Source, load_setting, request_rate};
-use crate::design::{Design, Duty, Instance, PartId, PartKind, Setting, Stage};
+use crate::design::{Design, Duty, Instance, PartId, PartKind, Setting};
 use crate::language::Span;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -10,8 +10,6 @@ use alloc::{format, vec};
 
 /// How many times as long a slow part takes for its work.
 pub const SLOW_FACTOR: u64 = 10;
-/// The least that a slow node stalls for each event.
-pub const STALL_MIN_US: u64 = 5_000;
 /// How many intervals at the end of a fault show whether the design has got around it.
 pub const SETTLED_INTERVALS: u64 = 2;
 /// An interval is a second, or as long as it takes for this many requests.
@@ -26,22 +24,15 @@ pub enum Kind {
     Isolate,
 }
 
-/// How a target is slowed down.
-#[derive(Clone)]
-enum Slowness {
-    /// These settings, which have these values, are multiplied.
-    Work(Vec<(Setting, u64)>),
-    /// Where no setting gives the target's time, its nodes stall this many µs for each event.
-    Stall(u64),
-}
-
 pub struct Fault {
-    slowness: Slowness,
     pub kind: Kind,
     /// The name of a part, an instance or a region.
     pub target: String,
     /// Whether it hits one node or one region, rather than all of a part's several nodes.
     pub is_single: bool,
+    /// The parts that it hits.
+    pub parts: Vec<PartId>,
+    usual_slowdown: u64,
 }
 
 impl Fault {
@@ -57,20 +48,10 @@ impl Fault {
             Kind::Crash => {
                 vec![format!("at {from} crash {target}"), format!("at {to} restart {target}")]
             }
-            Kind::Slow => match &self.slowness {
-                Slowness::Work(times) => {
-                    let set = |at: &Span, factor: u64, &(setting, us): &(Setting, u64)| {
-                        let time = Span((factor * us).min(setting.range().1));
-                        format!("at {at} set {target} {} {time}", setting.word())
-                    };
-                    let slow = times.iter().map(|it| set(&from, SLOW_FACTOR, it));
-                    slow.chain(times.iter().rev().map(|it| set(&to, 1, it))).collect()
-                }
-                Slowness::Stall(us) => {
-                    let (by, length) = (Span(*us), Span(to.0 - from.0));
-                    vec![format!("at {from} slow {target} by {by} for {length}")]
-                }
-            },
+            Kind::Slow => {
+                let set = |at: &Span, times: u64| format!("at {at} set {target} slowdown {times}");
+                vec![set(&from, SLOW_FACTOR * self.usual_slowdown), set(&to, self.usual_slowdown)]
+            }
             Kind::Isolate => vec![format!("at {from} isolate {target}"), format!("at {to} heal")],
         }
     }
@@ -81,7 +62,7 @@ impl Fault {
 pub fn all(design: &Design) -> Vec<Fault> {
     let mut servers = design.instances();
     servers.retain(|it| it.duty != Duty::Controls && design.parts[it.part].kind != PartKind::Users);
-    let mut targets = Vec::new();
+    let mut faults = Vec::new();
     for (id, part) in design.parts.iter().enumerate() {
         let nodes: Vec<&Instance> =
             servers.iter().filter(|it| it.part == id || it.region == Some(id)).collect();
@@ -89,43 +70,33 @@ pub fn all(design: &Design) -> Vec<Fault> {
             continue;
         }
         let is_single = nodes.len() == 1 || part.kind == PartKind::Region;
-        let times_us = nodes.iter().map(|node| design.parts[node.part].get(Setting::Time));
-        let stall = Slowness::Stall(times_us.fold(STALL_MIN_US, u64::max).min(SECOND_US));
-        for node in nodes.iter().filter(|_| !is_single) {
-            if matches!(node.duty, Duty::Serves(0) | Duty::Stores { shard: 0, copy: 0 | 1 }) {
-                targets.push((&node.name, true, stall.clone()));
-            }
+        let mut parts: Vec<PartId> = nodes.iter().map(|node| node.part).collect();
+        parts.dedup();
+        let is_first = |it: &&&Instance| matches!(it.duty, Duty::Serves(0) | Duty::Stores { shard: 0, copy: 0 | 1 });
+        let alone = nodes.iter().filter(|_| !is_single).filter(is_first).map(|it| (&it.name, true));
+        for (target, is_single) in alone.chain([(&part.name, is_single)]) {
+            faults.extend([Kind::Crash, Kind::Slow, Kind::Isolate].map(|kind| Fault {
+                kind,
+                target: target.clone(),
+                is_single,
+                parts: parts.clone(),
+                usual_slowdown: part.get(Setting::Slowdown).min(100),
+            }));
         }
-        targets.push((&part.name, is_single, slow_work(design, id).unwrap_or(stall)));
     }
-    let faults = |(target, is_single, slowness): (&String, bool, Slowness)| {
-        [Kind::Crash, Kind::Slow, Kind::Isolate].map(|kind| Fault {
-            kind,
-            target: target.clone(),
-            slowness: slowness.clone(),
-            is_single,
-        })
-    };
-    targets.into_iter().flat_map(faults).collect()
-}
-
-/// Slows a part down by its settings, if they give the time of all its work.
-fn slow_work(design: &Design, id: PartId) -> Option<Slowness> {
-    let part = &design.parts[id];
-    let stages = design.handlers.iter().filter(|it| it.part == id).flat_map(|it| &it.stages);
-    let has_own_times = stages.flat_map(Stage::steps).any(|step| step.time_us.is_some());
-    let times = [Setting::P99, Setting::Time].into_iter().filter(|it| part.is_on(*it));
-    (part.kind != PartKind::Region && part.is_on(Setting::Time) && !has_own_times)
-        .then(|| Slowness::Work(times.map(|it| (it, part.get(it))).collect()))
+    faults
 }
 
 /// The times of every run, which are all multiples of the interval.
+#[derive(Clone, Copy)]
 pub struct Schedule {
     pub interval_us: u64,
     pub from_us: u64,
     pub to_us: u64,
     /// How long requests that began during a fault can still fail after it.
     pub grace_us: u64,
+    /// How long after it begins a fault's failovers and timeouts are over.
+    pub settling_us: u64,
     pub end_us: u64,
     /// Whether a fault ends before the design's failovers and timeouts have shown their effect.
     pub is_too_short: bool,
@@ -160,6 +131,7 @@ impl Schedule {
             from_us,
             to_us,
             grace_us,
+            settling_us: (detection_us.min(WAIT_MAX_US) + timeout_us.min(WAIT_MAX_US)).next_multiple_of(SECOND_US) + SECOND_US,
             is_too_short: to_us - from_us < enough_us || timeout_us.max(detection_us) > WAIT_MAX_US,
             end_us: to_us + grace_us + 10 * interval_us,
         }

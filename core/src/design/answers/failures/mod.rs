@@ -1,25 +1,29 @@
-//! Finds a failure: plays the design once without a fault, and once with each single fault.
+//! Finds a failure: plays the design once without a fault, and once with each single fault. A
+//! fault that users seem to survive is then tried on every type of request, in a [`probe`].
 
 mod effect;
 mod faults;
+mod probe;
 
 pub(super) use effect::{Effect, Recovery};
 
+use super::gauge::{Cover, Gauge};
 use super::goals::{self, Goal, Varied};
 use super::report::{Cell, Conclusion, Found, Report, Table, list, listing};
 use super::trial::{Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
 use super::{Question, Results, RunId, SECOND_US, Source};
-use crate::design::{DATA_CHECKS, Metric};
+use crate::design::{DATA_CHECKS, Design, Metric, Part, Subject};
 use crate::diagram::duration_text;
 use crate::language::{Draft, Span};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
-use faults::{Fault, SLOW_FACTOR, STALL_MIN_US, Schedule};
+use faults::{Fault, Kind, SETTLED_INTERVALS, SLOW_FACTOR, Schedule};
+use probe::{Probe, Types};
 
-/// The run without a fault. Each fault's run follows in order.
+/// The run without a fault. Each fault's run follows in order, and then their probes in the same way.
 const BASELINE: RunId = 0;
 const NO_FAULT: &str = "no fault";
 
@@ -28,6 +32,11 @@ pub(super) struct Failures {
     goals: Vec<Goal>,
     faults: Vec<Fault>,
     schedule: Schedule,
+    design: Design,
+    types: Types,
+    /// They cover the end of the fault.
+    gauges: Vec<Gauge>,
+    probe: Probe,
     notes: Vec<String>,
 }
 
@@ -37,6 +46,10 @@ pub(super) struct Findings {
     pub single_points_of_failure: Vec<String>,
     pub without_a_fault: Vec<GoalVerdict>,
     pub faults: Vec<Effect>,
+    /// The types of request that fail too often without a fault to be judged.
+    pub requests_not_judged: Vec<String>,
+    /// The parts that no request reached, such as fallbacks.
+    pub not_exercised: Vec<String>,
 }
 
 impl Failures {
@@ -46,26 +59,83 @@ impl Failures {
         let (mut steady, warm_up_us) = source.steady(&mut notes);
         steady.remove("end");
         let schedule = Schedule::new(source, warm_up_us, fault_us);
-        let [from, to, warm_up, end, slow] =
-            [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us, STALL_MIN_US]
-                .map(duration_text);
+        let [from, to, warm_up, end] = [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us].map(duration_text);
         let method = format!(
             "Each fault lasts from {from} to {to}, and the table's availability and p99 cover that \
-             time. Goals are judged from {warm_up} to {end}, with seed {}. A slow part takes \
-             {SLOW_FACTOR} times its usual time. A slow instance or region, or a part without such \
-             a time, stalls for at least {slow} on each message and timer.",
+             time. Goals are judged from {warm_up} to {end}, with seed {}. Whatever is slowed down \
+             takes {SLOW_FACTOR} times as long for its work.",
             source.seed
         );
         notes.insert(0, method);
-        Failures { steady, goals, faults: faults::all(&source.design), schedule, notes }
+        let (design, types) = (source.design.clone(), Types::of(&source.design));
+        if design.parts.iter().any(Part::has_controller) {
+            notes.push("Failover monitors and autoscalers are not made to fail.".into());
+        }
+        let settled_us = schedule.to_us.saturating_sub(SETTLED_INTERVALS * schedule.interval_us);
+        let gauges = types.gauges(&design, Cover::Between(settled_us, schedule.to_us));
+        let (faults, probe) = (faults::all(&design), Probe::new(source, &steady, &schedule, &types));
+        Failures { steady, goals, faults, schedule, design, types, gauges, probe, notes }
     }
 
-    fn headline(&self, points: &[String], effects: &[Effect], status: Conclusion) -> String {
+    /// The probe of the same fault as a run, or of none.
+    fn probe_of(&self, run: RunId) -> RunId {
+        run + self.faults.len() as RunId + 1
+    }
+
+    /// What each fault that has been played did at the design's own load.
+    fn effects(&self, results: &Results) -> Vec<Effect> {
+        let effect = |(run, fault)| {
+            let (seen, baseline) = (results.get(&run)?, results.get(&BASELINE)?);
+            let mut effect = Effect::of(run, fault, seen, baseline, &self.schedule);
+            if effect.is_single_point_of_failure {
+                effect.failing_requests = self.types.failing(seen, baseline);
+            }
+            Some(effect)
+        };
+        (1..).zip(&self.faults).filter_map(effect).collect()
+    }
+
+    fn needs_probe(&self, effect: &Effect) -> bool {
+        let fault = &self.faults[effect.run as usize - 1];
+        let is_open = effect.recovery != Recovery::Unknown && !self.schedule.is_too_short;
+        is_open && fault.is_single && fault.kind != Kind::Slow && !effect.is_single_point_of_failure
+    }
+
+    /// Adds what the probes have shown, and returns a row for each that found something.
+    fn apply_probes(&self, effects: &mut [Effect], results: &Results) -> Table {
+        let mut table = Table::new("Faults that only rare or cached requests show", &["Fault", "Requests that keep failing"]);
+        for effect in effects.iter_mut().filter(|it| self.needs_probe(it)) {
+            let [baseline, seen] = [BASELINE, effect.run].map(|it| results.get(&self.probe_of(it)).filter(|it| it.cut_short.is_none()));
+            let Some((seen, baseline)) = seen.zip(baseline) else {
+                effect.recovery = Recovery::Unknown;
+                continue;
+            };
+            effect.failing_requests = self.types.failing(seen, baseline);
+            effect.is_single_point_of_failure = !effect.failing_requests.is_empty();
+            if effect.is_single_point_of_failure {
+                let name = format!("{}, with every type of request", effect.fault);
+                table.add([name.into(), list(&effect.failing_requests).into()], Some(self.probe_of(effect.run)));
+            }
+        }
+        table
+    }
+
+    fn not_exercised(&self, probe: &Observation) -> Vec<String> {
+        let is_reached = |id: usize| {
+            let names = [Subject::Part(id), Subject::Replicas(id)].map(|it| self.design.subject_name(it));
+            names.iter().any(|name| probe.whole.of(name, Metric::Requests) > Some(0))
+        };
+        let is_target = |id: &usize| self.faults.iter().any(|it| it.parts == [*id]);
+        let idle = (0..self.design.parts.len()).filter(|id| is_target(id) && !is_reached(*id));
+        idle.map(|id| self.design.parts[id].name.clone()).collect()
+    }
+
+    fn headline(&self, found: &Findings, status: Conclusion) -> String {
         let is_known = |it: &Effect| it.recovery != Recovery::Unknown;
-        let judged = effects.iter().filter(|it| is_known(it)).count();
-        match points {
+        let judged = found.faults.iter().filter(|it| is_known(it)).count();
+        match &found.single_points_of_failure[..] {
             [point] => format!("{point} is a single point of failure."),
-            [_, ..] => format!("{} are single points of failure.", list(points)),
+            points @ [_, ..] => format!("{} are single points of failure.", list(points)),
             [] if status == Conclusion::Violated => {
                 "The design violates its goals even without a fault.".into()
             }
@@ -77,6 +147,14 @@ impl Failures {
             [] if judged < self.faults.len() => format!(
                 "Only {judged} of {} faults have been judged, and they show no single point of failure.",
                 self.faults.len()
+            ),
+            [] if !found.requests_not_judged.is_empty() => format!(
+                "Single points of failure are not judged for {} requests.",
+                list(&found.requests_not_judged)
+            ),
+            [] if !found.not_exercised.is_empty() => format!(
+                "No single point of failure was found among the parts that requests reached, which leaves out {}.",
+                list(&found.not_exercised)
             ),
             [] => "No single point of failure was found.".into(),
         }
@@ -97,29 +175,38 @@ impl Failures {
 }
 
 impl Question for Failures {
-    fn runs(&self, _: &Results) -> Vec<RunId> {
-        (BASELINE..=self.faults.len() as RunId).collect()
+    fn runs(&self, results: &Results) -> Vec<RunId> {
+        let effects = self.effects(results);
+        let probed = effects.iter().filter(|it| self.needs_probe(it)).map(|it| it.run);
+        let probed: Vec<RunId> = probed.collect();
+        let probes = probed.first().map(|_| BASELINE).into_iter().chain(probed).map(|it| self.probe_of(it));
+        (BASELINE..=self.faults.len() as RunId).chain(probes).collect()
     }
 
-    fn job(&self, run: RunId) -> Option<Job> {
+    fn job(&self, run: RunId, _: &Results) -> Option<Job> {
         let Schedule { interval_us, from_us, to_us, end_us, .. } = self.schedule;
-        let fault = if run == BASELINE { None } else { Some(self.faults.get(run as usize - 1)?) };
+        let probed = run.checked_sub(self.probe_of(BASELINE));
+        let fault = match probed.unwrap_or(run) {
+            BASELINE => None,
+            run => Some(self.faults.get(run as usize - 1)?),
+        };
+        let name = fault.map_or(NO_FAULT.into(), Fault::name);
+        if probed.is_some() {
+            return Some(self.probe.job(&name, fault));
+        }
         let mut draft = self.steady.clone();
         fault.iter().flat_map(|it| it.lines(&self.schedule)).for_each(|line| draft.put(line));
         draft.put(format!("end {}", Span(end_us)));
         self.goals.iter().for_each(|goal| draft.put(&goal.line));
-        let name = fault.map_or(NO_FAULT.into(), Fault::name);
         let job = Job::new(&name, &draft, Focus::Between(from_us, to_us));
-        Some(Job { interval_us, watch_from_us: from_us - SECOND_US, ..job })
+        Some(Job { interval_us, watch_from_us: from_us - SECOND_US, gauges: self.gauges.clone(), ..job })
     }
 
     fn report(&self, results: &Results) -> Report {
         let mut report = Report { notes: self.notes.clone(), ..Report::default() };
         let Some(baseline) = results.get(&BASELINE) else { return report };
-        let effect = |(run, fault)| {
-            Some(Effect::of(run, fault, results.get(&run)?, baseline, &self.schedule))
-        };
-        let mut effects: Vec<Effect> = (1..).zip(&self.faults).filter_map(effect).collect();
+        let mut effects = self.effects(results);
+        let probed = self.apply_probes(&mut effects, results);
         let points = effects.iter().filter(|it| it.is_single_point_of_failure);
         let mut points: Vec<String> = points.map(|it| it.target.clone()).collect();
         points.dedup();
@@ -141,35 +228,64 @@ impl Question for Failures {
             _ => Conclusion::Holds,
         };
         report.status = effects.iter().map(conclusion).fold(baseline.conclusion(), Ord::max);
-        report.headline = self.headline(&points, &effects, baseline.conclusion());
-        report.details = details(baseline, &effects, !points.is_empty());
 
         let columns = ["Fault", "Availability", "p99", "Back to normal", "Goals"];
         let mut table = Table::new("Faults, with the most serious first", &columns);
-        table.add(cells(NO_FAULT, baseline, String::new()), Some(BASELINE));
+        table.add(cells(NO_FAULT, baseline, String::new(), verdicts::summary(&baseline.goals)), Some(BASELINE));
         for it in &effects {
-            table.add(cells(&it.fault, &results[&it.run], self.recovery_text(it)), Some(it.run));
+            table.add(cells(&it.fault, &results[&it.run], self.recovery_text(it), added(it, baseline)), Some(it.run));
         }
         report.tables.push(table);
+        report.tables.extend((!probed.rows.is_empty()).then_some(probed));
         let goals: Vec<&str> = baseline.goals.iter().map(|it| &*it.goal).collect();
         report.notes.splice(0..0, listing("The goals are", &goals));
-        report.findings.0 = Found::Failures(Findings {
+        let probe = results.get(&self.probe_of(BASELINE));
+        let found = Findings {
             single_points_of_failure: points,
             without_a_fault: baseline.goals.clone(),
             faults: effects,
-        });
+            requests_not_judged: probe.map(|it| self.types.unjudged(it)).unwrap_or_default(),
+            not_exercised: probe.map(|it| self.not_exercised(it)).unwrap_or_default(),
+        };
+        if !found.requests_not_judged.is_empty() {
+            report.status = report.status.max(Conclusion::Unknown);
+        }
+        report.headline = self.headline(&found, baseline.conclusion());
+        report.details = details(baseline, &found);
+        report.findings.0 = Found::Failures(found);
         report
     }
 }
 
-fn cells(fault: &str, seen: &Observation, recovery: String) -> [Cell; 5] {
+fn cells(fault: &str, seen: &Observation, recovery: String, goals: Cell) -> [Cell; 5] {
     let recovery =
         seen.cut_short.as_ref().map_or(recovery, |why| format!("unknown: the run {why}"));
     let [availability, p99] = [Metric::Availability, Metric::P99].map(|it| seen.focus.cell(it));
-    [fault.into(), availability, p99, recovery.into(), verdicts::summary(&seen.goals)]
+    [fault.into(), availability, p99, recovery.into(), goals]
 }
 
-fn details(baseline: &Observation, effects: &[Effect], has_points: bool) -> Vec<String> {
+/// The verdicts that differ from those without a fault.
+fn added(effect: &Effect, baseline: &Observation) -> Cell {
+    let is_usual = |it: &GoalVerdict| baseline.goals.iter().any(|usual| (&usual.goal, usual.status) == (&it.goal, it.status));
+    let differing: Vec<GoalVerdict> = effect.goals.iter().filter(|it| it.status != Status::Holds && !is_usual(it)).cloned().collect();
+    let all_hold = effect.goals.iter().all(|it| it.status == Status::Holds);
+    let mut cell = match differing.is_empty() {
+        true if !all_hold => "nothing new".into(),
+        true => verdicts::summary(&effect.goals),
+        false => verdicts::summary(&differing),
+    };
+    if effect.is_single_point_of_failure && !cell.violated && !effect.failing_requests.is_empty() {
+        let text = format!("{}, but {} requests fail", cell.text, list(&effect.failing_requests));
+        cell = Cell { text, violated: true };
+    }
+    if !effect.breaks_unpromised.is_empty() {
+        cell.text += &format!("; not promised, and not kept: {}", effect.breaks_unpromised.join(", "));
+    }
+    cell
+}
+
+fn details(baseline: &Observation, found: &Findings) -> Vec<String> {
+    let effects = &found.faults;
     let faults = |is_meant: fn(&Effect) -> bool| -> Vec<&str> {
         effects.iter().filter(|it| is_meant(it)).map(|it| &*it.fault).collect()
     };
@@ -183,18 +299,22 @@ fn details(baseline: &Observation, effects: &[Effect], has_points: bool) -> Vec<
         effects.iter().flat_map(|it| &it.breaks).any(|it| it == own_writes || it == staleness);
     let may_be_chance = breaks_reads && baseline.whole.get(Metric::StaleReads) > Some(0);
     let sentences = [
-        has_points.then(|| {
-            "Requests keep failing for as long as a single point of failure is down or cut off."
-                .into()
-        }),
+        listing("These types of request fail too often without a fault to be judged", &found.requests_not_judged),
+        listing("No request reached these parts, so their faults show nothing", &found.not_exercised),
         is_idle.then(|| "The users send no requests at first. Set their rate above 0.".into()),
         listing("Even without a fault, the design violates", &already),
         Some(format!("{breaking} of the {} faults tried {verb} {goal}.", effects.len())),
         listing("A data check is violated after", &faults(Effect::breaks_data)),
+        listing("Data that the design promises nothing about goes wrong after", &faults(|it| !it.breaks_unpromised.is_empty())),
         may_be_chance.then(|| {
             "Some reads are stale even without a fault, so a fault may only have changed the timing.".into()
         }),
         listing("The failure outlasts its cause after", &faults(|it| it.outlasts_its_cause)),
     ];
-    sentences.into_iter().flatten().collect()
+    let points = found.single_points_of_failure.iter().map(|point| {
+        let effect = effects.iter().find(|it| it.is_single_point_of_failure && it.target == *point);
+        let types = effect.map(|it| list(&it.failing_requests) + " ").unwrap_or_default();
+        format!("While {point} is down or cut off, {}requests keep failing.", types.trim_start())
+    });
+    points.chain(sentences.into_iter().flatten()).collect()
 }

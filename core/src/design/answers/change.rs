@@ -1,0 +1,69 @@
+//! A change to a design's scenario, as an experiment or a remedy makes it.
+
+use super::source::Source;
+use crate::design::edit::{self, DesignEdit};
+use crate::design::{Design, PartId, Setting, Stage, Verb};
+use alloc::collections::BTreeMap;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Change {
+    /// New texts for the source's lines, by their index. An empty one removes its line.
+    pub lines: BTreeMap<usize, String>,
+    pub edits: Vec<DesignEdit>,
+}
+
+impl Change {
+    pub fn without(lines: impl IntoIterator<Item = usize>) -> Change {
+        Change { lines: lines.into_iter().map(|it| (it, String::new())).collect(), edits: Vec::new() }
+    }
+
+    /// Gives a setting of a part, or of its calls `to` another, a value within its range.
+    pub fn set(mut self, design: &Design, part: PartId, to: Option<PartId>, setting: Setting, value: u64) -> Change {
+        let (name, (least, most)) = (|id: PartId| design.parts[id].name.clone(), setting.range());
+        let (part, to, value) = (name(part), to.map(name), value.clamp(least, most));
+        self.edits.push(DesignEdit::Set { part, to, setting: setting.word().into(), value });
+        self
+    }
+
+    pub fn read_from(mut self, design: &Design, database: PartId, is_replica: bool) -> Change {
+        self.edits.push(DesignEdit::ReadFrom { database: design.parts[database].name.clone(), is_replica });
+        self
+    }
+
+    /// Makes each part that writes to a database, and leaves a cache or CDN alone, remove the key
+    /// from that too.
+    pub fn invalidate(mut self, design: &Design, database: PartId, cache: PartId) -> Change {
+        for (part, request_type) in design.reached() {
+            let stages = design.stages(part, request_type);
+            let does = |verb, target| stages.iter().flat_map(Stage::steps).any(|it| (it.verb, it.target) == (verb, Some(target)));
+            if design.parts[part].kind.runs_steps() && does(Verb::Put, database) && !does(Verb::Put, cache) && !does(Verb::Delete, cache) {
+                self.edits.push(DesignEdit::AddStep {
+                    part: design.parts[part].name.clone(),
+                    request: design.types[request_type].clone(),
+                    verb: Verb::Delete.word().into(),
+                    target: Some(design.parts[cache].name.clone()),
+                });
+            }
+        }
+        self
+    }
+
+    pub fn and(mut self, other: &Change) -> Change {
+        self.lines.extend(other.lines.clone());
+        self.edits.extend_from_slice(&other.edits);
+        self
+    }
+
+    /// The source's scenario with this change, and with a seed that is `offset` higher.
+    pub fn scenario(&self, source: &Source, offset: u32) -> Result<String, String> {
+        self.edited(&source.rewritten(&self.lines, source.seed.wrapping_add(offset.into())), &source.design)
+    }
+
+    /// A scenario of this design after the edits. A fault of one machine still hits one.
+    pub fn edited(&self, text: &str, design: &Design) -> Result<String, String> {
+        let edited = self.edits.iter().try_fold(String::from(text), |text, it| Ok::<_, String>(edit::apply(&text, it)?.text))?;
+        Ok(if self.edits.is_empty() { edited } else { edit::keep_machines(&edited, design) })
+    }
+}

@@ -1,0 +1,142 @@
+//! Compares a remedy's runs with those of the unchanged design: what it cures, and what it makes worse.
+
+use crate::design::answers::report::{capitalised, value_text};
+use crate::design::answers::trial::Observation;
+use crate::design::answers::why::problem::Problem;
+use crate::design::{DATA_CHECKS, Metric};
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// A remedy is worth more seeds if at most this much of a measurement is left, in percent.
+const LEFT_MAX: u64 = 75;
+
+/// The runs without and with a remedy, with the same seeds.
+pub struct Runs<'a> {
+    pub before: Vec<&'a Observation>,
+    pub after: Vec<&'a Observation>,
+}
+
+fn stale_reads(seen: &Observation) -> Option<u64> {
+    seen.whole.get(Metric::StaleReads)
+}
+
+fn is_about_reads(problem: &Problem) -> bool {
+    problem.error.as_ref().is_some_and(|it| matches!(it.check, None | Some(1 | 2)))
+}
+
+pub fn helps(problem: &Problem, before: &Observation, after: &Observation) -> bool {
+    let has_fewer_stale_reads = || stale_reads(after).map(|it| 100 * it) < stale_reads(before).map(|it| LEFT_MAX * it);
+    let is_better = problem.is_absent(after) || problem.targets.first().is_some_and(|it| it.left(after) <= LEFT_MAX);
+    after.cut_short.is_none() && (is_better || is_about_reads(problem) && has_fewer_stale_reads())
+}
+
+fn median(runs: &[&Observation], read: impl Fn(&Observation) -> Option<u64>) -> Option<u64> {
+    let mut values: Vec<u64> = runs.iter().filter_map(|it| read(it)).collect();
+    values.sort_unstable();
+    values.get(values.len() / 2).copied()
+}
+
+impl Runs<'_> {
+    fn medians(&self, read: impl Fn(&Observation) -> Option<u64>) -> Option<(u64, u64)> {
+        median(&self.before, &read).zip(median(&self.after, &read))
+    }
+
+    /// In how many runs the problem is absent, without and with the remedy.
+    fn absences(&self, problem: &Problem) -> [usize; 2] {
+        [&self.before, &self.after].map(|runs| runs.iter().filter(|it| problem.is_absent(it)).count())
+    }
+
+    pub fn cures(&self, problem: &Problem) -> bool {
+        self.absences(problem)[1] == self.after.len()
+    }
+
+    /// Whether it mostly removes the problem only by giving up something else that users need.
+    pub fn is_trade(&self, problem: &Problem) -> bool {
+        2 * self.after.iter().filter(|it| problem.is_gone(it) && !problem.is_absent(it)).count() > self.after.len()
+    }
+
+    /// Whether it does better with most seeds, and not only with the first.
+    pub fn is_confirmed(&self, problem: &Problem) -> bool {
+        let [before, after] = self.absences(problem);
+        let measured = match problem.targets.first() {
+            Some(target) => self.medians(|it| Some(target.left(it))),
+            None => self.medians(stale_reads).filter(|_| is_about_reads(problem)),
+        };
+        after > before && (self.cures(problem) || after > before + 1)
+            || measured.is_some_and(|(before, after)| before > 0 && 100 * after <= LEFT_MAX * before)
+    }
+
+    /// How much of the problem is left, for ranking.
+    pub fn left(&self, problem: &Problem) -> Option<u64> {
+        median(&self.after, |it| if is_about_reads(problem) { stale_reads(it) } else { Some(problem.mean_left(it)) })
+    }
+
+    pub fn effect(&self, problem: &Problem) -> String {
+        let ([before, after], all) = (self.absences(problem), self.after.len());
+        let runs = if after == all { format!("all {all} runs") } else { format!("{after} of {all} runs") };
+        let change = |name: &str, metric, (before, after)| {
+            let [before, after] = [before, after].map(|it| value_text(metric, it));
+            format!("{name} is {after} instead of {before}.")
+        };
+        let stale = self.medians(stale_reads).filter(|_| is_about_reads(problem));
+        let stale = stale.map(|it| change("The number of stale reads", Metric::StaleReads, it));
+        let (verdict, figures) = match (problem.targets.first(), &problem.error) {
+            (Some(target), _) => {
+                let name = target.gauge.name();
+                let name = if name.starts_with('p') { name } else { capitalised(&name) };
+                let figures = self.medians(|it| target.value(it)).map(|it| change(&name, target.gauge.metric(), it));
+                let verdict = match (after, problem.is_violation) {
+                    (0, true) => "The goals are still missed.".into(),
+                    (0, false) => "Some of the problem remains.".into(),
+                    (_, true) => format!("The goals hold in {runs}."),
+                    (_, false) => format!("The problem is gone in {runs}."),
+                };
+                (verdict, figures)
+            }
+            (_, error) => {
+                let check = error.as_ref().and_then(|it| DATA_CHECKS.get(usize::from(it.check?)));
+                let claim = check.map_or("No read is stale".into(), |it| format!("“{it}” holds"));
+                let instead = if before > 0 { format!(", instead of {before}") } else { String::new() };
+                (if after == 0 { "It still happens.".into() } else { format!("{claim} in {runs}{instead}.") }, stale)
+            }
+        };
+        let verdict = if self.is_trade(problem) { "It only trades one problem for another.".into() } else { verdict };
+        figures.map_or(verdict.clone(), |it| format!("{verdict} {it}"))
+    }
+
+    /// What is clearly worse with the remedy, the most serious first.
+    pub fn drawbacks(&self) -> Vec<String> {
+        let mut drawbacks = Vec::new();
+        for (check, name) in (0..).zip(DATA_CHECKS) {
+            let has = |seen: &&&Observation| seen.errors.iter().any(|it| it.check == Some(check));
+            let [before, after] = [&self.before, &self.after].map(|runs| runs.iter().filter(has).count());
+            if after > before && (before == 0 || after > before + 2) {
+                drawbacks.push(format!("“{name}” fails in {after} of {} runs, instead of {before}.", self.after.len()));
+            }
+        }
+        let subjects = self.after[0].whole.measurements.iter().filter(|it| !it.is_call());
+        for (position, subject) in subjects.map(|it| &it.subject).enumerate() {
+            let metrics: &[Metric] = match position {
+                0 => &[Metric::ErrorRate, Metric::P99, Metric::StaleReads, Metric::DeadLetters, Metric::Instances],
+                _ => &[Metric::Utilisation, Metric::HitRatio, Metric::Lag],
+            };
+            for &metric in metrics {
+                let Some((before, after)) = self.medians(|it| it.whole.of(subject, metric)) else { continue };
+                let [old, new] = [before, after].map(|it| value_text(metric, it));
+                drawbacks.extend(match metric {
+                    Metric::ErrorRate if after > 2 * before + 1_000 || after > before + 50_000 => Some(format!("{new} of requests fail, instead of {old}.")),
+                    Metric::P99 if after > before * 5 / 4 + 2_000 => Some(format!("p99 rises from {old} to {new}.")),
+                    Metric::StaleReads if after > 2 * before + 5 => Some(format!("{new} reads are stale, instead of {old}.")),
+                    Metric::DeadLetters if after > 2 * before => Some(format!("{new} messages become dead letters, instead of {old}.")),
+                    Metric::Instances if after > before => Some(format!("It takes {new} machines instead of {old}.")),
+                    Metric::Utilisation if after > before + 150_000 => Some(format!("{subject} is busy {new} of the time, instead of {old}.")),
+                    Metric::HitRatio if after + 100_000 < before => Some(format!("The hit ratio of {subject} falls from {old} to {new}.")),
+                    Metric::Lag if after > 2 * before + 500_000 => Some(format!("The lag of {subject} rises from {old} to {new}.")),
+                    _ => None,
+                });
+            }
+        }
+        drawbacks
+    }
+}

@@ -1,0 +1,308 @@
+//! Decides what there is to explain: the goals that failed, a data error, or else the worst change
+//! that users saw.
+
+use crate::design::answers::gauge::{Cover, Gauge};
+use crate::design::answers::goals::asks_for_better;
+use crate::design::answers::source::{Role, Source};
+use crate::design::answers::trial::Observation;
+use crate::design::answers::SECOND_US;
+use crate::design::{DataError, Metric, PartKind, Period, Subject, Threshold, Unit};
+use crate::language::{Expectation, Kind};
+use crate::measure::SAMPLE_US;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+/// The run is divided at its faults and changes into at most this many phases.
+const PHASES_MAX: usize = 12;
+const PHASE_METRICS: [Metric; 4] = [Metric::Requests, Metric::Errors, Metric::ErrorRate, Metric::P95];
+/// Without a goal, users are taken to notice this share of failures, or this wait in a queue.
+const ERROR_RATE_PPM: u64 = 10_000;
+const LAG_US: u64 = 2 * SECOND_US;
+/// With fewer requests, a phase's p95 is chance.
+const REQUESTS_MIN: u64 = 40;
+/// A count below this may be halved by chance.
+const COUNT_MIN: u64 = 30;
+
+/// What the runs of an inquiry measure.
+pub struct Gauges {
+    pub all: Vec<Gauge>,
+    /// The first gauges are those of the goals. A `never` line wants its threshold not to be met.
+    goals: Vec<(Threshold, bool)>,
+    /// The gauges of the queues follow, then those of each phase, and last the error rate.
+    queues: usize,
+    period_us: Option<(u64, u64)>,
+}
+
+/// A measurement that is too bad.
+#[derive(Clone)]
+pub struct Target {
+    index: usize,
+    pub gauge: Gauge,
+    pub observed: u64,
+    /// The goal, or else the worst value that is acceptable.
+    goal: Option<(Threshold, bool)>,
+    limit: u64,
+}
+
+#[derive(Clone)]
+pub struct Problem {
+    /// There are none if it is only a data error.
+    pub targets: Vec<Target>,
+    pub error: Option<DataError>,
+    /// The users' other goals, which a cure must not give up.
+    guards: Vec<Target>,
+    /// Whether it violates a goal.
+    pub is_violation: bool,
+    /// Whether so few requests show it that any change could remove it by chance.
+    pub is_rare: bool,
+}
+
+impl Gauges {
+    pub fn new(source: &Source, period_us: Option<(u64, u64)>) -> Gauges {
+        let (design, warm_up_us) = (&source.design, source.warm_up_us().unwrap_or(0));
+        let chosen = period_us.map(|(from_us, to_us)| Cover::Between(from_us, to_us));
+        let (mut all, mut goals) = (Vec::new(), Vec::new());
+        for line in source.lines(Role::Goal) {
+            let (property, at_us) = match &line.kind {
+                Kind::Always(it) | Kind::Never(it) => (it, None),
+                Kind::Expect(Expectation::Finally(it)) => (it, Some(source.end_us)),
+                Kind::Expect(Expectation::At(it, time_us)) => (it, Some(*time_us)),
+                _ => continue,
+            };
+            let is_wanted = !matches!(line.kind, Kind::Never(_));
+            let Some(goal) = property.threshold(design).filter(|it| asks_for_better(it) == is_wanted)
+            else {
+                continue;
+            };
+            let cover = match (goal.period, at_us) {
+                (Period::Between(from_us, to_us), _) => Cover::Between(from_us, to_us),
+                (Period::Recent, None) => Cover::WorstSecond,
+                (Period::Recent, Some(us)) => Cover::Between(us.saturating_sub(SECOND_US), us),
+                (_, None) => Cover::WorstSince(warm_up_us),
+                (_, Some(us)) if us < source.end_us => Cover::Between(warm_up_us, us),
+                _ => Cover::Run,
+            };
+            all.push(Gauge::new(design, goal.subject, goal.metric, chosen.unwrap_or(cover)));
+            goals.push((goal, is_wanted));
+        }
+        let queues = (0..design.parts.len()).filter(|it| design.parts[*it].kind == PartKind::Queue);
+        let lag = |id| Gauge::new(design, Subject::Part(id), Metric::Lag, chosen.unwrap_or(Cover::Run));
+        all.extend(queues.map(lag));
+        let queues = all.len() - goals.len();
+        for pair in phase_ends(source, period_us).windows(2) {
+            let cover = Cover::Between(pair[0], pair[1]);
+            all.extend(PHASE_METRICS.map(|metric| Gauge::new(design, Subject::Whole, metric, cover)));
+        }
+        all.push(Gauge::new(design, Subject::Whole, Metric::ErrorRate, chosen.unwrap_or(Cover::Run)));
+        Gauges { all, goals, queues, period_us }
+    }
+
+    fn target(&self, index: usize, seen: &Observation, limit: u64) -> Option<Target> {
+        let (gauge, goal) = (self.all[index].clone(), self.goals.get(index).copied());
+        Some(Target { index, gauge, observed: seen.value(index)?, goal, limit })
+    }
+
+    /// The problem with speed or availability and the one with data, the more serious first.
+    pub fn problems(&self, seen: &Observation, violated_checks: &[u8]) -> Vec<Problem> {
+        let goals = self.goals.iter().enumerate();
+        let goals = goals.filter_map(|(index, (goal, _))| self.target(index, seen, goal.value));
+        let (mut guards, failed): (Vec<_>, Vec<_>) = goals.partition(|it| it.is_met_by(it.observed));
+        guards.retain(|it| it.gauge.is_of_whole() && is_about_service(it.gauge.metric()));
+        // Refusing requests is no cure for latency or stale reads, whatever the goals say.
+        let errors = self.target(self.all.len() - 1, seen, 0);
+        guards.extend(errors.map(|it| Target { limit: it.observed * 5 / 4 + ERROR_RATE_PPM, ..it }));
+        let (stale, mut failed): (Vec<_>, Vec<_>) =
+            failed.into_iter().partition(|it| it.gauge.metric() == Metric::StaleReads);
+        failed.sort_by_key(|it| (!it.gauge.is_of_whole(), it.gauge.metric().unit() == Unit::Duration));
+
+        let is_violation = !failed.is_empty();
+        let targets = if is_violation { failed } else { self.worst_change(seen).into_iter().collect() };
+        let is_rare = |targets: &[Target]| targets.iter().all(|it| it.is_rare(seen));
+        let service = (!targets.is_empty())
+            .then(|| Problem { is_rare: is_rare(&targets), targets, error: None, guards: guards.clone(), is_violation });
+
+        let within = |it: &&DataError| self.period_us.is_none_or(|(from, to)| (from..=to).contains(&it.time_us));
+        let is_violated = |it: &DataError| it.check.is_some_and(|check| violated_checks.contains(&check));
+        let error = seen.errors.iter().filter(within).min_by_key(|it| {
+            let is_read = matches!(it.check, None | Some(1 | 2));
+            (!is_violated(it), is_read == stale.is_empty(), it.check.is_none(), it.check)
+        });
+        let data = error.map(|error| {
+            let targets = if is_violated(error) { Vec::new() } else { stale };
+            let is_violation = is_violated(error) || !targets.is_empty();
+            let (error, guards) = (Some(error.clone()), guards.split_off(guards.len().saturating_sub(1)));
+            Problem { is_rare: is_rare(&targets), targets, error, guards, is_violation }
+        });
+        let mut problems: Vec<Problem> = service.into_iter().chain(data).collect();
+        problems.sort_by_key(|it| !it.is_violation);
+        problems
+    }
+
+    /// The phase with the most failures, or else the one that is much slower than an earlier one,
+    /// or else a backlog.
+    fn worst_change(&self, seen: &Observation) -> Option<Target> {
+        let first = self.goals.len() + self.queues;
+        let phases = || (first..self.all.len() - 1).step_by(PHASE_METRICS.len());
+        let is_chosen = |phase: &usize| {
+            self.period_us.is_none_or(|(from, to)| self.all[*phase].cover == Cover::Between(from, to))
+        };
+        let get = |index: usize| seen.value(index).unwrap_or(0);
+        let failing = phases().filter(is_chosen).filter(|it| get(it + 1) >= 3 && get(it + 2) >= ERROR_RATE_PPM);
+        if let Some(phase) = failing.max_by_key(|it| get(it + 1)) {
+            return self.target(phase + 2, seen, (get(phase + 2) / 4).min(ERROR_RATE_PPM));
+        }
+        let busy = || phases().filter(|it| get(*it) >= REQUESTS_MIN);
+        let slower = busy().filter(is_chosen).filter_map(|phase| {
+            let before_us = busy().take_while(|it| *it < phase).map(|it| get(it + 3)).max()?;
+            let target = self.target(phase + 3, seen, before_us * 3 / 2 + 5_000)?;
+            (target.observed > before_us * 5 / 2 + 10_000).then_some(target)
+        });
+        let lags = (self.goals.len()..first).filter_map(|index| self.target(index, seen, LAG_US / 2));
+        let backlog = lags.filter(|it| it.observed >= LAG_US).max_by_key(|it| it.observed);
+        slower.max_by_key(|it| it.observed).or(backlog)
+    }
+}
+
+fn is_about_service(metric: Metric) -> bool {
+    use Metric::*;
+    matches!(metric, Availability | ErrorRate | Errors | MeanLatency | P50 | P95 | P99)
+}
+
+fn phase_ends(source: &Source, period_us: Option<(u64, u64)>) -> Vec<u64> {
+    let warm_up_us = source.warm_up_us().unwrap_or(0);
+    if let Some((from_us, to_us)) = period_us {
+        return (warm_up_us < from_us).then_some(warm_up_us).into_iter().chain([from_us, to_us]).collect();
+    }
+    let times = source.lines(Role::Event).filter_map(|line| match line.kind {
+        Kind::At { time_us, .. } => Some(time_us / SAMPLE_US * SAMPLE_US),
+        _ => None,
+    });
+    let mut times: Vec<u64> = times.collect();
+    times.sort_unstable();
+    let least_us = (source.end_us / PHASES_MAX as u64).clamp(SECOND_US, 5 * SECOND_US);
+    let mut ends = alloc::vec![warm_up_us];
+    for time_us in times.into_iter().filter(|it| it + SECOND_US <= source.end_us) {
+        let is_apart = ends.last().is_some_and(|last| time_us >= last + least_us);
+        ends.extend((is_apart && ends.len() < PHASES_MAX).then_some(time_us));
+    }
+    ends.push(source.end_us);
+    ends
+}
+
+impl Target {
+    pub fn value(&self, seen: &Observation) -> Option<u64> {
+        seen.value(self.index)
+    }
+
+    fn is_met_by(&self, value: u64) -> bool {
+        self.goal.map_or(value <= self.limit, |(goal, is_wanted)| goal.is_met_by(value) == is_wanted)
+    }
+
+    fn is_met_in(&self, seen: &Observation) -> bool {
+        self.value(seen).is_some_and(|value| self.is_met_by(value))
+    }
+
+    /// A value as a number that is 0 at best.
+    fn badness(&self, value: u64) -> u64 {
+        match self.gauge.metric() {
+            Metric::Throughput => (self.limit + self.limit / 4).saturating_sub(value),
+            _ if self.gauge.is_higher_better() => 1_000_000u64.saturating_sub(value),
+            _ => value,
+        }
+    }
+
+    /// How much of its badness is left in another run, in percent.
+    pub fn left(&self, seen: &Observation) -> u64 {
+        let before = self.badness(self.observed).max(1);
+        self.value(seen).map_or(100, |value| self.badness(value).saturating_mul(100) / before)
+    }
+
+    /// How much of the way to its limit another run has come, in percent.
+    fn relief(&self, seen: &Observation) -> u64 {
+        let [before, limit] = [self.observed, self.limit].map(|it| self.badness(it));
+        let gain = self.value(seen).map_or(0, |value| before.saturating_sub(self.badness(value)));
+        (gain.saturating_mul(100) / before.saturating_sub(limit).max(1)).min(100)
+    }
+
+    fn is_rare(&self, seen: &Observation) -> bool {
+        let whole = |metric| seen.whole.get(metric).unwrap_or(0);
+        match self.gauge.metric() {
+            Metric::Availability | Metric::ErrorRate => whole(Metric::Errors) < COUNT_MIN,
+            Metric::P99 => whole(Metric::Requests) < 10 * COUNT_MIN,
+            it => it.unit() == Unit::Count && self.observed < COUNT_MIN,
+        }
+    }
+
+    /// What is wrong, as a clause.
+    pub fn clause(&self) -> String {
+        let (gauge, when) = (&self.gauge, self.gauge.when());
+        match gauge.metric() {
+            Metric::Availability | Metric::ErrorRate if gauge.is_of_whole() => {
+                format!("{} of requests fail{when}", gauge.text(self.badness(self.observed)))
+            }
+            _ => format!("{} is {}{when}", gauge.name(), gauge.text(self.observed)),
+        }
+    }
+}
+
+impl Problem {
+    /// Whether a run does not have it, and keeps the users' other goals.
+    pub fn is_absent(&self, seen: &Observation) -> bool {
+        self.is_gone(seen) && seen.cut_short.is_none() && self.guards.iter().all(|it| it.is_met_in(seen))
+    }
+
+    /// Whether a run does not have it, at whatever price.
+    pub fn is_gone(&self, seen: &Observation) -> bool {
+        match &self.error {
+            Some(error) if self.targets.is_empty() => seen.errors.iter().all(|it| it.check != error.check),
+            _ => self.targets.iter().all(|it| it.is_met_in(seen)),
+        }
+    }
+
+    /// The measurement that another run has improved most.
+    pub fn most_improved(&self, seen: &Observation) -> Option<&Target> {
+        self.targets.iter().min_by_key(|it| it.left(seen) / 25)
+    }
+
+    /// How much is left of the measurement that has improved most, in percent.
+    pub fn least_left(&self, seen: &Observation) -> u64 {
+        let of_error = if self.is_absent(seen) { 0 } else { 100 };
+        self.targets.iter().map(|it| it.left(seen)).min().unwrap_or(of_error)
+    }
+
+    /// The same for all measurements together.
+    pub fn mean_left(&self, seen: &Observation) -> u64 {
+        let sum: u64 = self.targets.iter().map(|it| it.left(seen)).sum();
+        sum.checked_div(self.targets.len() as u64).unwrap_or_else(|| self.least_left(seen))
+    }
+
+    /// How much of the way to its limit the most serious measurement has come, in percent.
+    pub fn relief(&self, seen: &Observation) -> u64 {
+        let first = self.targets.first().filter(|_| seen.cut_short.is_none());
+        first.map_or(0, |it| it.relief(seen))
+    }
+
+    /// What is wrong, as a clause.
+    pub fn clause(&self) -> String {
+        match (&self.error, self.targets.first()) {
+            (None, Some(target)) => target.clause(),
+            (error, _) => error.as_ref().map(|it| it.statement.trim_end_matches('.').into()).unwrap_or_default(),
+        }
+    }
+
+    /// How another run differs, as a clause.
+    pub fn outcome(&self, seen: &Observation) -> String {
+        match (self.most_improved(seen), &seen.cut_short) {
+            (_, Some(why)) => format!("the run {why}"),
+            (Some(Target { gauge, observed, index, .. }), _) => match seen.value(*index) {
+                Some(value) if value == *observed => format!("{} is still {}", gauge.name(), gauge.text(value)),
+                Some(value) => format!("{} is {} instead of {}", gauge.name(), gauge.text(value), gauge.text(*observed)),
+                None => "there is nothing to measure".into(),
+            },
+            _ if self.is_absent(seen) => "it does not happen".into(),
+            _ if self.is_gone(seen) => "it does not happen, but more requests fail".into(),
+            _ => "it still happens".into(),
+        }
+    }
+}

@@ -1,0 +1,17 @@
+//! Measures the answers about a design on random designs whose truth is known by construction.
+
+pub mod failures;
+mod generate;
+mod plant;
+pub mod why;
+
+use happens_before::design::answers::{Report, Source};
+use serde_json::Value;
+
+fn source(text: &str) -> Source {
+    Source::new(text).unwrap_or_else(|errors| panic!("{}", errors[0].render(text, "design")))
+}
+
+fn findings(report: &Report) -> Value {
+    serde_json::to_value(&report.findings).expect("JSON")
+}
