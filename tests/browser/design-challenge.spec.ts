@@ -23,11 +23,12 @@ test("a design challenge says what is unmet or forbidden, and accepts a solution
   await expect(objection).toContainText("does not allow changing “set db workers 1”");
   await page.getByRole("button", { name: /^Decrease Workers/ }).click();
 
+  // A solution counts without being played.
+  await player.evaluate((element: Player) => void (element.time = 0));
   await press("Whole design");
   await press("cache");
   await page.locator(".design summary").first().click();
   await page.getByLabel("Leases").check();
-  await playToEnd();
   await expect(page.locator(".task.done:visible")).toContainText("which is what leases prevent");
 });
 

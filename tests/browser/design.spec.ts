@@ -24,6 +24,16 @@ const pauseAt = (page: Page, timeUs: number) =>
     element.time = to;
   }, timeUs);
 
+async function centreOf(target: Locator) {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await target.boundingBox()) ?? {};
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+const bottomOf = (target: Locator) => target.evaluate((it) => it.getBoundingClientRect().bottom);
+
+const isAt = (target: Locator, x: number, y: number) =>
+  expect.poll(() => centreOf(target).then((at) => Math.hypot(at.x - x, at.y - y))).toBeLessThan(4);
+
 async function newDesign(page: Page, ...kinds: string[]) {
   await openPage(page, "./#design");
   await pauseAt(page, 2_000_000);
@@ -119,6 +129,52 @@ test("a drag connects two parts, and the pane changes steps and calls", async ({
   await box(page, "app").click();
   await group(page, "Calls to db").getByRole("checkbox", { name: "Circuit breaker" }).check();
   await hasLine(page, "set app->db breaker on");
+});
+
+test("a box is moved by mouse and keys, and keeps its place and its name in a link", async ({
+  page,
+  context,
+}) => {
+  await newDesign(page, "Database");
+  const digest = () => player(page).evaluate((element: Player) => element.digest);
+  const [before, start] = [await digest(), await centreOf(box(page, "db"))];
+  await page.mouse.move(start.x, start.y);
+  await page.mouse.down();
+  await page.mouse.move(start.x - 60, start.y + 100, { steps: 3 });
+  await page.mouse.up();
+  await isAt(box(page, "db"), start.x - 60, start.y + 100);
+  await page.locator('.ring [data-node="db"]').focus();
+  await page.keyboard.press("Shift+ArrowUp");
+  await button(page, "Move the box right").click();
+  await isAt(box(page, "db"), start.x - 36, start.y + 76);
+  await nameField(page).fill("Orders <b> v2.1");
+  await page.keyboard.press("Enter");
+  await hasLine(page, "# name: db Orders <b> v2.1");
+  await expect(page.getByRole("textbox", { name: "Identifier" })).toHaveValue("db");
+  expect(await digest()).toBe(before);
+
+  const other = await context.newPage();
+  await expect
+    .poll(async () => {
+      await openPage(other, page.url());
+      return scenario(other);
+    })
+    .toBe(await scenario(page));
+  await expect(other.locator('.ring [data-key="part:db"]')).toContainText("Orders <b> v2.1");
+  await isAt(box(other, "db"), start.x - 36, start.y + 76);
+  await button(other, "Reset the layout").click();
+  expect(await scenario(other)).not.toContain("# place:");
+});
+
+test("a worker calls back, and a call's timeout has a slider", async ({ page }) => {
+  await newDesign(page, "Queue");
+  await box(page, "worker").dragTo(box(page, "app"));
+  await hasLine(page, "on worker jobs: work, call app callback");
+  await expect(page.locator('[data-call="worker->app"]')).toBeAttached();
+  await page.getByRole("slider", { name: "Timeout" }).press("ArrowLeft");
+  await hasLine(page, "set worker->app timeout 900ms");
+  await button(page, "Why?").click();
+  await expect(button(page.getByRole("dialog"), "Why?")).toHaveAttribute("aria-pressed", "true");
 });
 
 test("users get another mix, a spike, goals and promises", async ({ page }) => {
@@ -252,6 +308,26 @@ test.describe("on a phone", () => {
     await menuItem(page, "Crash db-primary").tap();
     await expect(button(pane(page), "Restart")).toBeVisible();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
+  });
+
+  test("a finger moves the selected box, and the plots are above the Add row", async ({
+    page,
+    context,
+  }) => {
+    await newDesign(page, "Database");
+    expect(await bottomOf(page.locator('[data-key="panel:1"]'))).toBeLessThan(
+      await bottomOf(page.locator(".picture")),
+    );
+    const { x, y } = await centreOf(box(page, "db"));
+    const touch = await context.newCDPSession(page);
+    await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ x, y }] });
+    for (const by of [20, 60, 100])
+      await touch.send("Input.dispatchTouchEvent", {
+        type: "touchMove",
+        touchPoints: [{ x: x + by, y }],
+      });
+    await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    await isAt(box(page, "db"), x + 100, y);
   });
 });
 

@@ -20,6 +20,9 @@ export interface PartEntry {
   kind: string;
   /** Its nodes, or those in a region. */
   nodes: string[];
+  display_name?: string | undefined;
+  /** Whether its box or that of its replicas has been moved. */
+  is_moved?: boolean;
 }
 
 export interface PartView {
@@ -81,7 +84,10 @@ export type DesignEdit =
   | { share: { users: string; request: string; share_ppm: number } }
   | { expect: { property: string } }
   | { remove_goal: { line: number } }
-  | { promise: { check: string; is_promised: boolean } };
+  | { promise: { check: string; is_promised: boolean } }
+  | { name: { part: string; name: string } }
+  | { place: { part: string; is_replica: boolean; at: [along: number, across: number] } }
+  | { reset_places: { part: string | undefined } };
 
 export interface Edited {
   text: string;

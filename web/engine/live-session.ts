@@ -12,12 +12,19 @@ export class LiveSession extends Session {
   lastWritten = 0;
   /** The text was emptied: nothing is on stage, and undo brings the last run back. */
   empty = false;
+  /** The scenarios that were put on stage only to be watched, and are not the user's work. */
+  readonly watched = new Set<string>();
   #undo: string[] = [];
   #redo: string[] = [];
   readonly #written = new Set<string>();
 
   get canUndo(): boolean {
     return this.empty || this.#undo.length > 0;
+  }
+
+  /** The scenarios that undo goes back through, the oldest first. */
+  get earlier(): readonly string[] {
+    return this.#undo;
   }
 
   get canRedo(): boolean {

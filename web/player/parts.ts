@@ -349,7 +349,8 @@ export function createParts(shell: Shell): Parts {
       bar,
     });
   const regions: Regions = {
-    header: () => headerTemplate({ shell, run, panel, dialogs, opener, edits, actions }, more()),
+    header: () =>
+      headerTemplate({ shell, run, panel, dialogs, opener, edits, actions, design }, more()),
     stage: () =>
       stageTemplate(
         { shell, run, drawings, menus, playback, opener, views, actions },
@@ -391,6 +392,7 @@ export function createParts(shell: Shell): Parts {
       surroundings.observe(drawings.surface?.sized ?? []);
     },
     hostDisconnected: () => surroundings.disconnect(),
+    hostUpdate: () => design.save(),
     hostUpdated: () => {
       menus.rendered();
       dialogs.rendered();

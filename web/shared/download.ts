@@ -10,3 +10,9 @@ export function download(file: Blob, name: string): void {
   link.click();
   window.setTimeout(() => URL.revokeObjectURL(link.href), READ_WITHIN_MS);
 }
+
+/** The name of a file that is called after a title. */
+export function fileNameOf(title: string, extension: string): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ["run"];
+  return `${words.join("-")}.${extension}`;
+}

@@ -12,10 +12,10 @@ const STATEMENT = new RegExp(`^(?:${STRING}|${MESSAGE}|(?!//)[^#"“”„])*`, 
 const PROGRAM_LINE = new RegExp(`^${BLANK}*\\|`);
 
 const KEYWORD =
-  /^\s*(chapter|position|summary|keywords|digest|figure|name|button|compare|point|run|program|hint|start|solution|also|wrong|was|challenge|requires|forbids|allows|at most \d+|explanation(?: if [^:#]*[^\s:#])?)\s*:/;
+  /^\s*(chapter|position|summary|keywords|digest|figure|name|place|button|compare|point|run|program|hint|start|solution|also|wrong|was|challenge|requires|forbids|allows|at most \d+|explanation(?: if [^:#]*[^\s:#])?)\s*:/;
 /** Tools append these to a line that may have a comment already. */
 const CAN_FOLLOW_COMMENT = new Set(["point", "run", "digest"]);
-const ABOUT_PICTURE = new Set(["figure", "name", "button", "compare"]);
+const ABOUT_PICTURE = new Set(["figure", "name", "place", "button", "compare"]);
 
 const PROTOCOL = new RegExp(
   `^${BLANK}*protocol${BLANK}+(${WORD})(?:${BLANK}+with${BLANK}+bugs?${BLANK}+(${WORD}(?:${BLANK}*,${BLANK}*${WORD})*))?`,

@@ -161,7 +161,10 @@ async function namedVisit(lab: HappensBefore, name: string): Promise<Visit> {
     };
     return { guide: new Overview(lab), scenario: FIRST_STARTER, opening: {}, arrived };
   }
-  if (name === OWN_SYSTEM) return ownVisit(lab, NEW_DESIGN, { playing: true });
+  if (name === OWN_SYSTEM) {
+    const { savedDesigns } = await import("../player/design/saved-designs.js");
+    return ownVisit(lab, savedDesigns.last()?.text ?? NEW_DESIGN, { playing: true });
+  }
   const catalogue = await loadCatalogue();
   const entry = catalogue.find((known) => known.name === name);
   if (entry) {

@@ -5,7 +5,7 @@ export const HISTORY = "history";
 const PAGES = ["course", "scenarios", "glossary", "about", "playlist", "teachers"] as const;
 /** The name of the scenario in which users write their own node. */
 export const OWN_NODE = "own-node";
-/** The name of a new design. */
+/** The name of the user's last design, or of a new one. */
 export const OWN_SYSTEM = "design";
 /** The detail of the course page's address that opens its export form. No lesson has this name. */
 export const EXPORT = "export";

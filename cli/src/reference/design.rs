@@ -118,6 +118,7 @@ fn limits() -> String {
         ("Steps or hops in one line", design::STEPS_MAX),
         ("The number after `times`", Step::TIMES_MAX as usize),
         ("Calls that one request leads to, without retries", design::FAN_OUT_MAX as usize),
+        ("Calls of one request that are nested in each other", design::DEPTH_MAX),
         ("Pairs of instances in one link of a fault, such as `cut eu--us`", design::LINKS_MAX),
     ];
     table(["What", "Maximum"], rows.map(|(what, most)| [what.into(), most.to_string()]))

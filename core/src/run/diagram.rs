@@ -80,6 +80,7 @@ impl Run {
             cache.outages.follow(id as usize, &event, &self.names, self.world.kernel.roster());
         }
         if !diagram.map.is_empty() {
+            self.arrange_map(&mut diagram.map);
             self.add_latency_goal(&mut diagram);
         } else if diagram.plots_load() {
             for panel in &mut diagram.panels {

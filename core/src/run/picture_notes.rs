@@ -1,9 +1,11 @@
-//! What a scenario's comments say about its picture: the figure, the nodes' names, the buttons and
-//! the parts that captions point at. They are read once, when they are first needed.
+//! What a scenario's comments say about its picture: the figure, names, places, buttons and the
+//! parts that captions point at. They are read once, when they are first needed.
 
 use super::Run;
 use super::buttons::ScenarioButton;
-use crate::language::{PictureNote, set_figure, shorten};
+use crate::design::{MapFact, MapNote, PartKind};
+use crate::diagram::ServiceMap;
+use crate::language::{Kind, PictureNote, set_figure, shorten};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -14,6 +16,8 @@ pub(super) struct PictureNotes {
     /// The chosen figure, as (line, name).
     pub figure: Option<(u32, String)>,
     pub names: Vec<(u16, String)>,
+    /// The names and places of a design's boxes.
+    map: Vec<MapNote>,
     pub buttons: Vec<ScenarioButton>,
     /// The parts that each caption points at, as (line, names), in order of line.
     pub points: Vec<(u32, Vec<String>)>,
@@ -25,13 +29,33 @@ pub(super) struct PictureNotes {
 impl PictureNotes {
     fn of(run: &Run) -> PictureNotes {
         let mut notes = PictureNotes::default();
+        let design = run.design();
         for (line, statement) in (1..).zip(&run.scenario.statements) {
+            if let Some((design, directive)) = design.as_ref().zip(statement.directives().next())
+                && let Some(note) = MapNote::read(directive, design)
+            {
+                let added = note.and_then(|note| notes.add_to_map(note, &statement.kind));
+                let warning =
+                    |why| (line, format!("“{}:” is ignored here; {why}", directive.words));
+                notes.warnings.extend(added.err().map(warning));
+                continue;
+            }
             let Some(note) = statement.picture_note() else { continue };
             let added =
                 note.and_then(|note| notes.add(run, line, &note).map_err(|why| note.ignored(&why)));
             notes.warnings.extend(added.err().map(|warning| (line, warning)));
         }
         notes
+    }
+
+    fn add_to_map(&mut self, note: MapNote, statement: &Kind) -> Result<(), String> {
+        if *statement != Kind::Blank {
+            return Err("it needs a line of its own".into());
+        } else if self.map.iter().any(|other| other.rivals(&note)) {
+            return Err("an earlier line already gives this box one".into());
+        }
+        self.map.push(note);
+        Ok(())
     }
 
     fn add(&mut self, run: &Run, line: u32, note: &PictureNote) -> Result<(), String> {
@@ -67,6 +91,37 @@ impl PictureNotes {
 impl Run {
     pub(super) fn picture_notes(&self) -> &PictureNotes {
         self.picture_notes.get_or_init(|| PictureNotes::of(self))
+    }
+
+    /// The valid `# name:` and `# place:` comments of a design.
+    pub(crate) fn map_notes(&self) -> &[MapNote] {
+        &self.picture_notes().map
+    }
+
+    /// Gives the boxes of a design's map their display names and places.
+    pub(super) fn arrange_map(&self, map: &mut ServiceMap) {
+        let Some(design) = self.design() else { return };
+        for note in self.map_notes() {
+            let part = &design.parts[note.part];
+            if let (MapFact::Name(name), PartKind::Region) = (&note.fact, part.kind) {
+                map.region_titles.push((part.name.clone(), name.clone()));
+            }
+            for card in map.cards.iter_mut().filter(|card| card.part == part.name) {
+                match note.fact {
+                    MapFact::Name(ref name) => {
+                        card.title = card.title.replacen(&part.name, name, 1);
+                        // Captions and faults use the identifier, so the box still shows it.
+                        if !card.is_replica && card.kind != part.name {
+                            card.kind = format!("{}, {}", part.name, card.kind);
+                        }
+                    }
+                    MapFact::Place(along, across) if card.is_replica == note.is_replica => {
+                        card.place = Some((along, across));
+                    }
+                    _ => {}
+                }
+            }
+        }
     }
 
     /// The scenario with a `# figure:` line that chooses this figure, to pass to

@@ -163,7 +163,8 @@ export class Answers {
     try {
       // An edit replays up to the playhead.
       playback.seek(0);
-      edits.replace(scenario);
+      if (scenario === this.#design) edits.replace(scenario);
+      else edits.watch(scenario);
       playback.seek(timeUs);
       return true;
     } catch (error: unknown) {

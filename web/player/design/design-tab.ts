@@ -25,6 +25,11 @@ export class DesignTab {
     return this.#loaded;
   }
 
+  /** Saves the design if it has changed. Call this before each render. */
+  save(): void {
+    this.#loaded?.autosave.follow();
+  }
+
   pane(): unknown {
     if (!this.#hasFailed) return this.editor?.pane() ?? nothing;
     return html`<p class="guide">${texts.dialogNotFetched}</p>`;

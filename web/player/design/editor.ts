@@ -10,6 +10,9 @@ import { loadCatalogue } from "../../engine/catalogue.js";
 import type { CatalogueEntry } from "../../engine/interface.js";
 import * as icons from "../../shared/icons.js";
 import { whenFetched } from "../lazy.js";
+import { Autosave } from "./autosave.js";
+import { Boxes } from "./boxes.js";
+import { Library } from "./library.js";
 import { DesignModel } from "./model.js";
 import type { DesignDeps } from "./model.js";
 import { overviewPane } from "./overview-pane.js";
@@ -32,12 +35,18 @@ const KINDS = [
 
 export class DesignEditor {
   readonly selection: Selection;
+  readonly autosave: Autosave;
+  readonly library: Library;
   readonly #model: DesignModel;
+  readonly #boxes: Boxes;
   #ready: readonly CatalogueEntry[] = [];
 
   constructor(deps: DesignDeps) {
     this.#model = new DesignModel(deps);
-    this.selection = new Selection(this.#model);
+    this.#boxes = new Boxes(this.#model);
+    this.selection = new Selection(this.#model, this.#boxes);
+    this.autosave = new Autosave(deps);
+    this.library = new Library(this.#model, this.autosave);
     deps.shell.adoptStyle(designStyles);
     whenFetched(deps.toast, loadCatalogue(), (entries) => {
       this.#ready = entries.filter(({ text }) => isDesign(text));
@@ -62,8 +71,9 @@ export class DesignEditor {
     const { outline, selected } = model;
     const { hasErrors } = model.deps.script;
     if (outline === undefined) return nothing;
+    const library = this.autosave.isActive ? this.library : undefined;
     const body = html`<div class="design-body" tabindex="-1" ?inert=${hasErrors}>
-      ${selected ? partPane(model, selected) : overviewPane(model, outline, this.#ready)}
+      ${selected ? partPane(model, selected, this.#boxes) : overviewPane(model, outline, this.#ready, library)}
     </div>`;
     // Another part gets new controls, but a renamed one keeps them, and so keeps the focus.
     return html`<div class="design">
@@ -83,7 +93,7 @@ export class DesignEditor {
             </button>`
           : html`<h2>${texts.wholeDesign}</h2>`
       }
-      <button class="plain" aria-disabled=${!run.session?.canUndo} @click=${() => edits.undo()}>
+      <button class="plain" aria-disabled=${!edits.canUndo} @click=${() => edits.undo()}>
         ${texts.undo}
       </button>
       <button class="plain" aria-disabled=${!run.session?.canRedo} @click=${() => edits.redo()}>

@@ -64,6 +64,7 @@ export function nameField(
     autocapitalize="off"
     autocomplete="off"
     spellcheck="false"
+    maxlength="100"
     .value=${name}
     @change=${change}
   />`;
@@ -179,7 +180,7 @@ function choice(
 export function settingRows(
   settings: readonly SettingView[],
   main: readonly string[],
-  hasSliders: boolean,
+  withSliders: readonly string[],
   set: (setting: SettingView, value: number) => void,
 ): TemplateResult {
   const row = (setting: SettingView, hasSlider: boolean): TemplateResult => {
@@ -197,7 +198,7 @@ export function settingRows(
   const offered = settings.filter(({ unit, choices }) => unit !== "region" || choices.length > 0);
   const first = main.flatMap((word) => offered.filter((setting) => setting.word === word));
   const rest = offered.filter((setting) => !first.includes(setting));
-  return html`${first.map((setting) => row(setting, hasSliders))}
+  return html`${first.map((setting) => row(setting, withSliders.includes(setting.word)))}
     <details ?hidden=${rest.length === 0}>
       <summary>${texts.morePartSettings}</summary>
       ${rest.map(

@@ -71,6 +71,11 @@ export class DesignModel {
     return this.outline?.parts.find(({ name }) => name === this.#selected);
   }
 
+  /** What the pane calls a part: its display name, if it has one. */
+  nameOf(part: string): string {
+    return this.outline?.parts.find(({ name }) => name === part)?.display_name ?? part;
+  }
+
   /** Selects a part, or the whole design, and keeps the focus in the pane if it was there. */
   select(name: string | undefined): void {
     const { shell } = this.deps;
@@ -115,7 +120,10 @@ export class DesignModel {
     if (text === run.scenario) return;
     const focused = shell.root.activeElement;
     const isUneventful = run.view?.lines.every(({ at }) => at === undefined);
-    if (run.clock?.playing && isUneventful && run.time > LONGEST_REPLAY_US) run.session?.seek(0);
+    const isReplayed =
+      part !== undefined || !("reset_places" in edit || "place" in edit || "name" in edit);
+    if (run.clock?.playing && isUneventful && isReplayed && run.time > LONGEST_REPLAY_US)
+      run.session?.seek(0);
     edits.replace(text);
     this.#selected = part ?? this.#selected;
     toast.show(summary, true);

@@ -1,5 +1,5 @@
 // The design pane while no part is selected: the parts, the goals, the promised data checks, and the
-// ready designs.
+// saved and ready designs.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -9,6 +9,7 @@ import type { CatalogueEntry, CheckView } from "../../engine/interface.js";
 import type { Entry } from "../dialogs/menus.js";
 import { STATUS_ICONS, statusOf, statusText } from "../panels/check-status.js";
 import { checkbox, removeButton, section } from "./fields.js";
+import type { Library } from "./library.js";
 import type { DesignModel } from "./model.js";
 
 /** The goals that the menu offers. The scenario's text can have any other. */
@@ -23,6 +24,7 @@ export function overviewPane(
   model: DesignModel,
   outline: Outline,
   ready: readonly CatalogueEntry[],
+  library: Library | undefined,
 ): TemplateResult {
   const { opener, panel } = model.deps;
   const designs = ready.map(
@@ -35,12 +37,19 @@ export function overviewPane(
   );
   // Opening another design would leave the lesson.
   const offersOthers = designs.length > 0 && !panel.guide?.exercise;
-  return html`${section(
+  const reset = html`<button
+    class="plain"
+    @click=${() => model.apply({ reset_places: { part: undefined } })}
+  >
+    ${texts.resetLayout}
+  </button>`;
+  return html`${library?.head()}${section(
     texts.designParts,
     html`<p class="design-about">${texts.designPartsHelp}</p>
       ${partButtons(model, outline.parts)}`,
+    outline.parts.some((part) => part.is_moved) ? reset : nothing,
   )}
-  ${goalsTemplate(model, outline)} ${promisesTemplate(model, outline)}
+  ${goalsTemplate(model, outline)} ${promisesTemplate(model, outline)} ${library?.list()}
   ${
     offersOthers
       ? section(
@@ -57,7 +66,8 @@ export function partButtons(model: DesignModel, parts: readonly PartEntry[]): Te
   const button = ({ name, kind }: PartEntry): TemplateResult =>
     html`<li>
       <button class="button" @click=${() => model.select(name)}>
-        ${name} ${name === kind ? nothing : html`<span class="dim">${texts.partKind(kind)}</span>`}
+        ${model.nameOf(name)}
+        ${model.nameOf(name) === kind ? nothing : html`<span class="dim">${texts.partKind(kind)}</span>`}
       </button>
     </li>`;
   return html`<ul class="design-parts">

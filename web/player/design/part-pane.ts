@@ -8,6 +8,8 @@ import { repeat } from "lit/directives/repeat.js";
 import type { PartEntry, PartState, PartView } from "../../engine/design.js";
 import * as icons from "../../shared/icons.js";
 import type { Entry } from "../dialogs/menus.js";
+import { DIRECTIONS } from "./boxes.js";
+import type { Boxes } from "./boxes.js";
 import {
   checkbox,
   nameField,
@@ -37,18 +39,19 @@ const MAIN_SETTINGS: Readonly<Record<string, readonly string[]>> = {
 const MAIN_CALL_SETTINGS = ["timeout", "attempts", "retry-budget", "breaker", "combine-reads"];
 const MAIN_BALANCING_SETTINGS = ["policy", "health-check", "timeout", "attempts"];
 
-export function partPane(model: DesignModel, part: PartEntry): unknown {
+export function partPane(model: DesignModel, part: PartEntry, boxes: Boxes): unknown {
   const [view, state] = [model.viewOf(part.name), model.stateOf(part.name)];
   if (view === undefined || state === undefined) return nothing;
   // The pane is rendered ten times a second, and only the state changes that often.
   return html`${headTemplate(model, part, state)}
   ${guard([view], () => behaviourTemplate(model, part, view))}
-  ${state.readings.map(readingsTemplate)} ${guard([view], () => callsTemplate(model, part, view))}`;
+  ${state.readings.map(readingsTemplate)} ${guard([view], () => callsTemplate(model, part, view))}
+  ${guard([view], () => positionTemplate(model, part, boxes))}`;
 }
 
 function headTemplate(
   model: DesignModel,
-  { name, kind, nodes }: PartEntry,
+  { name, kind, nodes, display_name: displayName }: PartEntry,
   { down }: PartState,
 ): TemplateResult {
   const { edits } = model.deps;
@@ -69,23 +72,63 @@ function headTemplate(
     ),
   ];
   const isDown = down.length > 0;
-  return html`<div class="design-row design-head">
-    <h2 class="unseen">${name}</h2>
-    ${nameField(texts.partName, name, (typed) => model.apply({ rename: { part: name, name: typed } }))}
-    <span class="dim">${texts.partKind(kind)}</span>
-    <button class="button" @click=${() => edits.write(`${isDown ? "restart" : "crash"} ${name}`)}>
-      ${isDown ? texts.restartPart : texts.crashPart}
-    </button>
-    <button
-      class="icon-button"
-      aria-haspopup="menu"
-      aria-label=${texts.otherPartFaults}
-      title=${texts.otherPartFaults}
-      @click=${model.menu(texts.otherPartFaults, faults)}
-    >
-      ${icons.chevron}
-    </button>
+  const identifier = html`<div
+    class="design-row design-identifier"
+    title=${texts.partIdentifierHelp}
+  >
+    <span>${texts.partIdentifier}</span>
+    ${nameField(texts.partIdentifier, name, (typed) => model.apply({ rename: { part: name, name: typed } }))}
   </div>`;
+  return html`<div class="design-row design-head">
+      <h2 class="unseen">${displayName ?? name}</h2>
+      ${nameField(texts.partName, displayName ?? name, (typed) => model.apply({ name: { part: name, name: typed } }))}
+      <span class="dim">${texts.partKind(kind)}</span>
+      <button class="button" @click=${() => edits.write(`${isDown ? "restart" : "crash"} ${name}`)}>
+        ${isDown ? texts.restartPart : texts.crashPart}
+      </button>
+      <button
+        class="icon-button"
+        aria-haspopup="menu"
+        aria-label=${texts.otherPartFaults}
+        title=${texts.otherPartFaults}
+        @click=${model.menu(texts.otherPartFaults, faults)}
+      >
+        ${icons.chevron}
+      </button>
+    </div>
+    ${displayName === undefined ? nothing : identifier}`;
+}
+
+function positionTemplate(
+  model: DesignModel,
+  { name: part, kind, is_moved: isMoved }: PartEntry,
+  boxes: Boxes,
+): unknown {
+  if (kind === "region") return nothing;
+  const button = (name: keyof typeof DIRECTIONS, icon: unknown): TemplateResult => {
+    const step = (): void =>
+      boxes.step(
+        boxes.all.find((box) => box.part === part),
+        DIRECTIONS[name],
+      );
+    return html`<button class="icon-button tiny" aria-label=${texts.moveBox(name)} @click=${step}>
+      ${icon}
+    </button>`;
+  };
+  return section(
+    texts.boxPosition,
+    nothing,
+    html`<button
+        class="plain"
+        ?hidden=${!isMoved}
+        @click=${() => model.apply({ reset_places: { part } })}
+      >
+        ${texts.resetPosition}
+      </button>
+      <span class="design-number"
+        >${button("Left", icons.left)}${button("Up", icons.chevronUp)}${button("Down", icons.chevron)}${button("Right", icons.right)}</span
+      >`,
+  );
 }
 
 function behaviourTemplate(model: DesignModel, part: PartEntry, view: PartView): TemplateResult {
@@ -95,7 +138,7 @@ function behaviourTemplate(model: DesignModel, part: PartEntry, view: PartView):
     (other) => other !== part && other.nodes.some((node) => part.nodes.includes(node)),
   );
   return html`<div role="group" aria-label=${texts.partSettings}>
-      ${settingRows(view.settings, main, true, (setting, value) => model.set(name, undefined, setting, value))}
+      ${settingRows(view.settings, main, main, (setting, value) => model.set(name, undefined, setting, value))}
     </div>
     ${kind === "users" ? requestsTemplate(model, name, view) : nothing}
     ${kind === "region" ? section(texts.regionMembers, partButtons(model, members ?? [])) : nothing}
@@ -146,8 +189,10 @@ function callsTemplate(
   const call = ([to, settings]: PartView["calls"][number]): TemplateResult =>
     html`<div data-callee=${to}>
       ${section(
-        kind === "queue" ? texts.deliversTo(to) : texts.callsTo(to),
-        settingRows(settings, main, false, (setting, value) => model.set(from, to, setting, value)),
+        kind === "queue" ? texts.deliversTo(model.nameOf(to)) : texts.callsTo(model.nameOf(to)),
+        settingRows(settings, main, ["timeout"], (setting, value) =>
+          model.set(from, to, setting, value),
+        ),
         html`<button class="plain" @click=${() => model.apply({ disconnect: { from, to } })}>
           ${texts.disconnectPart}
         </button>`,
@@ -160,7 +205,7 @@ function callsTemplate(
 export function partFoot(model: DesignModel, { name: from }: PartEntry): TemplateResult {
   const connectable = model.viewOf(from)?.connectable ?? [];
   const targets = (): Entry[] =>
-    connectable.map((to) => model.entry(to, { connect: { from, to } }));
+    connectable.map((to) => model.entry(model.nameOf(to), { connect: { from, to } }));
   const setFromNow = (isOn: boolean): void => {
     model.isFromNow = isOn;
     model.deps.shell.requestUpdate();

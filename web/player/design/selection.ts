@@ -1,26 +1,37 @@
-// The design editor in the picture: pressing a part or an arrow selects it, and dragging from one
-// part to another connects them.
+// The design editor in the picture: pressing a part or an arrow selects it. Dragging a box moves it,
+// or connects it to the box on which it is dropped.
 
 import type { Point } from "../../shared/geometry.js";
 import type { Hit } from "../stage/live-stage.js";
 import { SVG } from "../stage/stage.js";
 import { PROJECTOR } from "../stage/surface.js";
+import { centreOf, DIRECTIONS } from "./boxes.js";
+import type { Boxes } from "./boxes.js";
 import type { DesignModel } from "./model.js";
 
 /** A shorter drag counts as a press. */
 const SHORTEST_DRAG_PX = 12;
+
+/** The path data for a box of this size around a centre. */
+function borderOf({ width, height }: DOMRect, { x, y }: Point): string {
+  return `M${x - width / 2} ${y - height / 2}h${width}v${height}h${-width}z`;
+}
 
 export class Selection {
   readonly #model: DesignModel;
   /** The core redraws the picture's elements, so a style rule marks the selected one. */
   readonly #sheet = new CSSStyleSheet();
   #marked = "";
-  /** Follows the pointer during a drag. */
+  readonly #boxes: Boxes;
+  /** Shows what a drag would do: the box at its new place, or a line to the callee. */
   readonly #line = document.createElementNS(SVG, "path");
+  /** Completes the drag that is under way. */
+  drop: (() => void) | undefined;
 
-  constructor(model: DesignModel) {
+  constructor(model: DesignModel, boxes: Boxes) {
     const { root } = model.deps.shell;
     this.#model = model;
+    this.#boxes = boxes;
     this.#line.classList.add("design-wire");
     root.adoptedStyleSheets = [...root.adoptedStyleSheets, this.#sheet];
   }
@@ -41,21 +52,44 @@ export class Selection {
     requestAnimationFrame(() => requestAnimationFrame(reveal));
   }
 
+  /** Whether a part or an instance is selected. Only then does a touch drag it instead of scrolling. */
+  has(name: string): boolean {
+    const { selected } = this.#model;
+    return selected !== undefined && (selected.name === name || selected.nodes.includes(name));
+  }
+
   /** Shows a drag that began on `hit`. The points are in the picture's coordinates. */
   drag(hit: Hit, from: Point, to: Point): void {
-    if (hit.kind !== "node" || !this.#isPart(hit.name)) return;
-    this.#line.setAttribute("d", `M${from.x} ${from.y}L${to.x} ${to.y}`);
-    if (Math.hypot(to.x - from.x, to.y - from.y) >= SHORTEST_DRAG_PX)
-      this.#model.deps.shell.root.querySelector(".ring")?.append(this.#line);
+    const boxes = this.#boxes;
+    const isDrag = this.drop || Math.hypot(to.x - from.x, to.y - from.y) >= SHORTEST_DRAG_PX;
+    const box = hit.kind === "node" && isDrag ? boxes.at(from) : undefined;
+    if (box === undefined || !this.#isPart(box.part)) return;
+    const [start, callee] = [centreOf(box.area), boxes.at(to)];
+    if (callee && callee.part !== box.part) {
+      this.#line.setAttribute(
+        "d",
+        `M${start.x} ${start.y}L${to.x} ${to.y}${borderOf(callee.area, centreOf(callee.area))}`,
+      );
+      this.drop = () => {
+        this.show(box.part);
+        this.#model.apply({ connect: { from: box.part, to: callee.part } });
+      };
+    } else {
+      const end = boxes.snapped(box, { x: start.x + to.x - from.x, y: start.y + to.y - from.y });
+      this.#line.setAttribute("d", borderOf(box.area, end));
+      this.drop = () => (end.x === start.x && end.y === start.y ? undefined : boxes.move(box, end));
+    }
+    boxes.ring?.append(this.#line);
   }
 
   endDrag(): void {
+    this.drop = undefined;
     this.#line.remove();
   }
 
-  /** Handles a press that began on `hit` and ended at a point of the page. Returns false if the stage
-   * should open its menu instead, as it does for a single instance. */
-  release(hit: Hit, at: Point): boolean {
+  /** Handles a press on `hit`. Returns false if the stage should open its menu instead, as it does for
+   * a single instance. */
+  release(hit: Hit): boolean {
     const model = this.#model;
     if (hit.kind === "link") return this.show(hit.a, hit.b);
     if (hit.kind !== "node") {
@@ -63,25 +97,28 @@ export class Selection {
       if (deselects) model.select(undefined);
       return deselects;
     }
-    const under = model.deps.shell.root.elementFromPoint(at.x, at.y);
-    const to = under?.closest<SVGElement>("[data-part]")?.dataset["part"] ?? hit.name;
-    if (!this.show(hit.name)) return false;
-    if (to !== hit.name) model.apply({ connect: { from: hit.name, to } });
-    return true;
+    return this.show(hit.name);
   }
 
-  /** Enter selects the part that has the focus, and Escape selects the whole design. */
-  key({ key }: KeyboardEvent): boolean {
+  /** Enter selects the part that has the focus, Shift with an arrow moves its box, and Escape selects
+   * the whole design. */
+  key({ key, shiftKey }: KeyboardEvent): boolean {
     const model = this.#model;
     if (key === "Escape" && model.selected) {
       model.select(undefined);
       return true;
     }
     const focus = model.deps.shell.root.activeElement;
-    if (key !== "Enter" || !(focus instanceof SVGElement)) return false;
-    const box =
+    if (!(focus instanceof SVGElement)) return false;
+    const node =
       focus.closest<SVGElement>("[data-part]") ?? focus.querySelector<SVGElement>("[data-part]");
-    return this.show(box?.dataset["part"] ?? "");
+    const part = node?.dataset["part"] ?? "";
+    if (key === "Enter") return this.show(part);
+    const [, direction] = Object.entries(DIRECTIONS).find(([name]) => key === `Arrow${name}`) ?? [];
+    if (!node || !direction || !shiftKey || !this.#isPart(part)) return false;
+    const boxes = this.#boxes;
+    boxes.step(boxes.at(centreOf(boxes.areaOf(node))), direction);
+    return true;
   }
 
   #isPart(name: string): boolean {

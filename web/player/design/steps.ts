@@ -10,8 +10,9 @@ import type { Entry } from "../dialogs/menus.js";
 import { section } from "./fields.js";
 import type { DesignModel } from "./model.js";
 
-function stepText(step: StepView, previous?: StepView): string {
-  const { verb, target = "", kind, request, times, time_us: timeUs, join } = step;
+function stepText(model: DesignModel, step: StepView, previous?: StepView): string {
+  const { verb, kind, request, times, time_us: timeUs, join } = step;
+  const target = model.nameOf(step.target ?? "");
   const name = step.has_replicas ? texts.copyOfDatabase(target, step.is_replica) : target;
   const action = {
     work: () => texts.stepWork(timeUs === undefined ? "" : durationText(timeUs)),
@@ -57,7 +58,7 @@ export function stepsTemplate(
   possible: readonly StepView[],
 ): TemplateResult {
   const item = (step: StepView, index: number): TemplateResult => {
-    const text = stepText(step, steps[index - 1]);
+    const text = stepText(model, step, steps[index - 1]);
     const changes = (): Entry[] =>
       changesOf(step, index === 0, index === steps.length - 1).map(([label, change]) =>
         model.entry(label, { step: { part, request, index, change } }),
@@ -70,7 +71,7 @@ export function stepsTemplate(
   };
   const additions = (): Entry[] =>
     possible.map((step) =>
-      model.entry(stepText(step), {
+      model.entry(stepText(model, step), {
         add_step: { part, request, verb: step.verb, target: step.target },
       }),
     );

@@ -186,11 +186,55 @@ export const designStyles = css`
     text-decoration: underline dotted var(--hb-edge);
     text-underline-offset: 3px;
   }
-  .design .design-head .design-name {
+  .design :is(.design-head, .design-title) .design-name {
     height: 32px;
     margin-left: -5px;
     font-size: 20px;
     font-weight: 700;
+  }
+  .design-title .design-name {
+    flex: 0 1 auto;
+  }
+  /* A display name may be long, so it has a line of its own. */
+  .design-head:has(+ .design-identifier) {
+    flex-wrap: wrap;
+  }
+  .design-head:has(+ .design-identifier) .design-name {
+    flex-basis: 100%;
+  }
+  .design .plain[hidden] {
+    display: none;
+  }
+  .head .save-status {
+    color: var(--hb-ink-3);
+    font-weight: 400;
+    white-space: nowrap;
+  }
+  .save-status.save-status.refused {
+    color: var(--hb-bad);
+    font-weight: 640;
+  }
+  .design-library li {
+    flex-wrap: nowrap;
+  }
+  .saved-design {
+    display: grid;
+    min-height: 44px;
+    margin-left: -8px;
+    padding: 3px 8px;
+    border-radius: 6px;
+    text-align: left;
+  }
+  .saved-design:is(:enabled:hover, [aria-current="true"]) {
+    background: var(--hb-sunken);
+  }
+  .saved-design strong {
+    font-weight: 640;
+  }
+  .saved-design span {
+    color: var(--hb-ink-2);
+    font-size: 12px;
+    line-height: 16px;
   }
   .design-number {
     display: flex;
@@ -278,8 +322,8 @@ export const designStyles = css`
   }
   /* A design's header has more controls for the toast to keep clear of. */
   @container hb (min-width: 960px) {
-    :host([lab]:not([data-talk])) .head:has(.find-failure) ~ .toast {
-      max-width: max(220px, 100% - 212px - 650px);
+    :host([lab]:not([data-talk])) .head:has(.design-question) ~ .toast {
+      max-width: max(220px, 100% - 212px - 720px);
     }
   }
   /* The picture gets the room that prose would need. */
@@ -301,6 +345,8 @@ export const designStyles = css`
     .design-add {
       flex-wrap: nowrap;
       padding: 4px 16px;
+      border-top: 1px solid var(--hb-line);
+      background: var(--hb-bg);
     }
     .frame.designing > .panel.tabbed {
       top: 45svh;

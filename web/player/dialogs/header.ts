@@ -1,6 +1,6 @@
 // The playground's header: the logo, the scenario's title (which opens the catalogue), its protocol
-// and seed, the site's main links, the side panel's tabs, and Share. A phone has only the title, the
-// verdict and a menu.
+// and seed or whether its design is saved, the site's main links, the side panel's tabs, and Share. A
+// phone has only the title, the verdict and a menu.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -9,6 +9,7 @@ import * as icons from "../../shared/icons.js";
 import { titleIn } from "../../shared/scenario-title.js";
 import { openAnswers } from "../answers/open.js";
 import type { CurrentRun } from "../current-run.js";
+import type { DesignTab } from "../design/design-tab.js";
 import type { Actions } from "../input/actions.js";
 import type { Edits } from "../input/edits.js";
 import type { Opener } from "../opener.js";
@@ -25,6 +26,7 @@ export interface HeaderDeps {
   readonly opener: Opener;
   readonly edits: Edits;
   readonly actions: Actions;
+  readonly design: DesignTab;
 }
 
 /** How many of the site's links the header has room for. */
@@ -32,7 +34,10 @@ const LINKS = 2;
 
 export function headerTemplate(deps: HeaderDeps, more: TemplateResult): TemplateResult {
   const description = deps.run.view?.description;
-  const title = (description?.title ?? titleIn(deps.run.scenario)) || texts.untitledRun;
+  const { editor } = deps.design;
+  const title =
+    (editor?.autosave.own?.name ?? description?.title ?? titleIn(deps.run.scenario)) ||
+    texts.untitledRun;
   return html`<header class="head">
     <a class="brand" href="./" aria-label=${texts.homePage}
       >${icons.mark}<span>${texts.productName}</span></a
@@ -47,7 +52,7 @@ export function headerTemplate(deps: HeaderDeps, more: TemplateResult): Template
         <span>${title}</span>${icons.chevron}
       </button>
     </h1>
-    <div class="made-of"><p>${subtitleTemplate(deps)}</p></div>
+    <div class="made-of"><p>${editor?.library.badge() ?? subtitleTemplate(deps)}</p></div>
     <div class="head-tools">
       ${deps.shell.phone ? html`${verdictButton(deps)}${more}` : toolsTemplate(deps)}
     </div>
@@ -59,6 +64,15 @@ function toolsTemplate(deps: HeaderDeps): TemplateResult {
   // A design's tab and button take the room of the links, which the menu has too.
   const links = isDesign ? [] : deps.shell.element.siteLinks.slice(0, LINKS);
   const recorded = deps.run.session?.recorded ?? false;
+  const questions = html`<button
+      class="button design-question"
+      @click=${() => openAnswers(deps.dialogs, "why")}
+    >
+      ${texts.whyQuestion}
+    </button>
+    <button class="button design-question" @click=${() => openAnswers(deps.dialogs)}>
+      ${texts.findAFailure}
+    </button>`;
   return html`${
       links.length === 0
         ? nothing
@@ -66,8 +80,7 @@ function toolsTemplate(deps: HeaderDeps): TemplateResult {
             ${links.map(({ title, href }) => html`<a href=${href}>${title}</a>`)}
           </nav>`
     }
-    ${tabsTemplate(deps)}
-    ${isDesign ? html`<button class="button find-failure" @click=${() => openAnswers(deps.dialogs)}>${texts.findAFailure}</button>` : nothing}
+    ${tabsTemplate(deps)} ${isDesign ? questions : nothing}
     <button
       class="button share"
       aria-label=${texts.shareThisRun}

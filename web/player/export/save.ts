@@ -2,7 +2,7 @@
 
 import * as texts from "#texts";
 import type { ExportForm } from "../../engine/interface.js";
-import { download } from "../../shared/download.js";
+import { download, fileNameOf } from "../../shared/download.js";
 import type { CurrentRun } from "../current-run.js";
 
 /** The formats for other tools. `name` is for the dialog and `label` for the command palette. */
@@ -35,13 +35,8 @@ export const exportForms = (): readonly {
 
 /** Saves a file named after the run's title. Returns a message for the user. */
 export function saveRun(run: CurrentRun, content: BlobPart, extension: string): string {
-  const title = run.view?.description.title ?? "";
-  const name = title
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9]+/g, "-")
-    .replaceAll(/^-|-$/g, "");
   const file = content instanceof Blob ? content : new Blob([content], { type: "text/plain" });
-  const fileName = `${name === "" ? "run" : name}.${extension}`;
+  const fileName = fileNameOf(run.view?.description.title ?? "", extension);
   download(file, fileName);
   return texts.savedAs(fileName);
 }

@@ -26,6 +26,8 @@ export interface EditsDeps {
 }
 
 export class Edits {
+  /** Brings back the design that this run has replaced. Undo calls it once it has no edits left. */
+  undoOpening: (() => void) | undefined;
   readonly #deps: EditsDeps;
 
   constructor(deps: EditsDeps) {
@@ -105,6 +107,7 @@ export class Edits {
       return;
     }
     if (session?.stopped === "") {
+      session.watched.delete(scenario);
       session.edit(scenario);
       dropDraft();
       if (session.empty) opener.suggest();
@@ -117,6 +120,15 @@ export class Edits {
       if (error instanceof Refused) throw error;
     }
     opener.open(scenario);
+  }
+
+  /** Like `replace`, for a scenario that is only being watched. It does not replace the saved design,
+   * and an edit of it is saved as another. */
+  watch(scenario: string): void {
+    const { run } = this.#deps;
+    if (scenario === run.scenario) return;
+    this.replace(scenario);
+    run.session?.watched.add(run.scenario);
   }
 
   /** Gives the scenario a random seed, and goes back to the start. */
@@ -153,10 +165,15 @@ export class Edits {
     toast.show(texts.scenarioChangedBy(label), true);
   }
 
+  get canUndo(): boolean {
+    return this.undoOpening !== undefined || (this.#deps.run.session?.canUndo ?? false);
+  }
+
   undo(): void {
     const { run, toast, dropDraft } = this.#deps;
     dropDraft();
     if (run.session?.undo()) toast.show(texts.lastChangeUndone);
+    else this.undoOpening?.();
   }
 
   redo(): void {

@@ -89,9 +89,9 @@ export class Pointer {
   }
 
   /** Whether a touch that begins here drags. Elsewhere it scrolls, as it must on a box, which may
-   * fill the screen. */
+   * fill the screen. A design's box is dragged once it is selected. */
   #dragsByTouch(hit: Hit): boolean {
-    if (hit.kind === "node") return !hit.isBox;
+    if (hit.kind === "node") return !hit.isBox || (this.#deps.selection()?.has(hit.name) ?? false);
     return this.armed || hit.kind === "wall-end" || hit.kind === "message";
   }
 
@@ -137,10 +137,13 @@ export class Pointer {
     const { tools } = this.#deps;
     const [cut, dragged, grabbed] = [this.#cut, this.#dragging, tools.grabber.action];
     if (dragged && from.hit.kind === "node") tools.mover.end();
+    const drop = this.#deps.selection()?.drop;
     this.cancel();
-    if (!dragged) {
+    if (drop) {
+      drop();
+    } else if (!dragged) {
       const at = { x: event.clientX, y: event.clientY };
-      if (this.#deps.selection()?.release(from.hit, at)) {
+      if (this.#deps.selection()?.release(from.hit)) {
         this.#openedByTouch = from.touch;
         return;
       }
@@ -230,7 +233,7 @@ export class Pointer {
     if (!from || !stage || from.id !== event.pointerId) return;
     const to = stage.toRing(event);
     const { hit } = from;
-    if (!from.touch) this.#deps.selection()?.drag(hit, from.ring, to);
+    if (!from.touch || this.#dragsByTouch(hit)) this.#deps.selection()?.drag(hit, from.ring, to);
     if (hit.kind === "panel" && !this.armed) return;
     if (hit.kind === "node" && (!stage.hasMovableNodes || (from.touch && hit.isBox))) return;
     if (hit.kind !== "node" && hit.kind !== "message") {

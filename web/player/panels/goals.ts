@@ -3,7 +3,7 @@
 
 import * as texts from "#texts";
 import { nothing } from "lit";
-import { Refused } from "../../engine/engine.js";
+import { Engine as Simulator, Refused } from "../../engine/engine.js";
 import type { Assessment, Engine } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
 import type { Exercise, GoalTemplates, TaskState } from "../guide.js";
@@ -23,6 +23,9 @@ import {
 } from "./tasks.js";
 import type { Task } from "./tasks.js";
 
+/** A challenge is judged once the reader has made no edit for this long. */
+const JUDGE_AFTER_MS = 400;
+
 export class Goals implements GoalTemplates {
   latest: { readonly goal: string } | undefined;
   /** For each goal, how many hints are shown. The solution counts as the last. */
@@ -38,6 +41,8 @@ export class Goals implements GoalTemplates {
   #compared: { readonly text: string; readonly isEdited: boolean } | undefined;
   #judged:
     { readonly key: string; readonly assessed: readonly Assessment[] | undefined } | undefined;
+  /** The challenges that a scenario is known to solve, although its run has not ended. */
+  #foreseen: { readonly text: string; solved: readonly Assessment[] } | undefined;
   /** The scenarios for which the engine has been asked whether a later end would help. */
   readonly #extended = new Set<string>();
 
@@ -50,6 +55,7 @@ export class Goals implements GoalTemplates {
     this.#original = text;
     this.#own = undefined;
     this.#compared = undefined;
+    this.#foreseen = undefined;
     this.#isListAskedFor = false;
     this.#states = [];
     this.latest = undefined;
@@ -215,7 +221,40 @@ export class Goals implements GoalTemplates {
     if (!hasChallenge) return assess();
     const key = JSON.stringify([source, view.text, view.ended, view.goals]);
     if (this.#judged?.key !== key) this.#judged = { key, assessed: assess() };
-    return this.#judged.assessed;
+    if (this.#foreseen?.text !== view.text) this.#foresee(view.text, source);
+    const solved = this.#foreseen?.solved ?? [];
+    return this.#judged.assessed?.map((it) => solved.find(({ goal }) => goal === it.goal) ?? it);
+  }
+
+  /** Plays a copy of the run to its end, so that a solution counts without being watched. A design
+   * that falls short is left alone, because the reader may be halfway through a change. */
+  #foresee(text: string, source: string): void {
+    const { run, shell } = this.#deps;
+    const foreseen = { text, solved: new Array<Assessment>() };
+    this.#foreseen = foreseen;
+    const judge = (): Assessment[] => {
+      const copy = new Simulator(text);
+      try {
+        copy.seek(copy.end() ?? 0);
+        return copy.assess(source);
+      } finally {
+        copy.free();
+      }
+    };
+    const challenges = this.exercise?.tasks.filter(isChallenge).map(({ goal }) => goal) ?? [];
+    window.setTimeout(() => {
+      const isOpen = this.#states.some(
+        (it) => challenges.includes(it.goal) && it.reached === undefined && it.objection === "",
+      );
+      if (this.#foreseen !== foreseen || run.scenario !== text || !isOpen || !this.isEdited) return;
+      foreseen.solved =
+        this.#ask(judge)?.filter(
+          (it) => challenges.includes(it.goal) && it.reached !== undefined,
+        ) ?? [];
+      if (foreseen.solved.length === 0) return;
+      this.reassess();
+      shell.requestUpdate();
+    }, JUDGE_AFTER_MS);
   }
 
   /** Undefined for a recording, and if the engine cannot read the scenario to compare with. */

@@ -159,7 +159,7 @@ export const headerStyles = css`
   /* The menu has these too. */
   @container hb (max-width: 959px) {
     .head-links,
-    .head .find-failure {
+    .head .design-question {
       display: none;
     }
     .title {

@@ -40,13 +40,19 @@ export const addAPart = "Add a part";
 export const wholeDesign = "Whole design";
 export const designParts = "Parts";
 export const designPartsHelp =
-  "Select a part here or in the picture to change or crash it. A part that you add is connected for you.";
+  "Select a part to change or crash it. Drag its box to move it, or onto another box to connect the two. A part that you add is connected for you.";
+export const resetLayout = "Reset the layout";
 export const designHasErrors =
   "The scenario's text has errors, so this is its last valid design. Fix them or discard that text to go on editing.";
 export const showDesignErrors = "Show the errors";
 export const discardDesignErrors = "Discard the text";
 
 export const partName = "Name";
+export const partIdentifier = "Identifier";
+export const partIdentifierHelp = "The part's name in the scenario and in captions";
+export const boxPosition = "Position";
+export const moveBox = (direction: string) => `Move the box ${direction.toLowerCase()}`;
+export const resetPosition = "Reset";
 export const renameHelp = "Type to rename";
 export const crashPart = "Crash";
 export const restartPart = "Restart";
@@ -109,3 +115,41 @@ export const noDesignGoals = "A goal says how fast and how available the system 
 export const addDesignGoal = "Add a goal";
 export const promisedChecks = "Promises about data";
 export const readyDesigns = "Start from a ready design";
+
+export const designName = "Name of the design";
+export const untitledDesign = "Untitled design";
+export const designNameTaken = (name: string) => `Another design is already called ${name}.`;
+export const saveStatus = {
+  saved: "saved in this browser",
+  refused: "not saved",
+  watched: "only watching",
+};
+export const saveExplanation = {
+  saved: "Saved in this browser.",
+  refused: "Not saved, because this browser's storage is full or blocked.",
+  watched: "You are watching a run. A change to it is saved as another design.",
+  unsaved: "It is saved in this browser as soon as you change it.",
+};
+export const designNotStored =
+  "The design is not saved, because this browser's storage is full or blocked. Export it to keep it.";
+export const savedBesideOtherTab = (name: string) =>
+  `Another tab has changed this design, so your version is saved as ${name}.`;
+export const openedDesign = (name: string) => `Opened ${name}.`;
+export const backToDesign = (name: string) => `You are back at ${name}.`;
+export const yourDesigns = "Your designs";
+export const showYourDesigns = "Show your designs";
+export const noSavedDesigns = "The designs that you change are listed here.";
+export const newDesign = "New design";
+const DAY_AND_TIME = new Intl.DateTimeFormat("en", { dateStyle: "medium", timeStyle: "short" });
+export const designSavedAt = (timeMs: number) => DAY_AND_TIME.format(timeMs);
+export const designMenu = (name: string) => `Actions for ${name}`;
+export const renameDesign = "Rename";
+export const duplicateDesign = "Duplicate";
+export const exportDesign = "Export as .hb";
+export const deleteDesign = "Delete";
+export const copyOfDesign = (name: string) => `${name} (copy)`;
+export const savedACopy = (name: string) => `Saved a copy as ${name}.`;
+export const deletedDesign = (name: string) => `Deleted ${name}.`;
+export const restoreDesign = (name: string) => `Undo deleting ${name}`;
+export const damagedDesign = "Damaged design";
+export const damagedDesignHelp = "It cannot be read. Export it to see what is left.";

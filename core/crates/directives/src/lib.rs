@@ -69,6 +69,8 @@ pub enum Keyword<'a> {
     Explanation,
     /// `explanation if kill`: the same, for an answer with one of these changes.
     ExplanationIf(&'a str),
+    /// Where a box of a design's service map is.
+    Place,
 }
 
 impl Keyword<'_> {
@@ -81,6 +83,7 @@ impl Keyword<'_> {
             "digest" => Keyword::Digest,
             "figure" => Keyword::Figure,
             "name" => Keyword::Name,
+            "place" => Keyword::Place,
             "button" => Keyword::Button,
             "compare" => Keyword::Compare,
             "point" => Keyword::Point,
@@ -106,7 +109,8 @@ impl Keyword<'_> {
 
     /// Whether it describes the scenario's picture, and stands on a line of its own.
     pub fn is_about_picture(self) -> bool {
-        matches!(self, Keyword::Figure | Keyword::Name | Keyword::Button | Keyword::Compare)
+        use Keyword::*;
+        matches!(self, Figure | Name | Place | Button | Compare)
     }
 
     /// Tools append these to a line that may have a comment already.

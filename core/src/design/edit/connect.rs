@@ -13,7 +13,7 @@ fn stage(verb: Verb, target: PartId) -> Stage {
 }
 
 impl Draft {
-    /// Whether their kinds allow a connection, and it would close no cycle.
+    /// Whether their kinds allow a connection, and no request could loop through it.
     pub fn can_connect(&self, from: PartId, to: PartId) -> bool {
         let fits = match self.kind(from) {
             Queue => self.kind(to) == Worker,
@@ -21,8 +21,27 @@ impl Draft {
                 (kind == Users || kind.runs_steps()) && Verb::usual_for(self.kind(to)).is_some()
             }
         };
-        let start = (0..self.design.types.len()).map(|request| (to, request));
-        fits && !self.design.reached_from(start).iter().any(|it| it.0 == from)
+        fits && (!self.leads_to(to, from) || self.can_call_back(from, to))
+    }
+
+    /// Whether any type of request gets from one part to another.
+    pub fn leads_to(&self, from: PartId, to: PartId) -> bool {
+        let start = (0..self.design.types.len()).map(|request| (from, request));
+        self.design.reached_from(start).iter().any(|it| it.0 == to)
+    }
+
+    /// Whether a service could take a new type of request from a part without passing it back.
+    fn can_call_back(&self, from: PartId, to: PartId) -> bool {
+        let new_type = self.design.types.len();
+        matches!((self.kind(from), self.kind(to)), (Service | Worker, Service))
+            && self.design.reached_from([(to, new_type)]).iter().all(|it| it.0 != from)
+    }
+
+    /// A call back to an earlier service. It has a new type of request, so it cannot loop.
+    pub fn callback(&mut self, to: PartId) -> Step {
+        let mut step = Step::new(Verb::Call, Some(to));
+        step.request_type = Some(self.intern(self.free_name(&["callback"])));
+        step
     }
 
     pub fn connect(&mut self, from: PartId, to: PartId) -> Refusable<String> {
@@ -33,7 +52,7 @@ impl Draft {
         if !self.can_connect(from, to) {
             return Err(format!(
                 "{caller} cannot call {callee}. Calls lead from users through services to data, \
-                 and never in a cycle."
+                 and only a callback to a service may close a cycle."
             ));
         }
         self.wire(from, to)
@@ -71,6 +90,11 @@ impl Draft {
             Queue => {
                 effects.iter().for_each(|&it| self.append(from, it, stage(Verb::Publish, to)));
                 "publishes to"
+            }
+            Service if self.leads_to(to, from) => {
+                let callback = self.callback(to);
+                all.iter().for_each(|&it| self.append(from, it, Stage::of(callback)));
+                "calls back"
             }
             kind => {
                 let requests = if kind == ThirdParty { effects } else { &all };

@@ -16,6 +16,7 @@ mod connect;
 mod draft;
 mod goals;
 mod lines;
+mod map;
 mod mentions;
 mod remove;
 mod requests;
@@ -85,6 +86,13 @@ pub enum DesignEdit {
     RemoveGoal { line: usize },
     /// Promises the data check with this name, or stops promising it.
     Promise { check: String, is_promised: bool },
+    /// Gives a part the name that the user has typed. That is its display name if it cannot be an
+    /// identifier, or if the part has a display name already. Otherwise the part is renamed.
+    Name { part: String, name: String },
+    /// Moves the box of a part or of its replicas to a [place](crate::design::MapFact::Place).
+    Place { part: String, is_replica: bool, at: (u16, u16) },
+    /// Leaves the boxes of a part, or of all parts, to the layout again.
+    ResetPlaces { part: Option<String> },
 }
 
 /// What happens to one step.
@@ -139,6 +147,7 @@ pub fn apply(text: &str, edit: &DesignEdit) -> Result<Edited, String> {
     if draft.design != old {
         draft.tidy()?;
     }
+    map::follow(&mut lines, &old, &draft);
     let mut dropped = mentions::update(&mut lines, &old, &draft)?;
     write::differences(&mut lines, &old, &draft);
     dropped += mentions::drop_invalid(&mut lines)?;
@@ -185,6 +194,11 @@ fn perform(edit: &DesignEdit, draft: &mut Draft, lines: &mut Lines) -> Refusable
         DesignEdit::Expect { property } => goals::expect(lines, property),
         DesignEdit::RemoveGoal { line } => goals::remove(lines, *line),
         DesignEdit::Promise { check, is_promised } => goals::promise(lines, check, *is_promised),
+        DesignEdit::Name { part, name } => map::name(lines, draft, draft.part(part)?, name.trim()),
+        DesignEdit::Place { part, is_replica, at } => {
+            map::place(lines, &draft.design, draft.part(part)?, *is_replica, *at)
+        }
+        DesignEdit::ResetPlaces { part } => Ok(map::reset_places(lines, draft, optional(part)?)),
     }
 }
 

@@ -39,7 +39,11 @@ impl Draft {
             return Ok(None);
         };
         let model = self.requests_at(to).first().copied();
-        let onward = |hop: &Step| self.design.next_hop(hop.target?, model?);
+        // Any hop but a plain call ends its path, and may lead back to an earlier part.
+        let onward = |hop: &Step| {
+            let is_plain = hop.verb == Verb::Call && hop.request_type.is_none();
+            self.design.next_hop(hop.target.filter(|_| is_plain)?, model?)
+        };
         path.extend(core::iter::successors(Some(Step::new(verb, Some(to))), onward));
         self.new_route(users, path, model).map(Some)
     }

@@ -72,7 +72,16 @@ impl Draft {
             let target = target.map_or("nothing", |it| self.name(it));
             return Err(format!("A step cannot {verb} {target}."));
         }
-        self.append(part, request, Stage::of(Step::new(known, target)));
+        let is_callback = |&to: &PartId| {
+            let is_new = !self.callees(part).contains(&to) && self.leads_to(to, part);
+            let loops = self.design.reached_from([(to, request)]).contains(&(part, request));
+            self.kind(to) == PartKind::Service && (is_new || loops)
+        };
+        let step = match target.filter(is_callback) {
+            Some(to) => self.callback(to),
+            None => Step::new(known, target),
+        };
+        self.append(part, request, Stage::of(step));
         Ok(self.steps_summary(part, request))
     }
 

@@ -7,7 +7,8 @@ use super::lines::Lines;
 use super::settings::value_of;
 use super::steps::{Join, flatten};
 use crate::design::{
-    DATA_CHECKS, Design, Duty, Metric, PartId, PartKind, Period, Setting, Step, Subject, Unit, Verb,
+    DATA_CHECKS, Design, Duty, MapFact, Metric, PartId, PartKind, Period, Setting, Step, Subject,
+    Unit, Verb,
 };
 use crate::process::NodeId;
 use crate::run::Run;
@@ -33,6 +34,9 @@ struct PartEntry {
     kind: &'static str,
     /// The names of its nodes, or of those in a region.
     nodes: Vec<String>,
+    display_name: Option<String>,
+    /// Whether its box or that of its replicas has been moved.
+    is_moved: bool,
 }
 
 /// All that can be edited about one part.
@@ -102,10 +106,16 @@ impl Outline {
     /// The outline of a run's design, if it has one.
     pub fn of(run: &Run) -> Option<Outline> {
         let design = run.design()?;
+        let facts = |id| run.map_notes().iter().filter(move |it| it.part == id).map(|it| &it.fact);
         let parts = design.parts.iter().enumerate().map(|(id, part)| PartEntry {
             name: part.name.clone(),
             kind: part.kind.word(),
             nodes: nodes_of(&design, id).map(|(_, name)| name).collect(),
+            display_name: facts(id).find_map(|fact| match fact {
+                MapFact::Name(name) => Some(name.clone()),
+                _ => None,
+            }),
+            is_moved: facts(id).any(|fact| matches!(fact, MapFact::Place(..))),
         });
         let lines = (1..).zip(Lines::new(run.text()).all);
         let goals = lines.filter(|(_, line)| is_expectation(line) && check_of(line).is_none());
@@ -138,8 +148,13 @@ impl PartView {
         let pairs = draft.parts().flat_map(|to| Verb::ALL.iter().map(move |&verb| (verb, to)));
         // A purge goes back to a CDN without making a cycle.
         let steps = pairs
-            .filter(|(verb, to)| targets.contains(to) || *verb == Verb::Delete && *to != part)
+            .filter(|(verb, to)| {
+                targets.contains(to) || callees.contains(to) || *verb == Verb::Delete && *to != part
+            })
             .filter(|&(verb, to)| verb.applies_to(draft.kind(to)))
+            .filter(|&(verb, to)| {
+                verb != Verb::Call || !draft.is_proxy(to) || !draft.leads_to(to, part)
+            })
             .map(|(verb, to)| Step::new(verb, Some(to)))
             .chain([Step::new(Verb::Work, None)]);
         let unconnected = targets.iter().filter(|to| !callees.contains(to));

@@ -47,9 +47,9 @@ structs! {
     CauseStep: time_us node text under necessary_line;
     CauseArrow: from to label is_lost;
     CauseSpan: node places chip;
-    ServiceMap: cards calls regions violation is_violation_traced;
+    ServiceMap: cards calls regions violation is_violation_traced region_titles;
     MapCard: part title kind fault reading backlog busy_percent instances controller region
-        is_replica is_detached;
+        is_replica is_detached place;
     MapCall: from to noun rate retry_rate trouble;
     Figure: name parts arrows notes brackets hidden quiet linger ended shows_quiet;
     Element: depth kind name chip title subtitle node direction scale side count spacing width

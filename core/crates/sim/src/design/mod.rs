@@ -6,6 +6,7 @@
 
 mod graph;
 mod instances;
+mod map_note;
 mod metrics;
 mod roster;
 mod settings;
@@ -15,6 +16,7 @@ mod text;
 
 pub use graph::Call;
 pub use instances::{Duty, Instance};
+pub use map_note::{MapFact, MapNote, PLACE_MAX};
 pub use metrics::{Diagnosis, Metric, Period, Subject};
 pub use roster::Roster;
 pub use settings::{Setting, Settings, Unit};
@@ -45,6 +47,8 @@ pub const HANDLERS_MAX: usize = 1_000;
 pub const STEPS_MAX: usize = 100;
 /// The most calls that one request can lead to, without retries.
 pub const FAN_OUT_MAX: u64 = 10_000;
+/// The most calls and deliveries of one request that can be nested in each other.
+pub const DEPTH_MAX: usize = 100;
 /// The most pairs of nodes that a link between two parts or regions can stand for in a fault.
 pub const LINKS_MAX: usize = 25_000;
 

@@ -18,6 +18,9 @@ pub struct ServiceMap {
     pub calls: Vec<MapCall>,
     /// Each region's name, and its fault if it has one.
     pub regions: Vec<(String, String)>,
+    /// The display names of those regions that have one, each after the region's name.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub region_titles: Vec<(String, String)>,
     /// The note about a violated check.
     pub violation: Option<Note>,
     /// The request that violated it has a trace.
@@ -64,6 +67,10 @@ pub struct MapCard {
     pub is_replica: bool,
     /// Those replicas cannot be reached from their primary.
     pub is_detached: bool,
+    /// Where the design's author has put its centre: along the flow and across it, in thousandths
+    /// of the map's size.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
+    pub place: Option<(u16, u16)>,
 }
 
 /// The calls from one box of a [`ServiceMap`] to another.

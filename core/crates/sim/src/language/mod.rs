@@ -113,6 +113,7 @@ pub use lex::token_ranges;
 pub use module::ModuleLine;
 pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 #[doc(hidden)]
+pub(crate) use picture_note::display_name;
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
 pub(crate) use print::Percent;
 pub use print::{Shift, Span, listed};

@@ -104,12 +104,16 @@ fn figure(word: &str) -> Option<Result<PictureNote, String>> {
 /// Anything that does not begin with a node, such as "my test", is prose.
 fn name(rest: &str) -> Option<Result<PictureNote, String>> {
     let (node, name) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
-    let (node, name) = (words::name(node)?, name.trim());
-    let name = match quoted(name) {
-        Some((inside, "")) => inside,
-        _ => name.to_string(),
-    };
-    Some(label("name", &name).map(|name| PictureNote::Name(node, name)))
+    let node = words::name(node)?;
+    Some(display_name(name).map(|name| PictureNote::Name(node, name)))
+}
+
+/// Reads the name at the end of a `# name:` comment, which may be in quotes.
+pub(crate) fn display_name(text: &str) -> Result<String, String> {
+    match quoted(text.trim()) {
+        Some((inside, "")) => label("name", &inside),
+        _ => label("name", text),
+    }
 }
 
 /// Checks a text that the picture shows. `what` is the word for it in a warning.

@@ -1,5 +1,6 @@
 //! Each edit, from text to text. `random` tries them in any order.
 
+mod map;
 mod random;
 
 use super::DesignEdit::{self, *};
@@ -331,4 +332,33 @@ fn a_refusal_says_why() {
         let refusal = apply(text, &edit).unwrap_err();
         assert!(refusal.contains(reason), "{edit:?}: {refusal}");
     }
+}
+
+#[test]
+fn a_connection_back_to_a_service_is_a_callback() {
+    let line = "on mailer queue: work, call app callback";
+    assert_eq!(written(SHOP, &[connect("mailer", "app")]), [line]);
+    let step = |part: &str, request: &str, verb: &str, target: &str| AddStep {
+        part: part.into(),
+        request: request.into(),
+        verb: verb.into(),
+        target: Some(target.into()),
+    };
+    let text = edited(SHOP, &[step("mailer", "queue", "call", "app")]);
+    assert!(text.contains(line));
+    assert_eq!(
+        written(&text, &[step("app", "callback", "put", "db")]),
+        ["on app callback: put db"]
+    );
+    let refusal = apply(&text, &step("app", "callback", "publish", "queue")).unwrap_err();
+    assert!(refusal.contains("closes a cycle of calls"), "{refusal}");
+}
+
+#[test]
+fn a_path_that_ends_with_a_callback_can_be_branched() {
+    let more = "part back service\npart bots users\nrequest bots scan -> app\n";
+    let text = format!("{NEW}{more}")
+        .replace("read 90% -> app", "read 90% -> app -> back -> call app done");
+    let text = edited(&text, &[connect("bots", "back")]);
+    assert!(text.contains("request bots read2 10% -> back -> call app done\n"), "{text}");
 }

@@ -183,3 +183,79 @@ fn the_calls_of_a_tree_do_not_cross() {
         }
     }
 }
+
+/// Checks that no boxes overlap, and that each call runs from its caller's border to its callee's.
+#[track_caller]
+fn assert_attached(text: &str, room: Size) {
+    let picture = staged(&Run::new(text).unwrap(), room, |it| it.picture());
+    let named = |prefix: &'static str| {
+        picture.groups.iter().filter_map(move |it| Some((it.key.strip_prefix(prefix)?, &it.svg)))
+    };
+    let boxes: Vec<_> = named("part:svc").map(|(name, svg)| (name, outline(svg))).collect();
+    for (index, (_, a)) in boxes.iter().enumerate() {
+        assert!(a[0] >= 0.0 && a[2] <= picture.ring.width && a[3] <= picture.ring.height, "{text}");
+        let meets = |b: Area| a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3];
+        assert!(!boxes[..index].iter().any(|it| meets(it.1)), "{text}");
+    }
+    assert_eq!(named("call:svc").count(), text.matches("call ").count(), "{text}");
+    for (name, svg) in named("call:svc") {
+        let numbers = |start: &str, end: char| -> Vec<f64> {
+            let data = svg.split_once(start).unwrap().1.split(end).next().unwrap();
+            data.split([' ', 'L', 'C']).map(|it| it.parse().unwrap()).collect()
+        };
+        let (origin, path) = (numbers("translate(", ')'), numbers(" d=\"M", '"'));
+        for (part, at) in name.split("->svc").zip([0, path.len() - 2]) {
+            let area = boxes.iter().find(|it| it.0 == part).unwrap().1;
+            let (x, y) = (origin[0] + path[at], origin[1] + path[at + 1]);
+            let outside = [area[0] - x, area[1] - y, x - area[2], y - area[3]];
+            assert!(outside.into_iter().fold(f64::MIN, f64::max).abs() < 1.0, "{name} in\n{text}");
+        }
+    }
+}
+
+#[test]
+fn moved_boxes_do_not_overlap_and_keep_their_arrows() {
+    for seed in test_seeds(20) {
+        let mut rng = Rng::new(seed, Purpose::Generate, 0);
+        let count = *rng.pick(&[2, 6, 11, 30]);
+        let mut text = random_graph(&mut rng, count, false);
+        for part in 0..rng.between(1, count) {
+            let [along, across] = [(); 2].map(|()| rng.between(0, 10) * 10);
+            text += &format!("# place: svc{part} {along}% {across}%\n");
+        }
+        assert_attached(&text, BESIDE_PANEL);
+        assert_attached(&text, PHONE);
+    }
+}
+
+#[test]
+fn a_callback_has_an_arrow_of_its_own() {
+    let text = random_graph(&mut Rng::new(1, Purpose::Generate, 0), 2, false)
+        + "on svc1 go: call svc0 done, call svc1 again\n";
+    assert_attached(&text, BESIDE_PANEL);
+    assert_attached(&text, PHONE);
+}
+
+#[test]
+fn a_place_is_along_the_flow_and_across_it() {
+    let run = shop("# place: mailer 10% 90%", 0);
+    let corner = |room| {
+        let groups = staged(&run, room, |it| it.picture()).groups;
+        outline(&groups.iter().find(|it| it.key == "part:mailer").unwrap().svg)
+    };
+    let (wide, narrow) = (corner(BESIDE_PANEL), corner(PHONE));
+    assert!(wide[2] < 200.0 && wide[1] > 300.0, "{wide:?}");
+    assert!(narrow[0] > 250.0 && narrow[3] < 120.0, "{narrow:?}");
+}
+
+#[test]
+fn display_names_are_text() {
+    let names = "# name: app <b> & co.\npart eu region\nset app region eu\n# name: eu EU west";
+    shows(names, &["&lt;b&gt; &amp; co. × 3", "app, service", "EU west"]);
+}
+
+#[test]
+fn a_phone_shows_whole_plots_below_the_map() {
+    let run = Run::new(&random_graph(&mut Rng::new(1, Purpose::Generate, 0), 2, false)).unwrap();
+    assert_eq!(staged(&run, PHONE, |it| it.picture().ring), PHONE);
+}

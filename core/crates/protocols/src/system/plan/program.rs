@@ -60,7 +60,7 @@ impl Footprint {
 }
 
 impl Plan {
-    /// Adds the program for this part and type, and all that it leads to. Designs have no cycles.
+    /// Adds the program for this part and type, and all that it leads to. No request can loop.
     pub(super) fn compile(&mut self, part: PartId, request_type: TypeId) -> Footprint {
         if let Some(known) = self.parts[part].programs.get(&(request_type as u16)) {
             return known.footprint.clone();

@@ -111,3 +111,18 @@ fn health_checks_eject_and_readmit_an_instance() {
         expect availability = 100% from 5s to 6s",
     );
 }
+
+#[test]
+fn a_callback_with_another_type_of_request_ends() {
+    let load = "set users rate 10; set users arrivals even; at 1s set users rate 0; end 2s";
+    passes(
+        &format!("{APP}; {load}; part jobs queue; part encoder worker; part db database"),
+        "on app view: publish jobs; on encoder jobs: call app finished; on app finished: put db
+        expect encoder->app requests = 10; expect db requests = 10; expect errors = 0
+        expect every message is processed; expect no acknowledged write is lost",
+    );
+    passes(
+        &format!("{APP}; {load}"),
+        "on app view: call app inner; expect app requests = 20; expect errors = 0",
+    );
+}

@@ -11,7 +11,7 @@ use alloc::format;
 use happens_before_sim::design::{Metric, PARTS_MAX, PartKind, Setting};
 
 /// Why a link's attempts fail or take long. Returns `None` if nothing is wrong at or behind it.
-/// `depth` ends the search in a cycle, which a purge of a CDN can close.
+/// `depth` ends the search in a cycle, which a callback or a purge of a CDN can close.
 pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Explanation> {
     if depth > PARTS_MAX {
         return None;
@@ -36,7 +36,7 @@ pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Explanati
     };
     let own_errors = || of_callee("fails with errors of its own", "fails");
     Some(match outcome {
-        Outcome::CallFailed => failing_link(survey, callee)
+        Outcome::CallFailed => failing_link(survey, callee, depth)
             .and_then(|next| cause(survey, next, depth + 1))
             .or_else(fault)
             .unwrap_or_else(|| of_callee("reports that its own calls have failed", "fails")),
@@ -68,7 +68,9 @@ pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Explanati
 }
 
 /// The call that most likely fails a tier's requests: a required one that has no fallback.
-fn failing_link<'a>(survey: &Survey<'a>, tier: Tier) -> Option<&'a LinkPlan> {
+fn failing_link<'a>(survey: &Survey<'a>, tier: Tier, depth: usize) -> Option<&'a LinkPlan> {
+    // A search that is this deep follows a callback in circles, and leaves where failures begin.
+    let is_circling = depth > survey.design.parts.len();
     let links =
         survey.links_from(tier.part).iter().filter(|it| survey.get(*it, Metric::Errors) > 0);
     links.max_by_key(|link| {
@@ -77,6 +79,7 @@ fn failing_link<'a>(survey: &Survey<'a>, tier: Tier) -> Option<&'a LinkPlan> {
         // A failure that was retried has not failed its request.
         let errors = survey.get(*link, Metric::Errors);
         (
+            is_circling && survey.main_failure(link) != Some(Outcome::CallFailed),
             is_required,
             !has_fallback,
             errors.saturating_sub(survey.get(*link, Metric::Retries)),

@@ -285,3 +285,13 @@ fn the_story_changes_only_when_the_cause_does() {
         ]
     );
 }
+
+#[test]
+fn a_cause_is_found_behind_a_callback() {
+    let callback = "part auth service; request web view -> gateway -> app; \
+        on app view: call auth; on auth view: call app lookup; on app lookup: get db";
+    let found = run(&[DB, callback, "set db errors 100%"], 4).diagnose_design(Period::Recent);
+    assert_eq!(found.unwrap().sentence, "db fails with errors of its own.");
+    let found = run(&[DB, callback, "at 1s kill db"], 4).diagnose_design(Period::Recent);
+    assert!(found.unwrap().sentence.starts_with("db is down"));
+}

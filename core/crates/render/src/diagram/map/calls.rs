@@ -1,6 +1,7 @@
 //! Draws the calls of a service map as bands whose width shows their rate, and labels them.
 
 use super::plan::Plan;
+use super::route::{Gate, Route, Router, controls};
 use crate::diagram::figure::geometry::{Path, crossing, grown, mid, on_axis, union};
 use crate::diagram::figure::paint::rect;
 use crate::diagram::ink::{Ink, around, centre};
@@ -16,39 +17,18 @@ use happens_before_sim::diagram::{Fill, MapCall, ServiceMap};
 /// In a map with more calls than this, bands are thinner, and only retries and troubles get labels.
 const LABELLED_MAX: usize = 32;
 const LABEL_HEIGHT: f64 = 15.0;
-/// A bend is approximated by this many segments.
-const STEPS: u8 = 8;
+/// The shares of a band's length at which its label may be, the best first.
+const LABEL_SHARES: [f64; 7] = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
 
 /// A call as it is drawn.
 pub struct Band<'a> {
     pub call: &'a MapCall,
     pub path: Path,
     bounds: Area,
-    route: Vec<Point>,
+    route: Route,
     axis: usize,
     /// The widths of the first attempts and of the retries.
     widths: [f64; 2],
-}
-
-/// The control points of a curve that leaves and arrives in the direction of flow.
-fn controls(axis: usize, from: Point, to: Point) -> [Point; 2] {
-    let [from, to]: [[f64; 2]; 2] = [from.into(), to.into()];
-    [from, to].map(|end| on_axis(axis, (from[axis] + to[axis]) / 2.0, end[1 - axis]))
-}
-
-fn flattened(axis: usize, route: &[Point]) -> Path {
-    let mut points = alloc::vec![route[0]];
-    for pair in route.windows(2) {
-        let ([b, c], a, d) = (controls(axis, pair[0], pair[1]), pair[0], pair[1]);
-        let steps = if b == c { 1 } else { STEPS };
-        points.extend((1..=steps).map(|step| {
-            let t = f64::from(step) / f64::from(steps);
-            let s = 1.0 - t;
-            let mix = |a, b, c, d| s * s * (s * a + 3.0 * t * b) + t * t * (3.0 * s * c + t * d);
-            (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
-        }));
-    }
-    Path(points)
 }
 
 pub fn bands<'a>(map: &'a ServiceMap, plan: &Plan) -> Vec<Band<'a>> {
@@ -58,11 +38,11 @@ pub fn bands<'a>(map: &'a ServiceMap, plan: &Plan) -> Vec<Band<'a>> {
         0 => 0.0,
         _ => libm::round(full * libm::sqrt(rate as f64 / usual).min(1.4)).max(2.0),
     };
-    let routed = map.calls.iter().zip(&plan.routes).filter(|(_, route)| route.len() > 1);
-    let band = |(call, route): (&'a MapCall, &Vec<Point>)| Band {
+    let routed = map.calls.iter().zip(&plan.routes).filter(|(_, route)| route.0.len() > 1);
+    let band = |(call, route): (&'a MapCall, &Route)| Band {
         call,
-        path: flattened(plan.axis, route),
-        bounds: route.iter().map(|it| around(*it, 1.0, 1.0)).reduce(union).unwrap_or_default(),
+        path: route.flattened(),
+        bounds: route.bounds(),
         route: route.clone(),
         axis: plan.axis,
         widths: match call.trouble.fill {
@@ -82,17 +62,18 @@ fn cross_out(ink: &mut Ink, (x, y): Point) {
 }
 
 impl Band<'_> {
-    /// Its path data, shifted across the flow.
+    /// Its path data, shifted sideways.
     fn data(&self, shift: f64) -> String {
-        let at = |point: Point| moved(point, on_axis(self.axis, 0.0, 1.0), shift);
+        let shift = [shift, -shift][self.axis];
+        let at = |(point, heading): Gate| (moved(point, right_of(heading), shift), heading);
         let mut data = Pen::default();
-        data.raw("M").point(at(self.route[0]));
-        for pair in self.route.windows(2) {
-            match controls(self.axis, at(pair[0]), at(pair[1])) {
+        data.raw("M").point(at(self.route.0[0]).0);
+        for pair in self.route.0.windows(2) {
+            match controls(at(pair[0]), at(pair[1])) {
                 [b, c] if b == c => data.raw("L"),
                 [b, c] => data.raw("C").point(b).raw(" ").point(c).raw(" "),
             }
-            .point(at(pair[1]));
+            .point(at(pair[1]).0);
         }
         data.take()
     }
@@ -132,20 +113,22 @@ impl Band<'_> {
         if is_highlighted {
             ink.pen.path("hb-glow", &line);
         }
-        let [start, end]: [[f64; 2]; 2] = [self.path.start().into(), self.path.end().into()];
-        let heading = on_axis(self.axis, 0.85 * (end[self.axis] - start[self.axis]).signum(), 0.0);
-        ink.arrow_head(if first > 0.0 { "hb-fl hb-e1" } else { "hb-f3" }, end.into(), heading);
+        let (end, (x, y)) = self.route.0[self.route.0.len() - 1];
+        ink.arrow_head(
+            if first > 0.0 { "hb-fl hb-e1" } else { "hb-f3" },
+            end,
+            (0.85 * x, 0.85 * y),
+        );
         if self.call.trouble.fill == Fill::Faulty {
             cross_out(ink, self.middle());
         }
     }
 
     /// The places for a label beside it, the best first. `side` is the side that it prefers.
-    fn places(&self, width: f64, side: f64) -> impl Iterator<Item = Area> {
+    fn places(&self, width: f64, side: f64, shares: &[f64]) -> impl Iterator<Item = Area> {
         let length = self.path.length();
-        let shares = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
         [side, -side].into_iter().flat_map(move |side| {
-            shares.into_iter().map(move |share| {
+            shares.iter().map(move |share| {
                 let (at, heading) = self.path.at(length * share);
                 let normal = right_of(heading);
                 let reach = (normal.0.abs() * width + normal.1.abs() * LABEL_HEIGHT) / 2.0;
@@ -178,13 +161,22 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
         let style = Style::SMALL_BOLD.coloured(colour);
         let labelled = bands.iter().zip(&texts).filter(|(_, texts)| !texts[kind][0].is_empty());
         for (band, texts) in labelled.take(LABELLED_MAX) {
-            let is_clear = |area: &Area| {
-                is_crowded
-                    || !bands.iter().any(|it| it.crosses(grown(*area, it.half_width() * 0.7)))
+            // A label is nearer to its own band than to any other.
+            let is_clear = |area: Area, by: f64| {
+                let mut others = bands.iter().filter(|it| !core::ptr::eq(*it, band));
+                is_crowded || !others.any(|it| it.crosses(grown(area, it.half_width() * 0.7 + by)))
             };
-            let beside = |text: &str| {
-                band.places(style.width(text) + 2.0, side)
-                    .find(|it| ink.is_free(*it) && is_clear(it))
+            let beside = |text: &str, shares: &[f64]| {
+                band.places(style.width(text) + 2.0, side, shares).find(|it| {
+                    let covers_own = band.crosses(grown(*it, band.half_width() * 0.7));
+                    ink.is_free(*it) && is_clear(*it, 5.0) && (is_crowded || !covers_own)
+                })
+            };
+            let on = |text: &str| {
+                let centres = LABEL_SHARES.iter().map(|it| band.path.at(band.path.length() * it).0);
+                centres
+                    .map(|at| around(at, style.width(text) + 2.0, LABEL_HEIGHT))
+                    .find(|it| ink.is_free(*it) && is_clear(*it, -4.0))
             };
             let over = |text: &str, shifts: &[f64]| {
                 let centres = shifts
@@ -194,16 +186,21 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
                     .map(|at| around(at, style.width(text) + 2.0, LABEL_HEIGHT))
                     .find(|it| ink.is_free(*it))
             };
-            // A rate gives up its noun before it covers a line. An urgent label keeps its words,
-            // and may move out past the cards.
-            let ([full, brief], is_urgent) = (&texts[kind], kind < 2);
+            let ([full, brief], middle) = (&texts[kind], &LABEL_SHARES[..3]);
+            let close = |text: &str| beside(text, middle).or_else(|| on(text));
+            // A rate gives up its noun before it outgrows its arrow. An urgent label keeps its
+            // words, and may move out past the cards.
+            let is_urgent = kind < 2;
+            let fits = is_urgent || band.axis == 1 || style.width(full) < 0.7 * band.path.length();
             let (near, far): (&[f64], &[f64]) = match is_urgent {
                 true => (&[28.0, 20.0, 0.0, -16.0], &[0.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0]),
                 false => (&[], &[0.0]),
             };
-            let found = beside(full).or_else(|| over(full, near)).map(|area| (full, area));
-            let found =
-                found.or_else(|| Some((brief, beside(brief).or_else(|| over(brief, far))?)));
+            let whole = fits.then(|| close(full).or_else(|| over(full, near))).flatten();
+            let found = whole.map(|area| (full, area)).or_else(|| {
+                let area = close(brief).or_else(|| beside(brief, &LABEL_SHARES));
+                Some((brief, area.or_else(|| over(brief, far))?))
+            });
             if let Some((text, area)) = found {
                 ink.taken.push(area);
                 rect(ink, "hb-plate", area, 4.0);
@@ -216,6 +213,14 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
 /// The line from a primary to its replicas. It goes around any cards between them.
 pub fn replication(plan: &Plan, replica: usize) -> Path {
     let (axis, from, to) = (plan.axis, plan.cards[replica - 1], plan.cards[replica]);
+    if from[axis] != to[axis] {
+        let bounds = [0.0, 0.0, plan.size[0], plan.size[1]];
+        let ends = plan.routes.iter().flat_map(|it| it.0.first().into_iter().chain(it.0.last()));
+        let ports = ends.map(|gate| gate.0).collect();
+        return Router { cards: &plan.cards, bounds, axis: 1 - axis, ports }
+            .route(from, to)
+            .flattened();
+    }
     let between = plan.cards.iter().filter(|card| meet(card, &union(from, to)));
     if between.clone().count() > 2 {
         let beyond = between.map(|card| card[axis + 2]).fold(0.0, f64::max) + 15.0;
@@ -231,9 +236,11 @@ pub fn replication(plan: &Plan, replica: usize) -> Path {
 }
 
 pub fn draw_replication(ink: &mut Ink, path: &Path, is_cut: bool) {
-    for (from, to) in path.segments() {
-        ink.line(if is_cut { "hb-way hb-dashed" } else { "hb-way" }, from, to);
+    let mut line = Pen::default();
+    for (index, point) in path.0.iter().enumerate() {
+        line.raw(if index == 0 { "M" } else { "L" }).point(*point);
     }
+    ink.pen.path(if is_cut { "hb-way hb-dashed" } else { "hb-way" }, &line.out);
     ink.arrow_head("hb-f3", path.end(), direction(path.0[path.0.len() - 2], path.end()));
     if is_cut {
         cross_out(ink, path.at(path.length() / 2.0).0);

@@ -62,7 +62,7 @@ pub fn size(map: &ServiceMap, card: &MapCard, detail: Detail) -> Extent {
     // A widget may have a wider font.
     let slack = if detail == Detail::Full { 1.07 } else { 1.0 };
     let widths = [
-        [if card.busy_percent.is_some() { 134.0 } else { 110.0 }, 104.0, 60.0][detail as usize],
+        [if card.busy_percent.is_some() { 134.0 } else { 110.0 }, 96.0, 60.0][detail as usize],
         slack * Style::TITLE.width(&counted_title(card, count)) + title_margins(card),
         card.region.map_or(0.0, |region| Style::BOLD.width(&map.regions[region].0)),
         16.0 * count.isqrt() as f64,

@@ -65,6 +65,11 @@ impl MapScene<'_> {
         regions.filter_map(|(region, area)| Some((region, (*area)?)))
     }
 
+    fn region_title<'a>(&'a self, name: &'a str) -> &'a str {
+        let titles = &self.diagram.map.region_titles;
+        titles.iter().find(|it| it.0 == name).map_or(name, |it| &it.1)
+    }
+
     fn is_highlighted(&self, key: &str) -> bool {
         self.diagram.highlights.iter().any(|name| refers_to(name, key))
     }
@@ -85,6 +90,10 @@ impl MapScene<'_> {
         };
         let whole = self.group("panel:figure".into(), origin, &[], &|ink| {
             rect(ink, "hb-fn", ink.bounds, 0.0);
+            // The editor measures places against this.
+            let [width, height] = self.plan.frame;
+            ink.pen.open("rect", "hb-fn").attribute("width", width).attribute("height", height);
+            ink.pen.raw(" data-flow=\"").raw(["right", "down"][self.plan.axis]).raw("\"/>");
         });
         let mut groups = alloc::vec![Group { label: self.describe(), ..whole }];
         for ((name, fault), area) in self.regions() {
@@ -158,7 +167,7 @@ impl MapScene<'_> {
     fn write_labels(&self, ink: &mut Ink) {
         for ((name, fault), [left, top, right, _]) in self.regions() {
             let (x, y) = (left + REGION_PADDING, top + REGION_HEADING / 2.0 - 2.0);
-            let text = joined([name.clone(), fault.clone()], ", ");
+            let text = joined([self.region_title(name).into(), fault.clone()], ", ");
             let text = cards::abridged(Style::BOLD, &text, right - x);
             let plate = [x - 2.0, y - 8.0, x + Style::BOLD.width(&text), y + 8.0];
             rect(ink, "hb-paper", plate, 4.0);
@@ -179,7 +188,8 @@ impl MapScene<'_> {
     pub fn describe(&self) -> String {
         let map = &self.diagram.map;
         let parts = map.cards.iter().map(|card| {
-            let region = card.region.map(|it| format!(" in {}", map.regions[it].0));
+            let region =
+                card.region.map(|it| format!(" in {}", self.region_title(&map.regions[it].0)));
             format!("{}{} ({})", cards::title(card), region.unwrap_or_default(), card_words(card))
         });
         let calls = map.calls.iter().take(SPOKEN_CALLS_MAX).map(|call| {

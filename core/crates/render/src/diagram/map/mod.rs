@@ -1,9 +1,11 @@
 //! Lays out a service map with its plots below it. [`layers`], [`order`] and [`spread`] are the
-//! steps of the layout, [`plan`] fits it to the room, and [`groups`] draws it.
+//! steps of the layout, [`plan`] fits it to the room, [`arrange`] moves the cards that have a place,
+//! and [`groups`] draws it.
 //!
 //! The layout is our own because it must build without `std`, wrap its layers to a phone's width,
 //! and keep regions together.
 
+mod arrange;
 mod calls;
 mod cards;
 mod groups;
@@ -11,6 +13,7 @@ mod layers;
 mod note;
 mod order;
 mod plan;
+mod route;
 mod spread;
 
 use super::figure::geometry::{extent, shifted};
@@ -32,8 +35,6 @@ use plan::Plan;
 const WIDE_MIN: f64 = 600.0;
 /// A wide room that is lower than this has no plots.
 const PLOTTED_HEIGHT_MIN: f64 = 400.0;
-/// In a narrow room the map has this height before the plots get any, so they may need scrolling.
-const NARROW_MAP_HEIGHT: f64 = 512.0;
 const GAP: f64 = 12.0;
 
 /// A service map at one instant, with everything placed.
@@ -72,14 +73,23 @@ impl<'a> MapScene<'a> {
         let is_landscape = is_wide || room.width > 1.25 * room.height;
         let has_plots = !is_landscape || is_wide && room.height >= PLOTTED_HEIGHT_MIN;
         let plots = if has_plots { diagram.panels.len() } else { 0 };
-        let plot_height =
+        let mut plot_height =
             if is_wide { libm::round(room.height / 4.0).clamp(108.0, 150.0) } else { 96.0 };
         let (columns, margin) = if is_wide { (plots.max(1), 20.0) } else { (1, 8.0) };
-        let plots_height = plots.div_ceil(columns) as f64 * plot_height;
-        let least = if is_wide { 0.0 } else { room.height.min(NARROW_MAP_HEIGHT) };
-        let inner =
-            [room.width - 2.0 * margin, (room.height - plots_height).max(least) - 2.0 * GAP];
+        let rows = plots.div_ceil(columns) as f64;
+        let room_above =
+            |height: f64| [room.width - 2.0 * margin, (room.height - height - 2.0 * GAP).max(1.0)];
+        let mut inner = room_above(rows * plot_height);
         let mut plan = Plan::new(map, inner, is_landscape);
+        if !is_landscape && plan.frame[1] > inner[1] {
+            // The plots that do not fit need scrolling, and the room's edge cuts through none.
+            let spare = (room_above(0.0)[1] - plan.frame[1]).max(0.0);
+            let shown = libm::floor(spare / plot_height);
+            plot_height = libm::floor(spare / shown.max(1.0)).clamp(plot_height, 120.0);
+            inner = room_above(shown * plot_height);
+            plan = Plan::new(map, inner, is_landscape);
+        }
+        let plots_height = rows * plot_height;
         let mut bands = calls::bands(map, &plan);
 
         // Below a long map, nobody would find the plots.

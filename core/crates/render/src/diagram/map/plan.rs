@@ -4,10 +4,10 @@
 use super::cards::{self, Detail};
 use super::layers::Layers;
 use super::order::order;
+use super::route::Route;
 use super::spread::{REGION_HEADING, REGION_PADDING, spread};
 use crate::diagram::figure::geometry::{Extent, extent, mid, on_axis};
 use crate::place::Area;
-use crate::plane::Point;
 use alloc::vec;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
@@ -15,6 +15,8 @@ use happens_before_sim::diagram::ServiceMap;
 
 /// The least gap between two layers, and the most, for each direction of flow.
 const GAPS: [(f64, f64); 2] = [(22.0, 150.0), (30.0, 60.0)];
+/// A gap of this width has room for a rate on an arrow.
+const LABELLED_GAP: f64 = 54.0;
 /// The most that the ends of two calls are apart on one side of a card.
 const PORT_PITCH: f64 = 24.0;
 
@@ -28,10 +30,12 @@ pub struct Plan {
     pub detail: Detail,
     /// The room, or more if the map does not fit.
     pub size: Extent,
+    /// What places are shares of: the size before any card was moved.
+    pub frame: Extent,
     pub cards: Vec<Area>,
     pub regions: Vec<Option<Area>>,
-    /// The points that each call passes in the direction of flow, from caller to callee.
-    pub routes: Vec<Vec<Point>>,
+    /// One for each call.
+    pub routes: Vec<Route>,
 }
 
 fn area(axis: usize, along: [f64; 2], across: [f64; 2]) -> Area {
@@ -50,12 +54,14 @@ impl Plan {
         let least = if map.cards.len() > WORDY_CARDS_MAX { Detail::Name } else { Detail::Brief };
         let level = |detail, limit| is_landscape.then(|| attempt(0, detail, any, limit)).flatten();
         let upright = |share| attempt(1, least, share, tall);
-        level(Detail::Full, room)
+        let mut plan = level(Detail::Full, room)
             .or_else(|| level(least, [room[0], 1.7 * room[1]]))
             .or_else(|| attempt(1, Detail::Full, 1.0, room))
             .or_else(|| [1.0, 0.8, 0.65, 0.5].into_iter().find_map(upright))
             .or_else(|| attempt(1, least, 0.5, [any; 2]))
-            .expect("every plan fits an infinite room")
+            .expect("every plan fits an infinite room");
+        plan.arrange(map);
+        plan
     }
 
     /// Cards fill at most `share` of a layer. Gives up early if the plan cannot be within `limit`.
@@ -89,10 +95,12 @@ impl Plan {
             let along = [bands[first][0] - paddings[axis], bands[last][1] + REGION_PADDING];
             Some(area(axis, along, *borders))
         };
+        let size = on_axis(axis, length, across.breadth).into();
         let mut plan = Plan {
             axis,
             detail,
-            size: on_axis(axis, length, across.breadth).into(),
+            size,
+            frame: size,
             cards: sizes.iter().enumerate().map(card).collect(),
             regions: graph.spans.iter().zip(&across.borders).map(region).collect(),
             routes: Vec::new(),
@@ -114,7 +122,7 @@ impl Plan {
             mid(area, 1 - axis) + pitch * (index - (all.len() - 1) as f64 / 2.0)
         };
         for (call, chain) in map.calls.iter().zip(&graph.chains) {
-            let mut points = Vec::new();
+            let (mut points, mut heading) = (Vec::new(), on_axis(axis, 1.0, 0.0));
             if let [first, ref waypoints @ .., last] = chain[..] {
                 let band = |vertex: usize| bands[graph.vertices[vertex].layer];
                 let start = [self.cards[first][axis + 2], band(first)[1]];
@@ -126,9 +134,10 @@ impl Plan {
                 points.dedup();
                 if first != call.from {
                     points.reverse();
+                    heading = on_axis(axis, -1.0, 0.0);
                 }
             }
-            self.routes.push(points);
+            self.routes.push(Route(points.into_iter().map(|it| (it, heading)).collect()));
         }
     }
 }
@@ -160,10 +169,15 @@ fn bands(
             count => ((least + 4.0 * count as f64).min([2.0 * least, most][axis]) + borders, 2.5),
         }
     };
-    let gaps: Vec<(f64, f64)> = (0..=graph.count).map(gap).collect();
+    let mut gaps: Vec<(f64, f64)> = (0..=graph.count).map(gap).collect();
     let filled = depths.iter().sum::<f64>();
     let length = room.max(filled + gaps.iter().map(|it| it.0).sum::<f64>());
-    let spare = length - filled - gaps.iter().map(|it| it.0).sum::<f64>();
+    let mut spare = length - filled - gaps.iter().map(|it| it.0).sum::<f64>();
+    // Where calls fan out, no box says how the traffic is split, so their rates get room first.
+    for (gap, _) in gaps.iter_mut().filter(|(_, weight)| axis == 0 && *weight > 1.0) {
+        let more = (LABELLED_GAP - *gap).max(0.0).min(spare);
+        (*gap, spare) = (*gap + more, spare - more);
+    }
     let unit = spare / gaps.iter().map(|it| it.1).sum::<f64>().max(1.0);
     let gaps = gaps.iter().map(|(gap, weight)| (gap + unit * weight).min(gap.max(most)));
     let mut end = (length - filled - gaps.clone().sum::<f64>()) / 2.0;

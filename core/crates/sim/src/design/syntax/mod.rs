@@ -6,6 +6,7 @@
 mod assignment;
 mod build;
 mod complete;
+mod fan_out;
 mod lines;
 mod names;
 mod steps;

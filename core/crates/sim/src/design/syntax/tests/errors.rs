@@ -1,7 +1,7 @@
 //! Each mistake in a design gets one error, at the right place.
 
 use super::{SHOP, SYSTEM};
-use crate::design::{INSTANCES_MAX, PARTS_MAX};
+use crate::design::{DEPTH_MAX, INSTANCES_MAX, PARTS_MAX};
 use crate::language::parse;
 use alloc::format;
 use alloc::string::String;
@@ -45,4 +45,20 @@ fn the_limits_are_exact() {
     assert_eq!(super::design(&text).instances().len(), INSTANCES_MAX);
     assert!(errors_in(&format!("{text}part eu region")).contains("[eu] a design can have at most"));
     assert!(errors_in(&format!("{text}at 1s set s2 instances 7")).contains("has 601 instances"));
+}
+
+#[test]
+fn callbacks_may_nest_up_to_the_limit() {
+    let chain = |depth: usize, times: usize| {
+        let start = "protocol system\npart u users\npart s service\nrequest u t1 -> s\n";
+        let line =
+            |k| format!("on s t{k}: {}\n", [&*format!("call s t{}", k + 1); 2][..times].join(", "));
+        (1..depth).map(line).fold(String::from(start), |text, line| text + &line)
+    };
+    assert_eq!(super::design(&chain(DEPTH_MAX, 1)).reached().len(), DEPTH_MAX + 1);
+    assert!(
+        errors_in(&chain(DEPTH_MAX + 1, 1))
+            .contains("[t1] one “t1” request can lead to more than 100 nested")
+    );
+    assert!(errors_in(&chain(DEPTH_MAX, 2)).contains("more than 10000 calls"));
 }
