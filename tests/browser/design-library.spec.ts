@@ -80,9 +80,10 @@ test("opening another design keeps yours, and can be undone", async ({ page }) =
   await button(page, "New design").click();
   await add(page, "Queue");
   await expect(names(page)).toHaveText(["My system 2", "My system"]);
-  await button(page, "My system 2: open another scenario").focus();
-  await page.keyboard.press("Control+z");
-  await page.keyboard.press("Control+z");
+  // One undo too many must not discard what redo can bring back.
+  for (const key of ["z", "z", "y"]) await page.keyboard.press(`Control+${key}`);
+  expect(await scenario(page)).toContain("part jobs queue");
+  await page.locator(".saved-design").last().click();
   await expect.poll(() => scenario(page)).toBe(own);
   await add(page, "Database");
   await expect(names(page)).toHaveText(["My system", "My system 2"]);

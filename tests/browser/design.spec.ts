@@ -101,7 +101,8 @@ test("the keyboard adds, renames, configures, connects and removes parts", async
     await page.keyboard.press(key);
   await hasLine(page, "set mailer instances 3");
   await activate(button(page, "Connect to…"));
-  await expect(menuItem(page, "db")).toBeFocused();
+  await expect(menuItem(page, "app")).toBeFocused();
+  await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await hasLine(page, "on mailer jobs: work, put db");
   await activate(button(page, "Remove mailer"));
@@ -146,7 +147,7 @@ test("a box is moved by mouse and keys, and keeps its place and its name in a li
   await page.locator('.ring [data-node="db"]').focus();
   await page.keyboard.press("Shift+ArrowUp");
   await button(page, "Move the box right").click();
-  await isAt(box(page, "db"), start.x - 36, start.y + 76);
+  await isAt(box(page, "db"), start.x - 44, start.y + 84);
   await nameField(page).fill("Orders <b> v2.1");
   await page.keyboard.press("Enter");
   await hasLine(page, "# name: db Orders <b> v2.1");
@@ -161,7 +162,7 @@ test("a box is moved by mouse and keys, and keeps its place and its name in a li
     })
     .toBe(await scenario(page));
   await expect(other.locator('.ring [data-key="part:db"]')).toContainText("Orders <b> v2.1");
-  await isAt(box(other, "db"), start.x - 36, start.y + 76);
+  await isAt(box(other, "db"), start.x - 44, start.y + 84);
   await button(other, "Reset the layout").click();
   expect(await scenario(other)).not.toContain("# place:");
 });

@@ -431,6 +431,8 @@ export function createParts(shell: Shell): Parts {
   function showRun(session: LiveSession, { places = NOT_MOVED, fromHere = false }: Opening): void {
     run.isAtSharedInstant = fromHere;
     drawings.surface?.reset(session, places);
+    // The panel may close and open again within this frame, which no observer of sizes reports.
+    requestAnimationFrame(() => loop.layout());
     shell.measure();
     loop.jumped();
     // The playground is the whole page, so its shortcuts should work without a click.

@@ -16,7 +16,7 @@ export type SaveStatus = "saved" | "refused" | "watched" | "unsaved";
 /** A scenario without what a visitor changes by only playing with it: faults, the seed and the end. */
 const withoutPlay = (text: string): string =>
   text
-    .replaceAll(/^\s*(?:at|seed|end)\s.*/gm, "")
+    .replaceAll(/^[ \t]*(?:at|seed|end)\s.*/gm, "")
     .replaceAll(/\s+/g, " ")
     .trim();
 

@@ -6,7 +6,7 @@ import type { DesignModel } from "./model.js";
 /** A place is given in thousandths of the map's size. */
 const PLACE_MAX = 1000;
 /** How far a key or a button moves a box, in the picture's units. */
-const STEP = 24;
+const STEP = 16;
 /** A dragged box lines up with another whose centre is this near. */
 const SNAP = 7;
 

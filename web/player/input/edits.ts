@@ -26,7 +26,7 @@ export interface EditsDeps {
 }
 
 export class Edits {
-  /** Brings back the design that this run has replaced. Undo calls it once it has no edits left. */
+  /** Brings back the design that this run has replaced. */
   undoOpening: (() => void) | undefined;
   readonly #deps: EditsDeps;
 
@@ -165,15 +165,17 @@ export class Edits {
     toast.show(texts.scenarioChangedBy(label), true);
   }
 
+  /** After an edit, undo stops at the opened scenario, because one step more would discard the redos. */
   get canUndo(): boolean {
-    return this.undoOpening !== undefined || (this.#deps.run.session?.canUndo ?? false);
+    const { canUndo = false, canRedo = false } = this.#deps.run.session ?? {};
+    return canUndo || (this.undoOpening !== undefined && !canRedo);
   }
 
   undo(): void {
     const { run, toast, dropDraft } = this.#deps;
     dropDraft();
     if (run.session?.undo()) toast.show(texts.lastChangeUndone);
-    else this.undoOpening?.();
+    else if (this.canUndo) this.undoOpening?.();
   }
 
   redo(): void {

@@ -187,18 +187,17 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
                     .find(|it| ink.is_free(*it))
             };
             let ([full, brief], middle) = (&texts[kind], &LABEL_SHARES[..3]);
-            let close = |text: &str| beside(text, middle).or_else(|| on(text));
             // A rate gives up its noun before it outgrows its arrow. An urgent label keeps its
             // words, and may move out past the cards.
             let is_urgent = kind < 2;
-            let fits = is_urgent || band.axis == 1 || style.width(full) < 0.7 * band.path.length();
+            let fits = is_urgent || band.axis == 1 || 2.0 * style.width(full) < band.path.length();
             let (near, far): (&[f64], &[f64]) = match is_urgent {
                 true => (&[28.0, 20.0, 0.0, -16.0], &[0.0, 44.0, -44.0, 60.0, -60.0, 76.0, -76.0]),
                 false => (&[], &[0.0]),
             };
-            let whole = fits.then(|| close(full).or_else(|| over(full, near))).flatten();
-            let found = whole.map(|area| (full, area)).or_else(|| {
-                let area = close(brief).or_else(|| beside(brief, &LABEL_SHARES));
+            let whole = || beside(full, middle).or_else(|| on(full)).or_else(|| over(full, near));
+            let found = fits.then(whole).flatten().map(|area| (full, area)).or_else(|| {
+                let area = on(brief).or_else(|| beside(brief, &LABEL_SHARES));
                 Some((brief, area.or_else(|| over(brief, far))?))
             });
             if let Some((text, area)) = found {
