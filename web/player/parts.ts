@@ -349,7 +349,8 @@ export function createParts(shell: Shell): Parts {
       bar,
     });
   const regions: Regions = {
-    header: () => headerTemplate({ shell, run, panel, dialogs, opener, edits, actions }, more()),
+    header: () =>
+      headerTemplate({ shell, run, panel, dialogs, opener, edits, actions, design }, more()),
     stage: () =>
       stageTemplate(
         { shell, run, drawings, menus, playback, opener, views, actions },
@@ -391,6 +392,7 @@ export function createParts(shell: Shell): Parts {
       surroundings.observe(drawings.surface?.sized ?? []);
     },
     hostDisconnected: () => surroundings.disconnect(),
+    hostUpdate: () => design.save(),
     hostUpdated: () => {
       menus.rendered();
       dialogs.rendered();
@@ -429,6 +431,8 @@ export function createParts(shell: Shell): Parts {
   function showRun(session: LiveSession, { places = NOT_MOVED, fromHere = false }: Opening): void {
     run.isAtSharedInstant = fromHere;
     drawings.surface?.reset(session, places);
+    // The panel may close and open again within this frame, which no observer of sizes reports.
+    requestAnimationFrame(() => loop.layout());
     shell.measure();
     loop.jumped();
     // The playground is the whole page, so its shortcuts should work without a click.
