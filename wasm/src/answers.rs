@@ -3,7 +3,10 @@
 
 use crate::design::{HAS_DESIGNS, if_built};
 use crate::diagnostics;
+use crate::load::Drawing;
+use happens_before::design::DataError;
 use happens_before::design::answers::{self, Source};
+use happens_before::picture::history;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 const NO_DESIGNS: &str = "This engine was built without the protocol system.";
@@ -14,7 +17,7 @@ pub struct Inquiry(answers::Inquiry);
 
 #[wasm_bindgen]
 impl Inquiry {
-    /// Asks `why`, `failures` or `capacity` of one design, or `compare` of two with their names.
+    /// Asks `why`, `remedies`, `failures` or `capacity` of one design, or `compare` of two with their names.
     ///
     /// # Errors
     /// What is wrong with a design, as a list of diagnostics.
@@ -32,6 +35,7 @@ impl Inquiry {
         let sources = sources.map_err(|errors| diagnostics(&errors))?;
         Ok(Inquiry(match (question, &sources[..], &names[..]) {
             ("why", [source], _) => answers::Inquiry::why(source, None),
+            ("remedies", [source], _) => answers::Inquiry::remedies(source, None),
             ("failures", [source], _) => answers::Inquiry::failures(source, None),
             ("capacity", [source], _) => answers::Inquiry::capacity(source),
             ("compare", [first, second], [name, other]) => {
@@ -80,6 +84,13 @@ impl Inquiry {
     #[must_use]
     pub fn report(&self) -> JsValue {
         if_built(|| self.0.report())
+    }
+
+    /// The history of each of the report's data errors, drawn at this width.
+    #[must_use]
+    pub fn histories(&self, width: f64) -> JsValue {
+        let draw = |error: &DataError| Drawing::from(history(&error.history, width));
+        if_built(|| Vec::from_iter(self.0.report().data_errors.iter().map(draw)))
     }
 }
 

@@ -22,6 +22,19 @@ impl Engine {
         if_built(|| Outline::of(&self.run))
     }
 
+    /// The data checks that have been violated although they are not promised, each with what happened.
+    #[must_use]
+    pub fn design_unpromised_errors(&self) -> JsValue {
+        if_built(|| {
+            let (design, errors) = (self.run.design()?, self.run.data_errors());
+            let unpromised = errors.iter().filter_map(|error| {
+                let check = error.check.filter(|it| !design.promises.contains(it))?;
+                Some((self.run.declaration().checks[usize::from(check)].plain, error.statement.clone()))
+            });
+            Some(Vec::from_iter(unpromised))
+        })
+    }
+
     /// One part, with its settings at the cursor or at the start.
     #[must_use]
     pub fn design_part(&self, name: &str, at_cursor: bool) -> JsValue {

@@ -3,7 +3,7 @@
 use super::Engine;
 use crate::objects::object;
 use happens_before::declare::Parameter;
-use happens_before::picture::request_trace;
+use happens_before::picture::{Group, Size, request_trace};
 use happens_before::process::NodeId;
 use happens_before::run::Measurements;
 use happens_before::world::jobs::Configuration;
@@ -32,11 +32,17 @@ struct TracedRequest {
 }
 
 #[derive(Serialize)]
-struct Drawing {
+pub struct Drawing {
     svg: String,
     label: String,
     width: f64,
     height: f64,
+}
+
+impl From<(Group, Size)> for Drawing {
+    fn from((group, size): (Group, Size)) -> Drawing {
+        Drawing { svg: group.svg, label: group.label, width: size.width, height: size.height }
+    }
 }
 
 #[wasm_bindgen]
@@ -82,9 +88,7 @@ impl Engine {
     #[must_use]
     pub fn waterfalls(&self, request: &str, width: f64) -> JsValue {
         let trace = self.run.traces().into_iter().find(|trace| trace.name == request);
-        let drawings = trace.iter().flat_map(|it| request_trace(it, width)).map(|(group, size)| {
-            Drawing { svg: group.svg, label: group.label, width: size.width, height: size.height }
-        });
+        let drawings = trace.iter().flat_map(|it| request_trace(it, width)).map(Drawing::from);
         let skipped = usize::from(self.run.declaration().runs_designs());
         object(&drawings.skip(skipped).collect::<Vec<_>>())
     }

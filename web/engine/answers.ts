@@ -1,4 +1,4 @@
-// The engine's interface for answers about a design. `wasm/src/design/answers.rs` documents the methods.
+// The engine's interface for answers about a design. `wasm/src/answers.rs` documents the methods.
 
 export type Question = "why" | "failures" | "capacity" | "compare";
 
@@ -19,6 +19,27 @@ export interface Report {
   readonly details: readonly string[];
   readonly tables: readonly ReportTable[];
   readonly notes: readonly string[];
+  readonly is_explained: boolean;
+  readonly data_errors: readonly { readonly statement: string; readonly time_us: number }[];
+  readonly remedies: readonly Remedy[];
+  readonly ineffective: readonly string[];
+}
+
+export interface Remedy {
+  readonly title: string;
+  readonly cures: boolean;
+  readonly effect: string;
+  readonly drawbacks: readonly string[];
+  readonly added_lines: readonly string[];
+  readonly scenario: string;
+  readonly run: number;
+}
+
+export interface HistoryDrawing {
+  readonly svg: string;
+  readonly label: string;
+  readonly width: number;
+  readonly height: number;
 }
 
 export type RunScenario = readonly [name: string, scenario: string, watchFromUs: number];
@@ -30,6 +51,7 @@ export interface Inquiry {
   record(run: number, observation: string): void;
   progress(): [done: number, all: number];
   report(): Report;
+  histories(width: number): HistoryDrawing[];
 }
 
 export interface Trial {
@@ -38,5 +60,5 @@ export interface Trial {
   free(): void;
 }
 
-export type InquiryClass = new (question: Question, designs: string[], names: string[]) => Inquiry;
+export type InquiryClass = new (question: Question | "remedies", designs: string[], names: string[]) => Inquiry;
 export type TrialClass = new (job: string) => Trial;

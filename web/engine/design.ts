@@ -2,6 +2,7 @@
 
 export interface Designing {
   design_outline(): Outline | undefined;
+  design_unpromised_errors(): [check: string, statement: string][] | undefined;
   /** The settings are those at the cursor, or else those at the start. */
   design_part(name: string, atCursor: boolean): PartView | undefined;
   design_part_state(name: string): PartState | undefined;

@@ -8,7 +8,7 @@ use signal_hook::flag;
 use std::collections::BTreeMap;
 use std::io::Write;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, PoisonError};
 
 /// How many steps a thread plays before it checks whether its run is still wanted.
 const SLICE_STEPS: u64 = 10_000;
@@ -69,9 +69,21 @@ pub fn play(inquiry: &mut Inquiry, threads: usize) {
     let work =
         Mutex::new(Work { inquiry, playing: BTreeMap::new(), quiet_slices: 0, next_percent: 0 });
     let work = || work.lock().unwrap_or_else(PoisonError::into_inner);
+    let has_result = Condvar::new();
+    // A run in progress may yet call for more.
+    let next = || {
+        let mut work = work();
+        loop {
+            let taken = work.take();
+            if taken.is_some() || work.playing.is_empty() {
+                return taken;
+            }
+            work = has_result.wait(work).unwrap_or_else(PoisonError::into_inner);
+        }
+    };
     on_threads(threads, || {
         while !is_stopped() {
-            let Some((run, job)) = work().take() else { return };
+            let Some((run, job)) = next() else { return };
             let mut trial = Trial::new(job);
             while !trial.play(SLICE_STEPS)
                 && !is_stopped()
@@ -81,6 +93,7 @@ pub fn play(inquiry: &mut Inquiry, threads: usize) {
             let mut work = work();
             work.inquiry.record(run, observation);
             work.playing.remove(&run);
+            has_result.notify_all();
         }
     });
 }

@@ -17,25 +17,16 @@ use happens_before::measure::SAMPLE_US;
 use std::io;
 use std::path::{Path, PathBuf};
 
+const FILE_NAME_BYTES_MAX: usize = 120;
 const FAULT_MAX_US: u64 = 600_000_000;
 
 /// The questions.
 #[derive(clap::Subcommand)]
 pub enum Command {
-    /// Name the bottleneck or the cause of failures, with the verdicts and the measurements.
-    Why {
-        /// A design's scenario file, or - for standard input.
-        file: PathBuf,
-        /// Explain the time from here on, instead of the worst second.
-        #[arg(long, value_name = "TIME", value_parser = sample_time)]
-        from: Option<u64>,
-        /// Explain the time up to here, instead of the worst second.
-        #[arg(long, value_name = "TIME", value_parser = sample_time)]
-        to: Option<u64>,
-        /// Print the result as JSON.
-        #[arg(long)]
-        json: bool,
-    },
+    /// Find the cause of a failed goal or a data error, by replaying the design without each suspect.
+    Why(Explain),
+    /// Find the cause, try the usual remedies, and print the lines of those that help.
+    Remedies(Explain),
     /// Crash, slow down and cut off each part in turn, and list the single points of failure.
     Failures {
         /// A design's scenario file, or - for standard input.
@@ -68,7 +59,22 @@ pub enum Command {
     Trace(trace::Arguments),
 }
 
-/// The options of the questions that take several runs.
+/// What to explain.
+#[derive(clap::Args)]
+pub struct Explain {
+    /// A design's scenario file, or - for standard input.
+    file: PathBuf,
+    /// Explain the time from here on, instead of the whole run.
+    #[arg(long, value_name = "TIME", value_parser = sample_time)]
+    from: Option<u64>,
+    /// Explain the time up to here, instead of the whole run.
+    #[arg(long, value_name = "TIME", value_parser = sample_time)]
+    to: Option<u64>,
+    #[command(flatten)]
+    options: Options,
+}
+
+/// The options of every question.
 #[derive(clap::Args, Default)]
 pub struct Options {
     /// Write each row's run into this folder as a scenario.
@@ -104,7 +110,8 @@ fn fault_length(word: &str) -> Result<u64, String> {
 /// Answers a question.
 pub fn run(command: &Command) -> Status {
     let result = match command {
-        Command::Why { file, from, to, json } => why(file, *from, *to, *json),
+        Command::Why(what) => explain(what, Inquiry::why),
+        Command::Remedies(what) => explain(what, Inquiry::remedies),
         Command::Failures { file, length, options } => {
             read(file).map(|source| answer(Inquiry::failures(&source, *length), options, &[file]))
         }
@@ -118,7 +125,8 @@ pub fn run(command: &Command) -> Status {
     result.unwrap_or_else(|status| status)
 }
 
-fn why(file: &Path, from: Option<u64>, to: Option<u64>, json: bool) -> Result<Status, Status> {
+fn explain(what: &Explain, ask: fn(&Source, Option<(u64, u64)>) -> Inquiry) -> Result<Status, Status> {
+    let (file, from, to) = (&what.file, what.from, what.to);
     let source = read(file)?;
     let end_us = source.end_us();
     let period_us = from.or(to).map(|_| (from.unwrap_or(0), to.unwrap_or(end_us)));
@@ -129,7 +137,7 @@ fn why(file: &Path, from: Option<u64>, to: Option<u64>, json: bool) -> Result<St
         );
         return Err(Status::Unreadable);
     }
-    Ok(answer(Inquiry::why(&source, period_us), &Options::with_json(json), &[file]))
+    Ok(answer(ask(&source, period_us), &what.options, &[file]))
 }
 
 /// Compares two designs under the load and faults of the first.
@@ -185,16 +193,20 @@ fn answer(mut inquiry: Inquiry, options: &Options, inputs: &[&Path]) -> Status {
     status
 }
 
-/// Writes a file such as `4-crash-cache.hb` for each row that has a run.
+/// Writes a file such as `4-crash-cache.hb` for each row that has a run, and for each remedy.
 fn write_scenarios(
     inquiry: &Inquiry,
     report: &Report,
     folder: &Path,
     inputs: &[&Path],
 ) -> io::Result<()> {
-    for run in report.tables.iter().flat_map(|table| &table.rows).filter_map(|row| row.run) {
-        let Some(job) = inquiry.job(run) else { continue };
-        let name = job.name.trim_end_matches(".hb").replace(|it: char| !it.is_alphanumeric(), "-");
+    let rows = report.tables.iter().flat_map(|table| &table.rows).filter_map(|row| row.run);
+    let runs = rows.filter_map(|run| inquiry.job(run).map(|job| (run, job.name, job.scenario)));
+    let remedies = (1..).zip(&report.remedies);
+    let remedies = remedies.map(|(rank, it)| (rank, format!("remedy {}", it.title), it.scenario.clone()));
+    for (run, name, scenario) in runs.chain(remedies) {
+        let name = name.trim_end_matches(".hb").replace(|it: char| !it.is_alphanumeric(), "-");
+        let name = &name[..name.floor_char_boundary(FILE_NAME_BYTES_MAX)];
         let number = format!("{run}-");
         let path = folder.join(format!("{number}{}.hb", name.trim_start_matches(&number)));
         if inputs.iter().any(|input| is_same(input, &path)) {
@@ -203,7 +215,7 @@ fn write_scenarios(
                 path.display()
             )));
         }
-        std::fs::write(path, job.scenario)?;
+        std::fs::write(path, scenario)?;
     }
     Ok(())
 }

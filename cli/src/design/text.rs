@@ -1,7 +1,9 @@
 //! Sets a report out for a terminal.
 
 use crate::output::plain;
-use happens_before::design::answers::Report;
+use happens_before::design::DataError;
+use happens_before::design::answers::{Remedy, Report};
+use happens_before::run::seconds;
 
 pub fn report(report: &Report) -> String {
     let mut out = String::new();
@@ -13,6 +15,11 @@ pub fn report(report: &Report) -> String {
     {
         out += &format!("{}\n", plain(sentence));
     }
+    out.extend(report.data_errors.iter().map(history));
+    if !report.remedies.is_empty() {
+        out += "\nWhat would help";
+    }
+    out.extend(report.remedies.iter().map(remedy));
     for table in &report.tables {
         let mut rows = vec![table.columns.clone()];
         rows.extend(
@@ -24,6 +31,24 @@ pub fn report(report: &Report) -> String {
         out.push('\n');
     }
     out.extend(report.notes.iter().map(|note| format!("note: {}\n", plain(note))));
+    out
+}
+
+fn history(error: &DataError) -> String {
+    let steps = error.history.steps.iter();
+    let rows = steps.map(|step| vec![seconds(step.time_us), format!("{} {}", step.text, step.under)]);
+    format!("\nHow it happened\n{}", aligned(&Vec::from_iter(rows)))
+}
+
+/// Its lines are marked as in a diff.
+fn remedy(remedy: &Remedy) -> String {
+    let mut out = format!("\n  {}\n    {}\n", plain(&remedy.title), plain(&remedy.effect));
+    if !remedy.drawbacks.is_empty() {
+        out += &format!("    The price: {}\n", plain(&remedy.drawbacks.join(" ")));
+    }
+    for (sign, lines) in [('-', &remedy.removed_lines), ('+', &remedy.added_lines)] {
+        out.extend(lines.iter().map(|line| format!("    {sign} {}\n", plain(line))));
+    }
     out
 }
 

@@ -4,6 +4,7 @@
 mod expectations;
 mod faults;
 mod tools;
+mod truth;
 
 use crate::play::play;
 use happens_before::run::Run;

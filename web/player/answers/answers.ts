@@ -4,7 +4,7 @@
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import type { Question } from "../../engine/answers.js";
+import type { Question, Remedy } from "../../engine/answers.js";
 import { Refused } from "../../engine/guard.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
@@ -16,7 +16,9 @@ import type { Shell } from "../shell.js";
 import { OtherDesign } from "./other-design.js";
 import type { NamedDesign } from "./other-design.js";
 import { workTemplate } from "./report-template.js";
+import type { OpenRun } from "./report-template.js";
 import { answerStyles } from "./styles.js";
+import { whyTemplate } from "./why-template.js";
 import { Work } from "./work.js";
 
 export interface AnswersDeps {
@@ -83,7 +85,26 @@ export class Answers {
       <p class="dim">${wording()[this.#question].help}</p>
       ${this.#question === "compare" ? this.#other.template(this.#design, (other) => this.#ask(other)) : nothing}
       ${this.#problem === "" ? nothing : html`<p role="alert">${this.#problem}</p>`}
-      ${work ? workTemplate(work, (run) => this.#openRun(work, run)) : nothing}`;
+      ${work ? this.#workTemplate(work) : nothing}`;
+  }
+
+  #workTemplate(work: Work): TemplateResult {
+    const openRun: OpenRun = (run, timeUs) => this.#openRun(work, run, timeUs);
+    if (this.#question !== "why") return workTemplate(work, openRun);
+    return whyTemplate(work, { openRun, apply: (remedy) => this.#apply(remedy) });
+  }
+
+  #apply({ title, scenario }: Remedy): void {
+    const { run, edits, dialogs, toast } = this.#deps;
+    // Undo must lead back to the design, and not to a run that was being watched.
+    if (run.scenario !== this.#design && !this.#replace(this.#design, 0)) return;
+    try {
+      edits.replace(scenario);
+    } catch (error: unknown) {
+      return this.#report(error);
+    }
+    dialogs.close();
+    toast.show(texts.appliedRemedy(title), true);
   }
 
   #openedTemplate(): TemplateResult | typeof nothing {
@@ -147,8 +168,13 @@ export class Answers {
     this.#deps.shell.requestUpdate();
   }
 
-  #openRun(work: Work, id: number): void {
+  #openRun(work: Work, id: number, timeUs?: number): void {
     const { run, dialogs, toast } = this.#deps;
+    if (timeUs !== undefined) {
+      run.clock?.pause();
+      if (this.#replace(this.#design, timeUs)) dialogs.close();
+      return;
+    }
     const [name, scenario, watchFromUs] = work.scenario(id);
     if (!this.#replace(scenario, watchFromUs)) return;
     this.#opened.set(run.scenario, name);
@@ -163,8 +189,8 @@ export class Answers {
     try {
       // An edit replays up to the playhead.
       playback.seek(0);
-      if (scenario === this.#design) edits.replace(scenario);
-      else edits.watch(scenario);
+      if (scenario !== this.#design) edits.watch(scenario);
+      else if (scenario !== this.#deps.run.scenario) edits.replace(scenario);
       playback.seek(timeUs);
       return true;
     } catch (error: unknown) {

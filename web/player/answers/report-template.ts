@@ -9,19 +9,31 @@ import { repeat } from "lit/directives/repeat.js";
 import type { ReportRow, ReportTable } from "../../engine/answers.js";
 import type { Work } from "./work.js";
 
-type OpenRun = (run: number) => void;
+/** Without a time, the run opens where it is worth watching. */
+export type OpenRun = (run: number, timeUs?: number) => void;
 
 /** A longer cell may wrap. */
 const SHORT_CELL_CHARS = 24;
 
 export function workTemplate(work: Work, openRun: OpenRun): TemplateResult {
-  const { report, isRunning, problem } = work;
+  return html`${statusTemplate(work)}${summaryTemplate(work)}${evidenceTemplate(work, openRun)}`;
+}
+
+export function statusTemplate(work: Work): TemplateResult {
+  const { report, problem } = work;
   return html`${report.partial ? progressTemplate(work) : nothing}
-    ${problem === undefined ? nothing : html`<p role="alert">${texts.answerBrokeOff(problem)}</p>`}
-    <p class="lead" role="status">${isRunning ? nothing : report.headline}</p>
-    ${isRunning ? nothing : sentences("answer-details", report.details)}
-    ${guard([report], () => report.tables.map((table) => tableTemplate(table, openRun)))}
-    ${sentences("answer-notes", report.notes)}`;
+  ${problem === undefined ? nothing : html`<p role="alert">${texts.answerBrokeOff(problem)}</p>`}`;
+}
+
+export function summaryTemplate({ report, isRunning }: Work): TemplateResult {
+  const isKnown = !isRunning || report.is_explained;
+  return html`<p class="lead" role="status">${isKnown ? report.headline : nothing}</p>
+    ${isKnown ? sentences("answer-details", report.details) : nothing}`;
+}
+
+export function evidenceTemplate({ report }: Work, openRun: OpenRun): TemplateResult {
+  return html`${guard([report], () => report.tables.map((table) => tableTemplate(table, openRun)))}
+  ${sentences("answer-notes", report.notes)}`;
 }
 
 function sentences(kind: string, all: readonly string[]): TemplateResult | typeof nothing {
@@ -68,7 +80,7 @@ function rowTemplate(
   const heading =
     run === undefined
       ? name?.text
-      : html`<button class="link" title=${texts.openThisRun} @click=${() => openRun(run)}>
+      : html`<button class=${classMap({ link: true, wraps: (name?.text.length ?? 0) > 2 * SHORT_CELL_CHARS })} title=${texts.openThisRun} @click=${() => openRun(run)}>
           ${name?.text}
         </button>`;
   return html`<tr>

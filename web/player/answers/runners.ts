@@ -17,7 +17,7 @@ export interface Runner {
 const WORKERS_MAX = 8;
 const PAGE_SLICE_MS = 12;
 
-export async function startRunners(design: string, runs: number): Promise<Runner[]> {
+export async function startRunners(design: string): Promise<Runner[]> {
   const build = buildFor(design);
   try {
     const beginning: Beginning = { build, module: await loadEngine(design) };
@@ -25,7 +25,7 @@ export async function startRunners(design: string, runs: number): Promise<Runner
     return await startWorkers<Beginning | Request, Answer>(
       url,
       beginning,
-      Math.min(runs, WORKERS_MAX),
+      WORKERS_MAX,
     );
   } catch {
     const play = trialPlayer(exportsOf(build).Trial, PAGE_SLICE_MS);

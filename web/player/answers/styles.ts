@@ -4,7 +4,7 @@ import { css } from "lit";
 
 export const answerStyles = css`
   dialog.inquiry {
-    width: min(1056px, calc(100vw - 24px));
+    width: min(1240px, calc(100vw - 24px));
     max-width: none;
     margin-top: 24px;
   }
@@ -17,6 +17,72 @@ export const answerStyles = css`
   dialog.inquiry .applies {
     grid-template-columns: repeat(4, auto);
     max-width: 520px;
+  }
+  .why,
+  .why-story,
+  .why-evidence,
+  .remedies,
+  .remedies ul {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: 14px;
+  }
+  @media (min-width: 900px) {
+    .why:has(.remedies) {
+      grid-template: auto 1fr / minmax(0, 1fr) 340px;
+      column-gap: 24px;
+    }
+    .remedies {
+      grid-area: 1 / 2 / span 2;
+    }
+  }
+  .remedies,
+  .remedies ul {
+    gap: 8px;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .remedies li {
+    display: grid;
+    gap: 3px;
+    padding: 12px 14px;
+    border: 1px solid var(--hb-line);
+    border-radius: 10px;
+    background: var(--hb-stage);
+    font-size: 13px;
+    line-height: 18px;
+  }
+  .remedies li:first-child {
+    border-color: var(--hb-ink);
+  }
+  .remedies h4 {
+    margin: 0;
+    font-size: 15px;
+    line-height: 20px;
+    overflow-wrap: anywhere;
+  }
+  .remedies .cures {
+    color: var(--hb-good);
+    font-weight: 600;
+  }
+  .remedies li div {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+  }
+  .key-history summary {
+    padding: 4px 0;
+    font-weight: 560;
+    cursor: pointer;
+  }
+  .key-history svg {
+    display: block;
+    max-width: 100%;
+    margin: 4px 0;
+    border-radius: 10px;
+    background: var(--hb-stage);
   }
   .answer-details,
   .answer-notes {
@@ -89,6 +155,9 @@ export const answerStyles = css`
   .answer-table tbody th {
     font-weight: 560;
   }
+  .answer-table th:first-child:has(.wraps) {
+    white-space: normal;
+  }
   .answer-table td:not(.wraps) {
     white-space: nowrap;
   }
@@ -129,6 +198,7 @@ export const answerStyles = css`
   }
   @media (pointer: coarse) {
     .answer-table .link,
+    .why .link,
     dialog.inquiry .applies button {
       min-height: 44px;
     }

@@ -1,6 +1,6 @@
 // The work on one question: it hands the inquiry's runs to workers, and can stop and continue.
 
-import type { Inquiry, Question, Report, RunScenario } from "../../engine/answers.js";
+import type { HistoryDrawing, Inquiry, Question, Report, RunScenario } from "../../engine/answers.js";
 import { buildFor, exportsOf } from "../../engine/builds.js";
 import { guarded } from "../../engine/guard.js";
 import { startRunners } from "./runners.js";
@@ -16,6 +16,9 @@ export class Work {
   readonly #onChange: () => void;
   /** The runs in progress, and the share of each that has been played. */
   readonly #playing = new Map<number, number>();
+  /** The idle workers, which wait for a result that may call for more runs. */
+  readonly #idle: (() => void)[] = [];
+  #drawn: { key: string; drawings: HistoryDrawing[] } | undefined;
   #isRunning = false;
   /** Settles when the workers of the latest start have gone. */
   #finished: Promise<void> = Promise.resolve();
@@ -29,7 +32,7 @@ export class Work {
   ) {
     [this.#design] = designs;
     const build = exportsOf(buildFor(this.#design));
-    this.#inquiry = guarded(() => new build.Inquiry(question, designs, names));
+    this.#inquiry = guarded(() => new build.Inquiry(question === "why" ? "remedies" : question, designs, names));
     this.#onChange = onChange;
     this.report = this.#inquiry.report();
   }
@@ -49,6 +52,13 @@ export class Work {
     return this.#inquiry.scenario(run);
   }
 
+  /** The history of each data error. */
+  histories(width: number): HistoryDrawing[] {
+    const key = `${width} ${this.report.data_errors.map((it) => it.time_us).join(" ")}`;
+    if (this.#drawn?.key !== key) this.#drawn = { key, drawings: this.#inquiry.histories(width) };
+    return this.#drawn.drawings;
+  }
+
   /** Plays the runs that are still missing. */
   start(): void {
     this.#isRunning = true;
@@ -65,7 +75,7 @@ export class Work {
 
   async #playAll(): Promise<void> {
     if (!this.isRunning) return;
-    const runners = await startRunners(this.#design, this.#inquiry.wanted().length);
+    const runners = await startRunners(this.#design);
     await Promise.all(runners.map((runner) => this.#employ(runner)));
     this.#playing.clear();
   }
@@ -74,14 +84,20 @@ export class Work {
     try {
       while (this.#isRunning) {
         const run = this.#inquiry.wanted().find((it) => !this.#playing.has(it));
-        if (run === undefined) break;
-        await this.#play(runner, run);
+        if (run !== undefined) await this.#play(runner, run);
+        else if (this.#playing.size === 0) break;
+        else await new Promise<void>((resolve) => this.#idle.push(resolve));
       }
     } catch (error: unknown) {
       this.problem = error instanceof Error ? error.message : String(error);
       this.stop();
     }
     runner.dismiss();
+    this.#wake();
+  }
+
+  #wake(): void {
+    for (const resume of this.#idle.splice(0)) resume();
   }
 
   async #play(runner: Runner, run: number): Promise<void> {
@@ -96,6 +112,7 @@ export class Work {
     this.#inquiry.record(run, answer.observation);
     this.#playing.delete(run);
     this.report = guarded(() => this.#inquiry.report());
+    this.#wake();
     this.#onChange();
   }
 }

@@ -78,8 +78,18 @@ export class DesignEditor {
     // Another part gets new controls, but a renamed one keeps them, and so keeps the focus.
     return html`<div class="design">
       ${this.#bar()}${hasErrors ? this.#errors() : nothing}
-      ${keyed(selected && outline.parts.indexOf(selected), body)}${selected ? partFoot(model, selected) : nothing}
+      ${keyed(selected && outline.parts.indexOf(selected), body)}${this.#mention()}${selected ? partFoot(model, selected) : nothing}
     </div>`;
+  }
+
+  /** The latest data error that fails no run, whichever part is selected. */
+  #mention(): unknown {
+    const [, statement] = this.#model.unpromisedErrors.at(-1) ?? [];
+    if (statement === undefined) return nothing;
+    return html`<p class="design-mention">
+      ${texts.unpromisedError(statement)}
+      <button class="link" @click=${this.#model.deps.askWhy}>${texts.seeHowItHappened}</button>
+    </p>`;
   }
 
   #bar(): TemplateResult {

@@ -29,6 +29,7 @@ export interface DesignDeps {
   readonly opener: Opener;
   readonly edits: Edits;
   readonly script: ScriptPane;
+  readonly askWhy: () => void;
 }
 
 /** An edit replays the run. Past this time, a playing run without faults starts again instead. */
@@ -103,6 +104,11 @@ export class DesignModel {
         view: session?.read((engine) => engine.design_part?.(name, this.isFromNow)),
       };
     return this.#part.view;
+  }
+
+  /** The data checks that the run has violated so far without promising them. */
+  get unpromisedErrors(): [check: string, statement: string][] {
+    return this.deps.run.session?.read((engine) => engine.design_unpromised_errors?.()) ?? [];
   }
 
   stateOf(name: string): PartState | undefined {

@@ -120,6 +120,7 @@ function goalsTemplate(model: DesignModel, { goals }: Outline): TemplateResult {
 
 function promisesTemplate(model: DesignModel, { promises }: Outline): TemplateResult {
   const checks = model.deps.run.view?.checks ?? [];
+  const broken = new Map(model.unpromisedErrors);
   const rows = promises.map(
     ([check, isPromised]) =>
       html`<div class="design-row">
@@ -127,7 +128,8 @@ function promisesTemplate(model: DesignModel, { promises }: Outline): TemplateRe
           >${checkbox(isPromised, (isOn) => model.apply({ promise: { check, is_promised: isOn } }))}${check}</label
         >
         ${isPromised ? verdict(checks.find(({ plain }) => plain === check)) : nothing}
+        ${broken.has(check) ? html`<span class="dim">${texts.notKept}</span>` : nothing}
       </div>`,
   );
-  return section(texts.promisedChecks, rows);
+  return section(texts.promisedChecks, html`<p class="design-about">${texts.promisedChecksHelp}</p>${rows}`);
 }

@@ -92,6 +92,14 @@ export const designStyles = css`
   .design [inert] {
     opacity: 0.45;
   }
+  .design-mention {
+    margin: 0;
+    padding: 8px 20px;
+    border-top: 1px solid var(--hb-line);
+    background: var(--hb-sunken);
+    font-size: 13px;
+    line-height: 18px;
+  }
   .design-errors {
     display: flex;
     flex-wrap: wrap;

@@ -6,7 +6,7 @@ export const answerQuestions = "Questions";
 export const capacityQuestion = "Capacity";
 export const compareQuestion = "Compare";
 export const whyAnswerHelp =
-  "Plays the scenario to its end, and names the bottleneck or the cause of its failures.";
+  "Replays the scenario without each suspect, and names a cause only if that cures the problem.";
 export const failuresAnswerHelp =
   "Crashes, slows down and cuts off each part in turn, and then repairs it. Choose a fault to watch its run.";
 export const capacityAnswerHelp =
@@ -24,6 +24,17 @@ export const watchingOpenedRun = (name: string) =>
   `You are watching the run “${name}”. These answers are about the scenario that it was made from.`;
 export const backToYourScenario = "Back to that scenario";
 export const askAboutThisRun = "Ask about this run";
+export const goToThatMoment = "Go to that moment";
+export const whatWouldHelp = "What would help?";
+export const tryingRemedies = "The usual remedies are being tried on your design.";
+export const remediesWereRun = "Each change was run on your design.";
+export const ineffectiveRemedies = (count: number, areOthers: boolean) =>
+  `${counted(count, areOthers ? "other change" : "change", areOthers ? "other changes" : "changes")} did not help.`;
+export const watchThisRun = "Watch this run";
+export const watchRemedy = (title: string) => `Watch this run: ${title}`;
+export const applyRemedy = "Apply";
+export const applyRemedyLabel = (title: string) => `Apply: ${title}`;
+export const appliedRemedy = (title: string) => `Applied “${title}”.`;
 export const otherDesign = "Other design";
 export const pinnedVersionChoice = "The pinned version";
 export const pastedDesignChoice = "Paste a scenario";

@@ -114,6 +114,10 @@ export const disconnectPart = "Disconnect";
 export const noDesignGoals = "A goal says how fast and how available the system must be.";
 export const addDesignGoal = "Add a goal";
 export const promisedChecks = "Promises about data";
+export const promisedChecksHelp = "All of these are watched, but only a promised one can fail the run.";
+export const notKept = "not kept";
+export const unpromisedError = (statement: string) => `${statement} The design does not promise to avoid that.`;
+export const seeHowItHappened = "See how it happened";
 export const readyDesigns = "Start from a ready design";
 
 export const designName = "Name of the design";

@@ -35,6 +35,7 @@ mod whole;
 mod words;
 
 pub use cluster::draw_logs_as_figure;
+pub use diagram::causes::history;
 pub use diagram::request_trace;
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
 pub use layout::{Shape, Size};

@@ -195,7 +195,7 @@ impl<'a> Stage<'a> {
     fn groups_since(&self, before: Option<(&StageView, Option<&Diagram>)>) -> Vec<Group> {
         let mut groups = self.lead_groups(before);
         if let Some((panel, drawing, origin)) = &self.causes {
-            groups.extend(panel.groups(drawing, *origin, self.view));
+            groups.extend(panel.groups(drawing, *origin, Some(self.view)));
         }
         groups
     }

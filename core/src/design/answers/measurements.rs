@@ -69,8 +69,7 @@ pub(super) fn subjects(design: &Design) -> Vec<Subject> {
         subjects.push(Subject::Call(call.from, call.to));
         subjects.extend(has_replicas(call.to).then_some(Subject::ReplicaCall(call.from, call.to)));
     }
-    let is_sent = |id: &usize| design.routes.iter().any(|route| route.request_type == *id);
-    subjects.extend((0..design.types.len()).filter(is_sent).map(Subject::Requests));
+    subjects.extend(design.sent_types().map(Subject::Requests));
     subjects
 }
 

@@ -2,7 +2,9 @@
 
 use super::generate::Design;
 use super::{findings, source};
+use crate::test_seeds::{fixed_seeds, random_seeds};
 use happens_before::design::answers::Inquiry;
+use happens_before_test::parallel;
 use std::collections::BTreeSet;
 
 /// A design with so many workers that no fault overloads it, and its single points of failure.
@@ -29,7 +31,7 @@ fn case(seed: u64) -> (String, BTreeSet<String>) {
 
 /// How many single points of failure there are, how many are missed, and how many are made up.
 pub fn measure(seeds: std::ops::Range<u64>) -> [usize; 3] {
-    let counts = crate::parallel::map(seeds, crate::parallel::cores(), |seed| {
+    let counts = parallel::map(seeds, parallel::cores(), |seed| {
         let (text, truth) = case(seed);
         let found = findings(&Inquiry::failures(&source(&text), None).finish());
         let found: BTreeSet<String> = serde_json::from_value(found["single_points_of_failure"].clone()).expect("names");
@@ -41,4 +43,15 @@ pub fn measure(seeds: std::ops::Range<u64>) -> [usize; 3] {
     let sums = [0, 1, 2].map(|index| counts.iter().map(|it| it[index]).sum());
     println!("single points of failure, missed and made up: {sums:?}");
     sums
+}
+
+#[test]
+fn the_single_points_of_failure_are_those_of_the_graph() {
+    assert!(matches!(measure(fixed_seeds(0..3)), [1.., 0, 0]));
+}
+
+#[test]
+#[ignore = "long"]
+fn the_single_points_of_failure_are_those_of_many_graphs() {
+    assert!(matches!(measure(random_seeds(10_000..10_100)), [1.., 0, 0]));
 }

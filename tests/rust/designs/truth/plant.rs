@@ -67,8 +67,9 @@ pub fn draw(design: &mut Design, kind: &'static str) -> Option<Plant> {
             let times = rng.between(2, 5);
             let mut plant = setting(format!("set users rate {}", times * design.rate), &"users".into())?;
             if !is_event {
-                // Nothing shows that the load was once lower, so the truth is the parts that it saturates.
-                let is_saturated = |it: &&super::generate::Part| it.busy * times as f64 >= 0.6 * it.workers as f64;
+                // Nothing shows that the load was once lower, so the truth is the parts that it keeps busy
+                // at least half of the time.
+                let is_saturated = |it: &&super::generate::Part| it.busy * times as f64 >= 0.5 * it.workers as f64;
                 plant.subjects = design.parts.iter().filter(is_saturated).map(|it| it.name.clone()).collect();
             }
             Some(plant)

@@ -3,9 +3,11 @@
 use super::generate::Design;
 use super::plant::{self, KINDS, Plant};
 use super::{findings, source};
+use crate::test_seeds::fixed_seeds;
 use happens_before::design::answers::{Inquiry, Report};
 use happens_before::design::{Metric, Period, Subject};
 use happens_before::run::Run;
+use happens_before_test::parallel;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -100,15 +102,13 @@ fn grade(case: &Case, report: &Report) -> Grade {
 
 /// Prints each answer that is not right, and counts the grades.
 pub fn measure(seeds: Range<u64>, causes: usize) -> BTreeMap<Grade, usize> {
-    let grades = crate::parallel::map(seeds, crate::parallel::cores(), |seed| {
-        let t0 = std::time::Instant::now(); let case = case(seed, causes); let t1 = t0.elapsed();
+    let grades = parallel::map(seeds, parallel::cores(), |seed| {
+        let case = case(seed, causes);
         let report = Inquiry::why(&source(&case.text), None).finish();
         let grade = grade(&case, &report);
-        if t0.elapsed().as_secs() > 4 { println!("SLOW {seed} {t1:?} {:?}", t0.elapsed()); }
         if grade != Grade::Right {
             let planted: Vec<&str> = case.plants.iter().map(|it| &*it.lines).collect();
             println!("seed {seed}: {grade:?} for {planted:?}\n  {} {}", report.headline, report.details.join(" "));
-            if let Ok(folder) = std::env::var("DZ") { std::fs::write(format!("{folder}/{causes}-{seed}.hb"), &case.text).unwrap(); }
         }
         grade
     });
@@ -116,4 +116,27 @@ pub fn measure(seeds: Range<u64>, causes: usize) -> BTreeMap<Grade, usize> {
     grades.into_iter().for_each(|grade| *counts.entry(grade).or_default() += 1);
     println!("{causes} planted: {counts:?}");
     counts
+}
+
+#[test]
+fn each_kind_of_planted_cause_is_named() {
+    assert_eq!(measure(fixed_seeds(0..12), 1), [(Grade::Right, 12)].into());
+}
+
+#[test]
+fn two_causes_are_both_named_and_none_is_made_up() {
+    assert_eq!(measure(fixed_seeds(0..3), 2), [(Grade::Right, 3)].into());
+    assert_eq!(measure(fixed_seeds(0..4), 0), [(Grade::Right, 4)].into());
+}
+
+/// `docs/design-answers.md` has the figures of these seeds.
+#[test]
+#[ignore = "long"]
+fn nearly_all_answers_are_right() {
+    for (causes, cases, right_percent, wrong_percent) in [(1, 504, 95, 2), (2, 108, 80, 5), (0, 100, 97, 3)] {
+        let grades = measure(fixed_seeds(10_000..10_000 + cases), causes);
+        let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
+        assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");
+        assert!(100 * count(Grade::Wrong) <= wrong_percent * cases, "{grades:?}");
+    }
 }

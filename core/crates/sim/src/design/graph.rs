@@ -111,6 +111,11 @@ impl Design {
         self.reached_from(self.routes.iter().map(|route| (route.users, route.request_type)))
     }
 
+    /// The types of request that users send.
+    pub fn sent_types(&self) -> impl Iterator<Item = TypeId> {
+        (0..self.types.len()).filter(|id| self.routes.iter().any(|it| it.request_type == *id))
+    }
+
     /// The calls that the users' requests lead to, in the order of their parts.
     pub fn calls(&self) -> Vec<Call> {
         let mut calls = BTreeSet::new();

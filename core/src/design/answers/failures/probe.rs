@@ -23,8 +23,7 @@ pub struct Types(Vec<(TypeId, String)>);
 
 impl Types {
     pub fn of(design: &Design) -> Types {
-        let is_sent = |(id, _): &(TypeId, String)| design.routes.iter().any(|it| it.request_type == *id);
-        Types(design.types.iter().cloned().enumerate().filter(is_sent).collect())
+        Types(design.sent_types().map(|id| (id, design.types[id].clone())).collect())
     }
 
     pub fn gauges(&self, design: &Design, cover: Cover) -> Vec<Gauge> {

@@ -3,6 +3,8 @@
 use super::table::Proposal;
 use crate::design::answers::SECOND_US;
 use crate::design::answers::change::Change;
+use crate::design::answers::report::{capitalised, list};
+use crate::design::answers::why::problem::{is_repeated_effect, is_stale_read};
 use crate::design::answers::why::suspects::reads_replicas;
 use crate::design::{DataError, Design, PartId, PartKind, Setting};
 use alloc::format;
@@ -13,14 +15,9 @@ pub struct Fix {
     pub part: PartId,
     /// What is wrong, as a clause.
     pub flaw: String,
-    /// What the design would have instead, such as "leases for cache".
-    pub means: String,
+    /// What to do instead, such as "use leases in cache".
+    pub action: String,
     pub change: Change,
-}
-
-/// The indexes of the checks that a stale read can violate.
-fn is_stale_read(error: &DataError) -> bool {
-    matches!(error.check, None | Some(1 | 2))
 }
 
 /// The parts in the error's history, and for a stale read everything that can hold an old value.
@@ -38,40 +35,40 @@ pub fn fixes(design: &Design, error: &DataError) -> Vec<Fix> {
     let (mut fixes, is_read, parts) = (Vec::new(), is_stale_read(error), involved(design, error));
     for &id in &parts {
         let (part, name) = (&design.parts[id], &design.parts[id].name);
-        let mut add = |flaw: String, means: String, change: Change| fixes.push(Fix { part: id, flaw, means, change });
+        let mut add = |flaw: String, action: String, change: Change| fixes.push(Fix { part: id, flaw, action, change });
         let set = |setting, value| Change::default().set(design, id, None, setting, value);
         match part.kind {
             PartKind::Database if is_read && reads_replicas(design, id) => add(
                 format!("reads go to a replica of {name}"),
-                format!("reads from the primary of {name}"),
+                format!("read from the primary of {name}"),
                 Change::default().read_from(design, id, false),
             ),
             PartKind::Database if part.is_on(Setting::Replicas) && !part.is_on(Setting::Replication) => add(
                 format!("{name} replicates asynchronously"),
-                format!("synchronous replication for {name}"),
+                format!("replicate {name} synchronously"),
                 set(Setting::Replication, 1),
             ),
             PartKind::Cache | PartKind::Cdn if is_read => {
                 let databases = parts.iter().filter(|it| design.parts[**it].kind == PartKind::Database);
                 let change = databases.fold(Change::default(), |change, it| change.invalidate(design, *it, id));
                 if !change.edits.is_empty() {
-                    add(format!("no write removes its key from {name}"), format!("writes that invalidate {name}"), change);
+                    add(format!("no write removes its key from {name}"), format!("invalidate {name} on each write"), change);
                 }
                 if part.kind == PartKind::Cache && !part.is_on(Setting::Leases) {
-                    add(format!("{name} accepts a fill after the key has changed"), format!("leases for {name}"), set(Setting::Leases, 1));
+                    add(format!("{name} accepts a fill after the key has changed"), format!("fill {name} with leases"), set(Setting::Leases, 1));
                 }
             }
             PartKind::Queue if !is_read => {
                 if !part.is_on(Setting::Durable) {
-                    add(format!("{name} keeps its messages only in memory"), format!("a disk for {name}"), set(Setting::Durable, 1));
+                    add(format!("{name} keeps its messages only in memory"), format!("keep the messages of {name} on disk"), set(Setting::Durable, 1));
                 }
                 if part.is_on(Setting::MaxDeliveries) {
-                    add(format!("{name} gives up on a message"), format!("unlimited deliveries from {name}"), set(Setting::MaxDeliveries, 0));
+                    add(format!("{name} gives up on a message"), format!("never give up on a message in {name}"), set(Setting::MaxDeliveries, 0));
                 }
             }
             PartKind::ThirdParty if !part.is_on(Setting::Idempotency) => add(
                 format!("calls to {name} have no idempotency key"),
-                format!("idempotency keys for {name}"),
+                format!("send idempotency keys to {name}"),
                 set(Setting::Idempotency, 1),
             ),
             _ => {}
@@ -82,13 +79,13 @@ pub fn fixes(design: &Design, error: &DataError) -> Vec<Fix> {
         let get = |setting| design.call_setting(call.from, call.to, setting);
         let set = |setting, value| Change::default().set(design, call.from, Some(call.to), setting, value);
         if is_read && get(Setting::Combine) > 0 {
-            let (flaw, means) = (format!("{from} combines reads of {to}"), format!("separate reads from {from} to {to}"));
-            fixes.push(Fix { part: call.from, flaw, means, change: set(Setting::Combine, 0) });
+            let (flaw, action) = (format!("{from} combines reads of {to}"), format!("stop combining the reads of {to}"));
+            fixes.push(Fix { part: call.from, flaw, action, change: set(Setting::Combine, 0) });
         }
         let is_cache = design.parts[call.to].kind == PartKind::Cache;
-        if get(Setting::Required) == 0 && is_cache == is_read && error.check != Some(3) {
-            let (flaw, means) = (format!("{from} ignores a failed call to {to}"), format!("required calls from {from} to {to}"));
-            fixes.push(Fix { part: call.from, flaw, means, change: set(Setting::Required, 1) });
+        if get(Setting::Required) == 0 && is_cache == is_read && !is_repeated_effect(error) {
+            let (flaw, action) = (format!("{from} ignores a failed call to {to}"), format!("fail a request when {from} cannot reach {to}"));
+            fixes.push(Fix { part: call.from, flaw, action, change: set(Setting::Required, 1) });
         }
     }
     fixes
@@ -97,24 +94,24 @@ pub fn fixes(design: &Design, error: &DataError) -> Vec<Fix> {
 /// Each fix alone, the two that stale caches usually need together, and the cheaper alternatives.
 pub fn proposals(design: &Design, error: &DataError) -> Vec<Proposal> {
     let fixes = fixes(design, error);
-    let mut proposals: Vec<Proposal> = fixes.iter().map(|it| Proposal::new(format!("Use {}", it.means), it.change.clone())).collect();
+    let mut proposals: Vec<Proposal> = fixes.iter().map(|it| Proposal::new(capitalised(&it.action), it.change.clone())).collect();
     let of_stores: Vec<&Fix> = fixes.iter().filter(|it| !design.parts[it.part].kind.runs_steps() || design.parts[it.part].kind == PartKind::Cdn).collect();
     for group in [of_stores, fixes.iter().collect()].iter().filter(|it| it.len() > 1) {
-        let means = crate::language::listed(group.iter().map(|it| &*it.means));
+        let actions = list(&Vec::from_iter(group.iter().map(|it| &*it.action)));
         let change = group.iter().fold(Change::default(), |all, it| all.and(&it.change));
-        proposals.push(Proposal::new(format!("Use {means}"), change));
+        proposals.push(Proposal::new(capitalised(&actions), change));
     }
     for id in involved(design, error) {
         let (part, name) = (&design.parts[id], &design.parts[id].name);
         let set = |setting, value| Change::default().set(design, id, None, setting, value);
         if is_stale_read(error) && reads_replicas(design, id) && !part.is_on(Setting::Replication) {
-            proposals.push(Proposal::new(format!("Use synchronous replication for {name}"), set(Setting::Replication, 1)));
+            proposals.push(Proposal::new(format!("Replicate {name} synchronously"), set(Setting::Replication, 1)));
         }
         if is_stale_read(error) && Setting::Ttl.applies_to(part.kind) && part.get(Setting::Ttl) > SECOND_US / 2 {
             proposals.push(Proposal::new(format!("Expire the entries of {name} after 500 ms"), set(Setting::Ttl, SECOND_US / 2)));
         }
     }
-    for call in design.calls().into_iter().filter(|_| error.check == Some(3)) {
+    for call in design.calls().into_iter().filter(|_| is_repeated_effect(error)) {
         let get = |setting| design.call_setting(call.from, call.to, setting);
         if error.parts.contains(&call.from) && get(Setting::Attempts) + get(Setting::HedgeAfter) > 1 {
             let set = |change: Change, (setting, value)| change.set(design, call.from, Some(call.to), setting, value);

@@ -10,7 +10,7 @@ mod table;
 use super::report::{Remedy, Report, listing};
 use super::trial::Job;
 use super::why::search::{SEED_SHIFT, SEEDS, members, run_id};
-use super::why::suspects::Role;
+use super::why::suspects::{self, Role};
 use super::why::{Case, Why};
 use super::{Question, Results, RunId, Source};
 use alloc::format;
@@ -22,7 +22,7 @@ use table::Proposal;
 /// It is set in the ID of a remedy's run, whose lowest bits are the remedy's number.
 const REMEDY: RunId = 1 << 30;
 /// The most remedies for the main problem, and for the other one.
-const REMEDIES_MAX: [usize; 2] = [10, 5];
+const REMEDIES_MAX: [usize; 2] = [10, 6];
 
 pub(super) struct Remedies {
     why: Why,
@@ -45,7 +45,10 @@ impl Remedies {
         for ((position, problem), most) in case.problems.iter().enumerate().zip(REMEDIES_MAX) {
             let proposals = match &problem.error {
                 Some(error) => data::proposals(design, error),
-                None if position > 0 => Vec::new(),
+                None if position > 0 => {
+                    let suspects = suspects::propose(&self.why.source, case.own, problem);
+                    table::proposals(design, case.own, suspects.iter())
+                }
                 // Without a proven cause, the suspects are still worth a try.
                 None if verdict.causes == 0 => table::proposals(design, case.own, case.suspects.iter()),
                 None => {
@@ -116,7 +119,7 @@ impl Question for Remedies {
     fn report(&self, results: &Results) -> Report {
         let Some(case) = self.why.case(results) else { return self.why.report(results) };
         let mut report = self.why.describe(&case, results);
-        let (candidates, mut ranked) = (self.candidates(&case), Vec::new());
+        let (candidates, mut ranked, mut sufficient) = (self.candidates(&case), Vec::new(), Vec::new());
         for (number, candidate) in (0..).zip(&candidates) {
             let all = Remedies::runs_of(&case, number, candidate, results).into_iter();
             let Some(all) = all.map(|it| results.get(&it)).collect::<Option<Vec<_>>>() else { continue };
@@ -126,6 +129,12 @@ impl Question for Remedies {
                 report.ineffective.extend(runs.after[0].cut_short.is_none().then(|| candidate.1.title.clone()));
             } else if let Some(remedy) = self.remedy(&case, number, candidate, &runs) {
                 let harm = if remedy.cures { remedy.drawbacks.len() } else { 0 };
+                if remedy.cures {
+                    sufficient.push(&candidate.1.change);
+                }
+                if sufficient.iter().any(|it| candidate.1.smaller.as_ref() == Some(it)) {
+                    continue;
+                }
                 ranked.push(((candidate.0, runs.is_trade(problem), !remedy.cures, harm, runs.left(problem), number), remedy));
             }
         }

@@ -2,7 +2,7 @@
 
 use crate::design::answers::report::{capitalised, value_text};
 use crate::design::answers::trial::Observation;
-use crate::design::answers::why::problem::Problem;
+use crate::design::answers::why::problem::{Problem, check_name, is_stale_read};
 use crate::design::{DATA_CHECKS, Metric};
 use alloc::format;
 use alloc::string::String;
@@ -22,7 +22,7 @@ fn stale_reads(seen: &Observation) -> Option<u64> {
 }
 
 fn is_about_reads(problem: &Problem) -> bool {
-    problem.error.as_ref().is_some_and(|it| matches!(it.check, None | Some(1 | 2)))
+    problem.error.as_ref().is_some_and(is_stale_read)
 }
 
 pub fn helps(problem: &Problem, before: &Observation, after: &Observation) -> bool {
@@ -95,7 +95,7 @@ impl Runs<'_> {
                 (verdict, figures)
             }
             (_, error) => {
-                let check = error.as_ref().and_then(|it| DATA_CHECKS.get(usize::from(it.check?)));
+                let check = error.as_ref().and_then(|it| it.check).map(check_name);
                 let claim = check.map_or("No read is stale".into(), |it| format!("“{it}” holds"));
                 let instead = if before > 0 { format!(", instead of {before}") } else { String::new() };
                 (if after == 0 { "It still happens.".into() } else { format!("{claim} in {runs}{instead}.") }, stale)

@@ -16,11 +16,13 @@ pub struct Proposal {
     pub change: Change,
     /// A drawback that no measurement shows.
     pub caveat: Option<String>,
+    /// A smaller change of the same kind. If that is enough, this one is not shown.
+    pub smaller: Option<Change>,
 }
 
 impl Proposal {
     pub fn new(title: String, change: Change) -> Proposal {
-        Proposal { title, change, caveat: None }
+        Proposal { title, change, caveat: None, smaller: None }
     }
 }
 
@@ -72,7 +74,7 @@ impl Table<'_> {
 
     fn add(&mut self, title: String, change: Change, caveat: Option<String>) {
         if !change.edits.is_empty() {
-            self.proposals.push(Proposal { title, change, caveat });
+            self.proposals.push(Proposal { title, change, caveat, smaller: None });
         }
     }
 
@@ -112,6 +114,7 @@ impl Table<'_> {
         match harm {
             Harm::Outage => {
                 self.add_spare(id, &callers);
+                self.redeliver_sooner(id);
                 self.retry(&callers, id);
                 self.do_without(&callers, id);
             }
@@ -200,6 +203,15 @@ impl Table<'_> {
         }
     }
 
+    fn redeliver_sooner(&mut self, worker: PartId) {
+        let design = self.design;
+        for queue in design.calls().into_iter().filter(|it| it.to == worker && design.parts[it.from].kind == PartKind::Queue) {
+            let after_us = self.usual_us(&[queue.from], worker, 2).min(design.parts[queue.from].get(Setting::RedeliverAfter));
+            let title = format!("Deliver the messages of {} again after {}", self.name(queue.from), duration_text(after_us));
+            self.add(title, self.of_part(queue.from, &[(Setting::RedeliverAfter, after_us)]), None);
+        }
+    }
+
     fn combine(&mut self, callers: &[PartId], to: PartId) {
         if Verb::Get.applies_to(self.design.parts[to].kind) {
             self.add(format!("Combine equal reads of {}", self.name(to)), self.of_calls(callers, to, &[(Setting::Combine, 1)]), None);
@@ -249,9 +261,11 @@ impl Table<'_> {
             PartKind::Queue | PartKind::ThirdParty => return,
             _ => (Setting::Instances, "instances"),
         };
-        for times in [2, 4] {
-            let count = (times * part.get(setting)).min(setting.range().1);
-            self.add(format!("Run {count} {noun} of {name}"), self.of_part(id, &[(setting, count)]), None);
+        let mut smaller = None;
+        for count in [2, 4].map(|times| times * part.get(setting)).into_iter().filter(|it| *it <= setting.range().1) {
+            let proposal = Proposal::new(format!("Run {count} {noun} of {name}"), self.of_part(id, &[(setting, count)]));
+            let smaller = smaller.replace(proposal.change.clone());
+            self.proposals.push(Proposal { smaller, ..proposal });
         }
         let workers = 4 * part.get(Setting::Workers);
         let connections = Some((Setting::Connections, part.get(Setting::Connections).max(4 * workers))).filter(|_| part.kind == PartKind::Database);

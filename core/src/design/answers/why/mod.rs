@@ -144,6 +144,8 @@ impl Why {
                     run: set,
                 }));
             }
+            let other = case.problems.iter().skip(1).find(|it| it.error.is_none());
+            report.details.extend(other.map(|it| format!("Besides, {}.", it.clause())));
             report.tables.extend(story.table(&case.runs, &verdict.proofs));
             if problem.error.is_none() {
                 report.tables.extend(time_table(if is_chosen { &seen.focus } else { &seen.whole }));
@@ -154,7 +156,7 @@ impl Why {
                 _ if !violated.is_empty() && !is_chosen => {
                     format!("The run violates {}, and no experiment can show why.", quoted(&violated))
                 }
-                _ if examined.is_trouble => "Users notice little or nothing.".into(),
+                _ if examined.is_trouble => "No goal is violated, and nothing much changes for the users.".into(),
                 sentence => sentence.into(),
             };
             let measured = [&examined.sentence, &examined.evidence].into_iter();
@@ -180,7 +182,7 @@ impl Why {
         let chosen = case.problems.iter().find_map(|it| it.error.as_ref());
         let others = case.own.errors.iter().filter(|it| Some(*it) != chosen && it.check.is_some());
         for error in chosen.into_iter().chain(others) {
-            if report.data_errors.iter().any(|it| it.history == error.history) {
+            if report.data_errors.iter().any(|it| it.time_us == error.time_us) {
                 continue;
             }
             let is_main = case.main_problem().is_some_and(|it| it.error.as_ref() == Some(error));

@@ -6,7 +6,7 @@ use crate::design::answers::goals::asks_for_better;
 use crate::design::answers::source::{Role, Source};
 use crate::design::answers::trial::Observation;
 use crate::design::answers::SECOND_US;
-use crate::design::{DataError, Metric, PartKind, Period, Subject, Threshold, Unit};
+use crate::design::{DATA_CHECKS, DataError, Metric, PartKind, Period, Subject, Threshold, Unit};
 use crate::language::{Expectation, Kind};
 use crate::measure::SAMPLE_US;
 use alloc::format;
@@ -29,8 +29,10 @@ pub struct Gauges {
     pub all: Vec<Gauge>,
     /// The first gauges are those of the goals. A `never` line wants its threshold not to be met.
     goals: Vec<(Threshold, bool)>,
-    /// The gauges of the queues follow, then those of each phase, and last the error rate.
+    /// This many gauges of queues follow, and then two for each type of request.
     queues: usize,
+    /// Those of the phases begin here, and the last gauge is the error rate.
+    phases: usize,
     period_us: Option<(u64, u64)>,
 }
 
@@ -90,12 +92,16 @@ impl Gauges {
         let lag = |id| Gauge::new(design, Subject::Part(id), Metric::Lag, chosen.unwrap_or(Cover::Run));
         all.extend(queues.map(lag));
         let queues = all.len() - goals.len();
+        let types = design.sent_types().map(Subject::Requests);
+        let metrics = types.flat_map(|it| [Metric::Errors, Metric::ErrorRate].map(|metric| (it, metric)));
+        all.extend(metrics.map(|(it, metric)| Gauge::new(design, it, metric, chosen.unwrap_or(Cover::Run))));
+        let phases = all.len();
         for pair in phase_ends(source, period_us).windows(2) {
             let cover = Cover::Between(pair[0], pair[1]);
             all.extend(PHASE_METRICS.map(|metric| Gauge::new(design, Subject::Whole, metric, cover)));
         }
         all.push(Gauge::new(design, Subject::Whole, Metric::ErrorRate, chosen.unwrap_or(Cover::Run)));
-        Gauges { all, goals, queues, period_us }
+        Gauges { all, goals, queues, phases, period_us }
     }
 
     fn target(&self, index: usize, seen: &Observation, limit: u64) -> Option<Target> {
@@ -125,8 +131,7 @@ impl Gauges {
         let within = |it: &&DataError| self.period_us.is_none_or(|(from, to)| (from..=to).contains(&it.time_us));
         let is_violated = |it: &DataError| it.check.is_some_and(|check| violated_checks.contains(&check));
         let error = seen.errors.iter().filter(within).min_by_key(|it| {
-            let is_read = matches!(it.check, None | Some(1 | 2));
-            (!is_violated(it), is_read == stale.is_empty(), it.check.is_none(), it.check)
+            (!is_violated(it), is_stale_read(it) == stale.is_empty(), it.check.is_none(), it.check)
         });
         let data = error.map(|error| {
             let targets = if is_violated(error) { Vec::new() } else { stale };
@@ -135,15 +140,17 @@ impl Gauges {
             Problem { is_rare: is_rare(&targets), targets, error, guards, is_violation }
         });
         let mut problems: Vec<Problem> = service.into_iter().chain(data).collect();
-        problems.sort_by_key(|it| !it.is_violation);
+        // Without a goal to go by, a lost write or a repeated effect is worse than an outage.
+        let is_grave = |it: &Problem| it.error.as_ref().is_some_and(|error| !is_stale_read(error));
+        problems.sort_by_key(|it| (!it.is_violation, !it.is_violation && !is_grave(it)));
         problems
     }
 
-    /// The phase with the most failures, or else the one that is much slower than an earlier one,
+    /// The phase or else the type of request with the most failures, or else the phase that is much slower than an earlier one,
     /// or else a backlog.
     fn worst_change(&self, seen: &Observation) -> Option<Target> {
-        let first = self.goals.len() + self.queues;
-        let phases = || (first..self.all.len() - 1).step_by(PHASE_METRICS.len());
+        let types = self.goals.len() + self.queues;
+        let phases = || (self.phases..self.all.len() - 1).step_by(PHASE_METRICS.len());
         let is_chosen = |phase: &usize| {
             self.period_us.is_none_or(|(from, to)| self.all[*phase].cover == Cover::Between(from, to))
         };
@@ -152,16 +159,34 @@ impl Gauges {
         if let Some(phase) = failing.max_by_key(|it| get(it + 1)) {
             return self.target(phase + 2, seen, (get(phase + 2) / 4).min(ERROR_RATE_PPM));
         }
+        let failing = (types..self.phases).step_by(2).filter(|it| get(*it) >= 3 && get(it + 1) >= 10 * ERROR_RATE_PPM);
+        if let Some(errors) = failing.max_by_key(|it| get(it + 1)) {
+            return self.target(errors + 1, seen, ERROR_RATE_PPM);
+        }
         let busy = || phases().filter(|it| get(*it) >= REQUESTS_MIN);
         let slower = busy().filter(is_chosen).filter_map(|phase| {
             let before_us = busy().take_while(|it| *it < phase).map(|it| get(it + 3)).max()?;
             let target = self.target(phase + 3, seen, before_us * 3 / 2 + 5_000)?;
             (target.observed > before_us * 5 / 2 + 10_000).then_some(target)
         });
-        let lags = (self.goals.len()..first).filter_map(|index| self.target(index, seen, LAG_US / 2));
+        let lags = (self.goals.len()..types).filter_map(|index| self.target(index, seen, LAG_US / 2));
         let backlog = lags.filter(|it| it.observed >= LAG_US).max_by_key(|it| it.observed);
         slower.max_by_key(|it| it.observed).or(backlog)
     }
+}
+
+pub fn is_stale_read(error: &DataError) -> bool {
+    let [_, own_writes, staleness, ..] = DATA_CHECKS;
+    error.check.is_none_or(|it| [own_writes, staleness].contains(&check_name(it)))
+}
+
+pub fn is_repeated_effect(error: &DataError) -> bool {
+    let [_, _, _, at_most_once, _] = DATA_CHECKS;
+    error.check.is_some_and(|it| check_name(it) == at_most_once)
+}
+
+pub fn check_name(check: u8) -> &'static str {
+    DATA_CHECKS.get(usize::from(check)).copied().unwrap_or_default()
 }
 
 fn is_about_service(metric: Metric) -> bool {

@@ -1,10 +1,11 @@
 //! Puts the verdict of the experiments into words: the chain in one sentence, and then its proofs.
 
-use super::problem::Problem;
+use super::problem::{Problem, is_stale_read};
 use super::search::{SEED_SHIFT, SEEDS, Set, Verdict, members, run_id};
 use super::suspects::{Role, Suspect};
 use crate::design::answers::report::{Table, capitalised, list};
 use crate::design::answers::{Results, RunId};
+use crate::design::Metric;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -29,7 +30,10 @@ fn sentence(clause: &str) -> String {
 impl Story<'_> {
     fn clauses(&self, verdict: &Verdict, roles: &[Role]) -> Option<String> {
         let causes = members(verdict.causes).map(|it| &self.suspects[it]);
-        let clauses = Vec::from_iter(causes.filter(|it| roles.contains(&it.role)).map(|it| &*it.clause));
+        let mut causes = Vec::from_iter(causes.filter(|it| roles.contains(&it.role)));
+        // Triggers are told in the order of their lines.
+        causes.sort_by_key(|it| (it.role, it.change.lines.keys().next().filter(|_| it.role == Role::Trigger)));
+        let clauses = Vec::from_iter(causes.iter().map(|it| &*it.clause));
         (!clauses.is_empty()).then(|| list(&clauses))
     }
 
@@ -62,6 +66,8 @@ impl Story<'_> {
         let mut details = Vec::new();
         if let Some(error) = &self.problem.error {
             details.push(error.explanation.clone());
+            let stale = self.results[&0].whole.get(Metric::StaleReads).filter(|it| *it > 1 && is_stale_read(error));
+            details.extend(stale.map(|count| format!("In the whole run, {count} reads are stale.")));
             let causes = self.clauses(verdict, &[Role::Trigger, Role::Setting]);
             details.extend(causes.map(|it| format!("It happens because {it}.")));
         }

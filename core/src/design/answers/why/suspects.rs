@@ -4,7 +4,7 @@ use super::problem::Problem;
 use super::triggers;
 use crate::design::answers::change::Change;
 use crate::design::answers::measurements::name_of;
-use crate::design::answers::report::value_text;
+use crate::design::answers::report::{list, value_text};
 use crate::design::answers::source::{Role as LineRole, Source};
 use crate::design::answers::trial::Observation;
 use crate::design::{DataError, Design, Metric, PartId, PartKind, Setting, Stage, Subject, Unit};
@@ -273,7 +273,9 @@ impl Proposer<'_> {
         // A bottleneck keeps load from the parts behind it, and they may be next.
         if !busy.is_empty() && !others.is_empty() {
             let change = others.iter().fold(Change::default(), |all, it| all.and(&self.fixed(*it, None, &UNLIMITED)));
-            let words = ["some other part cannot take the load".into(), "with unlimited workers for all other parts".into()];
+            let names = list(&Vec::from_iter(others.iter().map(|it| self.name(*it))));
+            let who = if others.len() == 1 { names.clone() } else { format!("one or more of {names}") };
+            let words = [format!("{who} cannot take the load"), format!("with unlimited workers for {names}")];
             self.add(Role::Bottleneck, Harm::Other, &[], words, change);
         }
     }
@@ -290,7 +292,7 @@ impl Proposer<'_> {
             let mut change = self.fixed(id, None, &[(Setting::Time, 0), (Setting::P99, 0), (Setting::Slowdown, 1)]);
             let own = self.source.numbered(LineRole::Design).filter(|(_, it)| it.text.starts_with(&format!("on {name} ")));
             change.lines.extend(own.map(|(index, line)| (index, without_times(&line.text))));
-            let words = [format!("{name} takes too long"), format!("if {name} takes no time")];
+            let words = [format!("{name} takes too long"), format!("with no time spent in {name}")];
             self.add(Role::Time, Harm::Slowness, &[id], words, change);
         }
     }
@@ -314,7 +316,7 @@ impl Proposer<'_> {
     /// The settings that allow a data error at the parts in its history.
     fn data_settings(&mut self, error: &DataError) {
         for fix in crate::design::answers::remedies::data::fixes(self.design, error) {
-            let words = [fix.flaw, format!("with {}", fix.means)];
+            let words = [fix.flaw, format!("if you {}", fix.action)];
             self.add(Role::Setting, Harm::Other, &[fix.part], words, fix.change);
         }
     }

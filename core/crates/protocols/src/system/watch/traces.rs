@@ -58,7 +58,9 @@ struct Trace {
 
 #[derive(Clone, Default)]
 pub struct Traces {
-    /// The open requests and those on shelves, each with the number of its shelves.
+    /// Most reports are about these few, so they have a map of their own.
+    open: BTreeMap<Stamp, Rc<Trace>>,
+    /// The requests that have ended and are on shelves, each with the number of its shelves.
     kept: BTreeMap<Stamp, (Rc<Trace>, u8)>,
     shelves: [VecDeque<Stamp>; 4],
     requests: u64,
@@ -66,7 +68,14 @@ pub struct Traces {
 
 impl Traces {
     fn trace(&mut self, stamp: Stamp) -> Option<&mut Trace> {
-        Some(Rc::make_mut(&mut self.kept.get_mut(&stamp)?.0))
+        match self.open.get_mut(&stamp) {
+            Some(open) => Some(Rc::make_mut(open)),
+            None => Some(Rc::make_mut(&mut self.kept.get_mut(&stamp)?.0)),
+        }
+    }
+
+    fn get(&self, stamp: Stamp) -> Option<&Trace> {
+        self.open.get(&stamp).or_else(|| Some(&self.kept.get(&stamp)?.0)).map(|it| &**it)
     }
 
     fn span(&mut self, stamp: Stamp, id: AttemptId) -> Option<&mut Span> {
@@ -85,9 +94,9 @@ impl Traces {
                     request,
                     end: None,
                     stale: None,
-                    spans: Vec::new(),
+                    spans: Vec::with_capacity(4),
                 };
-                self.kept.entry(request.stamp).or_insert((Rc::new(trace), 0));
+                self.open.entry(request.stamp).or_insert_with(|| Rc::new(trace));
             }
             Report::Sent { attempt, parent } => {
                 let Request { stamp, verb, key, is_retry, .. } = attempt.request;
@@ -125,7 +134,10 @@ impl Traces {
                     Some((now_us, outcome));
             }
             Report::Ended { request, outcome, .. } => {
-                self.trace(request.stamp)?.end = Some((now_us, outcome));
+                let mut trace = self.open.remove(&request.stamp)?;
+                Rc::make_mut(&mut trace).end = Some((now_us, outcome));
+                let is_pinned = self.shelves[Shelf::Violating as usize].contains(&request.stamp);
+                self.kept.insert(request.stamp, (trace, is_pinned.into()));
                 self.shelve(request.stamp, Shelf::Latest);
                 if !outcome.is_success() {
                     self.shelve(request.stamp, Shelf::Troubled);
@@ -144,8 +156,11 @@ impl Traces {
     }
 
     fn shelve(&mut self, stamp: Stamp, shelf: Shelf) {
-        let Some((_, shelves)) = self.kept.get_mut(&stamp) else { return };
-        *shelves += 1;
+        match self.kept.get_mut(&stamp) {
+            Some((_, shelves)) => *shelves += 1,
+            None if self.open.contains_key(&stamp) => {}
+            None => return,
+        }
         let stamps = &mut self.shelves[shelf as usize];
         stamps.push_back(stamp);
         if stamps.len() > SHELF_SIZES[shelf as usize]
@@ -161,14 +176,13 @@ impl Traces {
 
     /// The users and the contents of each request that has not ended, the oldest first.
     pub fn open(&self) -> impl Iterator<Item = (NodeId, &Request)> {
-        let open = self.kept.iter().filter(|(_, (trace, _))| trace.end.is_none());
-        open.map(|(_, (trace, _))| (trace.users, &trace.request))
+        self.open.values().map(|trace| (trace.users, &trace.request))
     }
 
     /// Where a request that ends now has spent its time.
     pub fn critical_path(&self, stamp: Stamp, now_us: u64) -> Path {
         let mut path = Path::new();
-        if let Some((trace, _)) = self.kept.get(&stamp) {
+        if let Some(trace) = self.get(stamp) {
             let pauses_us = trace.follow(None, (stamp.began_us(), now_us), &mut path);
             path.extend(trace.spans.first().map(|it| (it.link, Activity::Backoff, pauses_us)));
         }
@@ -188,7 +202,7 @@ impl Traces {
     }
 
     pub fn name(&self, stamp: Stamp, plan: &Plan) -> Option<String> {
-        Some(self.kept.get(&stamp)?.0.name(plan))
+        Some(self.get(stamp)?.name(plan))
     }
 
     pub fn heap_size(&self, later: Option<&Traces>) -> usize {
@@ -197,7 +211,8 @@ impl Traces {
                 later.and_then(|it| it.kept.get(stamp)).is_some_and(|it| Rc::ptr_eq(&it.0, trace));
             if is_shared { 0 } else { size_of::<Trace>() + size_of_val(&*trace.spans) }
         };
-        self.kept.iter().map(size).sum::<usize>() + 6 * self.kept.len() * size_of::<Stamp>()
+        let open = self.open.values().map(|it| size_of::<Trace>() + size_of_val(&*it.spans));
+        self.kept.iter().map(size).chain(open).sum::<usize>() + 6 * self.kept.len() * size_of::<Stamp>()
     }
 }
 
@@ -213,7 +228,7 @@ pub fn waterfalls(view: &View) -> Vec<RequestTrace> {
     let distinct = stamps.iter().enumerate().filter(|(index, it)| !stamps[..*index].contains(it));
     distinct
         .filter_map(|(index, it)| {
-            Some(watch.traces.kept.get(it)?.0.draw(index < wrong, plan, view.now_us()))
+            Some(watch.traces.get(*it)?.draw(index < wrong, plan, view.now_us()))
         })
         .collect()
 }

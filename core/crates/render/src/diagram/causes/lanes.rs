@@ -45,7 +45,7 @@ impl CausePanel<'_> {
         place % 2 == 1 && step.is_some_and(|(_, step)| step.node == Some(node))
     }
 
-    pub(super) fn draw_lanes(&self, ink: &mut Ink, view: &StageView) {
+    pub(super) fn draw_lanes(&self, ink: &mut Ink, view: Option<&StageView>) {
         let (axis, causes) = (self.axis, self.causes);
         for (position, (node, name)) in causes.lanes.iter().take(LANES_MAX).enumerate() {
             let Some(lane) = self.lane(*node) else { continue };
@@ -55,7 +55,8 @@ impl CausePanel<'_> {
                 0 => self.field[0] - self.margin - 6.0,
                 _ => self.pitch * self.name_lines as f64 - 2.0,
             };
-            let own = view.nodes.get(usize::from(*node)).filter(|_| style.width(name) > room);
+            let own = view.and_then(|it| it.nodes.get(usize::from(*node)));
+            let own = own.filter(|_| style.width(name) > room);
             let name = shorten(style, own.map_or(name, |it| &it.name), room);
             ink.line("hb-link", from, to);
             if axis == 0 {

@@ -89,6 +89,13 @@ fn sentence(number: Option<usize>, step: &CauseStep) -> String {
     format!("{name}, at {}: {text} {under}", time_text(*time_us)).trim_end().into()
 }
 
+/// Draws "How it happened" by itself, at this width. Each step is a `g.hb-step` with a `data-time`.
+pub fn history(causes: &Causes, width: f64) -> (Group, Size) {
+    let panel = CausePanel::new(causes, width.max(240.0));
+    let svg = panel.groups("rack", [0.0, 0.0], None).into_iter().map(|it| it.svg).collect();
+    (Group { drawing: "rack", key: "panel:causes".into(), svg, label: describe(causes) }, panel.size)
+}
+
 /// The panel as text.
 pub(crate) fn describe(causes: &Causes) -> String {
     let steps: Vec<String> =
@@ -157,7 +164,7 @@ impl<'a> CausePanel<'a> {
     }
 
     /// The panel and then each step, with the panel's upper left corner at `origin`.
-    pub fn groups(&self, drawing: &'static str, origin: Extent, view: &StageView) -> Vec<Group> {
+    pub fn groups(&self, drawing: &'static str, origin: Extent, view: Option<&StageView>) -> Vec<Group> {
         let group = |prefix: &str, name: &str, label: String, draw: &dyn Fn(&mut Ink)| {
             let mut ink = Ink::new(grown(self.field, 4.0));
             ink.pen.raw("<g transform=\"translate(").point(origin.into()).raw(")\">");
@@ -169,7 +176,7 @@ impl<'a> CausePanel<'a> {
             self.draw_heading(ink, origin[0] > 0.0);
             self.draw_lanes(ink, view);
         })];
-        let is_past = |(_, step): &(Option<usize>, &CauseStep)| step.time_us <= view.time_us;
+        let is_past = |(_, step): &(Option<usize>, &CauseStep)| view.is_some_and(|it| step.time_us <= it.time_us);
         let reached = numbered(self.causes).take_while(is_past).count();
         for (position, (number, step)) in numbered(self.causes).enumerate() {
             let is_current = position + 1 == reached && number.is_some();

@@ -54,6 +54,7 @@ fn caller_name(story: &Story, node: NodeId) -> String {
 fn add_failure(story: &mut Story, (moment, entry): (Moment, Entry)) {
     let (caller, callee) = (caller_name(story, entry.node), story.name(entry.peer));
     let text = match entry.deed {
+        _ if story.kind(entry.node) == PartKind::Queue => format!("{caller} gets no acknowledgement from {callee}."),
         Deed::Failed(Outcome::Timeout) => format!("{caller} gets no answer from {callee} in time."),
         _ => format!("{caller} sees its call to {callee} fail."),
     };
@@ -71,7 +72,9 @@ pub(super) fn repeated(story: &mut Story, anomaly: &Anomaly) -> Ending {
         matches!(it.deed, Deed::Failed(_)) && retry.is_none_or(|(_, retry)| retry.node == it.node)
     };
     let failure = story.last_before(retry.map_or(story.end(), |it| it.0), is_cause);
-    failure.into_iter().for_each(|it| add_failure(story, it));
+    let origin = failure.filter(|it| it.1.deed == Deed::Failed(Outcome::CallFailed));
+    let origin = origin.and_then(|it| story.last_before(it.0, |it| has_failed_itself(it, story)));
+    origin.into_iter().chain(failure).for_each(|it| add_failure(story, it));
     let mut explanation = format!("{name} cannot know that {first_name} has already carried it out.");
     if let Some((moment, entry)) = retry {
         let caller = caller_name(story, entry.node);
