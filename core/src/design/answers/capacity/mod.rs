@@ -275,7 +275,7 @@ impl Question for Capacity {
                 continue;
             }
             draft.put(format!("set {name} rate {}", value / 10));
-            draft.put(format!("set {name} ramp {}", Span(warm_up_us / 4)));
+            draft.put(format!("set {name} ramp {}", Span(warm_up_us * 3 / 4)));
             draft.put(format!("at 0s set {name} rate {value}"));
         }
         let measured_us = self.measured_us.max(REQUESTS_MIN.div_ceil(self.rate(level).max(1)) * SECOND_US);

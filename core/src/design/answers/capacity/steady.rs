@@ -73,7 +73,7 @@ impl Steadiness {
         let ttl_us = part.get(Setting::Ttl);
         let is_full = part.kind == PartKind::Cache && 100 * entries[1] >= 99 * part.get(Setting::Size) * part.get(Setting::Shards);
         // An overload can keep a cold cache from filling at all.
-        let is_filling = !is_full && (100 * entries[1] > 101 * entries[0] || !passes && hits < 500_000 && warm_up_us < 30 * SECOND_US);
+        let is_filling = !is_full && (100 * entries[1] > 101 * entries[0] || !passes && hits < 500_000);
         let expiries_matter = !is_full && entries[1] * SECOND_US / ttl_us > self.least_capacity / 20;
         match () {
             _ if warm_up_us >= ttl_us => None,

@@ -17,7 +17,7 @@ fn steps(report: &Report) -> Vec<&str> {
 #[test]
 fn a_slow_part_is_named_with_both_figures_and_a_harmless_fault_is_not() {
     let report = why(SERVICE, "set app workers 50\nat 1s pause app for 1ms\nat 2s set app time 400ms\nend 5s\nexpect p99 < 100ms");
-    assert_eq!(report.headline, "app slows from 40 ms to 400 ms at 2 s, so p99 is 400 ms.");
+    assert_eq!(report.headline, "app slows from 40 ms to 400 ms at 2 s, so p99 is 399.4 ms.");
     assert_says(&report, "With app back at 40 ms, p99 is 40");
     let time = report.tables.iter().find(|it| it.title.starts_with("Where")).expect("a table");
     assert_eq!(Vec::from_iter(time.rows[0].cells.iter().map(|it| &*it.text)), ["in app", "400 ms", "100%"]);
@@ -40,7 +40,7 @@ fn nobody_is_blamed_if_no_experiment_helps() {
 
 #[test]
 fn the_answer_does_not_depend_on_the_order_of_the_results() {
-    let source = source(SHOP, "at 1s crash db\nat 2s crash gateway\nend 4s");
+    let source = source(SHOP, "at 1s crash db\nat 2s crash gateway\nend 6s");
     let mut parallel = Inquiry::remedies(&source, None);
     while !parallel.wanted().is_empty() {
         parallel.wanted().into_iter().take(3).rev().for_each(|run| play(&mut parallel, run));
@@ -55,7 +55,7 @@ fn a_remedy_keeps_the_comments_and_the_fault_of_one_machine() {
     let text = format!("{SHOP}# The disk dies.\nat 2s crash db\nend 12s\nexpect availability >= 80%\n");
     let report = Inquiry::remedies(&Source::new(&text).expect("a design"), None).finish();
     let remedy = report.remedies.iter().find(|it| it.title == "Fail over to a replica of db").expect("a failover");
-    assert!(remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 6 machines instead of 4."), "{remedy:?}");
+    assert!(remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4."), "{remedy:?}");
     assert_eq!(remedy.removed_lines, ["at 2s crash db"]);
     assert!(remedy.scenario.contains("# The disk dies.\nat 2s crash db-primary\n"), "{}", remedy.scenario);
     let verdicts = Run::new(&remedy.scenario).expect("a scenario").finish();
@@ -65,7 +65,7 @@ fn a_remedy_keeps_the_comments_and_the_fault_of_one_machine() {
 #[test]
 fn refusing_requests_is_no_cure_for_latency() {
     let report = Inquiry::remedies(&source(SERVICE, "set shoppers rate 70\nend 6s\nexpect p99 < 400ms"), None).finish();
-    assert_eq!((&*report.remedies[0].title, report.remedies[0].cures), ("Give app 8 workers", true));
+    assert_eq!((&*report.remedies[0].title, report.remedies[0].cures), ("Run 2 instances of app", true));
     let shedding = report.remedies.iter().find(|it| it.title.starts_with("Shed")).expect("shedding");
     assert!(!shedding.cures && shedding.drawbacks[0].contains("of requests fail"), "{shedding:?}");
 }
