@@ -29,7 +29,10 @@ impl Engine {
             let (design, errors) = (self.run.design()?, self.run.data_errors());
             let unpromised = errors.iter().filter_map(|error| {
                 let check = error.check.filter(|it| !design.promises.contains(it))?;
-                Some((self.run.declaration().checks[usize::from(check)].plain, error.statement.clone()))
+                Some((
+                    self.run.declaration().checks[usize::from(check)].plain,
+                    error.statement.clone(),
+                ))
             });
             Some(Vec::from_iter(unpromised))
         })

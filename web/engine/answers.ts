@@ -60,5 +60,9 @@ export interface Trial {
   free(): void;
 }
 
-export type InquiryClass = new (question: Question | "remedies", designs: string[], names: string[]) => Inquiry;
+export type InquiryClass = new (
+  question: Question | "remedies",
+  designs: string[],
+  names: string[],
+) => Inquiry;
 export type TrialClass = new (job: string) => Trial;

@@ -14,6 +14,8 @@ export interface Outline {
   parts: PartEntry[];
   goals: [line: number, statement: string][];
   promises: [check: string, isPromised: boolean][];
+  /** The types of request that a goal can name. */
+  requests: string[];
 }
 
 export interface PartEntry {
@@ -33,6 +35,15 @@ export interface PartView {
   calls: [callee: string, settings: SettingView[]][];
   connectable: string[];
   possible_steps: StepView[];
+  /** A database's own tables, or for users all that their keys could be from. */
+  tables: TableView[];
+  /** Where the key of each of the requests is from, if it is from a table. */
+  keys: ([table: string, isNew: boolean] | undefined)[];
+}
+
+export interface TableView {
+  name: string;
+  settings: SettingView[];
 }
 
 /** A duration is in µs, and a share in parts per million. */
@@ -49,11 +60,11 @@ export interface SettingView {
   is_live: boolean;
 }
 
-export type Join = "then" | "and" | "else";
+export type Join = "then" | "and" | "else" | "with";
 
 export interface StepView {
   join: Join;
-  verb: "work" | "call" | "get" | "put" | "fill" | "delete" | "publish";
+  verb: "work" | "call" | "get" | "put" | "fill" | "delete" | "publish" | "take" | "add" | "insert";
   target: string | undefined;
   kind: string | undefined;
   is_replica: boolean;
@@ -61,6 +72,12 @@ export interface StepView {
   request: string | undefined;
   times: number;
   time_us: number | undefined;
+  table: string | undefined;
+  share_ppm: number | undefined;
+  /** Whether it could commit with a write to a database. */
+  can_join: boolean;
+  /** Whether it is undone when the request fails, if it could be. */
+  is_undone: boolean | undefined;
 }
 
 export interface PartState {
@@ -68,7 +85,17 @@ export interface PartState {
   readings: [subject: string, { word: string; unit: DesignUnit; value: number | undefined }[]][];
 }
 
-export type StepChange = "remove" | "earlier" | "later" | { join: Join } | { replica: boolean };
+export type StepChange =
+  | "remove"
+  | "earlier"
+  | "later"
+  | { join: Join }
+  | { replica: boolean }
+  | { undo: boolean }
+  | { share: number };
+
+export type TableChange =
+  "remove" | { rename: string } | { keys: number } | { initially: number } | { changes: string };
 
 export type DesignEdit =
   | { add: { kind: string; near: string | undefined } }
@@ -79,6 +106,9 @@ export type DesignEdit =
   | { set: { part: string; to: string | undefined; setting: string; value: number } }
   | { add_step: { part: string; request: string; verb: string; target: string | undefined } }
   | { step: { part: string; request: string; index: number; change: StepChange } }
+  | { add_table: { database: string } }
+  | { table: { table: string; change: TableChange } }
+  | { key_from: { users: string; request: string; table: string | undefined; is_new: boolean } }
   | { add_request: { users: string } }
   | { remove_request: { users: string; request: string } }
   | { rename_request: { request: string; name: string } }

@@ -13,10 +13,10 @@ const FACTOR: u64 = 10;
 /// How often the shorter run crashes and restarts a server.
 const CRASHES: u64 = 40;
 
-/// The protocol's `tests/steady.hb`, and the same with a later end.
-fn scenarios(folder: &Folder, how: &How) -> [String; 2] {
+/// A file in the protocol's `tests`, and the same with a later end.
+fn scenarios(folder: &Folder, file: &str, how: &How) -> [String; 2] {
     let protocols = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/crates/protocols/src");
-    let path = protocols.join(folder.name).join("tests/steady.hb");
+    let path = protocols.join(folder.name).join("tests").join(file);
     let text = std::fs::read_to_string(&path)
         .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let end_us = start(&text).end_us().expect("an `end` line") / how.size(FACTOR, 1);
@@ -53,15 +53,15 @@ fn play(text: &str) -> usize {
     run.events().len()
 }
 
-fn lines(folder: &Folder, how: &How) -> [Line; 3] {
-    let [short, long] = scenarios(folder, how);
+fn lines(folder: &Folder, (name, file): (&str, &str), how: &How) -> [Line; 3] {
+    let [short, long] = scenarios(folder, file, how);
     let millis = |text: &str| cpu_millis(|| play(text)).0;
     let times = (0..how.size(1, 3)).map(|_| millis(&long) / millis(&short)).collect();
     let [(short_mb, short_events), (long_mb, long_events)] =
         [&short, &long].map(|text| megabytes(|| play(text)));
     let line = |unit, ratios| Line {
         did: format!("{short_events} and {long_events} events"),
-        ..Line::of("scaling", folder.declaration.name, US, unit, ratios)
+        ..Line::of("scaling", name, US, unit, ratios)
     };
     let crashing = [with_crashes(&short, CRASHES), with_crashes(&long, FACTOR * CRASHES)];
     let crash_times = (0..how.size(1, 3)).map(|_| {
@@ -76,5 +76,8 @@ fn lines(folder: &Folder, how: &How) -> [Line; 3] {
 }
 
 pub fn scaling(how: &How) -> Vec<Line> {
-    FOLDERS.iter().flat_map(|folder| lines(folder, how)).collect()
+    let plain = FOLDERS.iter().map(|folder| (folder, (folder.declaration.name, "steady.hb")));
+    let designs = FOLDERS.iter().filter(|folder| folder.name == "system");
+    let business = designs.map(|folder| (folder, ("system with tables", "steady-business.hb")));
+    plain.chain(business).flat_map(|(folder, case)| lines(folder, case, how)).collect()
 }

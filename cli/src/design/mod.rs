@@ -125,7 +125,10 @@ pub fn run(command: &Command) -> Status {
     result.unwrap_or_else(|status| status)
 }
 
-fn explain(what: &Explain, ask: fn(&Source, Option<(u64, u64)>) -> Inquiry) -> Result<Status, Status> {
+fn explain(
+    what: &Explain,
+    ask: fn(&Source, Option<(u64, u64)>) -> Inquiry,
+) -> Result<Status, Status> {
     let (file, from, to) = (&what.file, what.from, what.to);
     let source = read(file)?;
     let end_us = source.end_us();
@@ -203,7 +206,8 @@ fn write_scenarios(
     let rows = report.tables.iter().flat_map(|table| &table.rows).filter_map(|row| row.run);
     let runs = rows.filter_map(|run| inquiry.job(run).map(|job| (run, job.name, job.scenario)));
     let remedies = (1..).zip(&report.remedies);
-    let remedies = remedies.map(|(rank, it)| (rank, format!("remedy {}", it.title), it.scenario.clone()));
+    let remedies =
+        remedies.map(|(rank, it)| (rank, format!("remedy {}", it.title), it.scenario.clone()));
     for (run, name, scenario) in runs.chain(remedies) {
         let name = name.trim_end_matches(".hb").replace(|it: char| !it.is_alphanumeric(), "-");
         let name = &name[..name.floor_char_boundary(FILE_NAME_BYTES_MAX)];

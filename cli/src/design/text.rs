@@ -36,7 +36,8 @@ pub fn report(report: &Report) -> String {
 
 fn history(error: &DataError) -> String {
     let steps = error.history.steps.iter();
-    let rows = steps.map(|step| vec![seconds(step.time_us), format!("{} {}", step.text, step.under)]);
+    let rows =
+        steps.map(|step| vec![seconds(step.time_us), format!("{} {}", step.text, step.under)]);
     format!("\nHow it happened\n{}", aligned(&Vec::from_iter(rows)))
 }
 

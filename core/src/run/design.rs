@@ -2,7 +2,9 @@
 
 use super::action_bar::action;
 use super::{ActionView, PLAY_US, Run};
-use crate::design::{DataError, Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject};
+use crate::design::{
+    DataError, Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject,
+};
 use crate::language::{Action, Selector};
 use crate::process::NodeId;
 use crate::view::Status;

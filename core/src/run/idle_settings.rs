@@ -45,8 +45,12 @@ fn unmet(
         }
     };
     let is_on = |setting| highest(setting) > 0;
-    let has_reads =
-        || design.routes.iter().any(|it| it.users == id && !design.is_write(id, it.request_type));
+    let has_reads = || {
+        design
+            .routes
+            .iter()
+            .any(|it| it.users == id && (it.key.is_some() || !design.is_write(id, it.request_type)))
+    };
     Some(match setting {
         _ if !is_on(setting) => return None,
         Rate | Ramp if is_on(Load) => (Load, "“load open”"),

@@ -2,14 +2,14 @@
 
 use super::{SHOP, play, shop_with, started};
 use crate::play::play_unjudged;
-use happens_before::design::DATA_CHECKS;
+use happens_before::design::CHECKS;
 
 const OUTAGE: &str = "at 1s kill app; at 2s restart app";
 
 #[test]
 fn the_declaration_begins_with_the_checks_that_a_design_can_promise() {
     let declared = started(SHOP).declaration().checks.iter().map(|check| check.plain);
-    assert!(declared.take(DATA_CHECKS.len()).eq(DATA_CHECKS));
+    assert!(declared.take(CHECKS.len()).eq(CHECKS.iter().copied()));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The audits. Each compares what the client c1 was told with what can be read back once everything
 //! is repaired. They see only answers, the inspector's fields and the trace, and never a checker.
 
+use happens_before::design::{Metric, Period, Subject};
 use happens_before::run::{OperationView, Run};
 use happens_before::world::{TraceEvent, TraceEventKind};
 
@@ -326,6 +327,24 @@ pub fn pieces(seen: &Seen) -> Vec<Harm> {
     let held: Option<Vec<u64>> = seen.servers().map(|it| seen.number(it, "pieces")).collect();
     let is_short = held.as_ref().is_some_and(|held| held.iter().any(|it| *it < 8));
     found([(held.is_none(), Harm::Unreadable), (is_short, Harm::Lost)])
+}
+
+/// The database counts each order that a user was told of, and the bank has a charge for each.
+pub fn charged_orders(seen: &Seen) -> Vec<Harm> {
+    let measured =
+        |metric| seen.run.measure_design(Subject::Whole, metric, Period::Run).unwrap_or(0);
+    let (told, orders) = (
+        measured(Metric::Requests) - measured(Metric::Errors),
+        seen.number("db", "counted").unwrap_or(0),
+    );
+    if !seen.is_up("db") {
+        return vec![Harm::Unreadable];
+    }
+    let is_running = seen.servers().all(|it| seen.is_up(it));
+    found([
+        (orders < told, Harm::Lost),
+        (is_running && measured(Metric::Effects) < orders, Harm::OutOfBalance),
+    ])
 }
 
 /// A design's users cannot be asked to read a key. They only write, so a database that has

@@ -274,6 +274,20 @@ pub const SUBJECTS: &[Subject] = &[
         variants: &["set db replicas 1", "set db replicas 1\nset db failover on"],
         ..audited("system", (&[], &[]), audits::saved_keys, &[keeps("Durability")])
     },
+    Subject {
+        lines: "part people users\npart app service\npart db database\npart jobs queue\npart biller worker\n\
+                part bank third-party\ntable orders in db keys 1\nrequest people buy -> app for orders\n\
+                on app buy: add orders with publish jobs\non biller jobs: call bank\nset bank idempotency on\n\
+                set people rate 10\nat 2s set people rate 0\nexpect no acknowledged write is lost\n\
+                expect parts agree in the end",
+        variants: &["set jobs copies 2", "set jobs durable off"],
+        ..audited(
+            "system",
+            (&[], &[]),
+            audits::charged_orders,
+            &[keeps("Durability"), never_shows(Harm::OutOfBalance, "Eventual atomicity")],
+        )
+    },
     without_data("echo", &["echo 1", "echo 2"]),
     without_data("balancer", &["request", "request"]),
     without_data("cdn", &["get page", "post page", "get page"]),

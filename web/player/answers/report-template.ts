@@ -80,7 +80,11 @@ function rowTemplate(
   const heading =
     run === undefined
       ? name?.text
-      : html`<button class=${classMap({ link: true, wraps: (name?.text.length ?? 0) > 2 * SHORT_CELL_CHARS })} title=${texts.openThisRun} @click=${() => openRun(run)}>
+      : html`<button
+          class=${classMap({ link: true, wraps: (name?.text.length ?? 0) > 2 * SHORT_CELL_CHARS })}
+          title=${texts.openThisRun}
+          @click=${() => openRun(run)}
+        >
           ${name?.text}
         </button>`;
   return html`<tr>

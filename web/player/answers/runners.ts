@@ -22,11 +22,7 @@ export async function startRunners(design: string): Promise<Runner[]> {
   try {
     const beginning: Beginning = { build, module: await loadEngine(design) };
     const { default: url } = await import("./trial-worker.ts?worker&url");
-    return await startWorkers<Beginning | Request, Answer>(
-      url,
-      beginning,
-      WORKERS_MAX,
-    );
+    return await startWorkers<Beginning | Request, Answer>(url, beginning, WORKERS_MAX);
   } catch {
     const play = trialPlayer(exportsOf(build).Trial, PAGE_SLICE_MS);
     const ask = async (request: Request): Promise<Answer> => {

@@ -1,6 +1,12 @@
 // The work on one question: it hands the inquiry's runs to workers, and can stop and continue.
 
-import type { HistoryDrawing, Inquiry, Question, Report, RunScenario } from "../../engine/answers.js";
+import type {
+  HistoryDrawing,
+  Inquiry,
+  Question,
+  Report,
+  RunScenario,
+} from "../../engine/answers.js";
 import { buildFor, exportsOf } from "../../engine/builds.js";
 import { guarded } from "../../engine/guard.js";
 import { startRunners } from "./runners.js";
@@ -32,7 +38,9 @@ export class Work {
   ) {
     [this.#design] = designs;
     const build = exportsOf(buildFor(this.#design));
-    this.#inquiry = guarded(() => new build.Inquiry(question === "why" ? "remedies" : question, designs, names));
+    this.#inquiry = guarded(
+      () => new build.Inquiry(question === "why" ? "remedies" : question, designs, names),
+    );
     this.#onChange = onChange;
     this.report = this.#inquiry.report();
   }

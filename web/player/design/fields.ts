@@ -6,6 +6,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { SettingView } from "../../engine/design.js";
 import * as icons from "../../shared/icons.js";
+import type { Entry } from "../dialogs/menus.js";
 import { whenValid } from "../playground/fields.js";
 import { scaleOf, stopsFor, valueText } from "./units.js";
 import type { Quantity } from "./units.js";
@@ -35,6 +36,10 @@ export function section(title: string, content: unknown, tool: unknown = nothing
     </div>
     ${content}
   </div>`;
+}
+
+export function submenu(label: string, steps: Entry[]): Entry {
+  return { label, note: "", ghost: "", run: () => undefined, steps };
 }
 
 export function removeButton(name: string, remove: () => void): TemplateResult {
@@ -182,6 +187,7 @@ export function settingRows(
   main: readonly string[],
   withSliders: readonly string[],
   set: (setting: SettingView, value: number) => void,
+  alsoFolded: unknown = nothing,
 ): TemplateResult {
   const row = (setting: SettingView, hasSlider: boolean): TemplateResult => {
     const label = texts.partSetting(setting.word);
@@ -201,6 +207,7 @@ export function settingRows(
   return html`${first.map((setting) => row(setting, withSliders.includes(setting.word)))}
     <details ?hidden=${rest.length === 0}>
       <summary>${texts.morePartSettings}</summary>
+      ${alsoFolded}
       ${rest.map(
         (setting) =>
           html`${row(setting, false)}

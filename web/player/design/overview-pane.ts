@@ -8,7 +8,7 @@ import type { Outline, PartEntry } from "../../engine/design.js";
 import type { CatalogueEntry, CheckView } from "../../engine/interface.js";
 import type { Entry } from "../dialogs/menus.js";
 import { STATUS_ICONS, statusOf, statusText } from "../panels/check-status.js";
-import { checkbox, removeButton, section } from "./fields.js";
+import { checkbox, removeButton, section, submenu } from "./fields.js";
 import type { Library } from "./library.js";
 import type { DesignModel } from "./model.js";
 
@@ -16,8 +16,10 @@ import type { DesignModel } from "./model.js";
 const USUAL_GOALS = [
   ["p99", "<", ["50ms", "100ms", "300ms", "1s"]],
   ["availability", ">=", ["95%", "99%", "99.9%", "99.99%"]],
+  ["p99.9", "<", ["100ms", "300ms", "1s", "2s"]],
   ["stale-reads", "<=", ["0", "10", "100"]],
   ["instances", "<=", ["5", "10", "20", "50"]],
+  ["cost", "<=", ["500", "1000", "2000", "5000"]],
 ] as const;
 
 export function overviewPane(
@@ -86,7 +88,7 @@ function verdict(check: CheckView | undefined): unknown {
   >`;
 }
 
-function goalsTemplate(model: DesignModel, { goals }: Outline): TemplateResult {
+function goalsTemplate(model: DesignModel, { goals, requests }: Outline): TemplateResult {
   const checks = model.deps.run.view?.checks ?? [];
   const rows = goals.map(([line, statement]) => {
     const goal = statement.replace(/^expect\s+/, "");
@@ -95,16 +97,23 @@ function goalsTemplate(model: DesignModel, { goals }: Outline): TemplateResult {
       ${removeButton(goal, () => model.apply({ remove_goal: { line } }))}
     </div>`;
   });
-  const offers = (): Entry[] =>
-    USUAL_GOALS.map(([metric, comparison, limits]) => ({
-      label: texts.partMetric(metric),
-      note: "",
-      ghost: "",
-      run: () => undefined,
-      steps: limits
-        .map((limit) => `${metric} ${comparison} ${limit}`)
-        .map((property) => model.entry(property, { expect: { property } })),
-    }));
+  const offer = (
+    [metric, comparison, limits]: (typeof USUAL_GOALS)[number],
+    subject = "",
+  ): Entry => {
+    const properties = limits.map((limit) => `${subject} ${metric} ${comparison} ${limit}`.trim());
+    return submenu(
+      subject === "" ? texts.partMetric(metric) : texts.metricOfRequests(metric, subject),
+      properties.map((property) => model.entry(property, { expect: { property } })),
+    );
+  };
+  const offers = (): Entry[] => {
+    const ofTypes = requests.flatMap((request) =>
+      USUAL_GOALS.slice(0, 2).map((goal) => offer(goal, request)),
+    );
+    const whole = USUAL_GOALS.map((goal) => offer(goal));
+    return requests.length > 1 ? [...whole, submenu(texts.goalOfOneType, ofTypes)] : whole;
+  };
   return section(
     texts.goals,
     rows.length === 0 ? html`<p class="design-about">${texts.noDesignGoals}</p>` : rows,
@@ -131,5 +140,9 @@ function promisesTemplate(model: DesignModel, { promises }: Outline): TemplateRe
         ${broken.has(check) ? html`<span class="dim">${texts.notKept}</span>` : nothing}
       </div>`,
   );
-  return section(texts.promisedChecks, html`<p class="design-about">${texts.promisedChecksHelp}</p>${rows}`);
+  return section(
+    texts.promisedChecks,
+    html`<p class="design-about">${texts.promisedChecksHelp}</p>
+      ${rows}`,
+  );
 }

@@ -21,6 +21,7 @@ import {
 import type { DesignModel } from "./model.js";
 import { partButtons } from "./overview-pane.js";
 import { stepsTemplate } from "./steps.js";
+import { addTableButton, keySourceRow, tablesTemplate } from "./tables.js";
 import { PERCENT_PPM, valueText } from "./units.js";
 
 /** The settings that are not folded away, for each kind of part. */
@@ -134,31 +135,33 @@ function positionTemplate(
 function behaviourTemplate(model: DesignModel, part: PartEntry, view: PartView): TemplateResult {
   const { name, kind } = part;
   const main = [...(MAIN_SETTINGS[kind] ?? []), "region", "replica-region"];
+  const firstTable =
+    kind === "database" && view.tables.length === 0
+      ? html`<div class="design-row">${addTableButton(model, name)}</div>`
+      : nothing;
   const members = model.outline?.parts.filter(
     (other) => other !== part && other.nodes.some((node) => part.nodes.includes(node)),
   );
   return html`<div role="group" aria-label=${texts.partSettings}>
-      ${settingRows(view.settings, main, main, (setting, value) => model.set(name, undefined, setting, value))}
+      ${settingRows(view.settings, main, main, (setting, value) => model.set(name, undefined, setting, value), firstTable)}
     </div>
+    ${kind === "database" ? tablesTemplate(model, name, view.tables) : nothing}
     ${kind === "users" ? requestsTemplate(model, name, view) : nothing}
     ${kind === "region" ? section(texts.regionMembers, partButtons(model, members ?? [])) : nothing}
     ${view.handlers.map((handler) => stepsTemplate(model, name, handler, view.possible_steps))}`;
 }
 
-function requestsTemplate(
-  model: DesignModel,
-  users: string,
-  { requests }: PartView,
-): TemplateResult {
-  const rows = requests.map(
-    ([request, value]) =>
+function requestsTemplate(model: DesignModel, users: string, view: PartView): TemplateResult {
+  const rows = view.requests.map(
+    ([request, value], index) =>
       html`<div class="design-row">
-        <span
-          >${nameField(texts.requestTypeName(request), request, (name) => model.apply({ rename_request: { request, name } }))}</span
-        >
-        ${numberControl(texts.requestShare(request), { unit: "share", range: [1, 100 * PERCENT_PPM], value }, (share) => model.apply({ share: { users, request, share_ppm: share } }))}
-        ${removeButton(request, () => model.apply({ remove_request: { users, request } }))}
-      </div>`,
+          <span
+            >${nameField(texts.requestTypeName(request), request, (name) => model.apply({ rename_request: { request, name } }))}</span
+          >
+          ${numberControl(texts.requestShare(request), { unit: "share", range: [1, 100 * PERCENT_PPM], value }, (share) => model.apply({ share: { users, request, share_ppm: share } }))}
+          ${removeButton(request, () => model.apply({ remove_request: { users, request } }))}
+        </div>
+        ${keySourceRow(model, users, view, index)}`,
   );
   return section(
     texts.requestMix,
@@ -189,7 +192,9 @@ function callsTemplate(
   const call = ([to, settings]: PartView["calls"][number]): TemplateResult =>
     html`<div data-callee=${to}>
       ${section(
-        kind === "queue" ? texts.deliversTo(model.nameOf(to)) : texts.callsTo(model.nameOf(to)),
+        kind === "queue" || kind === "database"
+          ? texts.deliversTo(model.nameOf(to))
+          : texts.callsTo(model.nameOf(to)),
         settingRows(settings, main, ["timeout"], (setting, value) =>
           model.set(from, to, setting, value),
         ),

@@ -27,13 +27,20 @@ const SETTINGS: Readonly<Record<string, string>> = {
   breaker: "Circuit breaker",
   "combine-reads": "Combine equal reads",
   policy: "Balancing policy",
+  poison: "Poison messages",
+  price: "Price of each",
+  initially: "Initial count",
+  changes: "Changes of a count",
 };
 
 const asLabel = (word: string) => word.charAt(0).toUpperCase() + word.slice(1).replaceAll("-", " ");
 
 export const partKind = (word: string) => KINDS[word] ?? asLabel(word);
 export const partSetting = (word: string) => SETTINGS[word] ?? asLabel(word);
-export const partMetric = (word: string) => (word === "p99" ? "Latency, p99" : asLabel(word));
+export const partMetric = (word: string) =>
+  word.startsWith("p99") ? `Latency, ${word}` : asLabel(word);
+export const metricOfRequests = (word: string, request: string) =>
+  `${partMetric(word)} of ${request}`;
 
 export const addRow = "Add";
 export const addAPart = "Add a part";
@@ -80,6 +87,16 @@ export const addRequestType = "Add a request";
 export const requestTypeName = (name: string) => `Name of the request ${name}`;
 export const requestShare = (name: string) => `Share of ${name}`;
 
+export const tables = "Tables";
+export const addTable = "Add a table";
+export const tableNamed = (name: string) => `Table ${name}`;
+export const tableName = (name: string) => `Name of the table ${name}`;
+export const keyOfRequest = (name: string) => `Key of ${name}`;
+export const keySource = (table?: string, isNew = false) =>
+  table === undefined
+    ? "for one of the users' keys"
+    : `for a ${isNew ? "new key in" : "key of"} ${table}`;
+
 export const onRequest = (name: string) => `On ${name}`;
 export const onlyOwnWork = "It does its own work and answers.";
 export const addStep = "Add a step";
@@ -91,17 +108,40 @@ export const stepWrite = (part: string) => `write ${part}`;
 export const stepFill = (part: string) => `fill ${part}`;
 export const stepInvalidate = (part: string) => `invalidate ${part}`;
 export const stepPublish = (part: string) => `publish to ${part}`;
+export const stepTake = (table: string) => `take one from ${table}`;
+export const stepAdd = (table: string) => `add one to ${table}`;
+export const stepInsert = (table: string) => `insert a row into ${table}`;
+export const tableIn = (table: string, database: string) => `${table} in ${database}`;
+export const useTable = (table: string) => `use the table ${table}`;
+export const useNewTable = (database: string) => `use a new table in ${database}`;
+const FIRST_STEPS: Readonly<Record<string, string>> = {
+  take: "take one from a stock, such as seats",
+  add: "add one to a count, such as likes",
+  insert: "insert a row, such as an order",
+};
+export const firstStepOfTable = (verb: string) => FIRST_STEPS[verb];
 export const copyOfDatabase = (part: string, isReplica: boolean) =>
   `${part} ${isReplica ? "replica" : "primary"}`;
 export const stepAsRequest = (step: string, request: string) => `${step} as ${request}`;
 export const stepInParallel = (step: string) => `in parallel, ${step}`;
 export const stepOnMiss = (step: string) => `on a miss, ${step}`;
 export const stepOnFailure = (step: string) => `if that fails, ${step}`;
+export const stepInTransaction = (step: string) => `in the same transaction, ${step}`;
+export const stepThroughOutbox = (step: string) => `through its outbox, ${step}`;
+export const stepForShare = (step: string, share: string) => `for ${share} of requests, ${step}`;
+export const stepUndoneOnFailure = (step: string, isRefund: boolean) =>
+  `${step}, ${isRefund ? "refunded" : "undone"} on failure`;
 export const moveStepUp = "Move up";
 export const moveStepDown = "Move down";
 export const runStepAfter = "Run after the previous step";
 export const runStepInParallel = "Run in parallel with the previous step";
 export const runStepAsFallback = "Run as a fallback for the previous step";
+export const useTransaction = "Commit in one transaction with the previous step";
+export const useOutbox = "Publish through the database's outbox";
+export const undoOnFailure = (isRefund: boolean) =>
+  `${isRefund ? "Refund" : "Undo"} it if the request fails`;
+export const keepOnFailure = "Keep it if the request fails";
+export const runStepForShare = "Run for a share of requests";
 export const readFromReplica = "Read from a replica";
 export const readFromPrimary = "Read from the primary";
 export const removeStep = "Remove the step";
@@ -113,10 +153,13 @@ export const disconnectPart = "Disconnect";
 
 export const noDesignGoals = "A goal says how fast and how available the system must be.";
 export const addDesignGoal = "Add a goal";
+export const goalOfOneType = "For one type of request";
 export const promisedChecks = "Promises about data";
-export const promisedChecksHelp = "All of these are watched, but only a promised one can fail the run.";
+export const promisedChecksHelp =
+  "All of these are watched, but only a promised one can fail the run.";
 export const notKept = "not kept";
-export const unpromisedError = (statement: string) => `${statement} The design does not promise to avoid that.`;
+export const unpromisedError = (statement: string) =>
+  `${statement} The design does not promise to avoid that.`;
 export const seeHowItHappened = "See how it happened";
 export const readyDesigns = "Start from a ready design";
 

@@ -1,8 +1,8 @@
 //! A change to a design's scenario, as an experiment or a remedy makes it.
 
 use super::source::Source;
-use crate::design::edit::{self, DesignEdit};
-use crate::design::{Design, PartId, Setting, Stage, Verb};
+use crate::design::edit::{self, DesignEdit, StepChange, TableChange};
+use crate::design::{Changes, Design, PartId, Setting, Stage, Table, TypeId, Verb};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -16,11 +16,21 @@ pub(super) struct Change {
 
 impl Change {
     pub fn without(lines: impl IntoIterator<Item = usize>) -> Change {
-        Change { lines: lines.into_iter().map(|it| (it, String::new())).collect(), edits: Vec::new() }
+        Change {
+            lines: lines.into_iter().map(|it| (it, String::new())).collect(),
+            edits: Vec::new(),
+        }
     }
 
     /// Gives a setting of a part, or of its calls `to` another, a value within its range.
-    pub fn set(mut self, design: &Design, part: PartId, to: Option<PartId>, setting: Setting, value: u64) -> Change {
+    pub fn set(
+        mut self,
+        design: &Design,
+        part: PartId,
+        to: Option<PartId>,
+        setting: Setting,
+        value: u64,
+    ) -> Change {
         let (name, (least, most)) = (|id: PartId| design.parts[id].name.clone(), setting.range());
         let (part, to, value) = (name(part), to.map(name), value.clamp(least, most));
         self.edits.push(DesignEdit::Set { part, to, setting: setting.word().into(), value });
@@ -28,7 +38,31 @@ impl Change {
     }
 
     pub fn read_from(mut self, design: &Design, database: PartId, is_replica: bool) -> Change {
-        self.edits.push(DesignEdit::ReadFrom { database: design.parts[database].name.clone(), is_replica });
+        self.edits.push(DesignEdit::ReadFrom {
+            database: design.parts[database].name.clone(),
+            is_replica,
+        });
+        self
+    }
+
+    pub fn changes(mut self, table: &Table, changes: Changes) -> Change {
+        self.edits.push(DesignEdit::Table {
+            table: table.name.clone(),
+            change: TableChange::Changes(changes.word().into()),
+        });
+        self
+    }
+
+    /// Changes the step with this index in an `on` line.
+    pub fn step(
+        mut self,
+        design: &Design,
+        (part, request): (PartId, TypeId),
+        index: usize,
+        change: StepChange,
+    ) -> Change {
+        let (part, request) = (design.parts[part].name.clone(), design.types[request].clone());
+        self.edits.push(DesignEdit::Step { part, request, index, change });
         self
     }
 
@@ -37,8 +71,17 @@ impl Change {
     pub fn invalidate(mut self, design: &Design, database: PartId, cache: PartId) -> Change {
         for (part, request_type) in design.reached() {
             let stages = design.stages(part, request_type);
-            let does = |verb, target| stages.iter().flat_map(Stage::steps).any(|it| (it.verb, it.target) == (verb, Some(target)));
-            if design.parts[part].kind.runs_steps() && does(Verb::Put, database) && !does(Verb::Put, cache) && !does(Verb::Delete, cache) {
+            let does = |verb, target| {
+                stages
+                    .iter()
+                    .flat_map(Stage::steps)
+                    .any(|it| (it.verb, it.target) == (verb, Some(target)))
+            };
+            if design.parts[part].kind.runs_steps()
+                && does(Verb::Put, database)
+                && !does(Verb::Put, cache)
+                && !does(Verb::Delete, cache)
+            {
                 self.edits.push(DesignEdit::AddStep {
                     part: design.parts[part].name.clone(),
                     request: design.types[request_type].clone(),
@@ -58,12 +101,17 @@ impl Change {
 
     /// The source's scenario with this change, and with a seed that is `offset` higher.
     pub fn scenario(&self, source: &Source, offset: u32) -> Result<String, String> {
-        self.edited(&source.rewritten(&self.lines, source.seed.wrapping_add(offset.into())), &source.design)
+        self.edited(
+            &source.rewritten(&self.lines, source.seed.wrapping_add(offset.into())),
+            &source.design,
+        )
     }
 
     /// A scenario of this design after the edits. A fault of one machine still hits one.
     pub fn edited(&self, text: &str, design: &Design) -> Result<String, String> {
-        let edited = self.edits.iter().try_fold(String::from(text), |text, it| Ok::<_, String>(edit::apply(&text, it)?.text))?;
+        let edited = self.edits.iter().try_fold(String::from(text), |text, it| {
+            Ok::<_, String>(edit::apply(&text, it)?.text)
+        })?;
         Ok(if self.edits.is_empty() { edited } else { edit::keep_machines(&edited, design) })
     }
 }

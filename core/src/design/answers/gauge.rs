@@ -49,7 +49,8 @@ impl Gauge {
 
     pub fn read(&self, run: &Run) -> Option<u64> {
         let design = run.design()?;
-        let subject = subjects(&design).into_iter().find(|it| name_of(&design, *it) == self.subject)?;
+        let subject =
+            subjects(&design).into_iter().find(|it| name_of(&design, *it) == self.subject)?;
         let read = |period| run.measure_design(subject, self.metric(), period);
         let ends = (1..=run.time_us() / SAMPLE_US).map(|sample| sample * SAMPLE_US);
         let values = ends.filter_map(|to_us| match self.cover {
@@ -72,7 +73,11 @@ impl Gauge {
     pub fn name(&self) -> String {
         let words = self.metric.replace('-', " ");
         let metric = match self.metric() {
-            Metric::P50 | Metric::P95 | Metric::P99 | Metric::Availability if self.is_of_whole() => words,
+            Metric::P50 | Metric::P95 | Metric::P99 | Metric::P999 | Metric::Availability
+                if self.is_of_whole() =>
+            {
+                words
+            }
             Metric::QueueLength | Metric::MaxQueueLength => format!("the {words}"),
             it if it.unit() == Unit::Count => format!("the number of {words}"),
             _ => format!("the {words}"),

@@ -54,7 +54,8 @@ pub(super) fn asks_for_better(threshold: &Threshold) -> bool {
 /// Whether it merely restates the load, or fails if there is too little.
 fn needs_its_load(metric: Metric, is_of_users: bool) -> bool {
     use Metric::*;
-    matches!(metric, Throughput | HitRatio | Requests | Effects) || metric == Load && is_of_users
+    matches!(metric, Throughput | HitRatio | Requests | Effects | Sales)
+        || metric == Load && is_of_users
 }
 
 /// The goals of these designs. Adds notes on what is left out and what is assumed.
@@ -171,7 +172,7 @@ fn defaults(sources: &[&Source], goals: &[Goal], varied: Varied) -> Vec<String> 
     if !covers("", &[Availability, ErrorRate, Errors]) {
         defaults.push(DEFAULT_AVAILABILITY.into());
     }
-    if !covers("", &[MeanLatency, P50, P95, P99]) {
+    if !covers("", &[MeanLatency, P50, P95, P99, P999]) {
         defaults.push(DEFAULT_LATENCY.into());
     }
     if varied == Varied::Load {

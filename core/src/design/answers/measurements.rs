@@ -5,8 +5,8 @@ use crate::design::{Design, Metric, PartKind, Period, Setting, Subject};
 use crate::run::Run;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
-use alloc::{format, vec};
 use alloc::vec::Vec;
+use alloc::{format, vec};
 
 /// The name of [`Subject::Whole`]. No part can have it, because it contains a space.
 pub(super) const WHOLE: &str = "whole system";

@@ -59,7 +59,10 @@ trait Question: Send {
     /// How many runs have counted so far, and about how many will in the end.
     fn progress(&self, results: &Results) -> (usize, usize) {
         let runs = self.runs(results);
-        (runs.iter().filter(|it| results.get(it).is_some_and(|it| !it.is_stopped)).count(), runs.len())
+        (
+            runs.iter().filter(|it| results.get(it).is_some_and(|it| !it.is_stopped)).count(),
+            runs.len(),
+        )
     }
 
     /// Whether it can report on a run that the user has stopped.

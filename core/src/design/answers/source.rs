@@ -107,7 +107,11 @@ impl Source {
 
     /// All lines, with new texts for some, by their index. An empty one removes its line.
     pub(super) fn rewritten(&self, texts: &BTreeMap<usize, String>, seed: u64) -> String {
-        let lines = self.lines.iter().enumerate().map(|(index, it)| &**texts.get(&index).unwrap_or(&it.text));
+        let lines = self
+            .lines
+            .iter()
+            .enumerate()
+            .map(|(index, it)| &**texts.get(&index).unwrap_or(&it.text));
         let mut draft = Draft::new(&Vec::from_iter(lines.filter(|it| !it.is_empty())).join("\n"));
         if seed != self.seed {
             draft.put(format!("seed {seed}"));

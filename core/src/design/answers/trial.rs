@@ -46,7 +46,15 @@ pub(super) enum Focus {
 impl Job {
     pub(super) fn new(name: &str, scenario: &dyn ToString, focus: Focus) -> Job {
         let (name, scenario) = (name.into(), scenario.to_string());
-        Job { name, scenario, watch_from_us: 0, interval_us: SECOND_US, focus, gauges: Vec::new(), refusal: None }
+        Job {
+            name,
+            scenario,
+            watch_from_us: 0,
+            interval_us: SECOND_US,
+            focus,
+            gauges: Vec::new(),
+            refusal: None,
+        }
     }
 }
 
@@ -241,7 +249,10 @@ impl Trial {
             whole: Examined::new(run, Period::Run),
             focus_us,
             focus: Examined::new(run, Period::Between(focus_us.0, focus_us.1)),
-            opening: Examined { measurements: measure_all(run, opening(run)), ..Examined::default() },
+            opening: Examined {
+                measurements: measure_all(run, opening(run)),
+                ..Examined::default()
+            },
             values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
             errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
         }

@@ -1,7 +1,7 @@
 //! The design while it is being edited, and what all edits need to ask of it.
 
 use super::{Refusable, unknown};
-use crate::design::{Design, Handler, Part, PartId, PartKind, Stage, Step, TypeId, Verb};
+use crate::design::{Design, Handler, Part, PartId, PartKind, Stage, Step, TableId, TypeId, Verb};
 use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::String;
@@ -17,13 +17,14 @@ pub(super) struct Draft {
     /// Parts and types are only ever appended, so an ID means the same before and after the edit.
     pub design: Design,
     pub removed: BTreeSet<PartId>,
+    pub removed_tables: BTreeSet<TableId>,
     /// The part that was added or renamed.
     pub subject: Option<PartId>,
 }
 
 impl Draft {
     pub fn new(design: Design) -> Draft {
-        Draft { design, removed: BTreeSet::new(), subject: None }
+        Draft { design, removed: BTreeSet::new(), removed_tables: BTreeSet::new(), subject: None }
     }
 
     pub fn part(&self, name: &str) -> Refusable<PartId> {
@@ -93,7 +94,9 @@ impl Draft {
     pub fn free_name(&self, names: &[&str]) -> String {
         let stem = names.last().copied().unwrap_or_default();
         let numbered = (2..u32::MAX).map(|number| format!("{stem}{number}"));
-        let is_free = |name: &String| self.part(name).is_err() && self.request(name).is_err();
+        let is_free = |name: &String| {
+            self.part(name).is_err() && self.request(name).is_err() && self.table(name).is_err()
+        };
         names.iter().map(|&it| it.into()).chain(numbered).find(is_free).unwrap_or_default()
     }
 
@@ -149,6 +152,7 @@ impl Draft {
         if self.design.handler(part, request).map_or(&[][..], |it| &it.stages) == stages {
             return;
         }
+        let failure = self.design.handler(part, request).map(|it| it.failure.clone());
         self.design.handlers.retain(|it| (it.part, it.request_type) != (part, Some(request)));
         // Without a line, a worker would leave its queue, and another part would follow `any`.
         let needs_line =
@@ -157,12 +161,14 @@ impl Draft {
             stages.push(Stage::of(Step::new(Verb::Work, None)));
         }
         if !stages.is_empty() {
-            self.design.handlers.push(Handler::new(part, Some(request), stages));
+            let mut handler = Handler::new(part, Some(request), stages);
+            handler.failure = failure.unwrap_or_default();
+            self.design.handlers.push(handler);
         }
     }
 
     /// Cuts a request's paths off after a part. The later parts keep their hops, in `on` lines.
-    fn end_paths_at(&mut self, part: PartId, request: TypeId) {
+    pub fn end_paths_at(&mut self, part: PartId, request: TypeId) {
         let before: Vec<_> = self.parts().map(|it| (it, self.stages(it, request))).collect();
         for route in self.design.routes.iter_mut().filter(|it| it.request_type == request) {
             if let Some(place) = route.path.iter().position(|hop| hop.target == Some(part)) {
@@ -181,7 +187,7 @@ impl Draft {
     }
 }
 
-fn check_name(name: &str) -> Refusable<()> {
+pub fn check_name(name: &str) -> Refusable<()> {
     crate::design::check_name(name)
         .map_err(|(message, hint)| format!("Cannot rename it: {message} {hint}"))
 }

@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The new name of each part and instance, or `None` if it is gone.
+/// The new name of each part, instance and type of request, or `None` if it is gone.
 pub(super) type Names = BTreeMap<String, Option<String>>;
 
 /// An instance's name also changes with its part's settings: `db-primary` becomes `db` when the last
@@ -22,6 +22,13 @@ fn names(old: &Design, new: &Draft) -> Names {
     for before in old.instances() {
         let after = instances.iter().find(|it| (it.part, it.duty) == (before.part, before.duty));
         names.insert(before.name, after.filter(|it| remains(it.part)).map(|it| it.name.clone()));
+    }
+    // A goal can be about a type of request, unless a part has the same name.
+    for id in old.sent_types().filter(|it| old.part_named(&old.types[*it]).is_none()) {
+        let is_sent = new.design.sent_types().any(|it| it == id);
+        names
+            .entry(old.types[id].clone())
+            .or_insert_with(|| is_sent.then(|| new.design.types[id].clone()));
     }
     for (id, part) in old.parts.iter().enumerate() {
         names.insert(part.name.clone(), remains(id).then(|| new.name(id).into()));
@@ -56,22 +63,22 @@ fn is_name_place(words: &[&str], place: usize) -> bool {
 
 /// The actions that are followed by the names of nodes.
 pub(super) const ON_NODES: &[&str] = &[
-        "crash",
-        "kill",
-        "restart",
-        "pause",
-        "suspend",
-        "resume",
-        "slow",
-        "wipe",
-        "disk",
-        "isolate",
-        "partition",
-        "drift",
-        "step",
-        "slew",
-        "timeout",
-    ];
+    "crash",
+    "kill",
+    "restart",
+    "pause",
+    "suspend",
+    "resume",
+    "slow",
+    "wipe",
+    "disk",
+    "isolate",
+    "partition",
+    "drift",
+    "step",
+    "slew",
+    "timeout",
+];
 
 /// Whether a name can follow these first words of an action.
 fn is_target(action: &[&str], next: &str) -> bool {
@@ -112,7 +119,10 @@ fn button(source: &str) -> Option<(&str, &str)> {
 
 /// Whether it is one of the lines that [`write`](super::write) is in charge of, or has no names.
 fn is_structure(line: &Line) -> bool {
-    matches!(line.keyword(), "part" | "request" | "on" | "set" | "protocol" | "scenario" | "chaos")
+    matches!(
+        line.keyword(),
+        "part" | "table" | "request" | "on" | "set" | "protocol" | "scenario" | "chaos"
+    )
 }
 
 /// Rewrites the lines that mention parts, and returns how many it had to remove.

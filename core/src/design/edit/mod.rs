@@ -23,6 +23,7 @@ mod remove;
 mod requests;
 mod settings;
 mod steps;
+mod tables;
 #[cfg(all(test, any(feature = "system", not(feature = "select"))))]
 mod tests;
 mod view;
@@ -30,9 +31,10 @@ mod write;
 
 pub(super) use machines::{counterparts, keep_machines, retargeted};
 pub use steps::Join;
+pub use tables::TableChange;
 pub use view::{Outline, PartState, PartView};
 
-use crate::design::PartKind;
+use crate::design::{KeySource, PartKind, Verb};
 use crate::language::Scenario;
 use crate::language::{Diagnostic, parse};
 use crate::protocols::VOCABULARIES;
@@ -72,7 +74,8 @@ pub enum DesignEdit {
     Set { part: String, to: Option<String>, setting: String, value: u64 },
     /// Sends the reads of a database to its replicas, or to its primary.
     ReadFrom { database: String, is_replica: bool },
-    /// Appends a step. Only `work` has no target.
+    /// Appends a step. Its target is a part or a table, and only `work` has none. A step that needs a
+    /// table and names a database gets a new table there.
     AddStep { part: String, request: String, verb: String, target: Option<String> },
     /// Changes or removes a step.
     Step { part: String, request: String, index: usize, change: StepChange },
@@ -97,6 +100,13 @@ pub enum DesignEdit {
     Place { part: String, is_replica: bool, at: (u16, u16) },
     /// Leaves the boxes of a part, or of all parts, to the layout again.
     ResetPlaces { part: Option<String> },
+    /// Gives a database another table.
+    AddTable { database: String },
+    /// Changes or removes a table.
+    Table { table: String, change: TableChange },
+    /// Makes a request draw its key from a table, or create one there. Without a table, its key is
+    /// from the users' own range.
+    KeyFrom { users: String, request: String, table: Option<String>, is_new: bool },
 }
 
 /// What happens to one step.
@@ -114,6 +124,10 @@ pub enum StepChange {
     Join(Join),
     /// It reads from a database's replicas, or from its primary.
     Replica(bool),
+    /// It is undone if the request fails, or is not.
+    Undo(bool),
+    /// This share of requests takes it, in parts per million.
+    Share(u64),
 }
 
 /// The result of an edit.
@@ -183,7 +197,7 @@ fn perform(edit: &DesignEdit, draft: &mut Draft, lines: &mut Lines) -> Refusable
             Ok(draft.read_from(draft.part(database)?, *is_replica).into())
         }
         DesignEdit::AddStep { part, request, verb, target } => {
-            draft.add_step(draft.part(part)?, draft.request(request)?, verb, optional(target)?)
+            draft.add_step(draft.part(part)?, draft.request(request)?, verb, target.as_deref())
         }
         DesignEdit::Step { part, request, index, change } => {
             draft.change_step(draft.part(part)?, draft.request(request)?, *index, *change)
@@ -206,6 +220,21 @@ fn perform(edit: &DesignEdit, draft: &mut Draft, lines: &mut Lines) -> Refusable
             map::place(lines, &draft.design, draft.part(part)?, *is_replica, *at)
         }
         DesignEdit::ResetPlaces { part } => Ok(map::reset_places(lines, draft, optional(part)?)),
+        DesignEdit::AddTable { database } => {
+            let table = draft.add_table(draft.part(database)?, Verb::Put)?;
+            Ok(format!(
+                "Added the table {}. A service's steps can now use it.",
+                draft.design.tables[table].name
+            ))
+        }
+        DesignEdit::Table { table, change } => draft.change_table(draft.table(table)?, change),
+        DesignEdit::KeyFrom { users, request, table, is_new } => {
+            let table = table.as_ref().map(|it| draft.table(it)).transpose()?;
+            Ok(draft.key_from(
+                draft.route(users, request)?,
+                table.map(|it| KeySource::new(it, *is_new)),
+            ))
+        }
     }
 }
 

@@ -54,6 +54,8 @@ impl Draft {
             design.reached().iter().filter_map(|it| design.handler(it.0, it.1)).collect();
         self.design.handlers =
             design.handlers.iter().filter(|it| used.contains(it)).cloned().collect();
+        self.tidy_failure_lines();
+        self.give_keys();
         let calls = self.design.calls();
         self.design
             .call_settings
@@ -118,6 +120,18 @@ impl Draft {
         if self.kind(from) == Queue {
             let messages = self.design.type_named(self.name(from));
             self.design.handlers.retain(|it| (it.part, it.request_type) != (to, messages));
+            return;
+        }
+        if self.kind(from) == Database {
+            for (part, request) in self.design.reached() {
+                let mut stages = self.stages(part, request);
+                let is_relayed =
+                    |it: &Stage| it.calls(part).any(|(call, _)| (call.from, call.to) == (from, to));
+                if stages.iter().any(is_relayed) {
+                    retain_steps(&mut stages, |step| !step.is_joined || step.target != Some(to));
+                    self.set_stages(part, request, stages);
+                }
+            }
             return;
         }
         // A request that would get no further than a balancer is no longer made.

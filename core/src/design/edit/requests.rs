@@ -59,10 +59,17 @@ impl Draft {
         let request = self.intern(self.free_name(&[stem]));
         let lines =
             self.design.handlers.iter().filter(|it| model.is_some() && it.request_type == model);
-        let copies: Vec<_> =
-            lines.map(|it| Handler::new(it.part, Some(request), it.stages.clone())).collect();
+        let mut copies: Vec<Handler> = lines.cloned().collect();
+        copies.iter_mut().for_each(|it| it.request_type = Some(request));
         self.design.handlers.extend(copies);
-        self.design.routes.push(Route::new(users, request, 0, path));
+        let mut route = Route::new(users, request, 0, path);
+        route.key = self
+            .design
+            .routes
+            .iter()
+            .find(|it| Some(it.request_type) == model)
+            .and_then(|it| it.key);
+        self.design.routes.push(route);
         self.set_share(self.design.routes.len() - 1, NEW_SHARE_PPM)?;
         Ok(request)
     }

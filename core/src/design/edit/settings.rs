@@ -81,14 +81,21 @@ impl Draft {
             self.settings_mut(part, to).set(setting, value);
         }
         let mut summary = format!("Set {}.", assignment(&self.design, part, to, setting, value));
-        if setting == Setting::Replicas && (before == 0) != (value == 0) && self.move_reads(part, value > 0) {
+        if setting == Setting::Replicas
+            && (before == 0) != (value == 0)
+            && self.move_reads(part, value > 0)
+        {
             summary = format!("{summary} {}", reads_go(value > 0));
         }
         Ok(summary)
     }
 
     pub fn read_from(&mut self, database: PartId, is_replica: bool) -> &'static str {
-        if self.move_reads(database, is_replica) { reads_go(is_replica) } else { "No read has moved." }
+        if self.move_reads(database, is_replica) {
+            reads_go(is_replica)
+        } else {
+            "No read has moved."
+        }
     }
 
     fn check_range(&self, setting: Setting, value: u64) -> Refusable<()> {

@@ -7,8 +7,8 @@ use super::lines::Lines;
 use super::settings::value_of;
 use super::steps::{Join, flatten};
 use crate::design::{
-    DATA_CHECKS, Design, Duty, MapFact, Metric, PartId, PartKind, Period, Setting, Step, Subject,
-    Unit, Verb,
+    CHECKS, Changes, DATA_CHECKS, Design, Duty, Handler, MapFact, Metric, PartId, PartKind, Period,
+    Setting, Step, Subject, Table, Unit, Verb,
 };
 use crate::process::NodeId;
 use crate::run::Run;
@@ -23,8 +23,10 @@ pub struct Outline {
     parts: Vec<PartEntry>,
     /// The expectations other than data checks, each after its line's number.
     goals: Vec<(usize, String)>,
-    /// Each data check, and whether the design promises it.
+    /// Each data check that could apply, and whether the design promises it.
     promises: Vec<(&'static str, bool)>,
+    /// The types of request that a goal can name.
+    requests: Vec<String>,
 }
 
 #[derive(Debug)]
@@ -54,6 +56,17 @@ pub struct PartView {
     connectable: Vec<String>,
     /// The steps that could be added.
     possible_steps: Vec<StepView>,
+    /// A database's own tables, or for users all that their keys could be from.
+    tables: Vec<TableView>,
+    /// For each of the users' requests its table, and whether it creates a key there.
+    keys: Vec<Option<(String, bool)>>,
+}
+
+#[derive(Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+struct TableView {
+    name: String,
+    settings: [SettingView; 3],
 }
 
 #[derive(Debug)]
@@ -82,6 +95,12 @@ struct StepView {
     request: Option<String>,
     times: u32,
     time_us: Option<u64>,
+    table: Option<String>,
+    share_ppm: Option<u64>,
+    /// Whether it could commit with a write to a database.
+    can_join: bool,
+    /// Whether the failure line undoes it, if it could.
+    is_undone: Option<bool>,
 }
 
 /// How a part is doing at the run's current instant.
@@ -119,13 +138,37 @@ impl Outline {
         });
         let lines = (1..).zip(Lines::new(run.text()).all);
         let goals = lines.filter(|(_, line)| is_expectation(line) && check_of(line).is_none());
-        let checks = (0..).zip(DATA_CHECKS);
+        let checks = (0..).zip(CHECKS.iter().copied());
+        let checks =
+            checks.filter(|(id, _)| design.promises.contains(id) || could_apply(&design, *id));
+        let requests = design.sent_types().map(|it| design.types[it].clone());
         Some(Outline {
             parts: parts.collect(),
             goals: goals.map(|(number, line)| (number, line.statement().into())).collect(),
             promises: checks.map(|(id, it)| (it, design.promises.contains(&id))).collect(),
+            requests: requests.filter(|it| design.part_named(it).is_none()).collect(),
         })
     }
+}
+
+/// The checks of business data stay out of sight until a design has something for them to judge.
+fn could_apply(design: &Design, check: u8) -> bool {
+    let steps_of = |start: Vec<_>| -> Vec<Step> {
+        let stages =
+            design.reached_from(start).into_iter().flat_map(|(part, it)| design.stages(part, it));
+        stages.flat_map(|it| it.alternatives).flatten().collect()
+    };
+    let of_routes = design.routes.iter().map(|it| steps_of([(it.users, it.request_type)].into()));
+    let is_lasting = |it: &&Step| {
+        let is_party = it.target.is_some_and(|it| design.parts[it].kind == PartKind::ThirdParty);
+        is_party || it.verb == Verb::Publish || design.is_database_write(it)
+    };
+    { of_routes }.any(|steps| match usize::from(check).checked_sub(DATA_CHECKS.len()) {
+        None => true,
+        Some(0) => steps.iter().any(|it| it.verb.changes_count()),
+        Some(1) => steps.iter().any(|it| it.verb == Verb::Take),
+        _ => steps.iter().filter(is_lasting).count() > 1,
+    })
 }
 
 impl PartView {
@@ -140,8 +183,19 @@ impl PartView {
             Setting::ALL.iter().filter(fits).map(view).collect()
         };
         let handler = |request: usize| {
-            let steps = flatten(&draft.stages(part, request)).into_iter();
-            (design.types[request].clone(), steps.map(|it| step_view(design, it.0, it.1)).collect())
+            let written = Handler::new(part, Some(request), draft.stages(part, request));
+            let (list, failure) = (
+                flatten(&written.stages),
+                design.handler(part, request).map_or(&[][..], |it| &it.failure),
+            );
+            let steps = list.iter().enumerate().map(|(index, &(join, step))| StepView {
+                can_join: join != Join::With && draft.partner(&list, index).is_some(),
+                is_undone: design
+                    .can_undo(&written, index)
+                    .then(|| failure.iter().any(|it| it.undoes(&step))),
+                ..step_view(design, join, step)
+            });
+            (design.types[request].clone(), steps.collect())
         };
         let routes = design.routes.iter().filter(|route| route.users == part);
         let targets: Vec<_> = draft.parts().filter(|&to| draft.can_connect(part, to)).collect();
@@ -155,11 +209,30 @@ impl PartView {
             .filter(|&(verb, to)| {
                 verb != Verb::Call || !draft.is_proxy(to) || !draft.leads_to(to, part)
             })
-            .map(|(verb, to)| Step::new(verb, Some(to)))
+            .filter(|&(verb, _)| verb != Verb::Undo)
+            .flat_map(|(verb, to)| {
+                let tables =
+                    draft.tables().filter(move |(_, it)| it.database == to).map(|it| Some(it.0));
+                [None].into_iter().chain(tables).map(move |table| {
+                    let mut step = Step::new(verb, Some(to));
+                    step.table = table;
+                    step
+                })
+            })
             .chain([Step::new(Verb::Work, None)]);
         let unconnected = targets.iter().filter(|to| !callees.contains(to));
         Some(PartView {
             settings: settings(None),
+            keys: routes
+                .clone()
+                .map(|it| it.key.map(|key| (design.tables[key.table].name.clone(), key.is_new)))
+                .collect(),
+            tables: design
+                .tables
+                .iter()
+                .filter(|it| it.database == part || kind == PartKind::Users)
+                .map(table_view)
+                .collect(),
             requests: routes
                 .map(|it| (design.types[it.request_type].clone(), it.share_ppm))
                 .collect(),
@@ -242,6 +315,37 @@ fn setting_view(draft: &Draft, setting: Setting, value: u64) -> SettingView {
     }
 }
 
+fn table_view(table: &Table) -> TableView {
+    let number = |word, about, (least, most): (u64, u64), value| {
+        let range = (least as f64, most as f64);
+        SettingView {
+            word,
+            about,
+            unit: "count",
+            choices: Vec::new(),
+            range,
+            value,
+            is_live: false,
+        }
+    };
+    let about = "Plain: read, then write. Conditional: the write is refused if the count has changed. Atomic: in one step.";
+    let settings = [
+        number("keys", "How many keys requests draw from.", (1, Table::KEYS_MAX), table.keys),
+        number(
+            "initially",
+            "The stock or balance that each key begins with.",
+            (0, Table::INITIALLY_MAX),
+            table.initially,
+        ),
+        SettingView {
+            unit: "choice",
+            choices: (0..).zip(Changes::ALL.iter().map(|it| it.word().into())).collect(),
+            ..number("changes", about, (0, 2), table.changes as u64)
+        },
+    ];
+    TableView { name: table.name.clone(), settings }
+}
+
 fn step_view(design: &Design, join: Join, step: Step) -> StepView {
     let target = step.target.map(|it| &design.parts[it]);
     StepView {
@@ -254,5 +358,9 @@ fn step_view(design: &Design, join: Join, step: Step) -> StepView {
         request: step.request_type.map(|it| design.types[it].clone()),
         times: step.times,
         time_us: step.time_us,
+        table: step.table.map(|it| design.tables[it].name.clone()),
+        share_ppm: step.share_ppm,
+        can_join: false,
+        is_undone: None,
     }
 }

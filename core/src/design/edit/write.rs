@@ -1,9 +1,9 @@
-//! Writes the `part`, `request`, `on` and `set` lines in which an edited design differs from the old.
+//! Writes the `part`, `table`, `request`, `on` and `set` lines in which an edited design differs from the old.
 
 use super::draft::Draft;
 use super::lines::{Line, Lines, is_arrow};
 use super::settings::{assignment, given};
-use crate::design::{Design, PartId, Route, Setting, Stage, Step, TypeId, Unit, Verb};
+use crate::design::{Design, PartId, Route, Setting, Stage, Step, TableId, TypeId, Unit, Verb};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -13,8 +13,10 @@ use alloc::vec::Vec;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Part(PartId),
+    Table(TableId),
     Request(PartId, TypeId),
-    On(PartId, Option<TypeId>),
+    /// The last field is set for a failure line.
+    On(PartId, Option<TypeId>, bool),
     Set(PartId, Option<PartId>, Setting),
 }
 
@@ -23,7 +25,10 @@ fn key_of(line: &Line, design: &Design) -> Option<Key> {
     Some(match line.words()[..] {
         ["part", name, ..] => Key::Part(part(name)?),
         ["request", users, request, ..] => Key::Request(part(users)?, design.type_named(request)?),
-        ["on", name, request, ..] => Key::On(part(name)?, design.type_named(request)),
+        ["table", name, ..] => Key::Table(design.table_named(name)?),
+        ["on", name, request, next, ..] => {
+            Key::On(part(name)?, design.type_named(request), next == "failure")
+        }
         ["set", from, arrow, to, word, ..] if is_arrow(arrow) => {
             Key::Set(part(from)?, Some(part(to)?), Setting::named(word)?)
         }
@@ -44,6 +49,13 @@ fn request_line(design: &Design, route: &Route) -> String {
             None => line += &design.stages_text(&[Stage::of(hop)]),
         }
     }
+    if let Some(key) = route.key {
+        line += &format!(
+            " for {}{}",
+            if key.is_new { "new " } else { "" },
+            design.tables[key.table].name
+        );
+    }
     line
 }
 
@@ -56,6 +68,15 @@ fn statements(draft: &Draft) -> BTreeMap<Key, String> {
             format!("part {} {}", draft.name(part), draft.kind(part).word()),
         );
     }
+    for (id, table) in draft.tables() {
+        let line = format!(
+            "table {} in {}{}",
+            table.name,
+            draft.name(table.database),
+            table.options_text()
+        );
+        all.insert(Key::Table(id), line);
+    }
     for route in &design.routes {
         all.insert(Key::Request(route.users, route.request_type), request_line(design, route));
     }
@@ -63,9 +84,17 @@ fn statements(draft: &Draft) -> BTreeMap<Key, String> {
         let request = handler.request_type.map_or("any", |it| &design.types[it]);
         let (name, steps) = (draft.name(handler.part), design.stages_text(&handler.stages));
         all.insert(
-            Key::On(handler.part, handler.request_type),
+            Key::On(handler.part, handler.request_type, false),
             format!("on {name} {request}: {steps}"),
         );
+        if !handler.failure.is_empty() {
+            let steps =
+                design.stages_text(&Vec::from_iter(handler.failure.iter().copied().map(Stage::of)));
+            all.insert(
+                Key::On(handler.part, handler.request_type, true),
+                format!("on {name} {request} failure: {steps}"),
+            );
+        }
     }
     let of_parts = draft.parts().map(|part| (part, None, &design.parts[part].settings));
     let of_calls = design.call_settings.iter().map(|((from, to), it)| (*from, Some(*to), it));

@@ -10,7 +10,12 @@ use crate::run::narration::Phrases;
 /// Faults are added only while the figure has fewer steps than this.
 const STEPS_MAX: usize = 8;
 
-pub(super) fn with_faults(run: &Run, failure: &Failure, mut history: Causes, recurs: Recurs) -> Causes {
+pub(super) fn with_faults(
+    run: &Run,
+    failure: &Failure,
+    mut history: Causes,
+    recurs: Recurs,
+) -> Causes {
     let faults = faults::test(run, failure, &CausalPast::of(run, failure), recurs);
     let room = STEPS_MAX.saturating_sub(history.steps.len()).min(2);
     for fault in faults.iter().filter(|it| it.is_necessary == Some(true)).take(room) {

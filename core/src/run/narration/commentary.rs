@@ -61,9 +61,13 @@ impl Commentary {
         let (design, errors) = (run.design()?, run.data_errors());
         let due = errors.iter().skip(self.errors).take_while(|it| it.time_us <= sample_us);
         let mut due = due.inspect(|_| self.errors += 1);
-        let error = due.find(|it| it.check.is_some_and(|check| !design.promises.contains(&check)))?;
+        let error =
+            due.find(|it| it.check.is_some_and(|check| !design.promises.contains(&check)))?;
         self.quiet_until_us = sample_us + GAP_US;
         let time = duration_text(error.time_us / 1_000 * 1_000);
-        Some((error.statement.clone(), format!("That was at {time}. The design does not promise to avoid it.")))
+        Some((
+            error.statement.clone(),
+            format!("That was at {time}. The design does not promise to avoid it."),
+        ))
     }
 }

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use core::ops::RangeInclusive;
 
 /// The words that a change can begin with, and how a sentence refers to such a change.
-const VERBS: [(&str, &str); 43] = [
+const VERBS: [(&str, &str); 44] = [
     ("crash", "a crash"),
     ("kill", "a killed process"),
     ("restart", "a restart"),
@@ -25,6 +25,7 @@ const VERBS: [(&str, &str); 43] = [
     ("partition", "a partition"),
     ("isolate", "a part that is cut off"),
     ("part", "another part"),
+    ("table", "a change to a table"),
     ("on", "a change to the steps"),
     ("clog", "a clogged link"),
     ("drift", "a drifting clock"),
@@ -179,7 +180,7 @@ impl<'a> Pattern<'a> {
             "bug" | "fix" => {
                 unknown("bug", &|it| declaration.bugs.iter().any(|bug| bug.name == it))
             }
-            "isolate" | "part" | "on" if !self.is_of_design => {
+            "isolate" | "part" | "table" | "on" if !self.is_of_design => {
                 Some(format!("only a design has changes that begin with “{verb}”"))
             }
             _ if VERBS.iter().any(|(known, _)| *known == verb) => None,

@@ -10,15 +10,24 @@ use std::collections::BTreeSet;
 /// A design with so many workers that no fault overloads it, and its single points of failure.
 fn case(seed: u64) -> (String, BTreeSet<String>) {
     let mut design = Design::new(seed, [0.05, 0.5, 30.0][(seed % 3) as usize]);
-    let (mut lines, mut points) = (vec!["set users rate 30\nset users timeout 1s\nset users keys 3".to_string()], BTreeSet::new());
+    let (mut lines, mut points) = (
+        vec!["set users rate 30\nset users timeout 1s\nset users keys 3".to_string()],
+        BTreeSet::new(),
+    );
     for part in &design.parts {
         let (name, caller, is_guarded) = (&part.name, &part.caller, design.rng.percent(50));
         lines.push(format!("set {name} workers 1000"));
         let is_optional = part.kind == "third-party" && is_guarded;
         match part.kind {
-            _ if is_optional => lines.push(format!("set {caller}->{name} required off\nset {caller}->{name} timeout 200ms")),
-            "database" if is_guarded => lines.push(format!("set {name} replicas 1\nset {name} failover on")),
-            "service" if part.instances > 1 && is_guarded => lines.push(format!("set {caller}->{name} health-check 200ms")),
+            _ if is_optional => lines.push(format!(
+                "set {caller}->{name} required off\nset {caller}->{name} timeout 200ms"
+            )),
+            "database" if is_guarded => {
+                lines.push(format!("set {name} replicas 1\nset {name} failover on"))
+            }
+            "service" if part.instances > 1 && is_guarded => {
+                lines.push(format!("set {caller}->{name} health-check 200ms"))
+            }
             "service" if part.instances > 1 && caller == "gateway" => {}
             "service" if part.instances > 1 => drop(points.insert(format!("{name}-1"))),
             // Users wait for no worker, and can do without a cache.
@@ -34,7 +43,8 @@ pub fn measure(seeds: std::ops::Range<u64>) -> [usize; 3] {
     let counts = parallel::map(seeds, parallel::cores(), |seed| {
         let (text, truth) = case(seed);
         let found = findings(&Inquiry::failures(&source(&text), None).finish());
-        let found: BTreeSet<String> = serde_json::from_value(found["single_points_of_failure"].clone()).expect("names");
+        let found: BTreeSet<String> =
+            serde_json::from_value(found["single_points_of_failure"].clone()).expect("names");
         if found != truth {
             println!("seed {seed}: found {found:?} instead of {truth:?} in\n{text}");
         }

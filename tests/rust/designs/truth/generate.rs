@@ -54,7 +54,9 @@ impl Design {
         let mut lines: Vec<&str> = Vec::new();
         for line in all.flat_map(str::lines) {
             let setting = line.rsplit_once(' ').filter(|_| line.starts_with("set "));
-            lines.retain(|it| setting.is_none_or(|(words, _)| !it.starts_with(&format!("{words} "))));
+            lines.retain(|it| {
+                setting.is_none_or(|(words, _)| !it.starts_with(&format!("{words} ")))
+            });
             lines.push(line);
         }
         lines.join("\n") + "\n"
@@ -65,12 +67,24 @@ impl Design {
     }
 
     /// Adds a part that works for some ms and then waits for some more. Returns their sum.
-    fn add(&mut self, name: &str, kind: &'static str, caller: &str, types: &'static [&'static str], (time_ms, wait_ms): (u64, f64)) -> f64 {
-        let share: f64 = types.iter().map(|it| if *it == "edit" { self.edits } else { 100.0 - self.edits }).sum();
+    fn add(
+        &mut self,
+        name: &str,
+        kind: &'static str,
+        caller: &str,
+        types: &'static [&'static str],
+        (time_ms, wait_ms): (u64, f64),
+    ) -> f64 {
+        let share: f64 = types
+            .iter()
+            .map(|it| if *it == "edit" { self.edits } else { 100.0 - self.edits })
+            .sum();
         let load = self.rate as f64 * share / 100.0;
         let busy = load * (time_ms as f64 + wait_ms) / 1000.0;
-        let instances = if matches!(kind, "service" | "worker") { self.rng.between(1, 3) } else { 1 };
-        let workers = (busy * 100.0 / self.rng.between(20, 55) as f64 / instances as f64) as u64 + 2;
+        let instances =
+            if matches!(kind, "service" | "worker") { self.rng.between(1, 3) } else { 1 };
+        let workers =
+            (busy * 100.0 / self.rng.between(20, 55) as f64 / instances as f64) as u64 + 2;
         self.lines.push(format!("part {name} {kind}"));
         if time_ms > 0 {
             let distribution = self.rng.pick(&["exponential", "constant", "exponential"]);
@@ -78,16 +92,37 @@ impl Design {
         }
         self.lines.extend((instances > 1).then(|| format!("set {name} instances {instances}")));
         let (name, caller) = (name.into(), caller.into());
-        self.parts.push(Part { name, kind, caller, types, instances, time_ms, load, busy, workers: workers * instances });
+        self.parts.push(Part {
+            name,
+            kind,
+            caller,
+            types,
+            instances,
+            time_ms,
+            load,
+            busy,
+            workers: workers * instances,
+        });
         time_ms as f64 + wait_ms + 1.0
     }
 
     /// Returns about how many ms a call takes at most on average.
-    fn add_service(&mut self, name: &str, caller: &str, types: &'static [&'static str], depth: u64) -> f64 {
-        let (mut view, mut edit, mut wait_ms) = (vec!["work".to_string()], vec!["work".to_string()], 0.0);
+    fn add_service(
+        &mut self,
+        name: &str,
+        caller: &str,
+        types: &'static [&'static str],
+        depth: u64,
+    ) -> f64 {
+        let (mut view, mut edit, mut wait_ms) =
+            (vec!["work".to_string()], vec!["work".to_string()], 0.0);
         let mut callees = Vec::new();
         for number in 0..self.rng.between(0, depth) {
-            let callee = format!("{}{}", ["search", "prices"][number as usize], self.parts.len() + name.len());
+            let callee = format!(
+                "{}{}",
+                ["search", "prices"][number as usize],
+                self.parts.len() + name.len()
+            );
             let callee = format!("{callee}{}", if depth == 2 { "" } else { "x" });
             wait_ms += self.add_service(&callee, name, types, depth - 1);
             callees.push(format!("call {callee}"));
@@ -98,7 +133,8 @@ impl Design {
             edit.push(calls);
         }
         if depth == 2 || self.rng.percent(25) {
-            let (db, cache, time_ms) = (format!("{name}-db"), format!("{name}-cache"), self.rng.between(4, 30));
+            let (db, cache, time_ms) =
+                (format!("{name}-db"), format!("{name}-cache"), self.rng.between(4, 30));
             edit.push(format!("put {db}"));
             if self.rng.percent(55) {
                 self.add(&cache, "cache", name, types, (0, 0.0));
@@ -115,7 +151,9 @@ impl Design {
         }
         if depth == 2 && self.rng.percent(40) {
             let time_ms = self.rng.between(10, 60);
-            wait_ms += self.add("bank", "third-party", name, &["edit"], (time_ms, 0.0)) * self.edits / 100.0;
+            wait_ms += self.add("bank", "third-party", name, &["edit"], (time_ms, 0.0))
+                * self.edits
+                / 100.0;
             edit.push("call bank".into());
         }
         if depth == 2 && self.rng.percent(40) {
@@ -125,7 +163,11 @@ impl Design {
             self.lines.push("on mailer jobs: work\nset mailer workers 4".into());
             edit.push("publish jobs".into());
         }
-        self.lines.push(format!("on {name} view: {}\non {name} edit: {}", view.join(", "), edit.join(", ")));
+        self.lines.push(format!(
+            "on {name} view: {}\non {name} edit: {}",
+            view.join(", "),
+            edit.join(", ")
+        ));
         let time_ms = self.rng.between(2, 20);
         self.add(name, "service", caller, types, (time_ms, wait_ms))
     }

@@ -1,5 +1,6 @@
 //! Measures the answers about a design on random designs whose truth is known by construction.
 
+pub mod data;
 pub mod failures;
 mod generate;
 mod plant;

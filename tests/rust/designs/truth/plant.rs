@@ -13,7 +13,18 @@ pub struct Plant {
 }
 
 pub const KINDS: [&str; 12] = [
-    "crash", "pause", "cut", "loss", "stall", "slower", "errors", "quota", "region", "load", "small cache", "few workers",
+    "crash",
+    "pause",
+    "cut",
+    "loss",
+    "stall",
+    "slower",
+    "errors",
+    "quota",
+    "region",
+    "load",
+    "small cache",
+    "few workers",
 ];
 
 /// Returns `None` if the part that it has drawn does not suit the kind.
@@ -45,7 +56,9 @@ pub fn draw(design: &mut Design, kind: &'static str) -> Option<Plant> {
         "cut" => event(format!("{at} cut {caller}--{name}\n{until} heal {caller}--{name}"), link),
         "stall" => event(format!("{at} slow {node} by {}ms", rng.between(5, 80)), vec![node]),
         "loss" => setting(format!("loss {caller}->{name} {}%", rng.between(2, 40)), &link[0]),
-        "slower" => setting(format!("set {name} time {}ms", part.time_ms.max(2) * rng.between(3, 30)), name),
+        "slower" => {
+            setting(format!("set {name} time {}ms", part.time_ms.max(2) * rng.between(3, 30)), name)
+        }
         "errors" => setting(format!("set {name} errors {}%", rng.between(2, 100)), name),
         "quota" if part.kind != "worker" => {
             let limit = part.load as u64 * rng.between(10, 80) / 100 / part.instances + 1;
@@ -55,7 +68,9 @@ pub fn draw(design: &mut Design, kind: &'static str) -> Option<Plant> {
             let workers = (part.busy * rng.between(40, 100) as f64 / 100.0) as u64 / part.instances;
             setting(format!("set {name} workers {}", workers.max(1)), name)
         }
-        "small cache" if part.kind == "cache" => setting(format!("set {name} size {}", rng.between(1, design.keys / 4)), name),
+        "small cache" if part.kind == "cache" => {
+            setting(format!("set {name} size {}", rng.between(1, design.keys / 4)), name)
+        }
         "region" => {
             let lines = format!(
                 "part near region\npart far region\nset far latency {}ms\nset {caller} region near\nset {name} region far",
@@ -65,12 +80,15 @@ pub fn draw(design: &mut Design, kind: &'static str) -> Option<Plant> {
         }
         "load" => {
             let times = rng.between(2, 5);
-            let mut plant = setting(format!("set users rate {}", times * design.rate), &"users".into())?;
+            let mut plant =
+                setting(format!("set users rate {}", times * design.rate), &"users".into())?;
             if !is_event {
                 // Nothing shows that the load was once lower, so the truth is the parts that it keeps busy
                 // at least half of the time.
-                let is_saturated = |it: &&super::generate::Part| it.busy * times as f64 >= 0.5 * it.workers as f64;
-                plant.subjects = design.parts.iter().filter(is_saturated).map(|it| it.name.clone()).collect();
+                let is_saturated =
+                    |it: &&super::generate::Part| it.busy * times as f64 >= 0.5 * it.workers as f64;
+                plant.subjects =
+                    design.parts.iter().filter(is_saturated).map(|it| it.name.clone()).collect();
             }
             Some(plant)
         }
@@ -87,7 +105,10 @@ pub fn harmless(design: &mut Design) -> String {
         0 => format!("{at} pause {name} for {}ms", rng.between(2, 15)),
         1 => format!("{at} set {name} p99 {}ms", 3 * part.time_ms + 1),
         2 => format!("{at} set users keys {}", design.keys + rng.between(1, 5)),
-        3 => format!("{at} set {} timeout 1500ms", if part.kind == "worker" { "app" } else { &part.caller }),
+        3 => format!(
+            "{at} set {} timeout 1500ms",
+            if part.kind == "worker" { "app" } else { &part.caller }
+        ),
         4 => format!("{at} duplicate {}->{name} 1%", part.caller),
         _ => format!("{at} slow {name} by 100us"),
     }

@@ -26,26 +26,34 @@ struct Case {
 }
 
 fn played(text: &str) -> Run {
-    let mut run = Run::new(text).unwrap_or_else(|errors| panic!("{}", errors[0].render(text, "design")));
+    let mut run =
+        Run::new(text).unwrap_or_else(|errors| panic!("{}", errors[0].render(text, "design")));
     run.keep_no_checkpoints();
     run.finish();
     run
 }
 
 fn fails(text: &str) -> bool {
-    played(text).verdicts().iter().any(|it| it.line > 0 && it.status() == happens_before::run::VerdictStatus::Violated)
+    played(text)
+        .verdicts()
+        .iter()
+        .any(|it| it.line > 0 && it.status() == happens_before::run::VerdictStatus::Violated)
 }
 
 /// One cause breaks a goal alone. Of two, either both do, or neither does and together they do.
 fn case(seed: u64, causes: usize) -> Case {
     let first = KINDS[(seed % KINDS.len() as u64) as usize];
     for attempt in 0..1_000 {
-        let mut design = Design::new(seed * 1_000 + attempt, [5.0, 15.0, 40.0][(seed / 12 + attempt) as usize % 3]);
+        let mut design = Design::new(
+            seed * 1_000 + attempt,
+            [5.0, 15.0, 40.0][(seed / 12 + attempt) as usize % 3],
+        );
         if (0..8).all(|_| plant::draw(&mut design, first).is_none()) {
             continue;
         }
         let healthy = played(&design.text(&[]));
-        let p99_us = healthy.measure_design(Subject::Whole, Metric::P99, Period::Run).expect("requests");
+        let p99_us =
+            healthy.measure_design(Subject::Whole, Metric::P99, Period::Run).expect("requests");
         let limit_ms = p99_us * design.rng.between(150, 300) / 100_000 + 5;
         design.lines.push(format!("expect availability >= 99%\nexpect p99 < {limit_ms}ms"));
         design.lines.extend(design.part("jobs").map(|_| "expect jobs lag < 1s".into()));
@@ -60,14 +68,22 @@ fn case(seed: u64, causes: usize) -> Case {
         for _ in 0..4 {
             let second = *design.rng.pick(&KINDS);
             let mut draw = |kind| (0..8).find_map(|_| plant::draw(&mut design, kind));
-            let plants: Vec<Plant> = [first, second].into_iter().take(causes).filter_map(&mut draw).collect();
+            let plants: Vec<Plant> =
+                [first, second].into_iter().take(causes).filter_map(&mut draw).collect();
             let lines: Vec<&str> = plants.iter().map(|it| &*it.lines).collect();
-            let is_apart = |one: &Plant, other: &Plant| one.kind != other.kind && one.subjects.iter().all(|it| !other.subjects.contains(it));
+            let is_apart = |one: &Plant, other: &Plant| {
+                one.kind != other.kind && one.subjects.iter().all(|it| !other.subjects.contains(it))
+            };
             let text = design.text(&[&lines[..], &[&decoys]].concat());
             let is_case = match &plants[..] {
                 _ if plants.len() < causes => false,
                 [] => true,
-                [one, other] if !is_apart(one, other) || fails(&design.text(&lines[..1])) != fails(&design.text(&lines[1..])) => false,
+                [one, other]
+                    if !is_apart(one, other)
+                        || fails(&design.text(&lines[..1])) != fails(&design.text(&lines[1..])) =>
+                {
+                    false
+                }
                 _ => fails(&design.text(&lines)) && (decoys.is_empty() || fails(&text)),
             };
             if is_case {
@@ -80,16 +96,20 @@ fn case(seed: u64, causes: usize) -> Case {
 
 fn grade(case: &Case, report: &Report) -> Grade {
     let found = findings(report);
-    let is_about_data = report.data_errors.first().is_some_and(|it| it.statement == report.headline);
+    let is_about_data =
+        report.data_errors.first().is_some_and(|it| it.statement == report.headline);
     let causes = found["causes"].as_array().expect("a list").iter().filter(|_| !is_about_data);
-    let causes: Vec<(&str, &str)> = causes.map(|it| (it["role"].as_str().unwrap(), it["subject"].as_str().unwrap())).collect();
+    let causes: Vec<(&str, &str)> =
+        causes.map(|it| (it["role"].as_str().unwrap(), it["subject"].as_str().unwrap())).collect();
     let is_it = |plant: &Plant, (role, subject): (&str, &str)| {
         plant.subjects.iter().any(|it| it == subject) && (role == "trigger") == plant.is_event
     };
-    let named = case.plants.iter().filter(|plant| causes.iter().any(|it| is_it(plant, *it))).count();
+    let named =
+        case.plants.iter().filter(|plant| causes.iter().any(|it| is_it(plant, *it))).count();
     // A bottleneck and retries are later links of a chain. Whatever begins one must have been planted.
     let is_innocent = |cause: &(&str, &str)| {
-        !matches!(cause.0, "bottleneck" | "retries") && !case.plants.iter().any(|it| it.subjects.iter().any(|it| it == cause.1))
+        !matches!(cause.0, "bottleneck" | "retries")
+            && !case.plants.iter().any(|it| it.subjects.iter().any(|it| it == cause.1))
     };
     match named {
         _ if causes.iter().any(is_innocent) => Grade::Wrong,
@@ -108,7 +128,11 @@ pub fn measure(seeds: Range<u64>, causes: usize) -> BTreeMap<Grade, usize> {
         let grade = grade(&case, &report);
         if grade != Grade::Right {
             let planted: Vec<&str> = case.plants.iter().map(|it| &*it.lines).collect();
-            println!("seed {seed}: {grade:?} for {planted:?}\n  {} {}", report.headline, report.details.join(" "));
+            println!(
+                "seed {seed}: {grade:?} for {planted:?}\n  {} {}",
+                report.headline,
+                report.details.join(" ")
+            );
         }
         grade
     });
@@ -133,7 +157,9 @@ fn two_causes_are_both_named_and_none_is_made_up() {
 #[test]
 #[ignore = "long"]
 fn nearly_all_answers_are_right() {
-    for (causes, cases, right_percent, wrong_percent) in [(1, 504, 95, 2), (2, 108, 80, 5), (0, 100, 97, 3)] {
+    for (causes, cases, right_percent, wrong_percent) in
+        [(1, 504, 95, 2), (2, 108, 80, 5), (0, 100, 97, 3)]
+    {
         let grades = measure(fixed_seeds(10_000..10_000 + cases), causes);
         let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
         assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");

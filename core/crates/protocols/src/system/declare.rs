@@ -95,6 +95,9 @@ checks! {
         Staleness = invariant("Staleness is bounded", "Bounded staleness"),
         EffectsOnce = invariant("Effects happen at most once", "At-most-once effects"),
         Processing = invariant("Every message is processed", "At-least-once processing"),
+        Updates = invariant("No update is lost", "No lost updates"),
+        Stock = invariant("Nothing is sold twice", "No overselling"),
+        Agreement = invariant("Parts agree in the end", "Eventual atomicity"),
     }
 }
 

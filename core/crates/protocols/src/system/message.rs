@@ -1,6 +1,7 @@
 //! What the parts send to each other, and what they store.
 
 use super::plan::Effects;
+use super::rows::{Count, Extra, Operation, Rows};
 use crate::kit::*;
 use happens_before_sim::design::Verb;
 
@@ -19,6 +20,14 @@ impl Stamp {
     pub fn next(self, part: usize, now_us: u64) -> Stamp {
         let number = ((self.0 >> Stamp::PART_BITS) + 1).max(now_us << Stamp::PART_BITS);
         Stamp(number << Stamp::PART_BITS | part as u64)
+    }
+
+    /// Whether the request is among this share of all, which is another set for each `salt`. Every
+    /// attempt gets the same answer.
+    pub fn is_among(self, share_ppm: u64, salt: u64) -> bool {
+        let mut hasher = happens_before_primitives::draw::StableHasher::default();
+        core::hash::Hash::hash(&(self.0, salt), &mut hasher);
+        core::hash::Hasher::finish(&hasher) % 1_000_000 < share_ppm
     }
 
     pub fn began_us(self) -> u64 {
@@ -95,6 +104,7 @@ pub struct Request {
     pub deadline_us: u64,
     pub allows_replica: bool,
     pub is_retry: bool,
+    pub operation: Extra<Operation>,
 }
 
 /// How a request or an attempt has ended.
@@ -116,18 +126,22 @@ pub enum Outcome {
     BreakerOpen,
     BulkheadFull,
     Unhealthy,
+    /// There was nothing left to take, or the request had been undone. That is a proper answer.
+    Declined,
+    /// The count has changed since the caller read it.
+    Conflict,
 }
 
 impl Outcome {
-    pub const COUNT: usize = Outcome::Unhealthy as usize + 1;
+    pub const COUNT: usize = Outcome::Conflict as usize + 1;
 
     pub fn is_success(self) -> bool {
-        matches!(self, Outcome::Ok | Outcome::Miss)
+        matches!(self, Outcome::Ok | Outcome::Miss | Outcome::Declined)
     }
 
     pub fn is_refusal(self) -> bool {
         use Outcome::*;
-        matches!(self, Full | Shed | Limited | BreakerOpen | BulkheadFull | Unhealthy)
+        matches!(self, Full | Shed | Limited | BreakerOpen | BulkheadFull | Unhealthy | Conflict)
     }
 
     pub fn word(self) -> &'static str {
@@ -146,6 +160,8 @@ impl Outcome {
             Outcome::BreakerOpen => "breaker open",
             Outcome::BulkheadFull => "bulkhead full",
             Outcome::Unhealthy => "no healthy instance",
+            Outcome::Declined => "declined",
+            Outcome::Conflict => "conflict",
         }
     }
 }
@@ -156,24 +172,44 @@ pub struct Reply {
     pub values: Values,
     /// A cache's lease after a miss, or the number that a queue has given to a message.
     pub token: u64,
+    pub count: Extra<Count>,
 }
 
 impl Reply {
     pub fn of(outcome: Outcome) -> Reply {
-        Reply { outcome, values: Values::None, token: 0 }
+        Reply { outcome, values: Values::None, token: 0, count: Extra(None) }
     }
 
     pub fn with(values: Values) -> Reply {
-        Reply { outcome: Outcome::Ok, values, token: 0 }
+        Reply { values, ..Reply::of(Outcome::Ok) }
     }
 }
 
 /// One entry of a database's log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
     pub key: u32,
     pub stamp: Stamp,
     pub written_us: u64,
+    /// If it is a commit, these are all that it changes.
+    pub rows: Extra<Rows>,
+}
+
+impl Write {
+    pub fn record(&self) -> Record {
+        self.rows.0.clone().map_or(Record::Write(self.key, self.stamp), Record::Commit)
+    }
+}
+
+/// What the copies of a queue tell each other. A message is known by its number.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Mirroring {
+    Store(u64, Rc<Request>),
+    Stored(u64),
+    /// The subscriber at this position no longer needs it.
+    Removed(u64, u16),
+    /// A heartbeat: the sender holds none of its own messages from before this one.
+    Oldest(u64),
 }
 
 /// A primary's time in office without a restart. Each has its own log, whose first `base` entries
@@ -243,6 +279,7 @@ messages! {
             message("roles", Symbol::Grant, "roles"),
         Scale { instances: u16 } = message("scale", Symbol::Ask, "instances in use"),
         Usage { percent: u64 } = message("usage", Symbol::Stored, "utilisation"),
+        Mirror(Mirroring) = message("mirror", Symbol::Carry, "queue replication"),
     }
 }
 
@@ -266,4 +303,7 @@ pub enum Record {
     /// An effect, by its idempotency key.
     Effect(u64, u32),
     Scaled(u16),
+    Commit(Rows),
+    /// An effect is reversed, or must not happen if its call has yet to arrive.
+    Refund(u64, u32),
 }

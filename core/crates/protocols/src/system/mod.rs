@@ -12,6 +12,7 @@ mod plan;
 mod random;
 mod readings;
 mod report;
+mod rows;
 mod survey;
 #[cfg(test)]
 mod tests;
@@ -40,7 +41,7 @@ impl Protocol for OwnSystem {
         request = |_, _| None,
         judgement = watch::judgement,
         conclude = watch::final_judgement,
-        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability, declare::Invariant::Processing]),
+        examine_loss = |view, check| as_concluded(view, check, &[declare::Invariant::Durability, declare::Invariant::Processing, declare::Invariant::Agreement]),
         narration = include_str!("narration.txt"),
         diagram = |view, _| picture::diagram(view),
         traces = watch::waterfalls,

@@ -43,7 +43,8 @@ impl<'a> Readings<'a> {
         let open = counts_open.then(|| self.watch.traces.open()).into_iter().flatten();
         let own = open.filter(|(users, request)| {
             let users = Subject::Part(self.plan.part_of(*users).id);
-            [Subject::Whole, users, Subject::Requests(request.request_type.into())].contains(&subject)
+            [Subject::Whole, users, Subject::Requests(request.request_type.into())]
+                .contains(&subject)
         });
         let ages_us = own.map(|(_, request)| now_us.saturating_sub(request.stamp.began_us()));
         self.watch.ledger.measure(subject, metric, &window, ages_us, self.plan)

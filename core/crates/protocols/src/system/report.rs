@@ -1,6 +1,7 @@
 //! What a node tells the run's observer about its last handler. Reports never affect a run.
 
 use super::message::{Outcome, Request, Stamp, Values};
+use super::rows::Rows;
 use crate::kit::NodeId;
 
 /// An attempt's caller, and its number there.
@@ -26,6 +27,21 @@ pub struct Attempt {
     pub sent_us: u64,
 }
 
+/// A primary's change of a count.
+#[derive(Clone, Copy, Debug)]
+pub struct Counted {
+    pub request: Request,
+    pub key: u32,
+    /// What the request meant to add.
+    pub change: i32,
+    pub before: i32,
+    pub after: i32,
+    /// The request that made it `before`.
+    pub last_writer: Stamp,
+    /// Whether an earlier attempt at the same commit stands.
+    pub is_repeat: bool,
+}
+
 #[derive(Clone, Debug)]
 pub enum Report {
     Began(Request),
@@ -36,9 +52,7 @@ pub enum Report {
         outcome: Outcome,
         values: Values,
     },
-    Arrived {
-        is_retry: bool,
-    },
+    Arrived(Ticket),
     /// A request leaves the queue after waiting there.
     Waited(Ticket),
     /// A `work` step of this length begins.
@@ -66,11 +80,21 @@ pub enum Report {
     Copied(u32, Stamp),
     /// A cache or a CDN has stored these values, which still name the nodes that they were read from.
     Filled(Values),
+    /// A primary has stored these rows for a request.
+    Committed(Request, Rows),
+    Counted(Counted),
+    /// A primary has answered a request with its key's count.
+    CountRead(Request, i32),
+    /// A third party will report this effect or its refund once that is on its disk.
+    Unsynced(Stamp, u32),
     Effect(Stamp, u32),
+    Refund(Stamp, u32),
     Enqueued {
         number: u64,
         stamp: Stamp,
     },
+    /// Another copy of a queue has stored a message too.
+    Mirrored(u64),
     /// A queue has given up or finished its copy of a message for this worker.
     Removed {
         number: u64,

@@ -136,7 +136,7 @@ impl<'a> Survey<'a> {
     pub fn main_failure(&self, link: &LinkPlan) -> Option<Outcome> {
         use Outcome::*;
         self.measure(link, Metric::Errors).filter(|&errors| errors > 0)?;
-        let of_callee = [Error, CallFailed, Expired, NotServing, Full, Shed, Limited];
+        let of_callee = [Error, CallFailed, Expired, NotServing, Full, Shed, Limited, Conflict];
         let all =
             of_callee.into_iter().chain([Timeout, Down, BreakerOpen, BulkheadFull, Unhealthy]);
         all.max_by_key(|&outcome| self.ended_with(link, outcome))

@@ -1,10 +1,10 @@
 //! Who calls whom, as it follows from a design's `request` and `on` lines.
 
-use super::{Design, Handler, PartId, PartKind, Stage, Step, TypeId, Verb};
+use super::{Design, Handler, PartId, PartKind, Route, Stage, Step, TableId, TypeId, Verb};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// One part calls another, or a queue delivers to a worker.
+/// One part calls another, a queue delivers to a worker, or a database relays its outbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Call {
@@ -14,7 +14,52 @@ pub struct Call {
     pub to: PartId,
 }
 
+impl Stage {
+    /// The call that each of its steps leads to. An outbox's message is sent by its database.
+    pub fn calls(&self, from: PartId) -> impl Iterator<Item = (Call, &Step)> {
+        let units =
+            self.alternatives.iter().flat_map(|steps| steps.chunk_by(|_, next| next.is_joined));
+        units.flat_map(move |unit| {
+            unit.iter().filter_map(move |step| {
+                let from = if step.is_joined && step.verb == Verb::Publish {
+                    unit[0].target?
+                } else {
+                    from
+                };
+                Some((Call { from, to: step.target? }, step))
+            })
+        })
+    }
+}
+
 impl Design {
+    /// Whether a step writes to a database, and so can be part of a transaction.
+    pub fn is_database_write(&self, step: &Step) -> bool {
+        let is_database = step.target.is_some_and(|it| self.parts[it].kind == PartKind::Database);
+        is_database && matches!(step.verb, Verb::Put | Verb::Take | Verb::Add | Verb::Insert)
+    }
+
+    /// A table in which a request changes a count, if it does.
+    pub fn counted_table(&self, route: &Route) -> Option<TableId> {
+        let reached = self.reached_from([(route.users, route.request_type)]).into_iter();
+        let mut stages = reached.flat_map(|(part, it)| self.stages(part, it));
+        stages.find_map(|stage| stage.steps().find(|it| it.verb.changes_count())?.table)
+    }
+
+    /// Whether a failure line could reverse the step with this index in an `on` line.
+    pub fn can_undo(&self, handler: &Handler, index: usize) -> bool {
+        let groups = handler.stages.iter().flat_map(|stage| &stage.alternatives);
+        let units = groups.flat_map(|steps| steps.chunk_by(|_, next| next.is_joined));
+        units.flat_map(|unit| unit.iter().map(move |step| (unit, step))).nth(index).is_some_and(
+            |(unit, step)| {
+                let is_party =
+                    step.target.is_some_and(|it| self.parts[it].kind == PartKind::ThirdParty);
+                (is_party || step.verb.needs_table())
+                    && unit.iter().all(|it| !matches!(it.verb, Verb::Publish | Verb::Put))
+            },
+        )
+    }
+
     /// The `on` line that a part follows for a type of request.
     pub fn handler(&self, part: PartId, request_type: TypeId) -> Option<&Handler> {
         let find =
@@ -49,7 +94,7 @@ impl Design {
     fn read_puts_as_fills(&self, stages: &mut [Stage]) {
         let is_cache =
             |step: &Step| step.target.is_some_and(|it| self.parts[it].kind == PartKind::Cache);
-        let writes = |it: &Step| matches!(it.verb, Verb::Put | Verb::Publish) && !is_cache(it);
+        let writes = |it: &Step| it.verb.is_write() && it.verb != Verb::Delete && !is_cache(it);
         if stages.iter().flat_map(Stage::steps).any(writes) {
             return;
         }
@@ -120,9 +165,12 @@ impl Design {
     pub fn calls(&self) -> Vec<Call> {
         let mut calls = BTreeSet::new();
         for (from, request_type) in self.reached() {
-            calls.extend(
-                self.successors(from, request_type).iter().map(|it| Call { from, to: it.0 }),
-            );
+            if self.parts[from].kind == PartKind::Queue {
+                calls.extend(self.subscribers(from).into_iter().map(|to| Call { from, to }));
+            }
+            for stage in self.stages(from, request_type) {
+                calls.extend(stage.calls(from).map(|(call, _)| call));
+            }
         }
         calls.into_iter().collect()
     }
@@ -130,8 +178,7 @@ impl Design {
     /// Whether a request at this part can lead to a write, a message or a third party's effect.
     pub fn is_write(&self, part: PartId, request_type: TypeId) -> bool {
         let writes = |&(to, _, verb): &(PartId, TypeId, Verb)| {
-            matches!(verb, Verb::Put | Verb::Delete | Verb::Publish)
-                || self.parts[to].kind == PartKind::ThirdParty
+            verb.is_write() || self.parts[to].kind == PartKind::ThirdParty
         };
         let reached = self.reached_from([(part, request_type)]);
         reached.iter().any(|&(part, it)| self.successors(part, it).iter().any(writes))

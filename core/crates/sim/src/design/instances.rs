@@ -55,7 +55,9 @@ impl Part {
                     (0..=get(Setting::Replicas)).map(move |copy| Duty::Stores { shard, copy })
                 })
                 .collect(),
-            PartKind::Cache => (0..get(Setting::Shards)).map(Duty::Serves).collect(),
+            PartKind::Cache | PartKind::Queue => {
+                (0..get(Setting::Shards) * get(Setting::Copies)).map(Duty::Serves).collect()
+            }
             _ => {
                 let most = get(Setting::Instances).max(get(Setting::MaxInstances));
                 (0..most.max(self.instances_most as u16)).map(Duty::Serves).collect()

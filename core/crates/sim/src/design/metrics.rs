@@ -88,6 +88,12 @@ metrics! {
     Effects "effects" Count "How many effects a third party carried out.",
     Instances "instances" Count "The most instances, shards and replicas in use at once, running or not.",
     Entries "entries" Count "How many entries a cache or CDN held, on average.",
+    P999 "p99.9" Duration "The 99.9th percentile of the time until one ended.",
+    Cost "cost" Count "The price of the most instances, shards and replicas in use at once.",
+    Sales "sales" Count "How many requests were told that they had taken one from a count.",
+    Oversold "oversold" Count "How many of those went beyond the stock.",
+    LostUpdates "lost-updates" Count "How many changes of a count were overwritten.",
+    Incomplete "incomplete" Count "How many requests ended with only some of their writes, effects and messages.",
 }
 
 impl Metric {
@@ -121,6 +127,8 @@ impl super::Design {
             }
             Metric::DeadLetters => is_whole || kind == Some(Queue),
             Metric::Effects => is_whole || kind == Some(ThirdParty),
+            Metric::Cost => is_whole || is_server,
+            Metric::Sales | Metric::Oversold | Metric::LostUpdates | Metric::Incomplete => is_whole,
             _ => true,
         }
     }

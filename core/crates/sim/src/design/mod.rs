@@ -13,6 +13,7 @@ mod roster;
 mod settings;
 mod steps;
 pub(crate) mod syntax;
+mod tables;
 mod text;
 
 pub use findings::{DataError, Diagnosis, TimeSpent};
@@ -24,9 +25,10 @@ pub use roster::Roster;
 pub use settings::{Setting, Settings, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
 pub use syntax::{
-    Assignment, DesignLine, OnLine, RequestLine, Target, Threshold, Word, WrittenThreshold,
-    check_name,
+    Assignment, DesignLine, OnLine, RequestLine, TableLine, Target, Threshold, Word,
+    WrittenThreshold, check_name,
 };
+pub use tables::{Changes, KeySource, Table};
 
 use alloc::collections::BTreeMap;
 use alloc::string::String;
@@ -42,6 +44,8 @@ pub const INSTANCES_MAX: usize = 600;
 pub const NAME_CHARS_MAX: usize = 32;
 /// The most types of request, including one for each queue.
 pub const TYPES_MAX: usize = 200;
+/// The most tables.
+pub const TABLES_MAX: usize = 60;
 /// The most `request` lines.
 pub const ROUTES_MAX: usize = 200;
 /// The most `on` lines.
@@ -55,7 +59,19 @@ pub const DEPTH_MAX: usize = 100;
 /// The most pairs of nodes that a link between two parts or regions can stand for in a fault.
 pub const LINKS_MAX: usize = 25_000;
 
-/// The checks that a design can [promise](Design::promises). They come first in the declaration.
+/// The checks that a design can [promise](Design::promises), in the order of the declaration.
+pub const CHECKS: &[&str] = &[
+    DATA_CHECKS[0],
+    DATA_CHECKS[1],
+    DATA_CHECKS[2],
+    DATA_CHECKS[3],
+    DATA_CHECKS[4],
+    "No update is lost",
+    "Nothing is sold twice",
+    "Parts agree in the end",
+];
+
+/// The first of the [`CHECKS`], which need neither counts nor several writes in one request.
 pub const DATA_CHECKS: [&str; 5] = [
     "No acknowledged write is lost",
     "Users read their own writes",
@@ -68,6 +84,8 @@ pub const DATA_CHECKS: [&str; 5] = [
 pub type PartId = usize;
 /// A request type's index in [`Design::types`].
 pub type TypeId = usize;
+/// A table's index in [`Design::tables`].
+pub type TableId = usize;
 
 /// What a part is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -177,6 +195,8 @@ pub struct Design {
     pub parts: Vec<Part>,
     /// The names of the request types. A queue's messages have the queue's name as their type.
     pub types: Vec<String>,
+    /// The `table` lines.
+    pub tables: Vec<Table>,
     /// The `request` lines.
     pub routes: Vec<Route>,
     /// The `on` lines.
@@ -194,6 +214,11 @@ impl Design {
     /// The part with this name.
     pub fn part_named(&self, name: &str) -> Option<PartId> {
         self.parts.iter().position(|part| part.name == name)
+    }
+
+    /// The table with this name.
+    pub fn table_named(&self, name: &str) -> Option<TableId> {
+        self.tables.iter().position(|table| table.name == name)
     }
 
     /// The request type with this name.

@@ -79,6 +79,7 @@ const PLACED: &[PartKind] =
 const SERVERS: &[PartKind] = &[Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty];
 const SLOWED: &[PartKind] =
     &[Balancer, Service, Cache, Database, Queue, Worker, Cdn, ThirdParty, Region];
+const PRICED: &[PartKind] = &[Balancer, Service, Cache, Database, Queue, Worker, Cdn];
 const CALLEES: &[PartKind] = &[Balancer, Service, Cache, Database, Queue, Cdn, ThirdParty];
 const CALLERS: &[PartKind] = &[Users, Balancer, Service, Worker, Cdn];
 const SCALED: &[PartKind] = &[Service, Worker];
@@ -155,7 +156,7 @@ settings! {
         "The visibility timeout: a message that no worker has acknowledged after this time is delivered again.";
     MaxDeliveries "max-deliveries" &[Queue], Unit::Count, (0, 1_000), 0,
         "A message goes to the dead-letter queue after this many deliveries.";
-    Idempotency "idempotency" &[ThirdParty], SWITCH, ANY, 0,
+    Idempotency "idempotency" &[ThirdParty, Database], SWITCH, ANY, 0,
         "Whether calls carry an idempotency key, so that a repeated call has no second effect.";
     Region "region" PLACED, Unit::Region, ANY, 0, "The region that the part is in.";
     ReplicaRegion "replica-region" &[Database], Unit::Region, ANY, 0, "The region that the replicas are in, if it is not the primary's.";
@@ -163,6 +164,9 @@ settings! {
         "What a message to or from another region takes in addition. Of two regions' values, the larger counts.";
     Slowdown "slowdown" SLOWED, Unit::Count, (1, 1_000), 1,
         "All work takes this many times as long, counting at least 500us for it. An `at` line can name a single instance.";
+    Copies "copies" &[Cache, Queue], Unit::Count, (1, 5), 1, "On how many machines each shard of a cache, or a queue, is replicated.";
+    Poison "poison" &[Worker], Unit::Share, (0, 100 * PERCENT), 0, "The share of messages that the worker fails each time that it gets them.";
+    Price "price" PRICED, Unit::Count, (0, 1_000_000), 50, "What one instance, shard or replica costs, in any currency.";
 
     Timeout "timeout" CALLERS, Unit::Duration, (MS, 600 * S), S, "How long the caller waits for the reply to one attempt.";
     Attempts "attempts" CALLERS, Unit::Count, (1, 10), 1, "The most attempts at one call, including the first.";
@@ -240,6 +244,8 @@ impl Setting {
                 | It::Region
                 | It::ReplicaRegion
                 | It::Latency
+                | It::Copies
+                | It::Price
         )
     }
 
@@ -254,6 +260,9 @@ impl Setting {
             (Setting::Time, Worker) => 20 * MS,
             (Setting::Time, ThirdParty) => 100 * MS,
             (Setting::Size, Queue) => 100_000,
+            (Setting::Price, Users | ThirdParty | Region) => 0,
+            (Setting::Price, Balancer | Cdn) => 25,
+            (Setting::Price, Database) => 200,
             (Setting::Ttl, Cdn) => 10 * S,
             (Setting::Timeout, Users) => 2 * S,
             (Setting::HealthCheck, Balancer) => 500 * MS,

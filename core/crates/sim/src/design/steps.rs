@@ -1,6 +1,6 @@
 //! What a part does with a request: the contents of `request` and `on` lines.
 
-use super::{PartId, PartKind, TypeId};
+use super::{KeySource, PartId, PartKind, TableId, TypeId};
 use alloc::vec::Vec;
 
 /// What a step does.
@@ -21,16 +21,27 @@ pub enum Verb {
     Delete,
     /// `publish QUEUE`: adds a message to a queue.
     Publish,
+    /// `take TABLE`: lowers the count of the request's key by one, unless it is 0.
+    Take,
+    /// `add TABLE`: raises that count by one.
+    Add,
+    /// `insert TABLE`: stores a row that belongs to this request alone.
+    Insert,
+    /// `undo TABLE` or `undo THIRD-PARTY`, in a failure line.
+    Undo,
 }
 
 impl Verb {
     /// All verbs.
-    pub const ALL: &[Verb] =
-        &[Verb::Work, Verb::Call, Verb::Get, Verb::Put, Verb::Fill, Verb::Delete, Verb::Publish];
+    pub const ALL: &[Verb] = {
+        use Verb::*;
+        &[Work, Call, Get, Put, Fill, Delete, Publish, Take, Add, Insert, Undo]
+    };
 
     /// Its word in a step.
     pub const fn word(self) -> &'static str {
-        ["work", "call", "get", "put", "fill", "delete", "publish"][self as usize]
+        ["work", "call", "get", "put", "fill", "delete", "publish", "take", "add", "insert", "undo"]
+            [self as usize]
     }
 
     /// What it does, in one sentence.
@@ -43,6 +54,14 @@ impl Verb {
             Verb::Fill => "Stores what the request has read elsewhere, without waiting.",
             Verb::Delete => "Removes the request's key from a cache, or from every edge of a CDN.",
             Verb::Publish => "Adds a message to a queue.",
+            Verb::Take => {
+                "Lowers a table's count for the request's key by one. At 0, the request is declined."
+            }
+            Verb::Add => "Raises a table's count for the request's key by one.",
+            Verb::Insert => "Stores a row of the request's own in a table, such as its order.",
+            Verb::Undo => {
+                "In a failure line, reverses the request's change of a table or its effect at a third party."
+            }
         }
     }
 
@@ -56,7 +75,24 @@ impl Verb {
             Verb::Fill => matches!(kind, Cache),
             Verb::Delete => matches!(kind, Cache | Cdn),
             Verb::Publish => matches!(kind, Queue),
+            Verb::Take | Verb::Add | Verb::Insert => matches!(kind, Database),
+            Verb::Undo => matches!(kind, Database | ThirdParty),
         }
+    }
+
+    /// Whether it is `take` or `add`.
+    pub const fn changes_count(self) -> bool {
+        matches!(self, Verb::Take | Verb::Add)
+    }
+
+    /// Whether it applies to a database only through one of its tables.
+    pub const fn needs_table(self) -> bool {
+        matches!(self, Verb::Take | Verb::Add | Verb::Insert | Verb::Undo)
+    }
+
+    /// Whether it changes the part that it is sent to.
+    pub const fn is_write(self) -> bool {
+        self.needs_table() || matches!(self, Verb::Put | Verb::Delete | Verb::Publish)
     }
 
     /// What a bare name in a request's path means, if such a part can be in a path.
@@ -81,6 +117,13 @@ pub struct Step {
     pub times: u32,
     /// The time of a `work` step, if it is not the part's own.
     pub time_us: Option<u64>,
+    /// The table that it names. Its target is then that table's database.
+    pub table: Option<TableId>,
+    /// Whether `with` joins it to the step before it in one transaction. A `publish` that is joined
+    /// goes through the database's outbox.
+    pub is_joined: bool,
+    /// The share of requests that take it, in parts per million, if not all do.
+    pub share_ppm: Option<u64>,
 }
 
 impl Step {
@@ -89,7 +132,25 @@ impl Step {
 
     /// A step without options.
     pub const fn new(verb: Verb, target: Option<PartId>) -> Step {
-        Step { verb, target, is_replica: false, request_type: None, times: 1, time_us: None }
+        let (request_type, time_us, table, share_ppm) = (None, None, None, None);
+        Step {
+            verb,
+            target,
+            is_replica: false,
+            request_type,
+            times: 1,
+            time_us,
+            table,
+            is_joined: false,
+            share_ppm,
+        }
+    }
+
+    /// Whether this `undo` step is for another step, given that it names a table or a third party.
+    pub fn undoes(&self, other: &Step) -> bool {
+        let is_reversible =
+            matches!(other.verb, Verb::Take | Verb::Add | Verb::Insert | Verb::Call);
+        is_reversible && (self.target, self.table) == (other.target, other.table)
     }
 }
 
@@ -124,12 +185,14 @@ pub struct Handler {
     pub request_type: Option<TypeId>,
     /// What it does, in order.
     pub stages: Vec<Stage>,
+    /// The `undo` steps of its failure line: `on app book failure: undo pay, undo seats`.
+    pub failure: Vec<Step>,
 }
 
 impl Handler {
     /// The `on` line with these contents.
     pub fn new(part: PartId, request_type: Option<TypeId>, stages: Vec<Stage>) -> Handler {
-        Handler { part, request_type, stages }
+        Handler { part, request_type, stages, failure: Vec::new() }
     }
 }
 
@@ -145,11 +208,13 @@ pub struct Route {
     pub share_ppm: u64,
     /// The hops, of which there is at least one. All but the last are calls.
     pub path: Vec<Step>,
+    /// Where its key comes from, if not from the users' own range.
+    pub key: Option<KeySource>,
 }
 
 impl Route {
     /// The `request` line with these contents.
     pub fn new(users: PartId, request_type: TypeId, share_ppm: u64, path: Vec<Step>) -> Route {
-        Route { users, request_type, share_ppm, path }
+        Route { users, request_type, share_ppm, path, key: None }
     }
 }

@@ -50,7 +50,7 @@ pub(crate) fn improve(
         let first = source.split(is_blank).find(|word| !word.is_empty()).unwrap_or_default();
         let is_design = declaration.is_some_and(Declaration::runs_designs);
         let is_statement = !words::usage_of(STATEMENTS, first).is_empty()
-            || is_design && matches!(first, "part" | "request" | "on");
+            || is_design && matches!(first, "part" | "table" | "request" | "on");
         // Report only one error for the whole program.
         if !is_statement && !first.starts_with('|') && (has_program || is_code(source, first)) {
             *error = missing_bar(error.line, source, runs_program);

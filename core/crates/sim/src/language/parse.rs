@@ -210,7 +210,9 @@ pub(crate) fn kind(cursor: &mut Cursor) -> ParseResult<Kind> {
         return Err(cursor.error(cursor.location(), format!("{word} takes no colon."), hint));
     }
     match word {
-        "part" | "request" | "on" if cursor.in_design() => design::statement(cursor, word),
+        "part" | "table" | "request" | "on" if cursor.in_design() => {
+            design::statement(cursor, word)
+        }
         "set" if cursor.in_design() && design::is_assignment(cursor) => {
             design::statement(cursor, word)
         }

@@ -52,6 +52,7 @@ pub(crate) const STATEMENTS: &[Keyword] = &[
 /// The keywords that begin a line only in a design.
 pub(crate) const DESIGN_STATEMENTS: &[Keyword] = &[
     keyword("part", "part app service"),
+    keyword("table", "table seats in db keys 100 initially 1"),
     keyword("request", "request shoppers view 90% -> gateway -> app"),
     keyword("on", "on app view: get cache, else get db, fill cache"),
 ];

@@ -94,7 +94,12 @@ impl Histogram {
 
     /// The nearest-rank percentile.
     pub fn percentile(&self, percent: u64) -> Option<u64> {
-        let (rank, mut seen) = ((self.count * percent).div_ceil(100), 0);
+        self.per_mille(10 * percent)
+    }
+
+    /// The same for a rank in thousandths.
+    pub fn per_mille(&self, thousandths: u64) -> Option<u64> {
+        let (rank, mut seen) = ((self.count * thousandths).div_ceil(1_000), 0);
         let reaches_rank = |count: &u64| {
             seen += count;
             seen >= rank

@@ -200,7 +200,9 @@ impl Capacity {
         for level in search.passed.into_iter().chain(search.failed) {
             let (load, warm_up) = (self.load_text(level), duration_text(levels[&level].warm_up_us));
             let unsettled = levels[&level].unsettled.iter();
-            details.extend(unsettled.map(|it| format!("At {load}, {it} after a warm-up of {warm_up}.")));
+            details.extend(
+                unsettled.map(|it| format!("At {load}, {it} after a warm-up of {warm_up}.")),
+            );
         }
         if let Some(level) = search.passed {
             let (seen, start) = (levels[&level].seen, self.search.start);
@@ -260,13 +262,15 @@ fn limiting_part(seen: &Observation, goals: &[Goal]) -> Option<String> {
 
 impl Question for Capacity {
     fn runs(&self, results: &Results) -> Vec<RunId> {
-        let levels = self.search.ahead(|level| self.settle(level, results).ok().map(|it| passes(it.seen)));
+        let levels =
+            self.search.ahead(|level| self.settle(level, results).ok().map(|it| passes(it.seen)));
         levels.into_iter().filter_map(|level| self.settle(level, results).err()).collect()
     }
 
     fn job(&self, run: RunId, _: &Results) -> Option<Job> {
         let (stage, level) = (run >> STAGE_SHIFT, run % (1 << STAGE_SHIFT));
-        let (mut draft, warm_up_us) = (self.steady.clone(), self.warm_ups(level).nth(stage as usize)?);
+        let (mut draft, warm_up_us) =
+            (self.steady.clone(), self.warm_ups(level).nth(stage as usize)?);
         draft.put(format!("set warm-up {}", Span(warm_up_us)));
         for (users, value) in self.loads(level) {
             let (name, setting) = (&users.name, load_setting(users));
@@ -278,7 +282,8 @@ impl Question for Capacity {
             draft.put(format!("set {name} ramp {}", Span(warm_up_us * 3 / 4)));
             draft.put(format!("at 0s set {name} rate {value}"));
         }
-        let measured_us = self.measured_us.max(REQUESTS_MIN.div_ceil(self.rate(level).max(1)) * SECOND_US);
+        let measured_us =
+            self.measured_us.max(REQUESTS_MIN.div_ceil(self.rate(level).max(1)) * SECOND_US);
         draft.put(format!("end {}", Span(warm_up_us + measured_us)));
         let job = Job::new(&self.load_text(level), &draft, Focus::WorstFrom(warm_up_us));
         Some(Job { gauges: self.steadiness.gauges(warm_up_us, warm_up_us + measured_us), ..job })
@@ -311,7 +316,11 @@ impl Question for Capacity {
                 .passed
                 .and(violated)
                 .and_then(|it| limiting_part(seen(it), &self.goals)),
-            is_steady: search.passed.into_iter().chain(search.failed).all(|it| levels[&it].unsettled.is_none()),
+            is_steady: search
+                .passed
+                .into_iter()
+                .chain(search.failed)
+                .all(|it| levels[&it].unsettled.is_none()),
         };
         report.status = own.conclusion();
         if violated != search.failed || !findings.is_steady {
@@ -319,7 +328,9 @@ impl Question for Capacity {
         }
         report.headline = self.headline(search, &findings);
         if !findings.is_steady {
-            report.headline.insert_str(0, "No steady state was reached, so this is only a rough answer. ");
+            report
+                .headline
+                .insert_str(0, "No steady state was reached, so this is only a rough answer. ");
         }
         report.details = self.details(search, &levels);
         if let Some((level, GoalVerdict { goal, detail, .. })) = wrong_data {
@@ -330,14 +341,17 @@ impl Question for Capacity {
             ));
         }
 
-        let mut table =
-            Table::new("Loads tried", &["Load", "Throughput", "Availability", "p99", "Goals", "Warm-up"]);
+        let mut table = Table::new(
+            "Loads tried",
+            &["Load", "Throughput", "Availability", "p99", "Goals", "Warm-up"],
+        );
         for (&level, Settled { run, seen, warm_up_us, unsettled }) in &levels {
             let [throughput, availability, p99] =
                 [Metric::Throughput, Metric::Availability, Metric::P99]
                     .map(|it| seen.whole.cell(it));
             let (load, goals) = (self.load_text(level).into(), verdicts::summary(&seen.goals));
-            let warm_up = duration_text(*warm_up_us) + if unsettled.is_some() { ", not enough" } else { "" };
+            let warm_up =
+                duration_text(*warm_up_us) + if unsettled.is_some() { ", not enough" } else { "" };
             table.add([load, throughput, availability, p99, goals, warm_up.into()], Some(*run));
         }
         report.tables.push(table);

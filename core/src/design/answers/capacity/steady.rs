@@ -10,7 +10,13 @@ use alloc::vec::Vec;
 
 const WARM_UP_MAX_US: u64 = 600 * SECOND_US;
 const WARM_UP_REQUESTS_MAX: u64 = 400_000;
-const METRICS: [Metric; 5] = [Metric::Entries, Metric::HitRatio, Metric::Instances, Metric::Utilisation, Metric::QueueLength];
+const METRICS: [Metric; 5] = [
+    Metric::Entries,
+    Metric::HitRatio,
+    Metric::Instances,
+    Metric::Utilisation,
+    Metric::QueueLength,
+];
 
 /// What a design can take a long time over.
 pub struct Steadiness {
@@ -27,54 +33,97 @@ fn holds_entries(part: &Part) -> bool {
 
 impl Steadiness {
     pub fn new(design: &Design) -> Steadiness {
-        let is_slow = |it: &Part| holds_entries(it) || it.kind == PartKind::Queue || it.is_on(Setting::MaxInstances);
+        let is_slow = |it: &Part| {
+            holds_entries(it) || it.kind == PartKind::Queue || it.is_on(Setting::MaxInstances)
+        };
         let watched = (0..design.parts.len()).filter(|it| is_slow(&design.parts[*it])).collect();
-        let stores = design.parts.iter().filter(|it| matches!(it.kind, PartKind::Database | PartKind::Service));
-        let capacity = |it: &Part| it.get(Setting::Workers) * it.get(Setting::Shards) * it.get(Setting::Instances) * SECOND_US / it.get(Setting::Time).max(1);
+        let stores = design
+            .parts
+            .iter()
+            .filter(|it| matches!(it.kind, PartKind::Database | PartKind::Service));
+        let capacity = |it: &Part| {
+            it.get(Setting::Workers)
+                * it.get(Setting::Shards)
+                * it.get(Setting::Instances)
+                * SECOND_US
+                / it.get(Setting::Time).max(1)
+        };
         let least_capacity = stores.map(capacity).min().unwrap_or(u64::MAX);
         Steadiness { design: design.clone(), watched, least_capacity }
     }
 
     /// Each watched part's metrics in the two halves of the measured time.
     pub fn gauges(&self, from_us: u64, to_us: u64) -> Vec<Gauge> {
-        let halves = [Cover::Between(from_us, from_us.midpoint(to_us)), Cover::Between(from_us.midpoint(to_us), to_us)];
+        let halves = [
+            Cover::Between(from_us, from_us.midpoint(to_us)),
+            Cover::Between(from_us.midpoint(to_us), to_us),
+        ];
         let all = self.watched.iter().flat_map(|id| METRICS.map(|metric| (*id, metric)));
-        all.flat_map(|(id, metric)| halves.map(|it| Gauge::new(&self.design, Subject::Part(id), metric, it))).collect()
+        all.flat_map(|(id, metric)| {
+            halves.map(|it| Gauge::new(&self.design, Subject::Part(id), metric, it))
+        })
+        .collect()
     }
 
     /// A warm-up four times as long, or as long as a time to live, unless that is beyond the limits.
     pub fn longer(&self, warm_up_us: u64, rate: u64) -> Option<u64> {
-        let lives = self.design.parts.iter().filter(|it| holds_entries(it)).map(|it| it.get(Setting::Ttl).next_multiple_of(SECOND_US));
-        let longer_us = lives.filter(|it| *it > 3 * warm_up_us / 2).fold(4 * warm_up_us.max(2 * SECOND_US), u64::min);
-        (longer_us <= WARM_UP_MAX_US && longer_us / SECOND_US * rate <= WARM_UP_REQUESTS_MAX).then_some(longer_us)
+        let lives = self
+            .design
+            .parts
+            .iter()
+            .filter(|it| holds_entries(it))
+            .map(|it| it.get(Setting::Ttl).next_multiple_of(SECOND_US));
+        let longer_us = lives
+            .filter(|it| *it > 3 * warm_up_us / 2)
+            .fold(4 * warm_up_us.max(2 * SECOND_US), u64::min);
+        (longer_us <= WARM_UP_MAX_US && longer_us / SECOND_US * rate <= WARM_UP_REQUESTS_MAX)
+            .then_some(longer_us)
     }
 
     /// What had not settled, as a clause.
     pub fn unsettled(&self, seen: &Observation, warm_up_us: u64, passes: bool) -> Option<String> {
         self.watched.iter().enumerate().find_map(|(position, id)| {
-            let halves = |index: usize| [0, 1].map(|half| seen.value(2 * (position * METRICS.len() + index) + half).unwrap_or(0));
+            let halves = |index: usize| {
+                [0, 1].map(|half| {
+                    seen.value(2 * (position * METRICS.len() + index) + half).unwrap_or(0)
+                })
+            };
             let [entries, hits, instances, busy, waiting] = core::array::from_fn(halves);
             let part = &self.design.parts[*id];
             let what = match part.kind {
-                PartKind::Queue => (passes && waiting[1] > waiting[0] * 5 / 4 + 20).then_some("still had a growing backlog"),
-                _ if holds_entries(part) => self.cache_state(part, entries, hits[1], warm_up_us, passes),
+                PartKind::Queue => (passes && waiting[1] > waiting[0] * 5 / 4 + 20)
+                    .then_some("still had a growing backlog"),
+                _ if holds_entries(part) => {
+                    self.cache_state(part, entries, hits[1], warm_up_us, passes)
+                }
                 _ => {
                     let is_starting = warm_up_us < 3 * (part.get(Setting::StartUp) + 2 * SECOND_US)
                         && instances[1] < part.get(Setting::MaxInstances)
                         && busy[1] > part.get(Setting::TargetUtilisation) + 100_000;
-                    (is_starting || instances[1] > instances[0] * 11 / 10).then_some("was still scaling out")
+                    (is_starting || instances[1] > instances[0] * 11 / 10)
+                        .then_some("was still scaling out")
                 }
             };
             Some(format!("{} {}", part.name, what?))
         })
     }
 
-    fn cache_state(&self, part: &Part, entries: [u64; 2], hits: u64, warm_up_us: u64, passes: bool) -> Option<&'static str> {
+    fn cache_state(
+        &self,
+        part: &Part,
+        entries: [u64; 2],
+        hits: u64,
+        warm_up_us: u64,
+        passes: bool,
+    ) -> Option<&'static str> {
         let ttl_us = part.get(Setting::Ttl);
-        let is_full = part.kind == PartKind::Cache && 100 * entries[1] >= 99 * part.get(Setting::Size) * part.get(Setting::Shards);
+        let is_full = part.kind == PartKind::Cache
+            && 100 * entries[1] >= 99 * part.get(Setting::Size) * part.get(Setting::Shards);
         // An overload can keep a cold cache from filling at all.
-        let is_filling = !is_full && (100 * entries[1] > 101 * entries[0] || !passes && hits < 500_000);
-        let expiries_matter = !is_full && entries[1] * SECOND_US / ttl_us > self.least_capacity / 20;
+        let is_filling =
+            !is_full && (100 * entries[1] > 101 * entries[0] || !passes && hits < 500_000);
+        let expiries_matter =
+            !is_full && entries[1] * SECOND_US / ttl_us > self.least_capacity / 20;
         match () {
             _ if warm_up_us >= ttl_us => None,
             _ if is_filling => Some("was still filling"),

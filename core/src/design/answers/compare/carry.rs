@@ -138,7 +138,9 @@ impl Carrier<'_> {
         let second = self.names[1];
         for pair @ (own, other) in &counterparts {
             if events.iter().any(|line| retargeted(line, core::slice::from_ref(pair)) != *line) {
-                self.carried.notes.push(format!("In {second}, the faults of {own} hit one machine too: {other}."));
+                self.carried.notes.push(format!(
+                    "In {second}, the faults of {own} hit one machine too: {other}."
+                ));
             }
         }
         // A link to an instance is a link to the whole part where that has no others.
@@ -168,7 +170,8 @@ impl Carrier<'_> {
             // In `set users users 50`, the second word is a setting.
             let is_setting = matches!(seen[..], [.., "set", _]) && before == " ";
             translated += before;
-            translated += self.renamed.get(word).filter(|_| !is_setting).map_or(word, String::as_str);
+            translated +=
+                self.renamed.get(word).filter(|_| !is_setting).map_or(word, String::as_str);
             rest = after;
             seen.push(word);
         }

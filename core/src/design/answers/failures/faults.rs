@@ -72,7 +72,9 @@ pub fn all(design: &Design) -> Vec<Fault> {
         let is_single = nodes.len() == 1 || part.kind == PartKind::Region;
         let mut parts: Vec<PartId> = nodes.iter().map(|node| node.part).collect();
         parts.dedup();
-        let is_first = |it: &&&Instance| matches!(it.duty, Duty::Serves(0) | Duty::Stores { shard: 0, copy: 0 | 1 });
+        let is_first = |it: &&&Instance| {
+            matches!(it.duty, Duty::Serves(0) | Duty::Stores { shard: 0, copy: 0 | 1 })
+        };
         let alone = nodes.iter().filter(|_| !is_single).filter(is_first).map(|it| (&it.name, true));
         for (target, is_single) in alone.chain([(&part.name, is_single)]) {
             faults.extend([Kind::Crash, Kind::Slow, Kind::Isolate].map(|kind| Fault {
@@ -131,7 +133,9 @@ impl Schedule {
             from_us,
             to_us,
             grace_us,
-            settling_us: (detection_us.min(WAIT_MAX_US) + timeout_us.min(WAIT_MAX_US)).next_multiple_of(SECOND_US) + SECOND_US,
+            settling_us: (detection_us.min(WAIT_MAX_US) + timeout_us.min(WAIT_MAX_US))
+                .next_multiple_of(SECOND_US)
+                + SECOND_US,
             is_too_short: to_us - from_us < enough_us || timeout_us.max(detection_us) > WAIT_MAX_US,
             end_us: to_us + grace_us + 10 * interval_us,
         }

@@ -59,7 +59,8 @@ impl Failures {
         let (mut steady, warm_up_us) = source.steady(&mut notes);
         steady.remove("end");
         let schedule = Schedule::new(source, warm_up_us, fault_us);
-        let [from, to, warm_up, end] = [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us].map(duration_text);
+        let [from, to, warm_up, end] =
+            [schedule.from_us, schedule.to_us, warm_up_us, schedule.end_us].map(duration_text);
         let method = format!(
             "Each fault lasts from {from} to {to}, and the table's availability and p99 cover that \
              time. Goals are judged from {warm_up} to {end}, with seed {}. Whatever is slowed down \
@@ -73,7 +74,8 @@ impl Failures {
         }
         let settled_us = schedule.to_us.saturating_sub(SETTLED_INTERVALS * schedule.interval_us);
         let gauges = types.gauges(&design, Cover::Between(settled_us, schedule.to_us));
-        let (faults, probe) = (faults::all(&design), Probe::new(source, &steady, &schedule, &types));
+        let (faults, probe) =
+            (faults::all(&design), Probe::new(source, &steady, &schedule, &types));
         Failures { steady, goals, faults, schedule, design, types, gauges, probe, notes }
     }
 
@@ -103,9 +105,13 @@ impl Failures {
 
     /// Adds what the probes have shown, and returns a row for each that found something.
     fn apply_probes(&self, effects: &mut [Effect], results: &Results) -> Table {
-        let mut table = Table::new("Faults that only rare or cached requests show", &["Fault", "Requests that keep failing"]);
+        let mut table = Table::new(
+            "Faults that only rare or cached requests show",
+            &["Fault", "Requests that keep failing"],
+        );
         for effect in effects.iter_mut().filter(|it| self.needs_probe(it)) {
-            let [baseline, seen] = [BASELINE, effect.run].map(|it| results.get(&self.probe_of(it)).filter(|it| it.cut_short.is_none()));
+            let [baseline, seen] = [BASELINE, effect.run]
+                .map(|it| results.get(&self.probe_of(it)).filter(|it| it.cut_short.is_none()));
             let Some((seen, baseline)) = seen.zip(baseline) else {
                 effect.recovery = Recovery::Unknown;
                 continue;
@@ -114,7 +120,10 @@ impl Failures {
             effect.is_single_point_of_failure = !effect.failing_requests.is_empty();
             if effect.is_single_point_of_failure {
                 let name = format!("{}, with every type of request", effect.fault);
-                table.add([name.into(), list(&effect.failing_requests).into()], Some(self.probe_of(effect.run)));
+                table.add(
+                    [name.into(), list(&effect.failing_requests).into()],
+                    Some(self.probe_of(effect.run)),
+                );
             }
         }
         table
@@ -122,7 +131,8 @@ impl Failures {
 
     fn not_exercised(&self, probe: &Observation) -> Vec<String> {
         let is_reached = |id: usize| {
-            let names = [Subject::Part(id), Subject::Replicas(id)].map(|it| self.design.subject_name(it));
+            let names =
+                [Subject::Part(id), Subject::Replicas(id)].map(|it| self.design.subject_name(it));
             names.iter().any(|name| probe.whole.of(name, Metric::Requests) > Some(0))
         };
         let is_target = |id: &usize| self.faults.iter().any(|it| it.parts == [*id]);
@@ -179,7 +189,8 @@ impl Question for Failures {
         let effects = self.effects(results);
         let probed = effects.iter().filter(|it| self.needs_probe(it)).map(|it| it.run);
         let probed: Vec<RunId> = probed.collect();
-        let probes = probed.first().map(|_| BASELINE).into_iter().chain(probed).map(|it| self.probe_of(it));
+        let probes =
+            probed.first().map(|_| BASELINE).into_iter().chain(probed).map(|it| self.probe_of(it));
         (BASELINE..=self.faults.len() as RunId).chain(probes).collect()
     }
 
@@ -199,7 +210,12 @@ impl Question for Failures {
         draft.put(format!("end {}", Span(end_us)));
         self.goals.iter().for_each(|goal| draft.put(&goal.line));
         let job = Job::new(&name, &draft, Focus::Between(from_us, to_us));
-        Some(Job { interval_us, watch_from_us: from_us - SECOND_US, gauges: self.gauges.clone(), ..job })
+        Some(Job {
+            interval_us,
+            watch_from_us: from_us - SECOND_US,
+            gauges: self.gauges.clone(),
+            ..job
+        })
     }
 
     fn report(&self, results: &Results) -> Report {
@@ -231,9 +247,15 @@ impl Question for Failures {
 
         let columns = ["Fault", "Availability", "p99", "Back to normal", "Goals"];
         let mut table = Table::new("Faults, with the most serious first", &columns);
-        table.add(cells(NO_FAULT, baseline, String::new(), verdicts::summary(&baseline.goals)), Some(BASELINE));
+        table.add(
+            cells(NO_FAULT, baseline, String::new(), verdicts::summary(&baseline.goals)),
+            Some(BASELINE),
+        );
         for it in &effects {
-            table.add(cells(&it.fault, &results[&it.run], self.recovery_text(it), added(it, baseline)), Some(it.run));
+            table.add(
+                cells(&it.fault, &results[&it.run], self.recovery_text(it), added(it, baseline)),
+                Some(it.run),
+            );
         }
         report.tables.push(table);
         report.tables.extend((!probed.rows.is_empty()).then_some(probed));
@@ -266,8 +288,15 @@ fn cells(fault: &str, seen: &Observation, recovery: String, goals: Cell) -> [Cel
 
 /// The verdicts that differ from those without a fault.
 fn added(effect: &Effect, baseline: &Observation) -> Cell {
-    let is_usual = |it: &GoalVerdict| baseline.goals.iter().any(|usual| (&usual.goal, usual.status) == (&it.goal, it.status));
-    let differing: Vec<GoalVerdict> = effect.goals.iter().filter(|it| it.status != Status::Holds && !is_usual(it)).cloned().collect();
+    let is_usual = |it: &GoalVerdict| {
+        baseline.goals.iter().any(|usual| (&usual.goal, usual.status) == (&it.goal, it.status))
+    };
+    let differing: Vec<GoalVerdict> = effect
+        .goals
+        .iter()
+        .filter(|it| it.status != Status::Holds && !is_usual(it))
+        .cloned()
+        .collect();
     let all_hold = effect.goals.iter().all(|it| it.status == Status::Holds);
     let mut cell = match differing.is_empty() {
         true if !all_hold => "nothing new".into(),
@@ -279,7 +308,8 @@ fn added(effect: &Effect, baseline: &Observation) -> Cell {
         cell = Cell { text, violated: true };
     }
     if !effect.breaks_unpromised.is_empty() {
-        cell.text += &format!("; not promised, and not kept: {}", effect.breaks_unpromised.join(", "));
+        cell.text +=
+            &format!("; not promised, and not kept: {}", effect.breaks_unpromised.join(", "));
     }
     cell
 }

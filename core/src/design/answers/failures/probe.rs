@@ -27,25 +27,32 @@ impl Types {
     }
 
     pub fn gauges(&self, design: &Design, cover: Cover) -> Vec<Gauge> {
-        let both = |id| [Metric::Requests, Metric::Errors].map(|it| Gauge::new(design, Subject::Requests(id), it, cover));
+        let both = |id| {
+            [Metric::Requests, Metric::Errors]
+                .map(|it| Gauge::new(design, Subject::Requests(id), it, cover))
+        };
         self.0.iter().flat_map(|(id, _)| both(*id)).collect()
     }
 
     fn counts<'a>(&'a self, seen: &'a Observation) -> impl Iterator<Item = (&'a String, [u64; 2])> {
-        let counts = move |position: usize| [0, 1].map(|it| seen.value(2 * position + it).unwrap_or(0));
+        let counts =
+            move |position: usize| [0, 1].map(|it| seen.value(2 * position + it).unwrap_or(0));
         self.0.iter().enumerate().map(move |(position, (_, name))| (name, counts(position)))
     }
 
     /// The types that fail more often than chance explains.
     pub fn failing(&self, seen: &Observation, baseline: &Observation) -> Vec<String> {
         let pairs = self.counts(seen).zip(self.counts(baseline));
-        let failing = pairs.filter(|((_, [_, errors]), (_, [_, usual]))| *errors > usual + 3 * usual.isqrt() + 1);
+        let failing = pairs
+            .filter(|((_, [_, errors]), (_, [_, usual]))| *errors > usual + 3 * usual.isqrt() + 1);
         failing.map(|((name, _), _)| name.clone()).collect()
     }
 
     /// The types that are too few or fail too often without a fault to show a difference.
     pub fn unjudged(&self, baseline: &Observation) -> Vec<String> {
-        let unjudged = self.counts(baseline).filter(|(_, [requests, errors])| *requests < REQUESTS_MIN || 3 * errors > *requests);
+        let unjudged = self
+            .counts(baseline)
+            .filter(|(_, [requests, errors])| *requests < REQUESTS_MIN || 3 * errors > *requests);
         unjudged.map(|(name, _)| name.clone()).collect()
     }
 }
@@ -68,9 +75,14 @@ impl Probe {
         let mut draft = Draft::new(&Vec::from_iter(lines).join("\n"));
 
         // Where a part has many machines, each of them meets only some of the requests.
-        let spread = design.parts.iter().flat_map(|it| [Setting::Shards, Setting::Instances, Setting::Replicas].map(|setting| it.get(setting)));
+        let spread = design.parts.iter().flat_map(|it| {
+            [Setting::Shards, Setting::Instances, Setting::Replicas, Setting::Copies]
+                .map(|setting| it.get(setting))
+        });
         let (spread, mut slowest) = (spread.max().unwrap_or(1), u64::MAX);
-        for (id, users) in design.parts.iter().enumerate().filter(|(_, it)| it.kind == PartKind::Users) {
+        for (id, users) in
+            design.parts.iter().enumerate().filter(|(_, it)| it.kind == PartKind::Users)
+        {
             let routes = design.routes.iter().filter(|it| it.users == id).count() as u64;
             let usual = request_rate(users, users.get(load_setting(users)));
             let each = (usual / routes.max(1) / 10).clamp(1, spread);
@@ -78,7 +90,12 @@ impl Probe {
             for setting in [Setting::Load, Setting::ThinkTime, Setting::ReadBack] {
                 draft.remove(&format!("set {} {}", users.name, setting.word()));
             }
-            for setting in [&format!("rate {}", each * routes), "arrivals even", "popularity uniform", "keys 100000"] {
+            for setting in [
+                &format!("rate {}", each * routes),
+                "arrivals even",
+                "popularity uniform",
+                "keys 100000",
+            ] {
                 draft.put(format!("set {} {setting}", users.name));
             }
         }

@@ -3,6 +3,7 @@
 //! Each remedy is played with the scenario's seed. If it helps there, it and the unchanged design
 //! are played with further seeds.
 
+mod business;
 pub(super) mod data;
 mod outcome;
 mod table;
@@ -50,7 +51,9 @@ impl Remedies {
                     table::proposals(design, case.own, suspects.iter())
                 }
                 // Without a proven cause, the suspects are still worth a try.
-                None if verdict.causes == 0 => table::proposals(design, case.own, case.suspects.iter()),
+                None if verdict.causes == 0 => {
+                    table::proposals(design, case.own, case.suspects.iter())
+                }
                 None => {
                     let causes = members(verdict.causes).map(|it| &case.suspects[it]);
                     let busiest = case.suspects.iter().find(|it| it.role == Role::Bottleneck);
@@ -60,25 +63,42 @@ impl Remedies {
             let first = candidates.len();
             for proposal in proposals {
                 let is_new = candidates.iter().all(|(_, it)| it.change != proposal.change);
-                candidates.extend((is_new && candidates.len() < first + most).then_some((position, proposal)));
+                candidates.extend(
+                    (is_new && candidates.len() < first + most).then_some((position, proposal)),
+                );
             }
         }
         candidates
     }
 
     /// The runs that a candidate needs, given those that have been played.
-    fn runs_of(case: &Case, number: u32, (position, _): &Candidate, results: &Results) -> Vec<RunId> {
+    fn runs_of(
+        case: &Case,
+        number: u32,
+        (position, _): &Candidate,
+        results: &Results,
+    ) -> Vec<RunId> {
         let helps = |it| outcome::helps(&case.problems[*position], case.own, it);
         let seeds = if results.get(&(REMEDY | number)).is_some_and(helps) { SEEDS } else { 1 };
         (0..seeds).flat_map(|seed| [run_id(0, seed), REMEDY | run_id(number, seed)]).collect()
     }
 
-    fn remedy(&self, case: &Case, number: u32, (position, proposal): &Candidate, runs: &Runs) -> Option<Remedy> {
+    fn remedy(
+        &self,
+        case: &Case,
+        number: u32,
+        (position, proposal): &Candidate,
+        runs: &Runs,
+    ) -> Option<Remedy> {
         let problem = &case.problems[*position];
         let scenario = proposal.change.edited(&self.text, &self.why.source.design).ok()?;
         let lacking = |text: &str, other: &str| -> Vec<String> {
-            let statements = text.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
-            statements.filter(|line| other.lines().all(|it| it.trim() != *line)).map(String::from).collect()
+            let statements =
+                text.lines().map(str::trim).filter(|it| !it.is_empty() && !it.starts_with('#'));
+            statements
+                .filter(|line| other.lines().all(|it| it.trim() != *line))
+                .map(String::from)
+                .collect()
         };
         Some(Remedy {
             title: proposal.title.clone(),
@@ -97,7 +117,10 @@ impl Question for Remedies {
     fn runs(&self, results: &Results) -> Vec<RunId> {
         let Some(case) = self.why.case(results) else { return self.why.runs(results) };
         let (candidates, mut runs) = (self.candidates(&case), case.runs.clone());
-        for run in (0..).zip(&candidates).flat_map(|(number, it)| Remedies::runs_of(&case, number, it, results)) {
+        for run in (0..)
+            .zip(&candidates)
+            .flat_map(|(number, it)| Remedies::runs_of(&case, number, it, results))
+        {
             runs.extend(Some(run).filter(|it| !runs.contains(it)));
         }
         runs
@@ -108,7 +131,8 @@ impl Question for Remedies {
             return self.why.job(run, results);
         }
         let (case, run) = (self.why.case(results)?, run & !REMEDY);
-        let (_, proposal) = self.candidates(&case).into_iter().nth((run % (1 << SEED_SHIFT)) as usize)?;
+        let (_, proposal) =
+            self.candidates(&case).into_iter().nth((run % (1 << SEED_SHIFT)) as usize)?;
         Some(self.why.changed(&proposal.title, &proposal.change, run >> SEED_SHIFT, case.own))
     }
 
@@ -119,29 +143,48 @@ impl Question for Remedies {
     fn report(&self, results: &Results) -> Report {
         let Some(case) = self.why.case(results) else { return self.why.report(results) };
         let mut report = self.why.describe(&case, results);
-        let (candidates, mut ranked, mut sufficient) = (self.candidates(&case), Vec::new(), Vec::new());
+        let (candidates, mut ranked, mut sufficient) =
+            (self.candidates(&case), Vec::new(), Vec::new());
         for (number, candidate) in (0..).zip(&candidates) {
             let all = Remedies::runs_of(&case, number, candidate, results).into_iter();
-            let Some(all) = all.map(|it| results.get(&it)).collect::<Option<Vec<_>>>() else { continue };
-            let [before, after] = [0, 1].map(|side| all.iter().copied().skip(side).step_by(2).collect());
+            let Some(all) = all.map(|it| results.get(&it)).collect::<Option<Vec<_>>>() else {
+                continue;
+            };
+            let [before, after] =
+                [0, 1].map(|side| all.iter().copied().skip(side).step_by(2).collect());
             let (runs, problem) = (Runs { before, after }, &case.problems[candidate.0]);
             if runs.after.len() == 1 || !runs.is_confirmed(problem) {
-                report.ineffective.extend(runs.after[0].cut_short.is_none().then(|| candidate.1.title.clone()));
+                report
+                    .ineffective
+                    .extend(runs.after[0].cut_short.is_none().then(|| candidate.1.title.clone()));
             } else if let Some(remedy) = self.remedy(&case, number, candidate, &runs) {
                 let harm = if remedy.cures { remedy.drawbacks.len() } else { 0 };
-                if remedy.cures {
-                    sufficient.push(&candidate.1.change);
-                }
-                if sufficient.iter().any(|it| candidate.1.smaller.as_ref() == Some(it)) {
+                if sufficient
+                    .iter()
+                    .any(|&(it, harm)| candidate.1.is_needless_beside(it, harm == 0))
+                {
                     continue;
                 }
-                ranked.push(((candidate.0, runs.is_trade(problem), !remedy.cures, harm, runs.left(problem), number), remedy));
+                sufficient.extend(remedy.cures.then_some((&candidate.1.change, harm)));
+                ranked.push((
+                    (
+                        candidate.0,
+                        runs.is_trade(problem),
+                        !remedy.cures,
+                        harm,
+                        runs.left(problem),
+                        number,
+                    ),
+                    remedy,
+                ));
             }
         }
         ranked.sort_by_key(|it| it.0);
         report.remedies = ranked.into_iter().map(|it| it.1).collect();
         if !report.remedies.is_empty() {
-            report.notes.push(format!("Each remedy was played with {SEEDS} seeds, and its figures are medians."));
+            report.notes.push(format!(
+                "Each remedy was played with {SEEDS} seeds, and its figures are medians."
+            ));
         }
         report.notes.extend(listing("These changes did not help", &report.ineffective));
         report

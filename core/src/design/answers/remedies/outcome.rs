@@ -3,7 +3,7 @@
 use crate::design::answers::report::{capitalised, value_text};
 use crate::design::answers::trial::Observation;
 use crate::design::answers::why::problem::{Problem, check_name, is_stale_read};
-use crate::design::{DATA_CHECKS, Metric};
+use crate::design::{CHECKS, Metric};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,9 +26,13 @@ fn is_about_reads(problem: &Problem) -> bool {
 }
 
 pub fn helps(problem: &Problem, before: &Observation, after: &Observation) -> bool {
-    let has_fewer_stale_reads = || stale_reads(after).map(|it| 100 * it) < stale_reads(before).map(|it| LEFT_MAX * it);
-    let is_better = problem.is_absent(after) || problem.targets.first().is_some_and(|it| it.left(after) <= LEFT_MAX);
-    after.cut_short.is_none() && (is_better || is_about_reads(problem) && has_fewer_stale_reads())
+    let has_fewer_stale_reads =
+        || stale_reads(after).map(|it| 100 * it) < stale_reads(before).map(|it| LEFT_MAX * it);
+    let is_better = problem.is_absent(after)
+        || problem.targets.first().is_some_and(|it| it.left(after) <= LEFT_MAX);
+    after.cut_short.is_none()
+        && !problem.has_moved(after)
+        && (is_better || is_about_reads(problem) && has_fewer_stale_reads())
 }
 
 fn median(runs: &[&Observation], read: impl Fn(&Observation) -> Option<u64>) -> Option<u64> {
@@ -44,7 +48,8 @@ impl Runs<'_> {
 
     /// In how many runs the problem is absent, without and with the remedy.
     fn absences(&self, problem: &Problem) -> [usize; 2] {
-        [&self.before, &self.after].map(|runs| runs.iter().filter(|it| problem.is_absent(it)).count())
+        [&self.before, &self.after]
+            .map(|runs| runs.iter().filter(|it| problem.is_absent(it)).count())
     }
 
     pub fn cures(&self, problem: &Problem) -> bool {
@@ -53,7 +58,8 @@ impl Runs<'_> {
 
     /// Whether it mostly removes the problem only by giving up something else that users need.
     pub fn is_trade(&self, problem: &Problem) -> bool {
-        2 * self.after.iter().filter(|it| problem.is_gone(it) && !problem.is_absent(it)).count() > self.after.len()
+        2 * self.after.iter().filter(|it| problem.is_gone(it) && !problem.is_absent(it)).count()
+            > self.after.len()
     }
 
     /// Whether it does better with most seeds, and not only with the first.
@@ -64,17 +70,21 @@ impl Runs<'_> {
             None => self.medians(stale_reads).filter(|_| is_about_reads(problem)),
         };
         after > before && (self.cures(problem) || after > before + 1)
-            || measured.is_some_and(|(before, after)| before > 0 && 100 * after <= LEFT_MAX * before)
+            || measured
+                .is_some_and(|(before, after)| before > 0 && 100 * after <= LEFT_MAX * before)
     }
 
     /// How much of the problem is left, for ranking.
     pub fn left(&self, problem: &Problem) -> Option<u64> {
-        median(&self.after, |it| if is_about_reads(problem) { stale_reads(it) } else { Some(problem.mean_left(it)) })
+        median(&self.after, |it| {
+            if is_about_reads(problem) { stale_reads(it) } else { Some(problem.mean_left(it)) }
+        })
     }
 
     pub fn effect(&self, problem: &Problem) -> String {
         let ([before, after], all) = (self.absences(problem), self.after.len());
-        let runs = if after == all { format!("all {all} runs") } else { format!("{after} of {all} runs") };
+        let runs =
+            if after == all { format!("all {all} runs") } else { format!("{after} of {all} runs") };
         let change = |name: &str, metric, (before, after)| {
             let [before, after] = [before, after].map(|it| value_text(metric, it));
             format!("{name} is {after} instead of {before}.")
@@ -85,7 +95,9 @@ impl Runs<'_> {
             (Some(target), _) => {
                 let name = target.gauge.name();
                 let name = if name.starts_with('p') { name } else { capitalised(&name) };
-                let figures = self.medians(|it| target.value(it)).map(|it| change(&name, target.gauge.metric(), it));
+                let figures = self
+                    .medians(|it| target.value(it))
+                    .map(|it| change(&name, target.gauge.metric(), it));
                 let verdict = match (after, problem.is_violation) {
                     (0, true) => "The goals are still missed.".into(),
                     (0, false) => "Some of the problem remains.".into(),
@@ -97,39 +109,66 @@ impl Runs<'_> {
             (_, error) => {
                 let check = error.as_ref().and_then(|it| it.check).map(check_name);
                 let claim = check.map_or("No read is stale".into(), |it| format!("“{it}” holds"));
-                let instead = if before > 0 { format!(", instead of {before}") } else { String::new() };
-                (if after == 0 { "It still happens.".into() } else { format!("{claim} in {runs}{instead}.") }, stale)
+                let instead =
+                    if before > 0 { format!(", instead of {before}") } else { String::new() };
+                (
+                    if after == 0 {
+                        "It still happens.".into()
+                    } else {
+                        format!("{claim} in {runs}{instead}.")
+                    },
+                    stale,
+                )
             }
         };
-        let verdict = if self.is_trade(problem) { "It only trades one problem for another.".into() } else { verdict };
+        let verdict = if self.is_trade(problem) {
+            "It only trades one problem for another.".into()
+        } else {
+            verdict
+        };
         figures.map_or(verdict.clone(), |it| format!("{verdict} {it}"))
     }
 
     /// What is clearly worse with the remedy, the most serious first.
     pub fn drawbacks(&self) -> Vec<String> {
         let mut drawbacks = Vec::new();
-        for (check, name) in (0..).zip(DATA_CHECKS) {
+        for (check, name) in (0..).zip(CHECKS) {
             let has = |seen: &&&Observation| seen.errors.iter().any(|it| it.check == Some(check));
-            let [before, after] = [&self.before, &self.after].map(|runs| runs.iter().filter(has).count());
+            let [before, after] =
+                [&self.before, &self.after].map(|runs| runs.iter().filter(has).count());
             if after > before && (before == 0 || after > before + 2) {
-                drawbacks.push(format!("“{name}” fails in {after} of {} runs, instead of {before}.", self.after.len()));
+                drawbacks.push(format!(
+                    "“{name}” fails in {after} of {} runs, instead of {before}.",
+                    self.after.len()
+                ));
             }
         }
         let subjects = self.after[0].whole.measurements.iter().filter(|it| !it.is_call());
         for (position, subject) in subjects.map(|it| &it.subject).enumerate() {
             let metrics: &[Metric] = match position {
-                0 => &[Metric::ErrorRate, Metric::P99, Metric::StaleReads, Metric::DeadLetters, Metric::Instances],
+                0 => &[
+                    Metric::ErrorRate,
+                    Metric::P99,
+                    Metric::StaleReads,
+                    Metric::DeadLetters,
+                    Metric::Instances,
+                ],
                 _ => &[Metric::Utilisation, Metric::HitRatio, Metric::Lag],
             };
             for &metric in metrics {
-                let Some((before, after)) = self.medians(|it| it.whole.of(subject, metric)) else { continue };
+                let Some((before, after)) = self.medians(|it| it.whole.of(subject, metric)) else {
+                    continue;
+                };
                 let [old, new] = [before, after].map(|it| value_text(metric, it));
                 drawbacks.extend(match metric {
                     Metric::ErrorRate if after > 2 * before + 1_000 || after > before + 50_000 => Some(format!("{new} of requests fail, instead of {old}.")),
                     Metric::P99 if after > before * 5 / 4 + 2_000 => Some(format!("p99 rises from {old} to {new}.")),
                     Metric::StaleReads if after > 2 * before + 5 => Some(format!("{new} reads are stale, instead of {old}.")),
                     Metric::DeadLetters if after > 2 * before => Some(format!("{new} messages become dead letters, instead of {old}.")),
-                    Metric::Instances if after > before => Some(format!("It takes {new} machines instead of {old}.")),
+                    Metric::Instances if after > before => {
+                        let (from, to) = self.medians(|it| it.whole.get(Metric::Cost)).unwrap_or_default();
+                        Some(format!("It takes {new} machines instead of {old}, and costs {to} instead of {from}."))
+                    }
                     Metric::Utilisation if after > before + 150_000 => Some(format!("{subject} is busy {new} of the time, instead of {old}.")),
                     Metric::HitRatio if after + 100_000 < before => Some(format!("The hit ratio of {subject} falls from {old} to {new}.")),
                     Metric::Lag if after > 2 * before + 500_000 => Some(format!("The lag of {subject} rises from {old} to {new}.")),

@@ -4,7 +4,7 @@ use crate::design::answers::SECOND_US;
 use crate::design::answers::change::Change;
 use crate::design::answers::trial::Observation;
 use crate::design::answers::why::suspects::{Harm, Suspect, reads_replicas};
-use crate::design::{Design, Metric, PartId, PartKind, Setting, Subject, Verb};
+use crate::design::{Changes, Design, Metric, PartId, PartKind, Setting, Subject, Verb};
 use crate::diagram::duration_text;
 use alloc::format;
 use alloc::string::String;
@@ -24,6 +24,12 @@ impl Proposal {
     pub fn new(title: String, change: Change) -> Proposal {
         Proposal { title, change, caveat: None, smaller: None }
     }
+
+    /// Whether it only adds to a change that already cures the problem.
+    pub fn is_needless_beside(&self, cure: &Change, is_harmless: bool) -> bool {
+        self.smaller.as_ref() == Some(cure)
+            || is_harmless && cure.edits.iter().all(|it| self.change.edits.contains(it))
+    }
 }
 
 struct Table<'a> {
@@ -33,7 +39,11 @@ struct Table<'a> {
 }
 
 /// The remedies of each cause, taking turns so that a limit on their number leaves some for each.
-pub fn proposals<'a>(design: &Design, seen: &Observation, causes: impl Iterator<Item = &'a Suspect>) -> Vec<Proposal> {
+pub fn proposals<'a>(
+    design: &Design,
+    seen: &Observation,
+    causes: impl Iterator<Item = &'a Suspect>,
+) -> Vec<Proposal> {
     let mut all: Vec<(usize, Proposal)> = Vec::new();
     for cause in causes {
         let mut table = Table { design, seen, proposals: Vec::new() };
@@ -62,14 +72,22 @@ impl Table<'_> {
 
     /// Leaves out the settings that already have their value.
     fn of_part(&self, part: PartId, values: &[(Setting, u64)]) -> Change {
-        let new = values.iter().filter(|(setting, value)| self.design.parts[part].get(*setting) != (*value).min(setting.range().1));
-        new.fold(Change::default(), |change, &(setting, value)| change.set(self.design, part, None, setting, value))
+        let new = values.iter().filter(|(setting, value)| {
+            self.design.parts[part].get(*setting) != (*value).min(setting.range().1)
+        });
+        new.fold(Change::default(), |change, &(setting, value)| {
+            change.set(self.design, part, None, setting, value)
+        })
     }
 
     fn of_calls(&self, callers: &[PartId], to: PartId, values: &[(Setting, u64)]) -> Change {
         let all = callers.iter().flat_map(|from| values.iter().map(move |it| (*from, *it)));
-        let new = all.filter(|(from, (setting, value))| self.design.call_setting(*from, to, *setting) != *value);
-        new.fold(Change::default(), |change, (from, (setting, value))| change.set(self.design, from, Some(to), setting, value))
+        let new = all.filter(|(from, (setting, value))| {
+            self.design.call_setting(*from, to, *setting) != *value
+        });
+        new.fold(Change::default(), |change, (from, (setting, value))| {
+            change.set(self.design, from, Some(to), setting, value)
+        })
     }
 
     fn add(&mut self, title: String, change: Change, caveat: Option<String>) {
@@ -79,7 +97,11 @@ impl Table<'_> {
     }
 
     fn add_for(&mut self, cause: &Suspect) {
-        let servers = cause.parts.iter().copied().filter(|it| Setting::Workers.applies_to(self.design.parts[*it].kind));
+        let servers = cause
+            .parts
+            .iter()
+            .copied()
+            .filter(|it| Setting::Workers.applies_to(self.design.parts[*it].kind));
         let servers: Vec<PartId> = servers.collect();
         match (cause.harm, &cause.parts[..]) {
             (Harm::Call, &[from, to]) if self.callers(to).contains(&from) => {
@@ -94,14 +116,28 @@ impl Table<'_> {
             (Harm::Distance, &[from, to]) => {
                 let region = self.design.parts[from].get(Setting::Region);
                 let title = format!("Move {} to the region of {}", self.name(to), self.name(from));
-                self.add(title, self.of_part(to, &[(Setting::Region, region)]), Some("Both then fail with that region.".into()));
+                self.add(
+                    title,
+                    self.of_part(to, &[(Setting::Region, region)]),
+                    Some("Both then fail with that region.".into()),
+                );
             }
             (Harm::Retries, callers) => {
                 let calls = self.design.calls().into_iter().filter(|it| callers.contains(&it.from));
-                let calls: Vec<_> = calls.filter(|it| self.design.call_setting(it.from, it.to, Setting::Attempts) > 1).collect();
-                for (title, setting) in [("Give the retries a budget", Setting::RetryBudget), ("Add circuit breakers where calls are retried", Setting::Breaker)] {
-                    let changes = calls.iter().map(|it| self.of_calls(&[it.from], it.to, &[(setting, 1)]));
-                    self.add(title.into(), changes.fold(Change::default(), |all, it| all.and(&it)), None);
+                let calls: Vec<_> = calls
+                    .filter(|it| self.design.call_setting(it.from, it.to, Setting::Attempts) > 1)
+                    .collect();
+                for (title, setting) in [
+                    ("Give the retries a budget", Setting::RetryBudget),
+                    ("Add circuit breakers where calls are retried", Setting::Breaker),
+                ] {
+                    let changes =
+                        calls.iter().map(|it| self.of_calls(&[it.from], it.to, &[(setting, 1)]));
+                    self.add(
+                        title.into(),
+                        changes.fold(Change::default(), |all, it| all.and(&it)),
+                        None,
+                    );
                 }
             }
             (harm, _) => servers.into_iter().for_each(|part| self.add_for_part(harm, part)),
@@ -122,7 +158,11 @@ impl Table<'_> {
                 self.do_without(&callers, id);
                 let after_us = self.usual_us(&callers, id, 2);
                 let title = format!("Hedge calls to {name} after {}", duration_text(after_us));
-                self.add(title, self.of_calls(&callers, id, &[(Setting::HedgeAfter, after_us)]), None);
+                self.add(
+                    title,
+                    self.of_calls(&callers, id, &[(Setting::HedgeAfter, after_us)]),
+                    None,
+                );
                 let title = format!("Send calls to the least busy instance of {name}");
                 if part.get(Setting::Instances) > 1 {
                     self.add(title, self.of_calls(&callers, id, &[(Setting::Policy, 2)]), None);
@@ -134,10 +174,18 @@ impl Table<'_> {
                 self.do_without(&callers, id);
             }
             Harm::Quota => {
-                let load = self.seen.focus.of(name, Metric::Load).max(self.seen.whole.of(name, Metric::Load));
+                let load = self
+                    .seen
+                    .focus
+                    .of(name, Metric::Load)
+                    .max(self.seen.whole.of(name, Metric::Load));
                 let limit = (load.unwrap_or(0) * 3 / 2).next_multiple_of(10);
                 if part.is_on(Setting::RateLimit) {
-                    self.add(format!("Raise the rate limit of {name} to {limit}/s"), self.of_part(id, &[(Setting::RateLimit, limit)]), None);
+                    self.add(
+                        format!("Raise the rate limit of {name} to {limit}/s"),
+                        self.of_part(id, &[(Setting::RateLimit, limit)]),
+                        None,
+                    );
                 }
                 self.combine(&callers, id);
                 self.retry(&callers, id);
@@ -148,19 +196,63 @@ impl Table<'_> {
                 self.combine(&callers, id);
                 if Setting::ShedAfter.applies_to(part.kind) {
                     let wait_us = rounded_up(4 * part.get(Setting::Time).max(10_000));
-                    let title = format!("Shed requests that have waited {} at {name}", duration_text(wait_us));
+                    let title = format!(
+                        "Shed requests that have waited {} at {name}",
+                        duration_text(wait_us)
+                    );
                     self.add(title, self.of_part(id, &[(Setting::ShedAfter, wait_us)]), None);
                 }
                 if Setting::Blocking.applies_to(part.kind) {
-                    self.add(format!("Free the workers of {name} while they wait for calls"), self.of_part(id, &[(Setting::Blocking, 0)]), None);
+                    self.add(
+                        format!("Free the workers of {name} while they wait for calls"),
+                        self.of_part(id, &[(Setting::Blocking, 0)]),
+                        None,
+                    );
                 }
+            }
+            Harm::Poison => {
+                for queue in design
+                    .calls()
+                    .into_iter()
+                    .filter(|it| it.to == id && design.parts[it.from].kind == PartKind::Queue)
+                {
+                    let title = format!(
+                        "Move a message of {} to the dead-letter queue after 3 deliveries",
+                        self.name(queue.from)
+                    );
+                    self.add(title, self.of_part(queue.from, &[(Setting::MaxDeliveries, 3)]), None);
+                }
+            }
+            Harm::Contention => {
+                for table in design
+                    .tables
+                    .iter()
+                    .filter(|it| it.database == id && it.changes == Changes::Conditional)
+                {
+                    self.add(
+                        format!("Change {} atomically", table.name),
+                        Change::default().changes(table, Changes::Atomic),
+                        None,
+                    );
+                }
+                self.add(
+                    format!("Try {name} up to 4 times"),
+                    self.of_calls(&callers, id, &[(Setting::Attempts, 4)]),
+                    None,
+                );
             }
             Harm::Misses => {
                 for (what, setting) in [("size", Setting::Size), ("time to live", Setting::Ttl)] {
-                    let keys = design.parts.iter().filter(|it| it.kind == PartKind::Users).map(|it| it.get(Setting::Keys));
-                    let value = (10 * part.get(setting)).max(keys.max().filter(|_| setting == Setting::Size).unwrap_or(0));
+                    let keys = design
+                        .parts
+                        .iter()
+                        .filter(|it| it.kind == PartKind::Users)
+                        .map(|it| it.get(Setting::Keys));
+                    let value = (10 * part.get(setting))
+                        .max(keys.max().filter(|_| setting == Setting::Size).unwrap_or(0));
                     if setting.applies_to(part.kind) {
-                        let title = format!("Raise the {what} of {name} to {}", setting.unit().text(value));
+                        let title =
+                            format!("Raise the {what} of {name} to {}", setting.unit().text(value));
                         self.add(title, self.of_part(id, &[(setting, value)]), None);
                     }
                 }
@@ -171,51 +263,120 @@ impl Table<'_> {
 
     /// A round multiple of what a call to a part takes while all is well.
     fn usual_us(&self, callers: &[PartId], to: PartId, times: u64) -> u64 {
-        let subjects = callers.iter().flat_map(|&from| [Subject::Call(from, to), Subject::ReplicaCall(from, to)]);
-        let medians = subjects.filter_map(|it| self.seen.opening.of(&self.design.subject_name(it), Metric::P95));
-        rounded_up(times * medians.max().unwrap_or(0).max(self.design.parts[to].get(Setting::Time)).max(2_000))
+        let subjects = callers
+            .iter()
+            .flat_map(|&from| [Subject::Call(from, to), Subject::ReplicaCall(from, to)]);
+        let medians = subjects
+            .filter_map(|it| self.seen.opening.of(&self.design.subject_name(it), Metric::P95));
+        rounded_up(
+            times
+                * medians
+                    .max()
+                    .unwrap_or(0)
+                    .max(self.design.parts[to].get(Setting::Time))
+                    .max(2_000),
+        )
     }
 
     /// A timeout that leaves time for more attempts, if that is shorter than the present one.
     fn quick_timeout(&self, callers: &[PartId], to: PartId) -> u64 {
-        let present = callers.iter().map(|from| self.design.call_setting(*from, to, Setting::Timeout));
+        let present =
+            callers.iter().map(|from| self.design.call_setting(*from, to, Setting::Timeout));
         present.fold(self.usual_us(callers, to, 2), u64::min)
     }
 
     fn retry(&mut self, callers: &[PartId], to: PartId) {
         let timeout_us = self.quick_timeout(callers, to);
-        let title = format!("Try {} up to 4 times, with a timeout of {}", self.name(to), duration_text(timeout_us));
-        self.add(title, self.of_calls(callers, to, &[(Setting::Attempts, 4), (Setting::Timeout, timeout_us)]), None);
+        let title = format!(
+            "Try {} up to 4 times, with a timeout of {}",
+            self.name(to),
+            duration_text(timeout_us)
+        );
+        self.add(
+            title,
+            self.of_calls(callers, to, &[(Setting::Attempts, 4), (Setting::Timeout, timeout_us)]),
+            None,
+        );
     }
 
     fn do_without(&mut self, callers: &[PartId], to: PartId) {
         let (design, name) = (self.design, &self.design.parts[to].name);
         let timeout_us = self.quick_timeout(callers, to);
-        let title = format!("Give up on {name} after {}, with a circuit breaker", duration_text(timeout_us));
-        self.add(title, self.of_calls(callers, to, &[(Setting::Timeout, timeout_us), (Setting::Breaker, 1)]), None);
+        let title = format!(
+            "Give up on {name} after {}, with a circuit breaker",
+            duration_text(timeout_us)
+        );
+        self.add(
+            title,
+            self.of_calls(callers, to, &[(Setting::Timeout, timeout_us), (Setting::Breaker, 1)]),
+            None,
+        );
         // Without a store, or the next hop of its path, a request has no answer.
-        let is_hop = |from: &PartId| (0..design.types.len()).any(|it| design.next_hop(*from, it).is_some_and(|it| it.target == Some(to)));
-        let is_extra = matches!(design.parts[to].kind, PartKind::Service | PartKind::ThirdParty | PartKind::Queue);
+        let is_hop = |from: &PartId| {
+            (0..design.types.len())
+                .any(|it| design.next_hop(*from, it).is_some_and(|it| it.target == Some(to)))
+        };
+        let is_extra = matches!(
+            design.parts[to].kind,
+            PartKind::Service | PartKind::ThirdParty | PartKind::Queue
+        );
         if is_extra && !callers.iter().any(is_hop) {
-            let title = format!("Make {name} optional, with a timeout of {}", duration_text(timeout_us));
-            let change = self.of_calls(callers, to, &[(Setting::Timeout, timeout_us), (Setting::Required, 0)]);
-            self.add(title, change, Some(format!("Requests succeed without what {name} does for them.")));
+            let title =
+                format!("Make {name} optional, with a timeout of {}", duration_text(timeout_us));
+            let change = self.of_calls(
+                callers,
+                to,
+                &[(Setting::Timeout, timeout_us), (Setting::Required, 0)],
+            );
+            self.add(
+                title,
+                change,
+                Some(format!("Requests succeed without what {name} does for them.")),
+            );
         }
     }
 
     fn redeliver_sooner(&mut self, worker: PartId) {
         let design = self.design;
-        for queue in design.calls().into_iter().filter(|it| it.to == worker && design.parts[it.from].kind == PartKind::Queue) {
-            let after_us = self.usual_us(&[queue.from], worker, 2).min(design.parts[queue.from].get(Setting::RedeliverAfter));
-            let title = format!("Deliver the messages of {} again after {}", self.name(queue.from), duration_text(after_us));
+        for queue in design
+            .calls()
+            .into_iter()
+            .filter(|it| it.to == worker && design.parts[it.from].kind == PartKind::Queue)
+        {
+            let after_us = self
+                .usual_us(&[queue.from], worker, 2)
+                .min(design.parts[queue.from].get(Setting::RedeliverAfter));
+            let title = format!(
+                "Deliver the messages of {} again after {}",
+                self.name(queue.from),
+                duration_text(after_us)
+            );
             self.add(title, self.of_part(queue.from, &[(Setting::RedeliverAfter, after_us)]), None);
         }
     }
 
     fn combine(&mut self, callers: &[PartId], to: PartId) {
         if Verb::Get.applies_to(self.design.parts[to].kind) {
-            self.add(format!("Combine equal reads of {}", self.name(to)), self.of_calls(callers, to, &[(Setting::Combine, 1)]), None);
+            self.add(
+                format!("Combine equal reads of {}", self.name(to)),
+                self.of_calls(callers, to, &[(Setting::Combine, 1)]),
+                None,
+            );
         }
+    }
+
+    /// Lets callers get around a dead machine.
+    fn guarded(&self, callers: &[PartId], to: PartId) -> Change {
+        let timeout_us = self.quick_timeout(callers, to);
+        self.of_calls(
+            callers,
+            to,
+            &[
+                (Setting::HealthCheck, 100_000),
+                (Setting::Attempts, 2),
+                (Setting::Timeout, timeout_us),
+            ],
+        )
     }
 
     fn add_spare(&mut self, id: PartId, callers: &[PartId]) {
@@ -223,30 +384,62 @@ impl Table<'_> {
         let name = &part.name;
         match part.kind {
             PartKind::Database => {
-                let mut change = self.of_part(id, &[(Setting::Replicas, part.get(Setting::Replicas).max(1)), (Setting::Failover, 1)]);
+                let mut change = self.of_part(
+                    id,
+                    &[
+                        (Setting::Replicas, part.get(Setting::Replicas).max(1)),
+                        (Setting::Failover, 1),
+                    ],
+                );
                 if !part.is_on(Setting::Replicas) {
                     change = change.read_from(design, id, false);
                 }
-                let synchronous = change.clone().and(&self.of_part(id, &[(Setting::Replication, 1)]));
+                let synchronous =
+                    change.clone().and(&self.of_part(id, &[(Setting::Replication, 1)]));
                 if !part.has_controller() {
-                    self.add(format!("Fail over to a synchronous replica of {name}"), synchronous, None);
+                    self.add(
+                        format!("Fail over to a synchronous replica of {name}"),
+                        synchronous,
+                        None,
+                    );
                     self.add(format!("Fail over to a replica of {name}"), change, None);
                 } else if part.get(Setting::FailoverAfter) >= 400_000 {
                     let sooner_us = part.get(Setting::FailoverAfter) / 4;
                     let title = format!("Fail over after {}", duration_text(sooner_us));
-                    self.add(title, self.of_part(id, &[(Setting::FailoverAfter, sooner_us)]), Some("A short pause can then cause a failover.".into()));
+                    self.add(
+                        title,
+                        self.of_part(id, &[(Setting::FailoverAfter, sooner_us)]),
+                        Some("A short pause can then cause a failover.".into()),
+                    );
                 }
             }
-            PartKind::Cache => {
-                let shards = 4 * part.get(Setting::Shards);
-                self.add(format!("Spread {name} over {shards} shards"), self.of_part(id, &[(Setting::Shards, shards)]), None);
+            PartKind::Cache | PartKind::Queue => {
+                let (copies, shards) =
+                    (part.get(Setting::Copies) + 1, 4 * part.get(Setting::Shards));
+                let change =
+                    self.of_part(id, &[(Setting::Copies, copies)]).and(&self.guarded(callers, id));
+                self.add(
+                    format!("Keep {copies} copies of {name}, with health checks and a retry"),
+                    change,
+                    None,
+                );
+                if part.kind == PartKind::Cache {
+                    self.add(
+                        format!("Spread {name} over {shards} shards"),
+                        self.of_part(id, &[(Setting::Shards, shards)]),
+                        None,
+                    );
+                }
             }
             kind if Setting::Instances.applies_to(kind) => {
-                let timeout_us = self.quick_timeout(callers, id);
-                let guarded = [(Setting::HealthCheck, 100_000), (Setting::Attempts, 2), (Setting::Timeout, timeout_us)];
-                let change = self.of_part(id, &[(Setting::Instances, part.get(Setting::Instances) + 1)]);
+                let change =
+                    self.of_part(id, &[(Setting::Instances, part.get(Setting::Instances) + 1)]);
                 let more = if callers.is_empty() { "" } else { ", with health checks and a retry" };
-                self.add(format!("Add an instance of {name}{more}"), change.and(&self.of_calls(callers, id, &guarded)), None);
+                self.add(
+                    format!("Add an instance of {name}{more}"),
+                    change.and(&self.guarded(callers, id)),
+                    None,
+                );
             }
             _ => {}
         }
@@ -262,14 +455,27 @@ impl Table<'_> {
             _ => (Setting::Instances, "instances"),
         };
         let mut smaller = None;
-        for count in [2, 4].map(|times| times * part.get(setting)).into_iter().filter(|it| *it <= setting.range().1) {
-            let proposal = Proposal::new(format!("Run {count} {noun} of {name}"), self.of_part(id, &[(setting, count)]));
+        for count in [2, 4]
+            .map(|times| times * part.get(setting))
+            .into_iter()
+            .filter(|it| *it <= setting.range().1)
+        {
+            let proposal = Proposal::new(
+                format!("Run {count} {noun} of {name}"),
+                self.of_part(id, &[(setting, count)]),
+            );
             let smaller = smaller.replace(proposal.change.clone());
             self.proposals.push(Proposal { smaller, ..proposal });
         }
         let workers = 4 * part.get(Setting::Workers);
-        let connections = Some((Setting::Connections, part.get(Setting::Connections).max(4 * workers))).filter(|_| part.kind == PartKind::Database);
+        let connections =
+            Some((Setting::Connections, part.get(Setting::Connections).max(4 * workers)))
+                .filter(|_| part.kind == PartKind::Database);
         let values: Vec<_> = [(Setting::Workers, workers)].into_iter().chain(connections).collect();
-        self.add(format!("Give {name} {workers} workers"), self.of_part(id, &values), Some("That takes larger machines.".into()));
+        self.add(
+            format!("Give {name} {workers} workers"),
+            self.of_part(id, &values),
+            Some("That takes larger machines.".into()),
+        );
     }
 }

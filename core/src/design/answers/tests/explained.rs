@@ -16,26 +16,42 @@ fn steps(report: &Report) -> Vec<&str> {
 
 #[test]
 fn a_slow_part_is_named_with_both_figures_and_a_harmless_fault_is_not() {
-    let report = why(SERVICE, "set app workers 50\nat 1s pause app for 1ms\nat 2s set app time 400ms\nend 5s\nexpect p99 < 100ms");
+    let report = why(
+        SERVICE,
+        "set app workers 50\nat 1s pause app for 1ms\nat 2s set app time 400ms\nend 5s\nexpect p99 < 100ms",
+    );
     assert_eq!(report.headline, "app slows from 40 ms to 400 ms at 2 s, so p99 is 399.4 ms.");
     assert_says(&report, "With app back at 40 ms, p99 is 40");
     let time = report.tables.iter().find(|it| it.title.starts_with("Where")).expect("a table");
-    assert_eq!(Vec::from_iter(time.rows[0].cells.iter().map(|it| &*it.text)), ["in app", "400 ms", "100%"]);
+    assert_eq!(
+        Vec::from_iter(time.rows[0].cells.iter().map(|it| &*it.text)),
+        ["in app", "400 ms", "100%"]
+    );
 }
 
 #[test]
 fn the_chain_goes_from_the_trigger_to_the_bottleneck() {
-    let cached = SHOP.replace("view: get db", "view: get cache, else get db, fill cache").replace("50%", "");
+    let cached =
+        SHOP.replace("view: get db", "view: get cache, else get db, fill cache").replace("50%", "");
     let more = "part cache cache\nset shoppers keys 3\nset app workers 500\nset db workers 1\nset db time 70ms\n\
                 set db distribution constant\nat 2s set cache errors 100%\nend 12s";
     let headline = why(&cached, more).headline;
-    assert!(headline.starts_with("cache starts to fail 100% of its calls at 2 s, so db is overloaded, and "), "{headline}");
+    assert!(
+        headline.starts_with(
+            "cache starts to fail 100% of its calls at 2 s, so db is overloaded, and "
+        ),
+        "{headline}"
+    );
 }
 
 #[test]
 fn nobody_is_blamed_if_no_experiment_helps() {
     let report = why(SERVICE, "at 1s pause app for 1ms\nend 3s\nexpect instances <= 0");
-    assert!(report.headline.ends_with("and no experiment has found the cause."), "{}", report.headline);
+    assert!(
+        report.headline.ends_with("and no experiment has found the cause."),
+        "{}",
+        report.headline
+    );
 }
 
 #[test]
@@ -52,36 +68,69 @@ fn the_answer_does_not_depend_on_the_order_of_the_results() {
 
 #[test]
 fn a_remedy_keeps_the_comments_and_the_fault_of_one_machine() {
-    let text = format!("{SHOP}# The disk dies.\nat 2s crash db\nend 12s\nexpect availability >= 80%\n");
+    let text =
+        format!("{SHOP}# The disk dies.\nat 2s crash db\nend 12s\nexpect availability >= 80%\n");
     let report = Inquiry::remedies(&Source::new(&text).expect("a design"), None).finish();
-    let remedy = report.remedies.iter().find(|it| it.title == "Fail over to a replica of db").expect("a failover");
-    assert!(remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4."), "{remedy:?}");
+    let remedy = report
+        .remedies
+        .iter()
+        .find(|it| it.title == "Fail over to a replica of db")
+        .expect("a failover");
+    assert!(
+        remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4."),
+        "{remedy:?}"
+    );
     assert_eq!(remedy.removed_lines, ["at 2s crash db"]);
-    assert!(remedy.scenario.contains("# The disk dies.\nat 2s crash db-primary\n"), "{}", remedy.scenario);
+    assert!(
+        remedy.scenario.contains("# The disk dies.\nat 2s crash db-primary\n"),
+        "{}",
+        remedy.scenario
+    );
     let verdicts = Run::new(&remedy.scenario).expect("a scenario").finish();
-    assert!(verdicts.iter().all(|it| it.status() != crate::run::VerdictStatus::Violated), "{verdicts:?}");
+    assert!(
+        verdicts.iter().all(|it| it.status() != crate::run::VerdictStatus::Violated),
+        "{verdicts:?}"
+    );
 }
 
 #[test]
 fn refusing_requests_is_no_cure_for_latency() {
-    let report = Inquiry::remedies(&source(SERVICE, "set shoppers rate 70\nend 6s\nexpect p99 < 400ms"), None).finish();
-    assert_eq!((&*report.remedies[0].title, report.remedies[0].cures), ("Run 2 instances of app", true));
-    let shedding = report.remedies.iter().find(|it| it.title.starts_with("Shed")).expect("shedding");
+    let report = Inquiry::remedies(
+        &source(SERVICE, "set shoppers rate 70\nend 6s\nexpect p99 < 400ms"),
+        None,
+    )
+    .finish();
+    assert_eq!(
+        (&*report.remedies[0].title, report.remedies[0].cures),
+        ("Run 2 instances of app", true)
+    );
+    let shedding =
+        report.remedies.iter().find(|it| it.title.starts_with("Shed")).expect("shedding");
     assert!(!shedding.cures && shedding.drawbacks[0].contains("of requests fail"), "{shedding:?}");
 }
 
 #[test]
 fn a_stale_fill_is_told_as_the_history_of_its_key_although_it_is_not_promised() {
-    let cached = SHOP.replace("view: get db", "view: get cache, else get db replica, fill cache").replace("put db", "put db, delete cache");
+    let cached = SHOP
+        .replace("view: get db", "view: get cache, else get db replica, fill cache")
+        .replace("put db", "put db, delete cache");
     let more = "part cache cache\nset db replicas 1\nset db lag 300ms\nset shoppers keys 30\nset shoppers popularity uniform\nend 20s";
     let report = Inquiry::remedies(&source(&cached, more), None).finish();
     assert_eq!(report.status, crate::design::answers::Conclusion::Holds);
     assert_says(&report, "does not promise to avoid that");
     let steps = steps(&report);
-    for step in ["The write removes the key from cache.", "Another request reads the old value from db-replica.", "That request puts the old value into cache."] {
+    for step in [
+        "The write removes the key from cache.",
+        "Another request reads the old value from db-replica.",
+        "That request puts the old value into cache.",
+    ] {
         assert!(steps.contains(&step), "{steps:?}");
     }
-    assert!(report.remedies[0].cures && report.remedies[0].title.contains("db"), "{:?}", report.remedies);
+    assert!(
+        report.remedies[0].cures && report.remedies[0].title.contains("db"),
+        "{:?}",
+        report.remedies
+    );
 }
 
 #[test]

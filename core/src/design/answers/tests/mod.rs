@@ -348,27 +348,33 @@ fn a_part_that_only_a_rare_or_a_cached_request_needs_is_a_single_point_of_failur
 
 #[test]
 fn what_no_request_exercised_is_not_called_safe() {
-    let design = SERVICE.replace("latency 0ms", "set app instances 2\nset shoppers health-check 100ms");
+    let design =
+        SERVICE.replace("latency 0ms", "set app instances 2\nset shoppers health-check 100ms");
     let fallback = "part main service\npart spare service\non app view: call main, else call spare\n\
                     set app->main timeout 50ms\nset app workers 50";
     let (report, found) = failures(&design, fallback);
     assert_eq!(found.not_exercised, ["spare"]);
     assert_says(&report, "which leaves out spare");
-    let (report, _) = failures(&design, "set app errors 60%\nexpect p99 < 5s\nexpect availability >= 0%");
+    let (report, _) =
+        failures(&design, "set app errors 60%\nexpect p99 < 5s\nexpect availability >= 0%");
     assert_ne!(report.status, Conclusion::Holds, "{report:?}");
 }
 
 #[test]
 fn one_slow_instance_does_less_harm_than_all() {
     let (_, found) = failures(SHOP, "set app workers 2\nset app time 40ms");
-    let [one, all] = ["slow down app-1", "slow down all of app"].map(|it| effect(&found, it).availability);
+    let [one, all] =
+        ["slow down app-1", "slow down all of app"].map(|it| effect(&found, it).availability);
     assert!(all < one && one < Some(1_000_000), "{one:?} {all:?}");
 }
 
 #[test]
 fn a_row_shows_only_what_its_fault_adds() {
     let (report, _) = failures(SERVICE, "expect p99 < 10ms");
-    let goals = |fault: &str| &report.tables[0].rows.iter().find(|it| it.cells[0].text == fault).expect(fault).cells[4].text;
+    let goals = |fault: &str| {
+        &report.tables[0].rows.iter().find(|it| it.cells[0].text == fault).expect(fault).cells[4]
+            .text
+    };
     assert_eq!(goals("no fault"), "violated: p99 < 10ms");
     assert_eq!(goals("crash app"), "violated: availability >= 99%");
 }
@@ -382,7 +388,8 @@ fn capacity_is_that_of_a_warm_cache_or_says_that_there_was_none() {
     let (report, found) = capacity(SERVICE, &format!("{cached}\nset shoppers keys 200"));
     assert!(found.is_steady);
     assert_says(&report, "up to 47 requests a second, and app is the limit");
-    let vast = "set shoppers keys 100000\nset cache size 100000\nset shoppers rate 8\nset db time 200ms";
+    let vast =
+        "set shoppers keys 100000\nset cache size 100000\nset shoppers rate 8\nset db time 200ms";
     let (report, found) = capacity(SERVICE, &format!("{cached}\n{vast}"));
     assert_eq!((found.is_steady, report.status >= Conclusion::Unknown), (false, true));
     assert_says(&report, "cache was still filling");
@@ -394,8 +401,12 @@ fn a_comparison_keeps_a_fault_of_one_machine_to_one_machine() {
     let second = source(SHOP, "set db replicas 1\nset db failover on");
     let mut inquiry = Inquiry::compare([&first, &second], ["plain", "failover"]);
     let Found::Comparison(found) = inquiry.finish().findings.0 else { panic!() };
-    let [plain, failover] = [0, 1].map(|side| found.designs[side].run.get(Metric::Errors).expect("errors"));
+    let [plain, failover] =
+        [0, 1].map(|side| found.designs[side].run.get(Metric::Errors).expect("errors"));
     assert!(3 * failover < plain, "{failover} {plain}");
     let scenario = inquiry.job(1).expect("a job").scenario;
-    assert!(scenario.contains("restart db-primary\n") && scenario.contains("set db time 11ms"), "{scenario}");
+    assert!(
+        scenario.contains("restart db-primary\n") && scenario.contains("set db time 11ms"),
+        "{scenario}"
+    );
 }

@@ -16,7 +16,7 @@ use super::source::{Role, Source};
 use super::trial::{Examined, Focus, Job, Observation};
 use super::verdicts::{self, GoalVerdict, Status};
 use super::{Question, Results, RunId, SECOND_US, measurements};
-use crate::design::DATA_CHECKS;
+use crate::design::CHECKS;
 use crate::diagram::duration_text;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -74,7 +74,9 @@ pub(super) struct Case<'a> {
 impl Case<'_> {
     /// The problem that the answer is about. Stale reads within their bound are only mentioned.
     fn main_problem(&self) -> Option<&Problem> {
-        let is_minor = |it: &Problem| !it.is_violation && it.error.as_ref().is_some_and(|it| it.check.is_none());
+        let is_minor = |it: &Problem| {
+            !it.is_violation && it.error.as_ref().is_some_and(|it| it.check.is_none())
+        };
         self.problems.first().filter(|it| !is_minor(it))
     }
 }
@@ -95,7 +97,7 @@ impl Why {
     pub fn case<'a>(&self, results: &'a Results) -> Option<Case<'a>> {
         let own = results.get(&OWN)?;
         let violated = verdicts::named(&own.goals, Status::Violated);
-        let checks = (0..).zip(DATA_CHECKS).filter(|(_, name)| violated.contains(name));
+        let checks = (0..).zip(CHECKS).filter(|(_, name)| violated.contains(name));
         let problems = self.gauges.problems(own, &Vec::from_iter(checks.map(|it| it.0)));
         let (suspects, runs) = (Vec::new(), vec![OWN]);
         let mut case = Case { own, problems, suspects, runs, verdict: None };
@@ -123,7 +125,8 @@ impl Why {
 
     pub fn describe(&self, case: &Case, results: &Results) -> Report {
         let (seen, mut causes) = (case.own, Vec::new());
-        let mut report = Report { notes: self.notes.clone(), status: seen.conclusion(), ..Report::default() };
+        let mut report =
+            Report { notes: self.notes.clone(), status: seen.conclusion(), ..Report::default() };
         let is_chosen = matches!(self.focus, Focus::Between(..));
         let shows_focus = is_chosen || seen.focus.is_trouble;
         let examined = if shows_focus { &seen.focus } else { &seen.whole };
@@ -133,7 +136,8 @@ impl Why {
         if let Some(problem) = case.main_problem() {
             let story = Story { problem, suspects: &case.suspects, results };
             let verdict = case.verdict.clone().unwrap_or_default();
-            report.headline = if report.is_explained { story.headline(&verdict) } else { story.statement() };
+            report.headline =
+                if report.is_explained { story.headline(&verdict) } else { story.statement() };
             report.details = if report.is_explained { story.details(&verdict) } else { Vec::new() };
             for &set in &verdict.proofs {
                 causes.extend(members(set).map(|it| &case.suspects[it]).map(|it| Cause {
@@ -154,15 +158,25 @@ impl Why {
             report.headline = match &*examined.sentence {
                 "" => "No requests were measured, so there is nothing to explain.".into(),
                 _ if !violated.is_empty() && !is_chosen => {
-                    format!("The run violates {}, and no experiment can show why.", quoted(&violated))
+                    format!(
+                        "The run violates {}, and no experiment can show why.",
+                        quoted(&violated)
+                    )
                 }
-                _ if examined.is_trouble => "No goal is violated, and nothing much changes for the users.".into(),
+                _ if examined.is_trouble => {
+                    "No goal is violated, and nothing much changes for the users.".into()
+                }
                 sentence => sentence.into(),
             };
             let measured = [&examined.sentence, &examined.evidence].into_iter();
-            report.details.extend(measured.filter(|it| !it.is_empty() && **it != report.headline).cloned());
+            report
+                .details
+                .extend(measured.filter(|it| !it.is_empty() && **it != report.headline).cloned());
         }
-        report.details.extend(listing("The run violates", &violated).filter(|_| case.main_problem().is_some() || is_chosen));
+        report.details.extend(
+            listing("The run violates", &violated)
+                .filter(|_| case.main_problem().is_some() || is_chosen),
+        );
         report.details.extend(seen.cut_short.iter().map(|why| format!("The run {why}.")));
         self.add_data_errors(case, &mut report);
         self.add_measurements(seen, shows_focus, &mut report);
@@ -186,11 +200,24 @@ impl Why {
                 continue;
             }
             let is_main = case.main_problem().is_some_and(|it| it.error.as_ref() == Some(error));
-            let is_promised = error.check.is_some_and(|it| self.source.design.promises.contains(&it));
-            let is_allowed = !is_promised && !case.problems.iter().any(|it| it.is_violation && it.error.as_ref() == Some(error));
+            let is_promised =
+                error.check.is_some_and(|it| self.source.design.promises.contains(&it));
+            let is_allowed = !is_promised
+                && !case
+                    .problems
+                    .iter()
+                    .any(|it| it.is_violation && it.error.as_ref() == Some(error));
             let time = duration_text(error.time_us / 1_000 * 1_000);
-            let remark = if is_allowed { " The design does not promise to avoid that, so it fails no goal." } else { "" };
-            let sentence = if is_main { remark.trim().into() } else { format!("At {time}: {}{remark}", error.statement) };
+            let remark = if is_allowed {
+                " The design does not promise to avoid that, so it fails no goal."
+            } else {
+                ""
+            };
+            let sentence = if is_main {
+                remark.trim().into()
+            } else {
+                format!("At {time}: {}{remark}", error.statement)
+            };
             report.details.extend(Some(sentence).filter(|it| !it.is_empty()));
             report.data_errors.push(error.clone());
         }
@@ -203,14 +230,17 @@ impl Why {
         }
         let mut tables = vec![goals];
         if shows_focus {
-            let what = if matches!(self.focus, Focus::Between(..)) { "" } else { "of the worst second, " };
+            let what =
+                if matches!(self.focus, Focus::Between(..)) { "" } else { "of the worst second, " };
             let (from, to) = (duration_text(seen.focus_us.0), duration_text(seen.focus_us.1));
             let title = format!("Measurements {what}from {from} to {to}");
             tables.push(measurements::table(title, &seen.focus.measurements));
         }
         let title = match self.source.warm_up_us().unwrap_or(0) {
             0 => "Measurements of the whole run".into(),
-            us => format!("Measurements of the whole run, after a warm-up of {}", duration_text(us)),
+            us => {
+                format!("Measurements of the whole run, after a warm-up of {}", duration_text(us))
+            }
         };
         tables.push(measurements::table(title, &seen.whole.measurements));
         report.tables.extend(tables);
@@ -218,7 +248,8 @@ impl Why {
 }
 
 fn time_table(examined: &Examined) -> Option<Table> {
-    let mut table = Table::new("Where the slowest requests spend their time", &["Place", "Time", "Share"]);
+    let mut table =
+        Table::new("Where the slowest requests spend their time", &["Place", "Time", "Share"]);
     let all_us: u64 = examined.critical_path.iter().map(|it| it.time_us).sum();
     for it in examined.critical_path.iter().filter(|it| 50 * it.time_us >= all_us) {
         let share = format!("{}%", (100 * it.time_us + all_us / 2) / all_us);
@@ -234,12 +265,16 @@ impl Question for Why {
 
     fn job(&self, run: RunId, results: &Results) -> Option<Job> {
         if run == OWN {
-            return Some(Job { gauges: self.gauges.all.clone(), ..Job::new("run", &self.source.text, self.focus) });
+            return Some(Job {
+                gauges: self.gauges.all.clone(),
+                ..Job::new("run", &self.source.text, self.focus)
+            });
         }
         let (case, set) = (self.case(results)?, run % (1 << SEED_SHIFT));
         let removed = members(set).map(|it| case.suspects.get(it)).collect::<Option<Vec<_>>>()?;
         let change = removed.iter().fold(Change::default(), |all, it| all.and(&it.change));
-        let name = if set == 0 { "unchanged".into() } else { story::experiment(&case.suspects, set) };
+        let name =
+            if set == 0 { "unchanged".into() } else { story::experiment(&case.suspects, set) };
         Some(self.changed(&name, &change, run >> SEED_SHIFT, case.own))
     }
 

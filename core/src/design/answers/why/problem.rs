@@ -1,12 +1,14 @@
 //! Decides what there is to explain: the goals that failed, a data error, or else the worst change
 //! that users saw.
 
+use crate::design::answers::SECOND_US;
 use crate::design::answers::gauge::{Cover, Gauge};
 use crate::design::answers::goals::asks_for_better;
 use crate::design::answers::source::{Role, Source};
 use crate::design::answers::trial::Observation;
-use crate::design::answers::SECOND_US;
-use crate::design::{DATA_CHECKS, DataError, Metric, PartKind, Period, Subject, Threshold, Unit};
+use crate::design::{
+    CHECKS, DATA_CHECKS, DataError, Metric, PartKind, Period, Subject, Threshold, Unit,
+};
 use crate::language::{Expectation, Kind};
 use crate::measure::SAMPLE_US;
 use alloc::format;
@@ -15,7 +17,8 @@ use alloc::vec::Vec;
 
 /// The run is divided at its faults and changes into at most this many phases.
 const PHASES_MAX: usize = 12;
-const PHASE_METRICS: [Metric; 4] = [Metric::Requests, Metric::Errors, Metric::ErrorRate, Metric::P95];
+const PHASE_METRICS: [Metric; 4] =
+    [Metric::Requests, Metric::Errors, Metric::ErrorRate, Metric::P95];
 /// Without a goal, users are taken to notice this share of failures, or this wait in a queue.
 const ERROR_RATE_PPM: u64 = 10_000;
 const LAG_US: u64 = 2 * SECOND_US;
@@ -34,6 +37,7 @@ pub struct Gauges {
     /// Those of the phases begin here, and the last gauge is the error rate.
     phases: usize,
     period_us: Option<(u64, u64)>,
+    promises: Vec<u8>,
 }
 
 /// A measurement that is too bad.
@@ -54,6 +58,8 @@ pub struct Problem {
     pub error: Option<DataError>,
     /// The users' other goals, which a cure must not give up.
     guards: Vec<Target>,
+    /// Whether it is the failures of one phase. The last guard is then on those of the whole run.
+    can_move: bool,
     /// Whether it violates a goal.
     pub is_violation: bool,
     /// Whether so few requests show it that any change could remove it by chance.
@@ -73,7 +79,8 @@ impl Gauges {
                 _ => continue,
             };
             let is_wanted = !matches!(line.kind, Kind::Never(_));
-            let Some(goal) = property.threshold(design).filter(|it| asks_for_better(it) == is_wanted)
+            let Some(goal) =
+                property.threshold(design).filter(|it| asks_for_better(it) == is_wanted)
             else {
                 continue;
             };
@@ -89,19 +96,31 @@ impl Gauges {
             goals.push((goal, is_wanted));
         }
         let queues = (0..design.parts.len()).filter(|it| design.parts[*it].kind == PartKind::Queue);
-        let lag = |id| Gauge::new(design, Subject::Part(id), Metric::Lag, chosen.unwrap_or(Cover::Run));
+        let lag =
+            |id| Gauge::new(design, Subject::Part(id), Metric::Lag, chosen.unwrap_or(Cover::Run));
         all.extend(queues.map(lag));
         let queues = all.len() - goals.len();
         let types = design.sent_types().map(Subject::Requests);
-        let metrics = types.flat_map(|it| [Metric::Errors, Metric::ErrorRate].map(|metric| (it, metric)));
-        all.extend(metrics.map(|(it, metric)| Gauge::new(design, it, metric, chosen.unwrap_or(Cover::Run))));
+        let metrics =
+            types.flat_map(|it| [Metric::Errors, Metric::ErrorRate].map(|metric| (it, metric)));
+        all.extend(
+            metrics
+                .map(|(it, metric)| Gauge::new(design, it, metric, chosen.unwrap_or(Cover::Run))),
+        );
         let phases = all.len();
         for pair in phase_ends(source, period_us).windows(2) {
             let cover = Cover::Between(pair[0], pair[1]);
-            all.extend(PHASE_METRICS.map(|metric| Gauge::new(design, Subject::Whole, metric, cover)));
+            all.extend(
+                PHASE_METRICS.map(|metric| Gauge::new(design, Subject::Whole, metric, cover)),
+            );
         }
-        all.push(Gauge::new(design, Subject::Whole, Metric::ErrorRate, chosen.unwrap_or(Cover::Run)));
-        Gauges { all, goals, queues, phases, period_us }
+        all.push(Gauge::new(
+            design,
+            Subject::Whole,
+            Metric::ErrorRate,
+            chosen.unwrap_or(Cover::Run),
+        ));
+        Gauges { all, goals, queues, phases, period_us, promises: design.promises.clone() }
     }
 
     fn target(&self, index: usize, seen: &Observation, limit: u64) -> Option<Target> {
@@ -113,36 +132,88 @@ impl Gauges {
     pub fn problems(&self, seen: &Observation, violated_checks: &[u8]) -> Vec<Problem> {
         let goals = self.goals.iter().enumerate();
         let goals = goals.filter_map(|(index, (goal, _))| self.target(index, seen, goal.value));
-        let (mut guards, failed): (Vec<_>, Vec<_>) = goals.partition(|it| it.is_met_by(it.observed));
+        let (mut guards, failed): (Vec<_>, Vec<_>) =
+            goals.partition(|it| it.is_met_by(it.observed));
         guards.retain(|it| it.gauge.is_of_whole() && is_about_service(it.gauge.metric()));
         // Refusing requests is no cure for latency or stale reads, whatever the goals say.
         let errors = self.target(self.all.len() - 1, seen, 0);
-        guards.extend(errors.map(|it| Target { limit: it.observed * 5 / 4 + ERROR_RATE_PPM, ..it }));
-        let (stale, mut failed): (Vec<_>, Vec<_>) =
-            failed.into_iter().partition(|it| it.gauge.metric() == Metric::StaleReads);
-        failed.sort_by_key(|it| (!it.gauge.is_of_whole(), it.gauge.metric().unit() == Unit::Duration));
+        let errors = errors.map(|it| Target { limit: it.observed * 5 / 4 + ERROR_RATE_PPM, ..it });
+        let (of_data, mut failed): (Vec<_>, Vec<_>) = failed
+            .into_iter()
+            .partition(|it| seen.errors.iter().any(|error| counts(it.gauge.metric(), error)));
+        failed.sort_by_key(|it| {
+            (!it.gauge.is_of_whole(), it.gauge.metric().unit() == Unit::Duration)
+        });
 
         let is_violation = !failed.is_empty();
-        let targets = if is_violation { failed } else { self.worst_change(seen).into_iter().collect() };
+        let targets =
+            if is_violation { failed } else { self.worst_change(seen).into_iter().collect() };
         let is_rare = |targets: &[Target]| targets.iter().all(|it| it.is_rare(seen));
-        let service = (!targets.is_empty())
-            .then(|| Problem { is_rare: is_rare(&targets), targets, error: None, guards: guards.clone(), is_violation });
+        let phase =
+            targets.first().filter(|it| !is_violation && it.gauge.metric() == Metric::ErrorRate);
+        guards.extend(errors.clone().map(
+            |all| match phase.and_then(|it| seen.value(it.index - 1)) {
+                // A shorter timeout only moves failures into an earlier phase, so the total must fall too.
+                Some(own) => {
+                    let count = seen.whole.get(Metric::Errors).unwrap_or(0).max(own).max(1);
+                    Target { limit: all.observed - all.observed * own / count / 2, ..all }
+                }
+                None => all,
+            },
+        ));
+        let can_move = phase.is_some();
+        let service = (!targets.is_empty()).then(|| Problem {
+            is_rare: is_rare(&targets),
+            targets,
+            error: None,
+            guards,
+            can_move,
+            is_violation,
+        });
 
-        let within = |it: &&DataError| self.period_us.is_none_or(|(from, to)| (from..=to).contains(&it.time_us));
-        let is_violated = |it: &DataError| it.check.is_some_and(|check| violated_checks.contains(&check));
+        let within = |it: &&DataError| {
+            self.period_us.is_none_or(|(from, to)| (from..=to).contains(&it.time_us))
+        };
+        let is_violated =
+            |it: &DataError| it.check.is_some_and(|check| violated_checks.contains(&check));
+        let is_named =
+            |it: &DataError| it.check.is_some_and(|check| self.promises.contains(&check));
         let error = seen.errors.iter().filter(within).min_by_key(|it| {
-            (!is_violated(it), is_stale_read(it) == stale.is_empty(), it.check.is_none(), it.check)
+            let is_counted = of_data.iter().any(|target| counts(target.gauge.metric(), it));
+            // A seat that is sold twice says more than the lost update behind it.
+            (
+                !is_violated(it),
+                !is_counted,
+                !is_named(it),
+                is_stale_read(it),
+                it.check.is_none(),
+                !counts(Metric::Oversold, it),
+                it.check,
+            )
         });
         let data = error.map(|error| {
-            let targets = if is_violated(error) { Vec::new() } else { stale };
+            let own = of_data
+                .into_iter()
+                .filter(|it| !is_violated(error) && counts(it.gauge.metric(), error));
+            let targets: Vec<Target> = own.collect();
             let is_violation = is_violated(error) || !targets.is_empty();
-            let (error, guards) = (Some(error.clone()), guards.split_off(guards.len().saturating_sub(1)));
-            Problem { is_rare: is_rare(&targets), targets, error, guards, is_violation }
+            let (error, guards) = (Some(error.clone()), Vec::from_iter(errors));
+            Problem {
+                is_rare: is_rare(&targets),
+                targets,
+                error,
+                guards,
+                can_move: false,
+                is_violation,
+            }
         });
         let mut problems: Vec<Problem> = service.into_iter().chain(data).collect();
         // Without a goal to go by, a lost write or a repeated effect is worse than an outage.
-        let is_grave = |it: &Problem| it.error.as_ref().is_some_and(|error| !is_stale_read(error));
-        problems.sort_by_key(|it| (!it.is_violation, !it.is_violation && !is_grave(it)));
+        let is_grave =
+            |error: &DataError| is_named(error) || !is_stale_read(error) && !is_disagreement(error);
+        problems.sort_by_key(|it| {
+            (!it.is_violation, !it.is_violation && !it.error.as_ref().is_some_and(is_grave))
+        });
         problems
     }
 
@@ -152,14 +223,19 @@ impl Gauges {
         let types = self.goals.len() + self.queues;
         let phases = || (self.phases..self.all.len() - 1).step_by(PHASE_METRICS.len());
         let is_chosen = |phase: &usize| {
-            self.period_us.is_none_or(|(from, to)| self.all[*phase].cover == Cover::Between(from, to))
+            self.period_us
+                .is_none_or(|(from, to)| self.all[*phase].cover == Cover::Between(from, to))
         };
         let get = |index: usize| seen.value(index).unwrap_or(0);
-        let failing = phases().filter(is_chosen).filter(|it| get(it + 1) >= 3 && get(it + 2) >= ERROR_RATE_PPM);
+        let failing = phases()
+            .filter(is_chosen)
+            .filter(|it| get(it + 1) >= 3 && get(it + 2) >= ERROR_RATE_PPM);
         if let Some(phase) = failing.max_by_key(|it| get(it + 1)) {
             return self.target(phase + 2, seen, (get(phase + 2) / 4).min(ERROR_RATE_PPM));
         }
-        let failing = (types..self.phases).step_by(2).filter(|it| get(*it) >= 3 && get(it + 1) >= 10 * ERROR_RATE_PPM);
+        let failing = (types..self.phases)
+            .step_by(2)
+            .filter(|it| get(*it) >= 3 && get(it + 1) >= 10 * ERROR_RATE_PPM);
         if let Some(errors) = failing.max_by_key(|it| get(it + 1)) {
             return self.target(errors + 1, seen, ERROR_RATE_PPM);
         }
@@ -169,7 +245,8 @@ impl Gauges {
             let target = self.target(phase + 3, seen, before_us * 3 / 2 + 5_000)?;
             (target.observed > before_us * 5 / 2 + 10_000).then_some(target)
         });
-        let lags = (self.goals.len()..types).filter_map(|index| self.target(index, seen, LAG_US / 2));
+        let lags =
+            (self.goals.len()..types).filter_map(|index| self.target(index, seen, LAG_US / 2));
         let backlog = lags.filter(|it| it.observed >= LAG_US).max_by_key(|it| it.observed);
         slower.max_by_key(|it| it.observed).or(backlog)
     }
@@ -185,19 +262,45 @@ pub fn is_repeated_effect(error: &DataError) -> bool {
     error.check.is_some_and(|it| check_name(it) == at_most_once)
 }
 
+/// Whether an update is lost, or something is sold twice.
+pub fn is_race(error: &DataError) -> bool {
+    error.check.is_some_and(|it| matches!(CHECKS, [.., updates, stock, _] if [*updates, *stock].contains(&check_name(it))))
+}
+
+pub fn is_disagreement(error: &DataError) -> bool {
+    error.check.is_some_and(|it| CHECKS.last() == Some(&check_name(it)))
+}
+
 pub fn check_name(check: u8) -> &'static str {
-    DATA_CHECKS.get(usize::from(check)).copied().unwrap_or_default()
+    CHECKS.get(usize::from(check)).copied().unwrap_or_default()
+}
+
+/// Whether a metric counts the errors of this kind.
+fn counts(metric: Metric, error: &DataError) -> bool {
+    let is_stock =
+        || matches!(CHECKS, [.., stock, _] if error.check.map(check_name) == Some(stock));
+    match metric {
+        Metric::StaleReads => is_stale_read(error),
+        Metric::Oversold => is_stock(),
+        Metric::LostUpdates => is_race(error) && !is_stock(),
+        Metric::Incomplete => is_disagreement(error),
+        _ => false,
+    }
 }
 
 fn is_about_service(metric: Metric) -> bool {
     use Metric::*;
-    matches!(metric, Availability | ErrorRate | Errors | MeanLatency | P50 | P95 | P99)
+    matches!(metric, Availability | ErrorRate | Errors | MeanLatency | P50 | P95 | P99 | P999)
 }
 
 fn phase_ends(source: &Source, period_us: Option<(u64, u64)>) -> Vec<u64> {
     let warm_up_us = source.warm_up_us().unwrap_or(0);
     if let Some((from_us, to_us)) = period_us {
-        return (warm_up_us < from_us).then_some(warm_up_us).into_iter().chain([from_us, to_us]).collect();
+        return (warm_up_us < from_us)
+            .then_some(warm_up_us)
+            .into_iter()
+            .chain([from_us, to_us])
+            .collect();
     }
     let times = source.lines(Role::Event).filter_map(|line| match line.kind {
         Kind::At { time_us, .. } => Some(time_us / SAMPLE_US * SAMPLE_US),
@@ -221,7 +324,8 @@ impl Target {
     }
 
     fn is_met_by(&self, value: u64) -> bool {
-        self.goal.map_or(value <= self.limit, |(goal, is_wanted)| goal.is_met_by(value) == is_wanted)
+        self.goal
+            .map_or(value <= self.limit, |(goal, is_wanted)| goal.is_met_by(value) == is_wanted)
     }
 
     fn is_met_in(&self, seen: &Observation) -> bool {
@@ -255,6 +359,7 @@ impl Target {
         match self.gauge.metric() {
             Metric::Availability | Metric::ErrorRate => whole(Metric::Errors) < COUNT_MIN,
             Metric::P99 => whole(Metric::Requests) < 10 * COUNT_MIN,
+            Metric::P999 => whole(Metric::Requests) < 100 * COUNT_MIN,
             it => it.unit() == Unit::Count && self.observed < COUNT_MIN,
         }
     }
@@ -274,13 +379,22 @@ impl Target {
 impl Problem {
     /// Whether a run does not have it, and keeps the users' other goals.
     pub fn is_absent(&self, seen: &Observation) -> bool {
-        self.is_gone(seen) && seen.cut_short.is_none() && self.guards.iter().all(|it| it.is_met_in(seen))
+        self.is_gone(seen)
+            && seen.cut_short.is_none()
+            && self.guards.iter().all(|it| it.is_met_in(seen))
+    }
+
+    /// Whether another run has about as many failures, only at another time.
+    pub fn has_moved(&self, seen: &Observation) -> bool {
+        self.can_move && self.guards.last().is_some_and(|it| it.relief(seen) < 50)
     }
 
     /// Whether a run does not have it, at whatever price.
     pub fn is_gone(&self, seen: &Observation) -> bool {
         match &self.error {
-            Some(error) if self.targets.is_empty() => seen.errors.iter().all(|it| it.check != error.check),
+            Some(error) if self.targets.is_empty() => {
+                seen.errors.iter().all(|it| it.check != error.check)
+            }
             _ => self.targets.iter().all(|it| it.is_met_in(seen)),
         }
     }
@@ -312,7 +426,10 @@ impl Problem {
     pub fn clause(&self) -> String {
         match (&self.error, self.targets.first()) {
             (None, Some(target)) => target.clause(),
-            (error, _) => error.as_ref().map(|it| it.statement.trim_end_matches('.').into()).unwrap_or_default(),
+            (error, _) => error
+                .as_ref()
+                .map(|it| it.statement.trim_end_matches('.').into())
+                .unwrap_or_default(),
         }
     }
 
@@ -321,8 +438,15 @@ impl Problem {
         match (self.most_improved(seen), &seen.cut_short) {
             (_, Some(why)) => format!("the run {why}"),
             (Some(Target { gauge, observed, index, .. }), _) => match seen.value(*index) {
-                Some(value) if value == *observed => format!("{} is still {}", gauge.name(), gauge.text(value)),
-                Some(value) => format!("{} is {} instead of {}", gauge.name(), gauge.text(value), gauge.text(*observed)),
+                Some(value) if value == *observed => {
+                    format!("{} is still {}", gauge.name(), gauge.text(value))
+                }
+                Some(value) => format!(
+                    "{} is {} instead of {}",
+                    gauge.name(),
+                    gauge.text(value),
+                    gauge.text(*observed)
+                ),
                 None => "there is nothing to measure".into(),
             },
             _ if self.is_absent(seen) => "it does not happen".into(),

@@ -84,7 +84,11 @@ impl<'a> Search<'a> {
     }
 
     fn with_role(&self, role: Role) -> Set {
-        self.suspects.iter().enumerate().map(|(index, it)| Set::from(it.role == role) << index).sum()
+        self.suspects
+            .iter()
+            .enumerate()
+            .map(|(index, it)| Set::from(it.role == role) << index)
+            .sum()
     }
 
     fn ask(&mut self, run: RunId) -> Option<&'a Observation> {
@@ -116,13 +120,15 @@ impl<'a> Search<'a> {
 
     fn removes_most(&self, set: Set) -> bool {
         let problem = self.problem;
-        let is_clear = |seen| problem.relief(seen) >= RELIEF_MOST && problem.least_left(seen) <= LEFT_CLEAR;
+        let is_clear =
+            |seen| problem.relief(seen) >= RELIEF_MOST && problem.least_left(seen) <= LEFT_CLEAR;
         !problem.is_rare && self.results.get(&run_id(set, 0)).is_some_and(is_clear)
     }
 
     /// The members that cure the problem alone.
     fn curing(&mut self, set: Set) -> Option<Vec<Set>> {
-        let tested: Vec<_> = members(set).map(|index| (1 << index, self.cures(1 << index))).collect();
+        let tested: Vec<_> =
+            members(set).map(|index| (1 << index, self.cures(1 << index))).collect();
         let tested = tested.into_iter().map(|(one, cures)| Some(cures?.then_some(one)));
         Some(tested.collect::<Option<Vec<_>>>()?.into_iter().flatten().collect())
     }
@@ -163,7 +169,8 @@ impl<'a> Search<'a> {
         if !curing.is_empty() {
             return Some(self.best(curing));
         }
-        let relieving = members(all).map(|it| 1 << it).filter(|it| is_explained && self.removes_most(*it));
+        let relieving =
+            members(all).map(|it| 1 << it).filter(|it| is_explained && self.removes_most(*it));
         match self.best(relieving) {
             Some(one) => Some(Some(one)),
             None => self.least_of(all),
@@ -177,7 +184,8 @@ impl<'a> Search<'a> {
 
     /// If nothing cures the problem: the smallest experiment that removed most of it.
     fn most_relieving(&self) -> Option<Set> {
-        let single = self.runs.iter().copied().filter(|it| it.is_power_of_two() && *it < 1 << SEED_SHIFT);
+        let single =
+            self.runs.iter().copied().filter(|it| it.is_power_of_two() && *it < 1 << SEED_SHIFT);
         let relieving: Vec<Set> = single.filter(|it| self.removes_most(*it)).collect();
         let role = |set: &Set| self.suspects[set.trailing_zeros() as usize].role;
         let first = relieving.iter().map(role).min()?;

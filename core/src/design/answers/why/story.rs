@@ -3,9 +3,9 @@
 use super::problem::{Problem, is_stale_read};
 use super::search::{SEED_SHIFT, SEEDS, Set, Verdict, members, run_id};
 use super::suspects::{Role, Suspect};
+use crate::design::Metric;
 use crate::design::answers::report::{Table, capitalised, list};
 use crate::design::answers::{Results, RunId};
-use crate::design::Metric;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -23,7 +23,19 @@ pub fn experiment(suspects: &[Suspect], set: Set) -> String {
 
 /// Capitalises a clause unless it begins with a part's name, which keeps its spelling.
 fn sentence(clause: &str) -> String {
-    let is_plain = ["the ", "calls ", "retries ", "one ", "reads ", "no ", "availability "].iter().any(|it| clause.starts_with(it));
+    let is_plain = [
+        "the ",
+        "calls ",
+        "retries ",
+        "one ",
+        "reads ",
+        "conditional ",
+        "a request ",
+        "no ",
+        "availability ",
+    ]
+    .iter()
+    .any(|it| clause.starts_with(it));
     format!("{}.", if is_plain { capitalised(clause) } else { clause.into() })
 }
 
@@ -32,7 +44,9 @@ impl Story<'_> {
         let causes = members(verdict.causes).map(|it| &self.suspects[it]);
         let mut causes = Vec::from_iter(causes.filter(|it| roles.contains(&it.role)));
         // Triggers are told in the order of their lines.
-        causes.sort_by_key(|it| (it.role, it.change.lines.keys().next().filter(|_| it.role == Role::Trigger)));
+        causes.sort_by_key(|it| {
+            (it.role, it.change.lines.keys().next().filter(|_| it.role == Role::Trigger))
+        });
         let clauses = Vec::from_iter(causes.iter().map(|it| &*it.clause));
         (!clauses.is_empty()).then(|| list(&clauses))
     }
@@ -57,7 +71,11 @@ impl Story<'_> {
     /// What an experiment showed, with both figures.
     pub fn proof(&self, set: Set) -> String {
         let (problem, seen) = (self.problem, &self.results[&run_id(set, 0)]);
-        let rest = if problem.is_absent(seen) { "" } else { ", which removes most of the problem but not all" };
+        let rest = if problem.is_absent(seen) {
+            ""
+        } else {
+            ", which removes most of the problem but not all"
+        };
         let outcome = problem.outcome(seen);
         format!("{}, {outcome}{rest}.", capitalised(&experiment(self.suspects, set)))
     }
@@ -66,15 +84,20 @@ impl Story<'_> {
         let mut details = Vec::new();
         if let Some(error) = &self.problem.error {
             details.push(error.explanation.clone());
-            let stale = self.results[&0].whole.get(Metric::StaleReads).filter(|it| *it > 1 && is_stale_read(error));
-            details.extend(stale.map(|count| format!("In the whole run, {count} reads are stale.")));
+            let stale = self.results[&0]
+                .whole
+                .get(Metric::StaleReads)
+                .filter(|it| *it > 1 && is_stale_read(error));
+            details
+                .extend(stale.map(|count| format!("In the whole run, {count} reads are stale.")));
             let causes = self.clauses(verdict, &[Role::Trigger, Role::Setting]);
             details.extend(causes.map(|it| format!("It happens because {it}.")));
         }
         details.extend(verdict.proofs.iter().map(|set| self.proof(*set)));
         let begins = |set: &&Set| members(**set).all(|it| self.suspects[it].role <= Role::Setting);
         if verdict.proofs.iter().filter(begins).count() > 1 {
-            details.push("It takes these causes together: removing any one of them is enough.".into());
+            details
+                .push("It takes these causes together: removing any one of them is enough.".into());
         } else if verdict.proofs.first().is_some_and(|set| !set.is_power_of_two()) {
             details.push("Removing only one of these causes is not enough.".into());
         }
@@ -91,12 +114,16 @@ impl Story<'_> {
 
     /// A row for each experiment with the scenario's own seed, those that prove something first.
     pub fn table(&self, runs: &[RunId], proofs: &[Set]) -> Option<Table> {
-        let mut table = Table::new("Experiments", &["Replay", "Result", "Seeds without the problem"]);
-        let others = runs.iter().filter(|it| (1..1 << SEED_SHIFT).contains(*it) && !proofs.contains(it));
+        let mut table =
+            Table::new("Experiments", &["Replay", "Result", "Seeds without the problem"]);
+        let others =
+            runs.iter().filter(|it| (1..1 << SEED_SHIFT).contains(*it) && !proofs.contains(it));
         for &set in proofs.iter().chain(others) {
             let Some(seen) = self.results.get(&set).filter(|it| !it.is_stopped) else { continue };
             let seeds = (0..SEEDS).map(|seed| run_id(set, seed)).filter(|it| runs.contains(it));
-            let all: Vec<bool> = seeds.filter_map(|it| Some(self.problem.is_absent(self.results.get(&it)?))).collect();
+            let all: Vec<bool> = seeds
+                .filter_map(|it| Some(self.problem.is_absent(self.results.get(&it)?)))
+                .collect();
             let tally = format!("{} of {}", all.iter().filter(|it| **it).count(), all.len());
             let name = capitalised(&experiment(self.suspects, set));
             table.add([name.into(), self.problem.outcome(seen).into(), tally.into()], Some(set));

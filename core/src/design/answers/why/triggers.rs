@@ -25,9 +25,13 @@ pub fn of(source: &Source, worst_us: u64) -> Vec<Suspect> {
     let mut groups: Vec<Group> = Vec::new();
     for (index, line) in source.numbered(LineRole::Event) {
         let key = match action_of(line) {
-            Some(Action::Restart(_) | Action::Resume(_) | Action::Heal(_) | Action::HealCore) => continue,
+            Some(Action::Restart(_) | Action::Resume(_) | Action::Heal(_) | Action::HealCore) => {
+                continue;
+            }
             Some(Action::ChangeDesign(it)) => format!("set {} {}", it.target, it.setting.word()),
-            Some(Action::Network(link, setting)) => format!("{link:?} {:?}", core::mem::discriminant(setting)),
+            Some(Action::Network(link, setting)) => {
+                format!("{link:?} {:?}", core::mem::discriminant(setting))
+            }
             Some(action) => action.to_string(),
             None => line.text.clone(),
         };
@@ -70,7 +74,9 @@ fn time_of(line: &Line) -> Option<u64> {
 fn parts_named(design: &Design, name: &str) -> Vec<PartId> {
     let named = design.part_named(name);
     let nodes = design.instances().into_iter();
-    let own = nodes.filter(|it| it.name == name || Some(it.part) == named || it.region.is_some() && it.region == named);
+    let own = nodes.filter(|it| {
+        it.name == name || Some(it.part) == named || it.region.is_some() && it.region == named
+    });
     let mut parts: Vec<PartId> = own.map(|it| it.part).collect();
     parts.dedup();
     parts
@@ -97,23 +103,40 @@ fn suspect(design: &Design, group: &Group) -> Suspect {
         (harm, parts, format!("{subject} {}", verbs[usize::from(names.len() > 1)]), subject)
     };
     let of_link = |from: &NodeName, to: &NodeName, what: &str| {
-        (Harm::Call, ends(design, from, to), format!("the link between {from} and {to} {what}"), format!("{from}->{to}"))
+        (
+            Harm::Call,
+            ends(design, from, to),
+            format!("the link between {from} and {to} {what}"),
+            format!("{from}->{to}"),
+        )
     };
     let texts: Vec<&str> = group.lines.iter().map(|it| &*it.1.text).collect();
     let mut experiment = format!("without {}", quoted(&texts));
     let (harm, parts, clause, subject) = match action_of(line) {
         Some(Action::Crash(it)) => of_nodes(it, Harm::Outage, ["crashes", "crash"]),
         Some(Action::Kill(it)) => of_nodes(it, Harm::Outage, ["is killed", "are killed"]),
-        Some(Action::Pause(it, _) | Action::Suspend(it, _)) => of_nodes(it, Harm::Outage, ["pauses", "pause"]),
+        Some(Action::Pause(it, _) | Action::Suspend(it, _)) => {
+            of_nodes(it, Harm::Outage, ["pauses", "pause"])
+        }
         Some(Action::Isolate(it)) => of_nodes(it, Harm::Outage, ["is cut off", "are cut off"]),
-        Some(Action::Wipe(it)) => of_nodes(it, Harm::Outage, ["loses its disk", "lose their disks"]),
+        Some(Action::Wipe(it)) => {
+            of_nodes(it, Harm::Outage, ["loses its disk", "lose their disks"])
+        }
         Some(Action::Slow(it, ..)) => of_nodes(it, Harm::Slowness, ["slows down", "slow down"]),
-        Some(Action::Disk(it, ..)) => of_nodes(it, Harm::Outage, ["gets a faulty disk", "get faulty disks"]),
+        Some(Action::Disk(it, ..)) => {
+            of_nodes(it, Harm::Outage, ["gets a faulty disk", "get faulty disks"])
+        }
         Some(Action::Cut { a, b, .. }) => of_link(a, b, "is cut"),
         Some(Action::Clog { a, b, .. }) => of_link(a, b, "is clogged"),
-        Some(Action::Network(Some(link), LinkSetting::Loss(1..))) => of_link(&link.from, &link.to, "starts to lose messages"),
-        Some(Action::Network(Some(link), LinkSetting::Latency(..))) => of_link(&link.from, &link.to, "gets another latency"),
-        Some(Action::Partition(_)) => (Harm::Other, Vec::new(), "the network is partitioned".into(), String::new()),
+        Some(Action::Network(Some(link), LinkSetting::Loss(1..))) => {
+            of_link(&link.from, &link.to, "starts to lose messages")
+        }
+        Some(Action::Network(Some(link), LinkSetting::Latency(..))) => {
+            of_link(&link.from, &link.to, "gets another latency")
+        }
+        Some(Action::Partition(_)) => {
+            (Harm::Other, Vec::new(), "the network is partitioned".into(), String::new())
+        }
         Some(Action::ChangeDesign(first)) => {
             let changes = group.lines.iter().filter_map(|(_, line)| match action_of(line)? {
                 Action::ChangeDesign(it) => Some(it),
@@ -123,7 +146,9 @@ fn suspect(design: &Design, group: &Group) -> Suspect {
             let furthest = changes.max_by_key(|it| it.number.abs_diff(before)).unwrap_or(first);
             let (target, setting) = (&first.target, first.setting);
             experiment = match setting {
-                Setting::Time | Setting::Rate => format!("with {target} back at {}", value_text(setting, before)),
+                Setting::Time | Setting::Rate => {
+                    format!("with {target} back at {}", value_text(setting, before))
+                }
                 _ => experiment,
             };
             let parts = [Some(&target.part), target.callee.as_ref()].into_iter().flatten();
@@ -135,7 +160,8 @@ fn suspect(design: &Design, group: &Group) -> Suspect {
             (Harm::Other, Vec::new(), format!("the line “{text}” takes effect"), String::new())
         }
     };
-    let clause = time_of(line).map_or(clause.clone(), |us| format!("{clause} at {}", duration_text(us)));
+    let clause =
+        time_of(line).map_or(clause.clone(), |us| format!("{clause} at {}", duration_text(us)));
     let change = Change::without(group.lines.iter().map(|it| it.0));
     Suspect { role: Role::Trigger, harm, parts, subject, clause, experiment, change }
 }
@@ -158,7 +184,9 @@ fn value_text(setting: Setting, value: u64) -> String {
 
 fn harm_of(change: &Assignment, before: u64) -> Harm {
     match change.setting {
-        Setting::Time | Setting::P99 | Setting::Slowdown if change.number > before => Harm::Slowness,
+        Setting::Time | Setting::P99 | Setting::Slowdown if change.number > before => {
+            Harm::Slowness
+        }
         Setting::Errors => Harm::Errors,
         Setting::RateLimit => Harm::Quota,
         _ if change.target.callee.is_some() => Harm::Call,

@@ -2,6 +2,7 @@
 
 mod map;
 mod random;
+mod tables;
 
 use super::DesignEdit::{self, *};
 use super::{Join, StepChange, apply};

@@ -1,12 +1,13 @@
 //! Random edits in any order give a valid design or a refusal, and lose nothing on the way.
 
 use super::*;
-use crate::design::edit::parsed;
+use crate::design::edit::{TableChange, parsed};
 use crate::design::{Design, PartKind, Setting, Verb};
 use crate::draw::Purpose;
 use crate::rng::Rng;
 use crate::run::Run;
 use crate::test_seeds::test_seeds;
+use alloc::string::ToString;
 
 const EDITS_PER_SEED: u64 = 30;
 
@@ -18,7 +19,29 @@ fn random_edit(rng: &mut Rng, design: &Design, fresh: String) -> DesignEdit {
     let (part, request) = (name(call.from), design.types[rng.pick(&types).1].clone());
     let route = rng.pick(&design.routes);
     let (users, made) = (name(route.users), design.types[route.request_type].clone());
-    match rng.between(0, 17) {
+    let table = design.tables.get(rng.between(0, 1) as usize).map(|it| it.name.clone());
+    let database =
+        design.parts.iter().find(|it| it.kind == PartKind::Database).map(|it| it.name.clone());
+    match rng.between(0, 24) {
+        18 | 19 if database.is_some() => {
+            let verb = rng.pick(&["take", "add", "insert"]).to_string();
+            AddStep { part, request, verb, target: table.or(database) }
+        }
+        20 | 21 => {
+            let change = *rng.pick(&[
+                StepChange::Join(Join::With),
+                StepChange::Undo(true),
+                StepChange::Undo(false),
+            ]);
+            Step { part, request, index: rng.between(0, 3) as usize, change }
+        }
+        22 => KeyFrom { users, request: made, table, is_new: rng.percent(50) },
+        23 | 24 if let Some(table) = table => Table {
+            table,
+            change: rng
+                .pick(&[TableChange::Remove, TableChange::Rename(fresh), TableChange::Keys(5)])
+                .clone(),
+        },
         0..=3 => add_near(rng.pick(PartKind::ALL).word(), &any.name),
         4 | 5 => remove(&any.name),
         6 => rename(&any.name, &fresh),

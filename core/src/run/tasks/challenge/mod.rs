@@ -87,7 +87,7 @@ fn is_design_decision(change: &Change, original: &Design) -> bool {
     let mut words = line.split(' ');
     match (words.next(), words.next(), words.next().and_then(Setting::named)) {
         // The reader may want to watch the seed with which the design fails.
-        (Some("part" | "request" | "on" | "seed"), ..) => true,
+        (Some("part" | "table" | "request" | "on" | "seed"), ..) => true,
         (Some("set"), Some(target), Some(setting)) => {
             is_free(setting, original.part_named(target).map(|part| original.parts[part].kind))
         }
@@ -100,7 +100,8 @@ fn is_free(setting: Setting, kind: Option<PartKind>) -> bool {
     use Setting::*;
     match setting {
         _ if kind == Some(PartKind::ThirdParty) => setting == Idempotency,
-        Instances | Shards | Replicas | MaxInstances | TargetUtilisation | ScaleInAfter => true,
+        Instances | Shards | Replicas | Copies | Idempotency | MaxInstances | TargetUtilisation
+        | ScaleInAfter => true,
         QueueLimit | Connections | Order | ShedAfter | RateLimit | Burst => true,
         Eviction | Ttl | Leases | StaleWhileRevalidate | StaleIfError => true,
         Replication | Failover | FailoverAfter | Durable | RedeliverAfter | MaxDeliveries => true,

@@ -79,6 +79,30 @@ fn an_answer_cannot_make_the_challenge_easier() {
 }
 
 #[test]
+fn an_answer_may_choose_how_a_count_changes_but_not_what_there_is() {
+    let shop = SHOP
+        .replace(
+            "pay 50% -> app",
+            "pay 50% -> app for seats\ntable seats in db keys 5 initially 90",
+        )
+        .replace("call bank, put db", "call bank, take seats")
+        .replace("expect effects happen at most once\n", "");
+    let objection = |more: &str| assess(&shop, &format!("{SOLUTION}; {more}")).objection;
+    assert_eq!(
+        objection("table seats in db keys 5 initially 90 changes atomic; set db idempotency on"),
+        ""
+    );
+    for (more, why) in [
+        ("table seats in db keys 5 initially 900", "the initial count of seats"),
+        ("request buyers pay 50% -> app for new seats", "the keys of pay requests"),
+        ("on app pay: call bank, take seats for 1%", "run “take seats”"),
+        ("set db price 0", "“set db price 0”"),
+    ] {
+        assert!(objection(more).contains(why), "{more}: {}", objection(more));
+    }
+}
+
+#[test]
 fn one_lucky_seed_is_not_enough() {
     use crate::design::{Metric, Period, Subject};
     let run = answer(SHOP, SOLUTION);

@@ -1,7 +1,7 @@
 //! Finds the work that each successful request is sure to cause, so that an answer can move it or
 //! cache it, but not drop it.
 
-use crate::design::{Design, PartId, PartKind, Route, Setting, Stage, Step, TypeId, Verb};
+use crate::design::{Design, PartId, PartKind, Route, Setting, Stage, Step, Table, TypeId, Verb};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
@@ -9,10 +9,15 @@ use alloc::string::String;
 /// One piece of work, with the name of the part that does it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Piece<'a> {
-    Own { part: &'a str, time_us: u64 },
+    Own {
+        part: &'a str,
+        time_us: u64,
+    },
     Read(&'a str),
     Write(&'a str),
     Effect(&'a str),
+    /// A `take`, an `add` or an `insert` in a table.
+    Change(Verb, &'a str),
 }
 
 /// How often each piece is done.
@@ -24,7 +29,20 @@ pub(super) fn left_out(old: &Design, new: &Design) -> Option<String> {
     if !before.keys().eq(after.keys()) {
         return Some("does not allow changing the users or the mix of their requests".into());
     }
+    let has_changed = |it: &&Table| {
+        let same = new.table_named(&it.name).map(|id| &new.tables[id]);
+        same.is_none_or(|same| (same.keys, same.initially) != (it.keys, it.initially))
+    };
+    if let Some(table) = old.tables.iter().find(has_changed) {
+        return Some(format!(
+            "does not allow changing the keys or the initial count of {}",
+            table.name
+        ));
+    }
     before.iter().zip(after.values()).find_map(|(((_, name, _), given), answer)| {
+        if key_of(old, given) != key_of(new, answer) {
+            return Some(format!("does not allow changing the keys of {name} requests"));
+        }
         let done = of_part(new, answer.users, answer.request_type);
         let mut needed = of_part(old, given.users, given.request_type).into_iter();
         let Some((piece, count)) = needed.find(|(it, count)| done.get(it) < Some(count)) else {
@@ -38,9 +56,14 @@ pub(super) fn left_out(old: &Design, new: &Design) -> Option<String> {
             Piece::Read(part) => format!("read {part}{times}, or a cache that is filled from it"),
             Piece::Write(part) => format!("write to {part}{times}"),
             Piece::Effect(part) => format!("call {part}{times}"),
+            Piece::Change(verb, table) => format!("run “{} {table}”{times}", verb.word()),
         };
         Some(format!("needs every {name} request to {what}"))
     })
+}
+
+fn key_of<'a>(design: &'a Design, route: &Route) -> Option<(&'a str, bool)> {
+    route.key.map(|it| (&*design.tables[it.table].name, it.is_new))
 }
 
 /// The `request` lines by their users, type and share.
@@ -64,13 +87,16 @@ fn of_part(design: &Design, part: PartId, request: TypeId) -> Work<'_> {
 fn of_step<'a>(design: &'a Design, from: PartId, request: TypeId, step: &Step) -> Work<'a> {
     let id = step.target.unwrap_or(from);
     let (part, once) = (&design.parts[id], |piece| Work::from([(piece, 1)]));
+    let store = step.table.map_or(&part.name, |it| &design.tables[it].name);
     let mut work = match (step.verb, part.kind) {
+        _ if step.share_ppm.is_some() => Work::new(),
+        (verb, _) if verb.needs_table() => once(Piece::Change(verb, store)),
         (Verb::Work, PartKind::Service | PartKind::Worker) => {
             let time_us = step.time_us.unwrap_or(part.get(Setting::Time));
             once(Piece::Own { part: &part.name, time_us })
         }
-        (Verb::Get, PartKind::Database) => once(Piece::Read(&part.name)),
-        (Verb::Put, PartKind::Database) => once(Piece::Write(&part.name)),
+        (Verb::Get, PartKind::Database) => once(Piece::Read(store)),
+        (Verb::Put, PartKind::Database) => once(Piece::Write(store)),
         (Verb::Call, PartKind::ThirdParty) => once(Piece::Effect(&part.name)),
         (Verb::Call, _) => of_part(design, id, step.request_type.unwrap_or(request)),
         (Verb::Publish, _) => {

@@ -18,7 +18,13 @@ pub struct CacheShard {
 impl CacheShard {
     pub(super) fn new(io: &Io) -> CacheShard {
         let entries = Cache::new(io.part.tuning.bounds());
-        CacheShard { entries, leases: BTreeMap::new(), last_lease: io.first_number() }
+        // No other copy of the shard accepts this one's leases.
+        let copy = u64::from(io.part.index_of(io.cx.id()) % io.part.copies());
+        CacheShard {
+            entries,
+            leases: BTreeMap::new(),
+            last_lease: io.first_number() + (copy << 60),
+        }
     }
 
     pub(super) fn reconfigure(&mut self, io: &Io) {

@@ -180,7 +180,8 @@ impl Caller {
         call.open -= 1;
         let tuning = &io.plan.links[attempt.link].tuning;
         let may_retry = allows_retry && u64::from(call.sent) < tuning.get(Setting::Attempts);
-        if reply.outcome.is_success() || (call.open == 0 && !may_retry) {
+        let is_final = reply.outcome.is_success() || reply.outcome == Outcome::Conflict;
+        if is_final || (call.open == 0 && !may_retry) {
             self.end_call(id, reply, io);
         } else if call.open == 0 {
             call.pause_us = tuning.backoff().pause_us(call.sent, call.pause_us, io.cx);
@@ -216,7 +217,7 @@ fn read_key(link: usize, request: &Request, io: &Io) -> Option<ReadKey> {
     let plan = Some(&io.plan.links[link]).filter(|it| it.tuning.is_on(Setting::Combine))?;
     let callee = &io.plan.parts[plan.to];
     match request.verb {
-        Verb::Get => Some((link, request.key, 0)),
+        Verb::Get if request.operation.0.is_none() => Some((link, request.key, 0)),
         Verb::Call if callee.kind != PartKind::ThirdParty => {
             let is_write = callee.programs.get(&request.request_type)?.footprint.is_write;
             (!is_write).then_some((link, request.key, request.request_type))

@@ -1,4 +1,5 @@
-//! One request at one part: runs its steps in sequence, in parallel and as fallbacks.
+//! One request at one part: runs its steps in sequence, in parallel and as fallbacks. If
+//! one fails, it undoes those that the failure line names.
 
 use super::caller::{Caller, Waiter};
 use super::cdn::is_cacheable;
@@ -6,9 +7,10 @@ use super::io::{Alarm, Io};
 use crate::common::traffic::pool::Worker;
 use crate::kit::Vec;
 use crate::system::message::{Message, Outcome, Reply, Request, Stamp, Value, Values};
-use crate::system::plan::{Action, PartPlan};
+use crate::system::plan::{Action, PartPlan, key_in};
 use crate::system::report::{Report, Ticket};
-use happens_before_sim::design::{PartId, PartKind, Setting, Step, Verb};
+use crate::system::rows::{Count, Extra, Operation};
+use happens_before_sim::design::{Changes, PartId, PartKind, Setting, Step, Verb};
 
 /// A slowdown also affects a part whose work usually takes no time.
 const SLOW_WORK_MIN_US: u64 = 500;
@@ -71,6 +73,17 @@ pub struct Job {
     failure: Option<Outcome>,
     misses: Vec<Miss>,
     has_asked_cache: bool,
+    /// How many conditional writes of the current stage have been refused.
+    conflicts: u64,
+    /// The position of the action that was declined, which needs no undoing.
+    declined: Option<(usize, u16)>,
+    /// Once it has failed: how, and the undoable action that it has come to.
+    undoing: Option<(Outcome, usize)>,
+}
+
+fn is_poison(request: &Request, part: &PartPlan) -> bool {
+    part.tuning.is_on(Setting::Poison)
+        && request.stamp.is_among(part.tuning.get(Setting::Poison), part.id as u64)
 }
 
 impl Job {
@@ -80,6 +93,7 @@ impl Job {
             !part.kind.runs_steps() || request.verb == Verb::Delete || is_cacheable(request, part);
         let only_works = match origin {
             Origin::Caller if part.tuning.draws_error(io.cx) => Some(Outcome::Error),
+            Origin::Caller if is_poison(request, part) => Some(Outcome::Error),
             Origin::Caller if is_local => Some(Outcome::Ok),
             _ => None,
         };
@@ -99,6 +113,9 @@ impl Job {
             failure: None,
             misses: Vec::new(),
             has_asked_cache: false,
+            conflicts: 0,
+            declined: None,
+            undoing: None,
         }
     }
 
@@ -120,8 +137,12 @@ impl Job {
                 && let Err(outcome) = self.move_on(io.part)
             {
                 // Why a call further down failed is not this part's own refusal or timeout.
-                let is_user = matches!(self.origin, Origin::User { .. });
-                return Progress::Ended(if is_user { outcome } else { Outcome::CallFailed });
+                let is_own =
+                    matches!(self.origin, Origin::User { .. }) || outcome == Outcome::Declined;
+                self.undoing = Some((if is_own { outcome } else { Outcome::CallFailed }, 0));
+            }
+            if self.undoing.is_some() {
+                return self.undo_next(id, caller, io);
             }
             let Some(actions) = self.actions(self.alternative, io.part) else {
                 return Progress::Ended(self.only_works.unwrap_or(Outcome::Ok));
@@ -140,11 +161,30 @@ impl Job {
         }
     }
 
+    /// Undoes the next action that it had come to. One that fails does not hold up the others.
+    fn undo_next(&mut self, id: u64, caller: &mut Caller, io: &mut Io) -> Progress {
+        let program = io.part.programs.get(&self.ticket.request.request_type);
+        while let Some((outcome, next)) = self.undoing {
+            let Some(action) = program.and_then(|it| it.undoable.get(next)) else {
+                return Progress::Ended(outcome);
+            };
+            self.undoing = Some((outcome, next + 1));
+            if action.position.0 < self.stage && self.declined != Some(action.position) {
+                self.start(action, Waiter { job: id, action: 0, offset: 0 }, caller, io);
+            }
+            if self.open > 0 {
+                break;
+            }
+        }
+        Progress::Calling
+    }
+
     /// Chooses what follows the alternative that has just ended.
     fn move_on(&mut self, part: &PartPlan) -> Result<(), Outcome> {
         let (unmet, failure) = (core::mem::take(&mut self.unmet), self.failure.take());
-        self.skipped = 0;
+        (self.skipped, self.conflicts) = (0, 0);
         if unmet != 0
+            && failure != Some(Outcome::Declined)
             && let Some(fallback) = self.actions(self.alternative + 1, part)
         {
             if let (Some([ended]), [next]) = (self.actions(self.alternative, part), fallback)
@@ -172,6 +212,10 @@ impl Job {
     }
 
     fn start(&mut self, action: &Action, waiter: Waiter, caller: &mut Caller, io: &mut Io) {
+        let salt = (io.part.id as u64 + 1) << 16 | u64::from(action.position.1);
+        if action.step.share_ppm.is_some_and(|it| !self.ticket.request.stamp.is_among(it, salt)) {
+            return;
+        }
         let (Some(link), step) = (action.link, action.step) else {
             if let time_us @ 1.. = self.work_us(action, io) {
                 let own_us = io.plan.design.parts[io.part.id].settings.get(Setting::Time);
@@ -187,33 +231,47 @@ impl Job {
             return self.fill(callee, io);
         }
         self.has_asked_cache |= step.verb == Verb::Get && callee.kind == PartKind::Cache;
-        let is_purge = step.verb == Verb::Delete && callee.kind == PartKind::Cdn;
-        let own = self.ticket.request;
         for offset in (0..step.times).filter(|offset| self.skipped >> offset & 1 == 0) {
-            let request = Request {
-                key: own.key + offset,
-                request_type: step.request_type.map_or(own.request_type, |it| it as u16),
-                verb: step.verb,
-                effects: own
-                    .effects
-                    .plus(action.effects_before, 1)
-                    .plus(action.effects_each, offset),
-                allows_replica: step.is_replica,
-                is_retry: false,
-                ..own
-            };
+            let request = self.request_for(action, offset, None, io);
             // A purge also goes to edges that are out of use, since they may come back.
-            for edge in 0..if is_purge { callee.nodes.len() as u16 } else { 1 } {
-                let waiter = Waiter { offset, ..waiter };
-                caller.call(
-                    (link, is_purge.then_some(edge)),
-                    request,
-                    waiter,
-                    self.ticket.attempt,
-                    io,
-                );
+            let every = match callee.kind {
+                PartKind::Cdn if step.verb == Verb::Delete => Some(0..callee.nodes.len() as u16),
+                PartKind::Cache if step.verb != Verb::Get && callee.copies() > 1 => {
+                    Some(callee.copies_of(request.key))
+                }
+                _ => None,
+            };
+            for index in every.clone().unwrap_or(0..1) {
+                let target = (link, every.is_some().then_some(index));
+                caller.call(target, request, Waiter { offset, ..waiter }, self.ticket.attempt, io);
                 self.open += 1;
             }
+        }
+    }
+
+    /// One call of an action. A count that the caller changes itself is read first, and the `basis`
+    /// of its write is what that read has returned.
+    fn request_for(&self, action: &Action, offset: u32, basis: Option<Count>, io: &Io) -> Request {
+        let (own, step) = (self.ticket.request, action.step);
+        let is_two_calls = action
+            .commit
+            .is_some_and(|it| io.plan.commits[usize::from(it)].changes != Changes::Atomic);
+        // A transaction finds its keys itself, and its message has the request's own.
+        let table = step.table.filter(|_| action.commit.is_none() || is_two_calls);
+        Request {
+            key: key_in(table, own.key) + offset,
+            request_type: step.request_type.map_or(own.request_type, |it| it as u16),
+            verb: match step.verb {
+                _ if self.undoing.is_some() => Verb::Undo,
+                _ if is_two_calls && basis.is_none() => Verb::Get,
+                verb => verb,
+            },
+            effects: own.effects.plus(action.effects_before, 1).plus(action.effects_each, offset),
+            allows_replica: step.is_replica,
+            is_retry: false,
+            deadline_us: if self.undoing.is_some() { u64::MAX } else { own.deadline_us },
+            operation: Extra(action.commit.map(|commit| Operation { commit, basis })),
+            ..own
         }
     }
 
@@ -242,7 +300,7 @@ impl Job {
             });
             let values = written.map_or(values, Values::One);
             let fill = Message::Fill { key: miss.key, values, lease: miss.lease };
-            io.send(cache.node(cache.shard_of(miss.key)), fill);
+            cache.copies_of(miss.key).for_each(|copy| io.send(cache.node(copy), fill.clone()));
         }
     }
 
@@ -253,22 +311,50 @@ impl Job {
     }
 
     /// The same for a call, with its result.
-    pub fn end_call(&mut self, waiter: Waiter, reply: &Reply, io: &Io) -> bool {
+    pub fn end_call(
+        &mut self,
+        waiter: Waiter,
+        reply: &Reply,
+        caller: &mut Caller,
+        io: &mut Io,
+    ) -> bool {
+        if self.undoing.is_some() {
+            return self.end_step();
+        }
         let action =
             self.actions(self.alternative, io.part).map(|it| &it[usize::from(waiter.action)]);
-        let Some(&Action { step, link: Some(link), .. }) = action else { return self.end_step() };
-        let link = &io.plan.links[link];
+        let Some(action @ &Action { step, link: Some(index), .. }) = action else {
+            return self.end_step();
+        };
+        let (link, count) = (&io.plan.links[index], reply.count.0);
+        let is_sold_out = count.is_some_and(|it| step.verb == Verb::Take && it.value <= 0);
+        self.conflicts += u64::from(reply.outcome == Outcome::Conflict);
+        // After a conflict, another attempt begins with another read.
+        let rereads = reply.outcome == Outcome::Conflict
+            && self.conflicts < link.tuning.get(Setting::Attempts);
+        if count.is_some() && !is_sold_out || rereads {
+            let request = self.request_for(action, waiter.offset, count, io);
+            caller.call((index, None), request, waiter, self.ticket.attempt, io);
+            return false;
+        }
         let (callee, key) = (&io.plan.parts[link.to], self.ticket.request.key + waiter.offset);
         let is_last_resort = || self.actions(self.alternative + 1, io.part).is_none();
-        match reply.outcome {
+        match if is_sold_out { Outcome::Declined } else { reply.outcome } {
+            Outcome::Declined if link.tuning.is_on(Setting::Required) => {
+                self.declined = Some(action.position).filter(|_| step.times == 1);
+                self.failure.get_or_insert(Outcome::Declined);
+            }
             Outcome::Ok if step.verb == Verb::Put && callee.kind == PartKind::Database => {
-                self.ticket.request.wrote_to = Some(callee.id as u16);
+                if key_in(step.table, key) == key {
+                    self.ticket.request.wrote_to = Some(callee.id as u16);
+                }
             }
             Outcome::Ok => reply.values.all().iter().for_each(|value| self.values.push(*value)),
             Outcome::Miss => {
                 if is_last_resort() {
                     // The user sees the key as it was before any write.
-                    let (store, source) = (callee.id as u16, callee.node(callee.shard_of(key)));
+                    let (store, source) =
+                        (callee.id as u16, callee.node(callee.copies_of(key).start));
                     self.values.push(Value { key, stamp: Stamp::default(), store, source });
                 }
                 self.misses.push(Miss {

@@ -131,7 +131,8 @@ impl Link {
                 let replicas = (0..callee.copies()).filter(|copy| roles.in_sync >> copy & 1 == 1);
                 replicas.for_each(|copy| offer(first + copy));
             }
-            PartKind::Database | PartKind::Cache => offer(first + roles.primary),
+            PartKind::Database => offer(first + roles.primary),
+            PartKind::Cache => callee.copies_of(key).for_each(offer),
             _ => (0..callee.in_use(self.scaled)).for_each(offer),
         }
         match (self.candidates.len(), previous) {

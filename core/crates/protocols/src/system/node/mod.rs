@@ -8,6 +8,7 @@ mod database;
 mod io;
 mod job;
 mod link;
+mod mirrors;
 mod queue;
 mod server;
 mod specialty;

@@ -2,11 +2,12 @@
 //! and each of its instances gets as many at once as it has workers, or more if they do not block.
 
 use super::io::{Alarm, Io};
+use super::mirrors::{self, Mirrors};
 use crate::common::parts::paged_map::PagedMap;
 use crate::common::traffic::alarms::AlarmId;
 use crate::kit::*;
 use crate::system::declare::{Event, Rule};
-use crate::system::message::{Message, Outcome, Record, Reply, Request};
+use crate::system::message::{Message, Mirroring, Outcome, Record, Reply, Request};
 use crate::system::plan::PartPlan;
 use crate::system::report::{Attempt, Report, Ticket};
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -38,6 +39,8 @@ struct Subscription {
     worker: PartId,
     /// Each with the number of its deliveries.
     messages: PagedMap<(Rc<Request>, u16), 18>,
+    /// The messages of each other copy of the queue. They move to `messages` if that one fails.
+    standby: Vec<PagedMap<Rc<Request>, 18>>,
     next: u64,
     /// Within their visibility timeout, with the delivery until that is answered.
     hidden: BTreeMap<u64, (AlarmId, Option<Attempt>)>,
@@ -52,6 +55,7 @@ struct Subscription {
 pub struct Broker {
     subscriptions: Vec<Subscription>,
     last_number: u64,
+    mirrors: Mirrors,
 }
 
 impl Broker {
@@ -59,16 +63,21 @@ impl Broker {
         let links = io.plan.links[io.part.links.clone()].iter().zip(0..);
         let subscriptions = links.map(|(link, index)| {
             let consumers = alloc::vec![Consumer::default(); io.plan.parts[link.to].nodes.len()];
-            Subscription { index, worker: link.to, consumers, ..Subscription::default() }
+            let standby = alloc::vec![PagedMap::default(); io.part.copies().into()];
+            Subscription { index, worker: link.to, consumers, standby, ..Subscription::default() }
         });
-        let mut broker = Broker { subscriptions: subscriptions.collect(), last_number: io.now_us };
+        let mut broker = Broker {
+            subscriptions: subscriptions.collect(),
+            last_number: io.now_us,
+            mirrors: Mirrors::new(io),
+        };
         replay(disk, |record, _| match *record {
-            Record::Enqueued(number, ref request) => broker.enqueue(number, request),
+            Record::Enqueued(number, ref request) => broker.enqueue(number, request, io),
             Record::Delivered(number, index) => {
                 _ = broker.subscriptions[usize::from(index)].count_delivery(number)
             }
             Record::Removed(number, index) => {
-                _ = broker.subscriptions[usize::from(index)].messages.remove((number, 0))
+                _ = broker.subscriptions[usize::from(index)].forget(number, io)
             }
             _ => {}
         })?;
@@ -76,10 +85,15 @@ impl Broker {
         Ok(broker)
     }
 
-    fn enqueue(&mut self, number: u64, request: &Rc<Request>) {
+    fn enqueue(&mut self, number: u64, request: &Rc<Request>, io: &Io) {
         self.last_number = self.last_number.max(number);
         for subscription in &mut self.subscriptions {
-            subscription.messages.or_insert((number, 0), (request.clone(), 0));
+            if mirrors::is_own(number, io) {
+                subscription.messages.or_insert((number, 0), (request.clone(), 0));
+            } else if subscription.messages.get((number, 0)).is_none() {
+                subscription.standby[usize::from(mirrors::home_of(number, io))]
+                    .or_insert((number, 0), request.clone());
+            }
         }
     }
 
@@ -87,15 +101,62 @@ impl Broker {
         if self.longest() as u64 >= io.get(Setting::Size) {
             return io.answer(ticket, Reply::of(Outcome::Full));
         }
-        let (number, request) = ((self.last_number + 1).max(io.now_us), Rc::new(ticket.request));
-        self.enqueue(number, &request);
-        store(Record::Enqueued(number, request), io);
+        let mut number = (self.last_number + 1).max(io.now_us);
+        while !mirrors::is_own(number, io) {
+            number += 1;
+        }
+        let request = Rc::new(ticket.request);
+        self.enqueue(number, &request, io);
+        store(Record::Enqueued(number, request.clone()), io);
         io.report(Report::Enqueued { number, stamp: ticket.request.stamp });
-        io.answer_after(ticket, Reply { token: number, ..Reply::of(Outcome::Ok) }, io.cx.written());
+        self.mirrors.publish(number, ticket, &request, io);
+        self.dispatch(io);
+    }
+
+    fn on_news(&mut self, from: NodeId, news: &Mirroring, io: &mut Io) {
+        self.mirrors.on_news(from, news, io);
+        match *news {
+            Mirroring::Store(number, ref request) => {
+                self.enqueue(number, request, io);
+                store(Record::Enqueued(number, request.clone()), io);
+                io.report(Report::Mirrored(number));
+                io.send_synced(from, Message::Mirror(Mirroring::Stored(number)));
+            }
+            Mirroring::Removed(number, index) => {
+                _ = self.subscriptions[usize::from(index)].drop_copy(number, false, io)
+            }
+            _ => {}
+        }
+    }
+
+    /// Sends the other copies a heartbeat, and takes over the messages that they no longer look after.
+    fn tick_mirrors(&mut self, io: &mut Io) {
+        let own = |it: &Subscription| {
+            it.messages.iter().map(|(key, _)| key.0).find(|it| mirrors::is_own(*it, io))
+        };
+        let oldest = self.subscriptions.iter().filter_map(own).min().unwrap_or(io.now_us);
+        self.mirrors.tick(oldest, io);
+        for subscription in &mut self.subscriptions {
+            for (home, standby) in subscription.standby.iter_mut().enumerate() {
+                let below = self.mirrors.orphaned_below(home, io);
+                for key in
+                    Vec::from_iter(standby.iter().map(|it| it.0).take_while(|it| it.0 < below))
+                {
+                    standby
+                        .remove(key)
+                        .into_iter()
+                        .for_each(|it| _ = subscription.messages.or_insert(key, (it, 0)));
+                    subscription.due.insert(key.0);
+                }
+            }
+        }
         self.dispatch(io);
     }
 
     pub(super) fn on_message(&mut self, from: NodeId, message: &Message, io: &mut Io) {
+        if let Message::Mirror(news) = message {
+            return self.on_news(from, news, io);
+        }
         let worker = io.plan.part_of(from);
         let Some(it) = self.subscriptions.iter_mut().find(|it| it.worker == worker.id) else {
             return;
@@ -118,6 +179,9 @@ impl Broker {
             return self.dispatch(io);
         }
         self.subscriptions.iter().for_each(|subscription| subscription.tick(io));
+        if io.part.copies() > 1 {
+            self.tick_mirrors(io);
+        }
         io.after(TICK_US, Alarm::Tick);
     }
 
@@ -128,9 +192,11 @@ impl Broker {
     }
 
     pub fn holds(&self, number: u64, worker: PartId) -> bool {
-        self.subscriptions
-            .iter()
-            .any(|it| it.worker == worker && it.messages.get((number, 0)).is_some())
+        let has = |it: &Subscription| {
+            it.messages.get((number, 0)).is_some()
+                || it.standby.iter().any(|it| it.get((number, 0)).is_some())
+        };
+        self.subscriptions.iter().any(|it| it.worker == worker && has(it))
     }
 
     /// The most messages that it holds for one worker part.
@@ -146,11 +212,17 @@ impl Broker {
 
     pub(super) fn heap_size(&self, later: Option<&Broker>) -> usize {
         let size = |it: &Subscription| {
-            let later = later.map(|later| &later.subscriptions[usize::from(it.index)].messages);
-            it.messages.heap_size(later)
+            let later = later.map(|later| &later.subscriptions[usize::from(it.index)]);
+            let standby = it
+                .standby
+                .iter()
+                .enumerate()
+                .map(|(home, own)| own.heap_size(later.map(|it| &it.standby[home])));
+            it.messages.heap_size(later.map(|it| &it.messages))
+                + standby.sum::<usize>()
                 + 2 * (it.hidden.len() * size_of::<Attempt>() + it.due.len() * size_of::<u64>())
         };
-        self.subscriptions.iter().map(size).sum()
+        self.subscriptions.iter().map(size).sum::<usize>() + self.mirrors.heap_size()
     }
 }
 
@@ -166,7 +238,9 @@ impl Subscription {
     }
 
     fn oldest_ready(&self) -> Option<u64> {
-        let oldest_new = || self.messages.iter_from((self.next, 0)).next().map(|(key, _)| key.0);
+        let numbers = || self.messages.iter_from((self.next, 0)).map(|(key, _)| key.0);
+        // A message that was taken over from another copy may be newer than `next`.
+        let oldest_new = || numbers().find(|it| !self.hidden.contains_key(it));
         self.due.first().copied().or_else(oldest_new)
     }
 
@@ -186,8 +260,9 @@ impl Subscription {
             !consumer.is_silent && consumer.unanswered < prefetch
         })?;
         let to = worker.node(self.turn);
-        self.due.remove(&number);
-        self.next = self.next.max(number + 1);
+        if !self.due.remove(&number) {
+            self.next = self.next.max(number + 1);
+        }
         let (published, deliveries) = self.count_delivery(number)?;
         let action =
             &io.part.programs[&published.request_type].stages[0][0][usize::from(self.index)];
@@ -258,11 +333,25 @@ impl Subscription {
     }
 
     fn remove(&mut self, number: u64, is_dead_letter: bool, io: &mut Io) {
-        if self.messages.remove((number, 0)).is_some() {
-            self.due.remove(&number);
+        if self.drop_copy(number, is_dead_letter, io) {
+            mirrors::tell_others(&Mirroring::Removed(number, self.index), io);
+        }
+    }
+
+    /// Returns whether this copy of the queue had the message.
+    fn drop_copy(&mut self, number: u64, is_dead_letter: bool, io: &mut Io) -> bool {
+        let had_it = self.forget(number, io);
+        if had_it {
             store(Record::Removed(number, self.index), io);
             io.report(Report::Removed { number, worker: self.worker, is_dead_letter });
         }
+        had_it
+    }
+
+    fn forget(&mut self, number: u64, io: &Io) -> bool {
+        self.due.remove(&number);
+        let standby = &mut self.standby[usize::from(mirrors::home_of(number, io))];
+        self.messages.remove((number, 0)).is_some() || standby.remove((number, 0)).is_some()
     }
 
     fn tick(&self, io: &mut Io) {

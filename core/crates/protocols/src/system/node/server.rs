@@ -89,7 +89,7 @@ impl Server {
     }
 
     fn admit(&mut self, ticket: Ticket, io: &mut Io) {
-        io.report(Report::Arrived { is_retry: ticket.request.is_retry });
+        io.report(Report::Arrived(ticket));
         let quota = io.part.tuning.quota();
         if quota.is_some_and(|it| !self.bucket.take(1, it, io.cx.now_us()).is_allowed()) {
             io.answer(&ticket, Reply::of(Outcome::Limited));
@@ -113,7 +113,7 @@ impl Server {
                 if self
                     .jobs
                     .get_mut(&waiter.job)
-                    .is_some_and(|job| job.end_call(waiter, &reply, io))
+                    .is_some_and(|job| job.end_call(waiter, &reply, &mut self.caller, io))
                 {
                     self.advance(waiter.job, io);
                 }
@@ -170,7 +170,8 @@ impl Server {
         if let Some(worker) = job.worker {
             self.pool.finish(worker);
         }
-        let reply = if outcome.is_success() { Reply::with(job.values) } else { Reply::of(outcome) };
+        let reply =
+            if outcome == Outcome::Ok { Reply::with(job.values) } else { Reply::of(outcome) };
         self.specialty.finish(&job.ticket, job.origin, reply, io);
     }
 
@@ -197,13 +198,19 @@ impl Server {
     pub(super) fn inspect(&self, part: &PartPlan) -> Inspection<NextAlarm> {
         let Occupancy { busy, waiting, .. } = self.occupancy(part);
         let open = Inspection::default().field("open-requests", self.jobs.len());
-        match self.specialty {
+        let shown = match self.specialty {
             Specialty::Users(_) => open,
             Specialty::None => open.field("busy", busy).field("waiting", waiting),
             _ => open
                 .field("busy", busy)
                 .field("waiting", waiting)
                 .field("entries", self.specialty.entries()),
+        };
+        match &self.specialty {
+            Specialty::Database(copy) if let Some(total) = copy.data.total() => {
+                shown.field("counted", total)
+            }
+            _ => shown,
         }
     }
 

@@ -111,7 +111,7 @@ impl Specialty {
             Specialty::None | Specialty::Users(_) => 0,
             Specialty::Cache(cache) => cache.entries.len(),
             Specialty::Cdn(edge) => edge.cache.objects(),
-            Specialty::Database(copy) => copy.data.keys(),
+            Specialty::Database(copy) => copy.data.entries(),
             Specialty::Queue(broker) => broker.longest(),
             Specialty::ThirdParty(party) => party.keys.len(),
         }

@@ -5,11 +5,12 @@ use super::job::Origin;
 use crate::common::traffic::alarms::AlarmId;
 use crate::common::traffic::load::Keys;
 use crate::kit::*;
-use crate::system::message::{Reply, Request, Stamp};
-use crate::system::plan::Effects;
+use crate::system::message::{Outcome, Reply, Request, Stamp};
+use crate::system::plan::{Effects, Footprint, key_in, table_of};
 use crate::system::report::{Report, Ticket};
-use alloc::collections::VecDeque;
-use happens_before_sim::design::{Route, Setting, Verb};
+use crate::system::rows::Extra;
+use alloc::collections::{BTreeMap, VecDeque};
+use happens_before_sim::design::{PartKind, Route, Setting, Verb};
 
 /// During a ramp, the rate changes at least this often.
 const RAMP_STEP_US: u64 = ms(20);
@@ -35,7 +36,10 @@ impl Ramp {
 pub struct Users {
     /// The requests that have yet to get their jobs.
     pub(super) begun: VecDeque<(Ticket, Origin)>,
-    keys: Rc<Keys>,
+    /// By their number: the users' own keys, and those of the tables that they draw from.
+    keys: BTreeMap<u64, Rc<Keys>>,
+    /// How many keys they have created.
+    created: u32,
     last_stamp: Stamp,
     ramp: Ramp,
     /// What remains until the next arrival, in millionths of the mean gap. A microsecond uses up as
@@ -52,7 +56,8 @@ impl Users {
         let rate = io.get(Setting::Rate);
         Users {
             begun: VecDeque::new(),
-            keys: Rc::new(io.part.tuning.keys()),
+            keys: BTreeMap::new(),
+            created: 0,
             last_stamp: Stamp::default(),
             ramp: Ramp { from: rate, to: rate, began_us: io.now_us, length_us: 0 },
             gap: draw_gap(io),
@@ -62,10 +67,10 @@ impl Users {
     }
 
     pub(super) fn reconfigure(&mut self, io: &mut Io) {
-        let known = [self.keys.count, self.keys.popularity.index().into()];
-        if known != [Setting::Keys, Setting::Popularity].map(|it| io.get(it)) {
-            self.keys = Rc::new(io.part.tuning.keys());
-        }
+        let popularity = io.part.tuning.popularity();
+        self.keys.retain(|count, it| {
+            it.popularity == popularity && routes(io).any(|route| key_count(route, io) == *count)
+        });
         if io.part.tuning.is_closed_load() {
             return self.add_users(io);
         }
@@ -106,7 +111,9 @@ impl Users {
             Alarm::ReadBack { user, key } => {
                 let reads = |route: &&Route| {
                     let footprint = &io.part.programs[&(route.request_type as u16)].footprint;
-                    footprint.is_read && !footprint.is_write
+                    footprint.is_read
+                        && !is_write(footprint, key)
+                        && route.key.map(|it| it.table) == table_of(key)
                 };
                 if let Some(route) = routes(io).find(reads) {
                     self.begin(route, key, (user, false), io);
@@ -147,9 +154,28 @@ impl Users {
             drawn <= sum
         };
         if let Some(route) = routes(io).find(is_drawn) {
-            let key = self.keys.draw(io.cx) as u32;
+            let key = key_in(route.key.map(|it| it.table), self.key_number(route, io));
             self.begin(route, key, (user, thinks_next), io);
         }
+    }
+
+    /// New keys come after those of their table, and no two groups of users create the same.
+    fn key_number(&mut self, route: &Route, io: &mut Io) -> u32 {
+        let count = key_count(route, io);
+        if route.key.is_some_and(|it| it.is_new) {
+            let groups = || io.plan.parts.iter().filter(|it| it.kind == PartKind::Users);
+            let (all, own) = (
+                groups().count() as u32,
+                groups().take_while(|it| it.id != io.part.id).count() as u32,
+            );
+            self.created = self.created.wrapping_add(all);
+            return (count as u32 + own).wrapping_add(self.created - all);
+        }
+        let keys = self
+            .keys
+            .entry(count)
+            .or_insert_with(|| Rc::new(Keys::new(count, io.part.tuning.popularity())));
+        keys.draw(io.cx) as u32
     }
 
     fn begin(&mut self, route: &Route, key: u32, (user, thinks_next): (u32, bool), io: &mut Io) {
@@ -164,6 +190,7 @@ impl Users {
             deadline_us: u64::MAX,
             allows_replica: false,
             is_retry: false,
+            operation: Extra(None),
         };
         io.cx.measure(Observation::Arrival);
         io.report(Report::Began(request));
@@ -185,16 +212,27 @@ impl Users {
         }
         io.cx.measure(Observation::Success);
         io.cx.measure(Observation::Served);
-        if io.is_on(Setting::ReadBack) && io.part.programs[&request.request_type].footprint.is_write
+        if io.is_on(Setting::ReadBack)
+            && outcome == Outcome::Ok
+            && is_write(io.plan.footprint(io.part.id, &request), request.key)
         {
             io.after(io.get(Setting::ReadBack), Alarm::ReadBack { user, key: request.key });
         }
     }
 }
 
+/// A read of a table stays a read if it has side effects, such as counting a visit.
+fn is_write(footprint: &Footprint, key: u32) -> bool {
+    if table_of(key).is_some() { footprint.saves() } else { footprint.is_write }
+}
+
 fn routes<'a>(io: &Io<'a, '_>) -> impl Iterator<Item = &'a Route> + use<'a> {
     let users = io.part.id;
     io.plan.design.routes.iter().filter(move |route| route.users == users)
+}
+
+fn key_count(route: &Route, io: &Io) -> u64 {
+    route.key.map_or(io.get(Setting::Keys), |it| io.plan.design.tables[it.table].keys)
 }
 
 fn draw_gap(io: &mut Io) -> i64 {

@@ -64,7 +64,7 @@ fn noun(survey: &Survey, link: &LinkPlan) -> &'static str {
         .map(|step| step.verb);
     match verbs.next().filter(|first| verbs.all(|it| it == *first)) {
         Some(Verb::Get) => "reads",
-        Some(Verb::Put) => "writes",
+        Some(verb) if verb.is_write() => "writes",
         _ => "",
     }
 }

@@ -1,9 +1,11 @@
 //! A design, prepared for running: each part's nodes, settings, links and programs.
 
+mod business;
 mod effects;
 mod program;
 mod tuning;
 
+pub use business::{Commit, Deed, Deeds, deed_of, key_in, key_number, table_of};
 pub use effects::Effects;
 pub use program::{Action, Footprint, Program};
 pub use tuning::Tuning;
@@ -11,9 +13,8 @@ pub use tuning::Tuning;
 use super::message::Request;
 use crate::common::parts::placement::jump;
 use crate::common::traffic::pool::Work;
-use crate::kit::{NodeId, Rc, String, Vec};
+use crate::kit::{NodeId, Rc, Vec};
 use alloc::collections::{BTreeMap, BTreeSet};
-use alloc::format;
 use core::ops::Range;
 use happens_before_sim::design::{
     Design, Duty, Instance, PartId, PartKind, Setting, Stage, Step, Verb,
@@ -28,6 +29,8 @@ pub struct Plan {
     pub parts: Vec<PartPlan>,
     /// In the order of their ends.
     pub links: Vec<LinkPlan>,
+    pub commits: Vec<Commit>,
+    deeds: Vec<Deed>,
 }
 
 pub struct PartPlan {
@@ -37,6 +40,8 @@ pub struct PartPlan {
     pub group: PartId,
     /// The part whose data it holds: for a cache, the database that its misses go to, if only one.
     pub backing: PartId,
+    /// Whether it is a third party whose effects a failure line can undo.
+    pub has_refunds: bool,
     pub tuning: Tuning,
     pub work: Work,
     /// Its nodes, without the controller.
@@ -62,10 +67,12 @@ impl Plan {
         let part = |id| PartPlan::new(design, id, &instances, &links);
         let parts = (0..design.parts.len()).map(part).collect();
         let slowdowns = (0..).zip(&instances).map(|(id, it)| design.slowdown(id, it)).collect();
-        let mut plan = Plan { design: design.clone(), instances, slowdowns, parts, links };
+        let mut plan =
+            Plan { design: design.clone(), instances, slowdowns, parts, links, ..Plan::default() };
         // The first pass finds the groups, by which the second numbers the effects.
         for _ in 0..2 {
             plan.parts.iter_mut().for_each(|part| part.programs.clear());
+            (plan.commits, plan.deeds) = Default::default();
             for route in &design.routes {
                 plan.compile(route.users, route.request_type);
             }
@@ -89,11 +96,6 @@ impl Plan {
 
     pub fn node_name(&self, node: NodeId) -> &str {
         &self.instances[node.index()].name
-    }
-
-    /// A key as a sentence names it.
-    pub fn key_name(&self, key: u32) -> String {
-        format!("key {key}")
     }
 
     /// What a request does at a part that it has reached, and beyond it.
@@ -131,6 +133,7 @@ impl PartPlan {
             kind: part.kind,
             group: id,
             backing: backing(design, id).unwrap_or(id),
+            has_refunds: false,
             work: tuning.work(part.kind),
             tuning,
             nodes: first..end,
@@ -151,18 +154,25 @@ impl PartPlan {
 
     /// How many copies each shard has.
     pub fn copies(&self) -> u16 {
-        self.tuning.get(Setting::Replicas) as u16 + 1
+        (self.tuning.get(Setting::Replicas) + self.tuning.get(Setting::Copies)) as u16
     }
 
+    /// The indexes of the nodes that hold a key.
+    pub fn copies_of(&self, key: u32) -> Range<u16> {
+        let first = self.shard_of(key) * self.copies();
+        first..first + self.copies()
+    }
+
+    /// Keys with the same number are on one shard in all tables.
     pub fn shard_of(&self, key: u32) -> u16 {
-        jump(key.into(), self.tuning.get(Setting::Shards) as usize) as u16
+        jump(key_number(key).into(), self.tuning.get(Setting::Shards) as usize) as u16
     }
 
     /// How many of its nodes are in use, if its autoscaler last asked for `scaled`.
     pub fn in_use(&self, scaled: u16) -> u16 {
         let all = self.nodes.len() as u16;
         match self.kind {
-            PartKind::Cache | PartKind::Database => all,
+            PartKind::Cache | PartKind::Database | PartKind::Queue => all,
             _ => (self.tuning.get(Setting::Instances) as u16).max(scaled).min(all),
         }
     }
@@ -191,8 +201,10 @@ fn links(design: &Design) -> Vec<LinkPlan> {
         if design.parts[from].kind == PartKind::Queue {
             ends.extend(design.subscribers(from).into_iter().map(|to| (from, to, false)));
         }
-        for step in design.stages(from, request_type).iter().flat_map(Stage::steps) {
-            ends.extend(step.target.map(|to| (from, to, reads_replica(design, step))));
+        for stage in design.stages(from, request_type) {
+            ends.extend(
+                stage.calls(from).map(|(it, step)| (it.from, it.to, reads_replica(design, step))),
+            );
         }
     }
     let link = |(from, to, is_replica)| {

@@ -3,7 +3,7 @@
 use crate::common::traffic::balance::Policy;
 use crate::common::traffic::breaker::Thresholds;
 use crate::common::traffic::cache::{Bounds, Eviction};
-use crate::common::traffic::load::{Keys, Popularity, Spread, log_normal};
+use crate::common::traffic::load::{Popularity, Spread, log_normal};
 use crate::common::traffic::pool::Work;
 use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::retry::{Backoff, Jitter};
@@ -80,8 +80,8 @@ impl Tuning {
         (per_second > 0).then_some(Quota { per_second, burst })
     }
 
-    pub fn keys(&self) -> Keys {
-        Keys::new(self.get(Setting::Keys), self.choice(Setting::Popularity, Popularity::ALL))
+    pub fn popularity(&self) -> Popularity {
+        self.choice(Setting::Popularity, Popularity::ALL)
     }
 
     pub fn gaps(&self) -> Spread {
@@ -150,7 +150,7 @@ mod tests {
         agrees(Setting::Policy, |it| it.policy().row());
         agrees(Setting::Jitter, |it| it.backoff().jitter.row());
         agrees(Setting::Eviction, |it| it.bounds().eviction.row());
-        agrees(Setting::Popularity, |it| it.keys().popularity.row());
+        agrees(Setting::Popularity, |it| it.popularity().row());
         agrees(Setting::Distribution, |it| it.spread().map_or("log-normal", |it| it.row()));
     }
 }

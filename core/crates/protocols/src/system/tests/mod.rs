@@ -1,6 +1,8 @@
 //! Whole runs of designs. Lines are separated by `;` to keep each design short.
 
+mod business;
 mod calls;
+mod copies;
 mod data;
 mod failover;
 mod parts;
@@ -11,7 +13,7 @@ use crate::kit::*;
 use crate::testing::{play, random_runs_find, verdict_on};
 use alloc::format;
 use happens_before::run::Run;
-use happens_before_sim::design::DATA_CHECKS;
+use happens_before_sim::design::CHECKS;
 
 /// Users and a service, with one type of request.
 const APP: &str = "part users users; part app service; request users view -> app";
@@ -35,7 +37,7 @@ fn passes(base: &str, lines: &str) -> Run {
 #[test]
 fn the_language_knows_the_data_checks_in_their_order() {
     let declared: Vec<&str> = Invariant::TABLE.iter().map(|check| check.plain).collect();
-    assert_eq!(declared[..DATA_CHECKS.len()], DATA_CHECKS);
+    assert_eq!(declared[..CHECKS.len()], *CHECKS);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Values that follow from theory, and agreement with the single protocols.
 
+use super::business::{LIKES, ORDERS, counted, whole};
 use super::*;
 use crate::test_seeds::test_seeds;
 use crate::world::jobs::Pictures;
@@ -27,6 +28,51 @@ fn assert_agree((measured, error): (f64, f64), (expected, other_error): (f64, f6
 
 fn of(subject: Subject, metric: Metric) -> impl Fn(&Run) -> f64 {
     move |run| run.measure_design(subject, metric, Period::Run).expect("measured") as f64
+}
+
+/// Each write takes effect 20 ms after its read.
+fn likes(changes: &str, rate: u64) -> String {
+    let lines = format!(
+        "table likes in db keys 1 changes {changes}; set users rate {rate}; latency 0ms; disk 0ms
+        set db time 20ms; set db distribution constant; at 10s set users rate 0; end 11s"
+    );
+    scenario(LIKES, &lines)
+}
+
+#[test]
+fn a_plain_counter_grows_by_r_over_1_plus_rd() {
+    for rate in [20, 50, 150] {
+        let grown = |run: &Run| {
+            assert_eq!(counted(run, "db") > 0, whole(run, Metric::LostUpdates) > 0);
+            counted(run, "db") as f64 / 10.0
+        };
+        assert_agree(
+            estimate(&likes("plain", rate), grown),
+            (rate as f64 / (1.0 + rate as f64 * 0.02), 0.0),
+        );
+    }
+}
+
+#[test]
+fn conditional_writes_refuse_as_many_and_lose_none() {
+    let grown = |run: &Run| {
+        assert_eq!(counted(run, "db") + whole(run, Metric::Errors), whole(run, Metric::Requests));
+        assert_eq!(whole(run, Metric::LostUpdates), 0);
+        counted(run, "db") as f64 / 10.0
+    };
+    assert_agree(estimate(&likes("conditional", 50), grown), (25.0, 0.0));
+}
+
+#[test]
+fn a_tenth_of_charges_have_no_order_and_a_hundredth_no_refund_either() {
+    let percent = |run: &Run| {
+        100.0 * whole(run, Metric::Incomplete) as f64 / whole(run, Metric::Effects) as f64
+    };
+    let lines = "set db errors 10%; at 10s set users rate 0; end 11s";
+    assert_agree(estimate(&scenario(ORDERS, lines), percent), (10.0, 0.0));
+    let lines =
+        format!("{lines}; on app buy failure: undo bank; set bank errors 10%; set users rate 400");
+    assert_agree(estimate(&scenario(ORDERS, &lines), percent), (1.0, 0.0));
 }
 
 #[test]

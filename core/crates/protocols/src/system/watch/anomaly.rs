@@ -8,10 +8,21 @@ use alloc::format;
 #[derive(Clone, Copy)]
 pub enum Kind {
     /// An answer had this value, and lacked this write. `is_own` if the reader had made it.
-    StaleRead { value: Value, write: Stamp, users: NodeId, is_own: bool },
+    StaleRead {
+        value: Value,
+        write: Stamp,
+        users: NodeId,
+        is_own: bool,
+    },
     /// A write or a message is gone.
     Loss,
     RepeatedEffect,
+    /// One request has changed the count of this key twice.
+    RepeatedChange(u32),
+    /// Two requests have changed the count of this key.
+    Race(u32),
+    /// A request has done only some of its deeds.
+    Incomplete,
 }
 
 #[derive(Clone)]
@@ -40,7 +51,8 @@ impl Anomaly {
         finding.nodes.extend(Some(other).filter(|it| *it != self.node));
         finding.evidence.keys.extend(request);
         let sentence = self.reason.clone();
-        finding.evidence.cause = Some(Cause { sentence, time_us: Some(then_us), ..Cause::default() });
+        finding.evidence.cause =
+            Some(Cause { sentence, time_us: Some(then_us), ..Cause::default() });
         finding.cite(Citation::moment(other, then_us))
     }
 }

@@ -26,7 +26,9 @@ impl Effects {
         let [name, other] = [node, earlier.0].map(|it| case.plan.node_name(it));
         let [then, now] = [earlier.1, case.now_us].map(duration_text);
         let reason = match name == other {
-            true => format!("{name} carried it out at {then}, and took the repeated call at {now} for a new one."),
+            true => format!(
+                "{name} carried it out at {then}, and took the repeated call at {now} for a new one."
+            ),
             false => format!("{other} carried it out at {then}, and {name} did so again at {now}."),
         };
         let statement = format!("{name} repeated an effect");

@@ -4,6 +4,7 @@ use super::Case;
 use crate::kit::{NodeId, Rc, Vec};
 use crate::system::message::{Outcome, Request, Stamp, Values};
 use crate::system::report::Report;
+use crate::system::rows::Row;
 use alloc::collections::VecDeque;
 use happens_before_sim::design::{PartKind, Verb};
 
@@ -28,6 +29,15 @@ pub enum Deed {
     /// A third party has been called.
     Called,
     Effect,
+    /// A primary has answered with a count, or has changed it.
+    CountRead,
+    Counted,
+    /// A primary has made the plan's commit with this index.
+    Committed(u16),
+    /// An effect or a commit has been reversed.
+    Undone,
+    /// An attempt at that has failed.
+    NotUndone,
     /// An attempt at a write has failed, as its caller sees it.
     Failed(Outcome),
     Retried,
@@ -35,6 +45,8 @@ pub enum Deed {
     Told,
     /// A copy has begun to act as a primary. It concerns all keys.
     Leads,
+    /// A node has gone down. So does this.
+    Stopped,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -49,6 +61,7 @@ pub struct Entry {
     pub request: Stamp,
     /// The value that was read or stored.
     pub value: Stamp,
+    pub count: i32,
 }
 
 #[derive(Clone, Default)]
@@ -61,13 +74,37 @@ pub struct Journal {
 impl Journal {
     pub(super) fn record(&mut self, report: &Report, case: &Case) {
         let Case { node, now_us: time_us, plan, .. } = *case;
-        let entry =
-            |deed, key, request| Entry { time_us, deed, node, peer: node, key, request, value: request };
-        let of = |deed, request: &Request, peer| Entry { peer, ..entry(deed, request.key, request.stamp) };
+        let entry = |deed, key, request| Entry {
+            time_us,
+            deed,
+            node,
+            peer: node,
+            key,
+            request,
+            value: request,
+            count: 0,
+        };
+        let of = |deed, request: &Request, peer| Entry {
+            peer,
+            ..entry(deed, request.key, request.stamp)
+        };
         match report {
             &Report::Stored(key, stamp) => self.push(entry(Deed::Stored, key, stamp)),
             &Report::Copied(key, stamp) => self.push(entry(Deed::Copied, key, stamp)),
             &Report::Effect(stamp, _) => self.push(entry(Deed::Effect, u32::MAX, stamp)),
+            &Report::Refund(stamp, _) => self.push(entry(Deed::Undone, u32::MAX, stamp)),
+            Report::CountRead(request, count) => {
+                self.push(Entry { count: *count, ..of(Deed::CountRead, request, node) })
+            }
+            Report::Counted(it) => self
+                .push(Entry { count: it.after, ..entry(Deed::Counted, it.key, it.request.stamp) }),
+            Report::Committed(request, rows) => match (rows.0.last(), request.operation.0) {
+                (Some(Row::Done(_)), Some(it)) => {
+                    self.push(of(Deed::Committed(it.commit), request, node))
+                }
+                (Some(Row::Undone(_)), _) => self.push(of(Deed::Undone, request, node)),
+                _ => {}
+            },
             Report::Leads(_) => self.push(entry(Deed::Leads, u32::MAX, Stamp::default())),
             Report::Filled(values) => {
                 for value in values.all() {
@@ -75,9 +112,10 @@ impl Journal {
                     self.push(Entry { peer: value.source, value: value.stamp, ..filled });
                 }
             }
-            Report::Answered(ticket, outcome, values) if outcome.is_success() => {
+            Report::Answered(ticket, outcome @ (Outcome::Ok | Outcome::Miss), values) => {
                 let (request, caller) = (&ticket.request, ticket.attempt.0);
                 match (case.part.kind, request.verb) {
+                    (_, Verb::Undo) => {}
                     (_, Verb::Delete) => self.push(of(Deed::Invalidated, request, caller)),
                     (_, Verb::Publish) => self.push(of(Deed::Published, request, caller)),
                     (PartKind::Cache, Verb::Put) => self.push(of(Deed::Cached, request, caller)),
@@ -100,9 +138,15 @@ impl Journal {
             }
             Report::Returned { attempt, outcome, .. } if !outcome.is_success() => {
                 let callee = &plan.parts[plan.links[attempt.link].to];
-                if plan.writes(callee.id, &attempt.request) {
+                if plan.writes(callee.id, &attempt.request) || attempt.request.operation.0.is_some()
+                {
                     let to = attempt.to.unwrap_or(callee.node(0));
-                    self.push(of(Deed::Failed(*outcome), &attempt.request, to));
+                    let deed = if attempt.request.verb == Verb::Undo {
+                        Deed::NotUndone
+                    } else {
+                        Deed::Failed(*outcome)
+                    };
+                    self.push(of(deed, &attempt.request, to));
                 }
             }
             Report::Ended { request, outcome: Outcome::Ok, .. }
@@ -112,6 +156,20 @@ impl Journal {
             }
             _ => {}
         }
+    }
+
+    pub(super) fn record_stop(&mut self, node: NodeId, time_us: u64) {
+        let (request, value) = Default::default();
+        self.push(Entry {
+            time_us,
+            deed: Deed::Stopped,
+            node,
+            peer: node,
+            key: u32::MAX,
+            request,
+            value,
+            count: 0,
+        });
     }
 
     fn push_reads(&mut self, read: Entry, values: &Values) {
@@ -131,10 +189,12 @@ impl Journal {
         }
     }
 
-    /// The entries that pass a test, and all changes of primary, in order.
+    /// The entries that pass a test, and those that concern all keys, in order.
     pub fn select(&self, is_wanted: impl Fn(&Entry) -> bool) -> Vec<Entry> {
         let all = self.pages.iter().flat_map(|page| page.iter()).chain(&self.latest);
-        all.filter(|it| it.deed == Deed::Leads || is_wanted(it)).copied().collect()
+        all.filter(|it| matches!(it.deed, Deed::Leads | Deed::Stopped) || is_wanted(it))
+            .copied()
+            .collect()
     }
 
     pub fn heap_size(&self, later: Option<&Journal>) -> usize {

@@ -4,7 +4,7 @@ use super::series::{Count, Level, Series, Tally, Window};
 use crate::kit::{NodeId, Vec, secs};
 use crate::system::declare::Config;
 use crate::system::message::Outcome;
-use crate::system::plan::Plan;
+use crate::system::plan::{PartPlan, Plan};
 use crate::system::report::{Occupancy, Report};
 use happens_before_sim::design::{Metric, PartId, PartKind, Setting, Subject};
 
@@ -90,7 +90,9 @@ impl Ledger {
                 let accounts = [own, WHOLE, of_type(request.request_type, plan)];
                 self.update(&accounts, now_us, |it| it.end(outcome, latency_us));
             }
-            Report::Arrived { is_retry } => self.update(&[own], now_us, |it| it.begin(is_retry)),
+            Report::Arrived(ticket) => {
+                self.update(&[own], now_us, |it| it.begin(ticket.request.is_retry))
+            }
             Report::Works(time_us) => {
                 self.update(&[own], now_us, |it| it.add(Count::WorkUs, time_us))
             }
@@ -129,6 +131,26 @@ impl Ledger {
             }
             _ => {}
         }
+    }
+
+    /// Adds to a count of the whole system.
+    pub fn add(&mut self, count: Count, amount: u64, now_us: u64) {
+        if amount > 0 {
+            self.update(&[WHOLE], now_us, |it| it.add(count, amount));
+        }
+    }
+
+    fn cost(&self, subject: Subject, window: &Window, plan: &Plan) -> u64 {
+        let machines = |part: &PartPlan| match (subject, part.kind) {
+            (Subject::Part(id) | Subject::Replicas(id), _) if id != part.id => 0,
+            (Subject::Replicas(_), _) => {
+                part.tuning.get(Setting::Shards) * u64::from(part.copies() - 1)
+            }
+            // After a failover, two copies of a shard have been its primary.
+            (_, PartKind::Database) => part.tuning.get(Setting::Shards) * u64::from(part.copies()),
+            _ => self.accounts[of_part(part.id, false)].instances.peak(window),
+        };
+        plan.parts.iter().map(|part| part.tuning.get(Setting::Price) * machines(part)).sum()
     }
 
     /// Counts an answer with values. `stale_source` is the node that gave its stalest value.
@@ -202,9 +224,9 @@ impl Ledger {
         let per_time = |sum: u64| (sum + length_us / 2).checked_div(length_us);
         let availability =
             || share(count(Count::Successes), count(Count::Successes) + count(Count::Errors));
-        let percentile = |percent| {
+        let percentile = |thousandths| {
             let (shortest_us, longest_us) = totals.extremes_us?;
-            Some(latencies_us().percentile(percent)?.clamp(shortest_us, longest_us))
+            Some(latencies_us().per_mille(thousandths)?.clamp(shortest_us, longest_us))
         };
         match metric {
             Metric::Requests => Some(count(Count::Requests)),
@@ -219,9 +241,10 @@ impl Ledger {
             }
             Metric::Retries => Some(count(Count::Retries)),
             Metric::MeanLatency => latencies_us().mean(),
-            Metric::P50 => percentile(50),
-            Metric::P95 => percentile(95),
-            Metric::P99 => percentile(99),
+            Metric::P50 => percentile(500),
+            Metric::P95 => percentile(950),
+            Metric::P99 => percentile(990),
+            Metric::P999 => percentile(999),
             Metric::Utilisation => share(account.busy.area(window), account.workers.area(window)),
             Metric::QueueLength => per_time(account.waiting.area(window)),
             Metric::MaxQueueLength => Some(account.waiting.peak(window)),
@@ -234,6 +257,11 @@ impl Ledger {
             Metric::DeadLetters => Some(count(Count::DeadLetters)),
             Metric::Effects => Some(count(Count::Effects)),
             Metric::Instances => Some(account.instances.peak(window)),
+            Metric::Cost => Some(self.cost(subject, window, plan)),
+            Metric::Sales => Some(count(Count::Sales)),
+            Metric::Oversold => Some(count(Count::Oversold)),
+            Metric::LostUpdates => Some(count(Count::LostUpdates)),
+            Metric::Incomplete => Some(count(Count::Incomplete)),
             Metric::Entries => per_time(account.entries.area(window)),
             _ => None,
         }

@@ -3,6 +3,7 @@
 //! All checks look at every run, but only those that the design promises can fail it.
 
 mod anomaly;
+mod counts;
 mod durability;
 mod effects;
 mod history;
@@ -10,7 +11,7 @@ mod journal;
 mod ledger;
 mod processing;
 mod reads;
-mod saves;
+mod requests;
 mod series;
 mod slowest;
 mod traces;
@@ -21,7 +22,7 @@ pub use traces::waterfalls;
 
 use super::View;
 use super::declare::{Config, Invariant};
-use super::message::Record;
+use super::message::{Outcome, Record};
 use super::node::{Node, Specialty};
 use super::plan::{PartPlan, Plan};
 use super::report::Report;
@@ -40,7 +41,8 @@ pub struct Watch {
     pub(super) slowest: slowest::Slowest,
     journal: journal::Journal,
     reads: reads::Reads,
-    saves: saves::Saves,
+    requests: requests::Requests,
+    counts: counts::Counts,
     durability: durability::Durability,
     effects: effects::Effects,
     processing: processing::Processing,
@@ -51,7 +53,8 @@ pub struct Watch {
     found: u32,
     /// The nodes that have gone down since the last handler.
     stopped: Vec<NodeId>,
-    queues: BTreeMap<NodeId, PartId>,
+    /// The part and the index of each copy of a queue.
+    queues: BTreeMap<NodeId, (PartId, u16)>,
 }
 
 /// What a check has at hand while it looks at one handler.
@@ -97,14 +100,27 @@ impl Watch {
         Some(anomaly.finding(check, self.traces.name(anomaly.stamp, &config.plan)))
     }
 
-    /// A write or a message that is nowhere any more, although no single event has shown that.
-    fn abandoned(&self, check: Invariant, view: &View) -> Option<Anomaly> {
-        match check {
-            _ if self.found & bit(Some(check)) != 0 => None,
-            Invariant::Durability => self.saves.abandoned(&self.durability, view),
-            Invariant::Processing => self.processing.abandoned(view),
-            _ => None,
-        }
+    /// The writes and messages that are nowhere any more, although no event has shown that yet.
+    fn abandoned(&self, view: &View) -> Vec<Anomaly> {
+        let (config, plan) = (view.config(), &view.config().plan);
+        let (mut requests, mut durability) = (self.requests.clone(), self.durability.clone());
+        let (examined, found) = (&mut Examined::default(), &mut { self.found });
+        let Some(part) = plan.parts.first() else { return Vec::new() };
+        let case = &mut Case {
+            config,
+            plan,
+            part,
+            node: NodeId(0),
+            now_us: view.now_us(),
+            examined,
+            found,
+            anomalies: Vec::new(),
+        };
+        self.processing.turnover.iter().for_each(|it| requests.note_turnover(*it));
+        requests.sweep(view.kernel(), view.now_us());
+        requests.settle(&mut durability, case);
+        self.processing.abandoned(view).into_iter().for_each(|it| case.violate(it));
+        core::mem::take(&mut case.anomalies)
     }
 }
 
@@ -118,9 +134,9 @@ impl Checker<Node> for Watch {
             self.ledger = ledger::Ledger::new(&process.config);
         }
         if let Some(Specialty::Queue(broker)) = process.server().map(|it| &it.specialty) {
-            let queue = process.config.plan.part_of(node).id;
+            let part = process.config.plan.part_of(node);
+            let queue = (part.id, part.index_of(node));
             self.queues.insert(node, queue);
-            self.saves.recover(queue, |number, worker| broker.holds(number, worker));
             self.processing.recover(queue, |number, worker| broker.holds(number, worker));
         }
     }
@@ -136,30 +152,51 @@ impl Checker<Node> for Watch {
         let (config, plan, now_us) = (&*process.config, &process.config.plan, kernel.now_us);
         while let Some(stopped) = self.stopped.pop() {
             self.ledger.stop(stopped, plan, now_us);
+            self.journal.record_stop(stopped, now_us);
         }
         let Some(server) = process.server() else { return };
         let part = plan.part_of(node);
         self.ledger.occupy(node, server.occupancy(part), plan, now_us);
 
         let (examined, anomalies) = (&mut self.examined, Vec::new());
-        let case = &mut Case { config, plan, part, node, now_us, examined, found: &mut self.found, anomalies };
+        let case = &mut Case {
+            config,
+            plan,
+            part,
+            node,
+            now_us,
+            examined,
+            found: &mut self.found,
+            anomalies,
+        };
         for report in &process.reports {
             self.ledger.record(node, report, plan, now_us);
             self.traces.record(report, case);
             self.journal.record(report, case);
             self.durability.record(report, &server.specialty, case);
-            self.saves.record(report, case);
+            self.requests.record(report, case);
+            self.counts
+                .record(report, case, &mut |count, amount| self.ledger.add(count, amount, now_us));
             self.processing.record(report, case);
             match report {
                 Report::Ended { request, user, outcome, values } => {
                     let path = || self.traces.critical_path(request.stamp, now_us);
-                    self.slowest.offer(now_us, now_us.saturating_sub(request.stamp.began_us()), path);
-                    if !outcome.is_success() {
+                    self.slowest.offer(
+                        now_us,
+                        now_us.saturating_sub(request.stamp.began_us()),
+                        path,
+                    );
+                    if *outcome != Outcome::Ok {
                         continue;
                     }
                     let stale = self.reads.record(request, *user, values.all(), case);
                     if !values.all().is_empty() {
-                        self.ledger.record_read((node, request.request_type), stale.map(|it| it.source), plan, now_us);
+                        self.ledger.record_read(
+                            (node, request.request_type),
+                            stale.map(|it| it.source),
+                            plan,
+                            now_us,
+                        );
                     }
                     if let Some(value) = stale {
                         self.traces.mark_stale(request.stamp, value);
@@ -171,7 +208,13 @@ impl Checker<Node> for Watch {
             }
         }
         self.processing.report_loss(case);
-        self.saves.settle(&mut self.durability, case);
+        self.processing.turnover.drain(..).for_each(|it| self.requests.note_turnover(it));
+        self.requests.sweep(kernel, now_us);
+        self.ledger.add(
+            Count::Incomplete,
+            self.requests.settle(&mut self.durability, case),
+            now_us,
+        );
         for anomaly in core::mem::take(&mut case.anomalies) {
             self.errors.push(history::tell(&anomaly, &self.journal, plan, now_us).into());
             if let Some(finding) = self.finding(&anomaly, config) {
@@ -183,13 +226,10 @@ impl Checker<Node> for Watch {
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.stopped.push(node);
-        self.saves.note_stop(node);
-        if records.is_empty() {
-            self.durability.note_empty_disk(node);
-            if let Some(&queue) = self.queues.get(&node) {
-                self.saves.recover(queue, |_, _| false);
-                self.processing.recover(queue, |_, _| false);
-            }
+        self.requests.note_stop(node);
+        self.durability.note_stop(node, records.is_empty());
+        if let Some(&queue) = self.queues.get(&node).filter(|_| records.is_empty()) {
+            self.processing.recover(queue, |_, _| false);
         }
     }
 
@@ -198,7 +238,8 @@ impl Checker<Node> for Watch {
             + self.traces.heap_size(later.map(|it| &it.traces))
             + self.slowest.heap_size(later.map(|it| &it.slowest))
             + self.journal.heap_size(later.map(|it| &it.journal))
-            + self.saves.heap_size(later.map(|it| &it.saves))
+            + self.requests.heap_size(later.map(|it| &it.requests))
+            + self.counts.heap_size(later.map(|it| &it.counts))
             + self.reads.heap_size(later.map(|it| &it.reads))
             + self.durability.heap_size(later.map(|it| &it.durability))
             + self.effects.heap_size(later.map(|it| &it.effects))
@@ -213,15 +254,26 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
         None | Some(Invariant::Assertions) => Judgement::Unreported,
         Some(it) if !config.promises(it) => {
             let error = watch.errors.iter().find(|it| it.check == Some(check));
-            let broken = error.map(|it| format!(", and does not keep it at {}", duration_text(it.time_us)));
-            Judgement::NotJudged(format!("the design does not promise it{}", broken.unwrap_or_default()))
+            let broken =
+                error.map(|it| format!(", and does not keep it at {}", duration_text(it.time_us)));
+            Judgement::NotJudged(format!(
+                "the design does not promise it{}",
+                broken.unwrap_or_default()
+            ))
         }
         Some(Invariant::Durability) => {
-            let doubt = watch.durability.doubt(&config.plan).or_else(|| watch.saves.doubt(&config.plan));
-            match (doubt, examined("write to a database", "writes to a database"), watch.saves.on_their_way()) {
+            let doubt =
+                watch.durability.doubt(&config.plan).or_else(|| watch.requests.doubt(&config.plan));
+            match (
+                doubt,
+                examined("write to a database", "writes to a database"),
+                watch.requests.unstored(&config.plan),
+            ) {
                 (Some(doubt), ..) => Judgement::TooEarly(doubt),
                 (_, judgement, 0) => judgement,
-                (_, Judgement::Holds(what), more) => Judgement::Holds(format!("{what}, and {more} still on the way")),
+                (_, Judgement::Holds(what), more) => {
+                    Judgement::Holds(format!("{what}, and {more} still on the way"))
+                }
                 _ => Judgement::TooEarly("no saved write has reached a database yet".into()),
             }
         }
@@ -229,7 +281,24 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
             examined("read of a user's own write", "reads of a user's own write")
         }
         Some(Invariant::Staleness) => examined("read of an older write", "reads of older writes"),
+        Some(Invariant::EffectsOnce) if watch.examined.count(Invariant::Updates.index()) > 0 => {
+            examined("change of a count", "effects and changes of counts")
+        }
         Some(Invariant::EffectsOnce) => examined("effect", "effects"),
+        Some(Invariant::Updates) => examined("change of a count", "changes of counts"),
+        Some(Invariant::Stock) => examined("sale", "sales"),
+        Some(Invariant::Agreement) => {
+            match watch.requests.overdue_us(&config.plan, view.now_us()) {
+                Some(began_us) => Judgement::TooEarly(format!(
+                    "a request from {} has yet to finish all its steps",
+                    duration_text(began_us)
+                )),
+                None => examined(
+                    "request with several lasting steps",
+                    "requests with several lasting steps",
+                ),
+            }
+        }
         Some(Invariant::Processing) => watch.processing.judgement(
             examined("processed message", "processed messages"),
             watch.examined.count(check),
@@ -240,7 +309,9 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
 
 pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Finding> {
     let watch = view.checker();
-    let anomaly = Invariant::at(check).and_then(|it| watch.abandoned(it, view));
+    let is_promised = Invariant::at(check).is_some_and(|it| view.config().promises(it));
+    let abandoned = if is_promised { watch.abandoned(view) } else { Vec::new() };
+    let anomaly = abandoned.into_iter().find(|it| it.check == Invariant::at(check));
     match anomaly.and_then(|it| watch.finding(&it, view.config())) {
         Some(finding) => Err(finding),
         None => Ok(judgement(view, check)),
@@ -249,8 +320,8 @@ pub fn final_judgement(view: &View, check: u8) -> Result<Judgement, Finding> {
 
 pub fn data_errors(view: &View, is_over: bool) -> Vec<Rc<DataError>> {
     let watch = view.checker();
-    let checks = Invariant::ALL.iter().filter(|_| is_over);
-    let abandoned = checks.filter_map(|check| watch.abandoned(*check, view));
-    let told = abandoned.map(|it| history::tell(&it, &watch.journal, &view.config().plan, view.now_us()));
+    let abandoned = if is_over { watch.abandoned(view) } else { Vec::new() }.into_iter();
+    let told =
+        abandoned.map(|it| history::tell(&it, &watch.journal, &view.config().plan, view.now_us()));
     watch.errors.iter().cloned().chain(told.map(Rc::new)).collect()
 }

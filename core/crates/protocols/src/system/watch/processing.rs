@@ -6,7 +6,7 @@ use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Judgement, NodeId, Vec, duration_text};
 use crate::system::View;
 use crate::system::declare::Invariant;
-use crate::system::message::{Message, Outcome, Stamp};
+use crate::system::message::{Copies, Message, Outcome, Stamp};
 use crate::system::node::message_number;
 use crate::system::plan::Plan;
 use crate::system::report::Report;
@@ -30,7 +30,23 @@ struct Unprocessed {
     is_acknowledged: bool,
     /// The deliveries that a worker may still process.
     open: u32,
-    loss: Option<Loss>,
+    /// The copies of the queue that have it.
+    holders: Copies,
+    /// Why the first of them lost it. It counts only once no copy has it.
+    reason: Option<Loss>,
+}
+
+impl Unprocessed {
+    fn loss(&self) -> Option<Loss> {
+        self.reason.filter(|_| self.holders == 0)
+    }
+}
+
+/// A message begins or ceases to wait for a worker.
+#[derive(Clone, Copy)]
+pub enum Turnover {
+    Held,
+    Gone { is_dead_letter: bool },
 }
 
 #[derive(Clone, Default)]
@@ -38,6 +54,8 @@ pub struct Processing {
     messages: PagedMap<Unprocessed, 18>,
     /// A message that can no longer be processed, until it is reported.
     lost: Option<Key>,
+    /// Each with its request, until `requests` has been told.
+    pub turnover: Vec<(Stamp, Turnover)>,
 }
 
 fn key(number: u64, queue: PartId, worker: PartId) -> Key {
@@ -55,15 +73,18 @@ fn keys(number: u64, queue: PartId, plan: &Plan) -> impl Iterator<Item = Key> {
 
 impl Processing {
     pub(super) fn record(&mut self, report: &Report, case: &mut Case) {
-        if !case.is_open(Invariant::Processing) {
-            return;
-        }
         let (plan, part) = (case.plan, case.part);
+        let copy = || 1 << part.index_of(case.node);
         match *report {
             Report::Enqueued { number, stamp } => {
                 for key in keys(number, part.id, plan) {
                     self.messages.or_insert(key, Unprocessed { stamp, ..Unprocessed::default() });
+                    self.update(key, |it| it.holders |= copy());
                 }
+            }
+            Report::Mirrored(number) => {
+                keys(number, part.id, plan)
+                    .for_each(|key| self.update(key, |it| it.holders |= copy()));
             }
             Report::Returned { attempt, outcome: Outcome::Ok, token }
                 if attempt.request.verb == Verb::Publish =>
@@ -81,13 +102,20 @@ impl Processing {
                 let key = key(message_number(attempt), plan.part_of(queue).id, part.id);
                 if !outcome.is_success() {
                     self.update(key, |it| it.open = it.open.saturating_sub(1));
-                } else if self.messages.remove(key).is_some() {
+                } else if let Some(message) = self.messages.remove(key) {
+                    self.turnover.extend(
+                        (message.holders != 0)
+                            .then_some((message.stamp, Turnover::Gone { is_dead_letter: false })),
+                    );
                     case.examined.note(Invariant::Processing.index());
                 }
             }
             Report::Removed { number, worker, is_dead_letter } => {
                 let loss = if is_dead_letter { Loss::DeadLetter } else { Loss::Deleted };
-                self.update(key(number, part.id, worker), |it| it.loss = Some(loss));
+                self.update(key(number, part.id, worker), |it| {
+                    it.reason = it.reason.filter(|it| *it == Loss::DeadLetter).or(Some(loss));
+                    it.holders &= !copy();
+                });
             }
             _ => {}
         }
@@ -95,19 +123,28 @@ impl Processing {
 
     fn update(&mut self, key: Key, change: impl FnOnce(&mut Unprocessed)) {
         let Some(message) = self.messages.get_mut(key) else { return };
+        let was_held = message.holders != 0;
         change(message);
-        if message.is_acknowledged && message.loss.is_some() && message.open == 0 {
+        let is_dead_letter = message.reason == Some(Loss::DeadLetter);
+        let turnover = if was_held { Turnover::Gone { is_dead_letter } } else { Turnover::Held };
+        self.turnover
+            .extend((was_held != (message.holders != 0)).then_some((message.stamp, turnover)));
+        if message.is_acknowledged && message.loss().is_some() && message.open == 0 {
             self.lost.get_or_insert(key);
         }
     }
 
-    /// A queue has started or lost everything, and `holds` says whether it has a message for a worker.
-    pub fn recover(&mut self, queue: PartId, holds: impl Fn(u64, PartId) -> bool) {
+    /// A copy of a queue has started or lost everything, and `holds` says whether it has a message for
+    /// a worker.
+    pub fn recover(&mut self, (queue, copy): (PartId, u16), holds: impl Fn(u64, PartId) -> bool) {
         let own: Vec<Key> =
             self.messages.iter().map(|it| it.0).filter(|it| parts(*it).0 == queue).collect();
         for key in own {
-            let is_gone = !holds(key.0, parts(key).1);
-            self.update(key, |it| it.loss = is_gone.then(|| it.loss.unwrap_or(Loss::Restart)));
+            let is_held = holds(key.0, parts(key).1);
+            self.update(key, |it| {
+                it.holders = it.holders & !(1 << copy) | Copies::from(is_held) << copy;
+                it.reason = (!is_held).then(|| it.reason.unwrap_or(Loss::Restart));
+            });
         }
     }
 
@@ -119,15 +156,17 @@ impl Processing {
 
     fn finding(&self, key: Key, plan: &Plan) -> Option<Anomaly> {
         let (message, (queue, worker)) = (self.messages.get(key)?, parts(key));
-        let loss = match message.loss? {
+        let loss = match message.loss()? {
             Loss::Restart => "was lost with its queue",
             Loss::DeadLetter => "became a dead letter",
             Loss::Deleted => "was deleted too early",
         };
         let statement = format!("A message for {} {loss}", plan.part_name(worker));
-        let (check, node) = (Some(Invariant::Processing), plan.parts[queue].node(0));
+        let home = key.0 % u64::from(plan.parts[queue].copies());
+        let (check, node) = (Some(Invariant::Processing), plan.parts[queue].node(home as u16));
         let (name, then) = (plan.node_name(node), duration_text(key.0));
-        let reason = format!("{name} accepted the message at {then}, and will not deliver it again.");
+        let reason =
+            format!("{name} accepted the message at {then}, and will not deliver it again.");
         let (stamp, earlier) = (message.stamp, (node, key.0));
         Some(Anomaly { check, kind: Kind::Loss, stamp, node, earlier, statement, reason })
     }
@@ -140,18 +179,22 @@ impl Processing {
     pub(super) fn abandoned(&self, view: &View) -> Option<Anomaly> {
         let plan = &view.config().plan;
         let is_somewhere = |key: Key| {
-            let (queue, worker) = (plan.parts[parts(key).0].node(0), &plan.parts[parts(key).1]);
+            let (queue, worker) = (&plan.parts[parts(key).0], &plan.parts[parts(key).1]);
             let is_delivery = |it: &Message| matches!(it, Message::Request(attempt, _) if message_number(*attempt) == key.0);
             worker.nodes.clone().map(NodeId).any(|node| {
                 let server = view.process(node).and_then(|it| it.server());
                 let mut attempts =
                     server.into_iter().flat_map(|it| it.tickets()).map(|it| it.attempt);
-                attempts.any(|(from, attempt)| (from, message_number(attempt)) == (queue, key.0))
-                    || view.locate(queue, node, &is_delivery).is_some()
+                attempts.any(|(from, attempt)| {
+                    queue.nodes.contains(&from.0) && message_number(attempt) == key.0
+                }) || queue
+                    .nodes
+                    .clone()
+                    .any(|from| view.locate(NodeId(from), node, &is_delivery).is_some())
             })
         };
         let (key, _) =
-            self.acknowledged().find(|(key, it)| it.loss.is_some() && !is_somewhere(*key))?;
+            self.acknowledged().find(|(key, it)| it.loss().is_some() && !is_somewhere(*key))?;
         self.finding(key, plan)
     }
 

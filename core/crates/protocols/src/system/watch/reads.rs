@@ -6,7 +6,7 @@ use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
 use crate::system::message::{Request, Stamp, Value};
-use crate::system::plan::Plan;
+use crate::system::plan::{Plan, key_in};
 use alloc::format;
 
 /// A write whose user has been told that it succeeded.
@@ -57,8 +57,9 @@ impl Reads {
         let stale = shown.filter_map(|it| Some((self.judge(stamp, user, it, case)?, *it)));
         let stalest = stale.min_by_key(|(since_us, _)| *since_us).map(|(_, value)| value);
 
-        for (&store, &keys) in &plan.footprint(case.part.id, request).writes {
-            for key in request.key..request.key + keys {
+        for (&(store, table), &keys) in &plan.footprint(case.part.id, request).writes {
+            let first = key_in(table, request.key);
+            for key in first..first + keys {
                 let saved = self.saved.or_insert((key.into(), store as u32), Chunked::default());
                 let highest = saved.last().map_or(stamp, |it| it.highest.max(stamp));
                 saved.push(Saved { time_us: case.now_us, stamp, highest, user });
@@ -86,14 +87,21 @@ impl Reads {
         let (plan, now_us) = (case.plan, case.now_us);
         let finding = |check, write: &Saved, statement| Anomaly {
             check,
-            kind: Kind::StaleRead { value: *value, write: write.stamp, users: write.user.0, is_own: write.user == user },
+            kind: Kind::StaleRead {
+                value: *value,
+                write: write.stamp,
+                users: write.user.0,
+                is_own: write.user == user,
+            },
             stamp: read,
             node: source,
             earlier: (source, write.time_us),
             statement,
             reason: format!(
                 "The write was acknowledged at {}, but the answer from {} at {} lacked it.",
-                duration_text(write.time_us), plan.node_name(source), duration_text(now_us)
+                duration_text(write.time_us),
+                plan.node_name(source),
+                duration_text(now_us)
             ),
         };
 
@@ -101,7 +109,8 @@ impl Reads {
             case.examined.note(Invariant::Staleness.index());
             if let Some(write) = missed().next().filter(|it| is_overdue(it)) {
                 let age = duration_text(began_us - write.time_us);
-                let statement = format!("A read of {} lacked a write from {age} ago", plan.key_name(key));
+                let statement =
+                    format!("A read of {} lacked a write from {age} ago", plan.key_name(key));
                 case.violate(finding(Some(Invariant::Staleness), write, statement));
             }
         }
@@ -110,13 +119,18 @@ impl Reads {
         {
             case.examined.note(Invariant::OwnWrites.index());
             if let Some(write) = missed().find(|it| it.user == user && it.stamp > stamp) {
-                let statement = format!("A user saved {}, and then read an older value", plan.key_name(key));
+                let statement =
+                    format!("A user saved {}, and then read an older value", plan.key_name(key));
                 case.violate(finding(Some(Invariant::OwnWrites), write, statement));
             }
         }
         let write = missed().next()?;
         if case.is_new(None) {
-            case.violate(finding(None, write, format!("A read of {} was stale", plan.key_name(key))));
+            case.violate(finding(
+                None,
+                write,
+                format!("A read of {} was stale", plan.key_name(key)),
+            ));
         }
         Some(write.time_us)
     }

@@ -31,6 +31,10 @@ pub enum Count {
     StaleReads,
     DeadLetters,
     Effects,
+    Sales,
+    Oversold,
+    LostUpdates,
+    Incomplete,
     /// The time of the `work` steps that began.
     WorkUs,
 }

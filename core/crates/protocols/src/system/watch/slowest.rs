@@ -65,7 +65,8 @@ impl Slowest {
         for &(link, activity, time_us) in slow.iter().flat_map(|it| &it.path) {
             *sums.entry(place(link.into(), activity, plan)).or_default() += time_us;
         }
-        let mean = |((subject, words), sum_us)| TimeSpent::new(subject, words, sum_us / slow.len() as u64);
+        let mean =
+            |((subject, words), sum_us)| TimeSpent::new(subject, words, sum_us / slow.len() as u64);
         let mut shares: Vec<TimeSpent> = sums.into_iter().map(mean).collect();
         shares.retain(|it| it.time_us > 0);
         shares.order_by_key(|it| Reverse(it.time_us));
@@ -85,7 +86,9 @@ fn place(link: usize, activity: Activity, plan: &Plan) -> (Subject, String) {
         Activity::Work => (callee, format!("in {to}")),
         Activity::Waiting => (callee, format!("waiting for a worker of {to}")),
         Activity::Transit => (link.into(), format!("on the way between {from} and {to}")),
-        Activity::Silence => (link.into(), format!("on calls from {from} that {to} does not answer")),
+        Activity::Silence => {
+            (link.into(), format!("on calls from {from} that {to} does not answer"))
+        }
         Activity::Backoff => (link.into(), format!("pausing before {from} try again")),
     }
 }

@@ -142,8 +142,12 @@ impl Traces {
                 if !outcome.is_success() {
                     self.shelve(request.stamp, Shelf::Troubled);
                 }
-                let of_writes =
-                    [Invariant::Durability, Invariant::EffectsOnce, Invariant::Processing];
+                let of_writes = [
+                    Invariant::Durability,
+                    Invariant::EffectsOnce,
+                    Invariant::Processing,
+                    Invariant::Agreement,
+                ];
                 if of_writes.into_iter().any(|it| case.is_open(it) && case.config.promises(it))
                     && plan.writes(case.part.id, &request)
                 {
@@ -212,7 +216,8 @@ impl Traces {
             if is_shared { 0 } else { size_of::<Trace>() + size_of_val(&*trace.spans) }
         };
         let open = self.open.values().map(|it| size_of::<Trace>() + size_of_val(&*it.spans));
-        self.kept.iter().map(size).chain(open).sum::<usize>() + 6 * self.kept.len() * size_of::<Stamp>()
+        self.kept.iter().map(size).chain(open).sum::<usize>()
+            + 6 * self.kept.len() * size_of::<Stamp>()
     }
 }
 
@@ -222,7 +227,13 @@ pub fn waterfalls(view: &View) -> Vec<RequestTrace> {
     let [violating, troubled, latest, _] = &watch.traces.shelves;
     let mut stamps: Vec<Stamp> = violating.iter().copied().collect();
     let violated = view.violations().iter().filter_map(|it| Invariant::at(it.check));
-    stamps.extend(violated.filter_map(|check| watch.abandoned(check, view)).map(|it| it.stamp));
+    stamps.extend(
+        violated
+            .flat_map(|check| {
+                watch.abandoned(view).into_iter().filter(move |it| it.check == Some(check))
+            })
+            .map(|it| it.stamp),
+    );
     let wrong = stamps.len();
     stamps.extend(latest.iter().rev().chain(troubled.iter().rev()));
     let distinct = stamps.iter().enumerate().filter(|(index, it)| !stamps[..*index].contains(it));
@@ -249,15 +260,20 @@ impl Trace {
         let mut own_us = 0;
         loop {
             let end_us = |span: &Span| span.end.map_or(u64::MAX, |it| it.0);
-            let calls = (0u8..).zip(&self.spans).filter(|(_, it)| it.parent == parent && it.sent_us < to_us);
+            let calls = (0u8..)
+                .zip(&self.spans)
+                .filter(|(_, it)| it.parent == parent && it.sent_us < to_us);
             let last = calls.max_by_key(|(_, it)| (end_us(it).min(to_us), end_us(it) <= to_us));
-            let Some((position, span)) = last else { return own_us + to_us.saturating_sub(from_us) };
+            let Some((position, span)) = last else {
+                return own_us + to_us.saturating_sub(from_us);
+            };
             let end_us = end_us(span).min(to_us);
             own_us += to_us - end_us;
             to_us = span.sent_us;
             let (queued_from_us, queued_to_us) = span.queued_us;
             let first_call = self.spans.iter().find(|it| it.parent == Some(position));
-            let begun = [first_call.map(|it| it.sent_us), Some(queued_from_us).filter(|it| *it > 0)];
+            let begun =
+                [first_call.map(|it| it.sent_us), Some(queued_from_us).filter(|it| *it > 0)];
             let unfinished = begun.into_iter().flatten().min().map(|it| (it, end_us));
             let Some((arrived_us, left_us)) = span.served_us.or(unfinished) else {
                 path.push((span.link, Activity::Silence, end_us - span.sent_us));

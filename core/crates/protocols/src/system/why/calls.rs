@@ -41,6 +41,9 @@ pub fn cause(survey: &Survey, link: &LinkPlan, depth: usize) -> Option<Explanati
             .or_else(fault)
             .unwrap_or_else(|| of_callee("reports that its own calls have failed", "fails")),
         Outcome::Error => own_errors(),
+        Outcome::Conflict => {
+            of_callee("refuses conditional writes whose count has changed", "refuses")
+        }
         Outcome::Limited => load::rate_limit(survey, callee),
         Outcome::BreakerOpen | Outcome::BulkheadFull => {
             let is_breaker = outcome == Outcome::BreakerOpen;

@@ -34,6 +34,9 @@ fn slower(survey: &Survey) -> Option<Explanation> {
     Some(Explanation::new(
         top.subject,
         format!("Requests have become slower, and spend the most time {}", top.activity),
-        format!("p95 has risen from {before} to {now}, and the slowest requests spend {spent} {}.", top.activity),
+        format!(
+            "p95 has risen from {before} to {now}, and the slowest requests spend {spent} {}.",
+            top.activity
+        ),
     ))
 }

@@ -145,8 +145,14 @@ fn lost_shield(survey: &Survey, tier: Tier, counts_cold: bool) -> Option<Explana
             is_failing.then(|| faults::between(survey, Tier::of(link.from), shield, link.into()));
         let found = match fault.flatten() {
             Some(fault) => Explanation { evidence: String::new(), ..fault },
-            None if 2 * survey.ended_with(link, Outcome::Error) > survey.get(link, Metric::Requests) => {
-                Explanation::new(shield, format!("{} fails with errors", survey.name(shield)), String::new())
+            None if 2 * survey.ended_with(link, Outcome::Error)
+                > survey.get(link, Metric::Requests) =>
+            {
+                Explanation::new(
+                    shield,
+                    format!("{} fails with errors", survey.name(shield)),
+                    String::new(),
+                )
             }
             None => cold_cache(survey, shield.part).filter(|_| counts_cold)?,
         };

@@ -119,7 +119,9 @@ fn trouble(survey: &Survey, noise: u64) -> Option<Explanation> {
     failing(true, noise)
         .or_else(saturated)
         .or_else(|| data::backlog(survey))
-        .or_else(|| latency::with_cause(survey, faults::any(survey).or_else(|| failing(false, 5 * PERCENT))))
+        .or_else(|| {
+            latency::with_cause(survey, faults::any(survey).or_else(|| failing(false, 5 * PERCENT)))
+        })
         .or_else(|| survey.tiers().find_map(|tier| load::cold_cache(survey, tier.part)))
         .or_else(|| data::stale_reads(survey))
 }

@@ -93,7 +93,10 @@ fn sentence(number: Option<usize>, step: &CauseStep) -> String {
 pub fn history(causes: &Causes, width: f64) -> (Group, Size) {
     let panel = CausePanel::new(causes, width.max(240.0));
     let svg = panel.groups("rack", [0.0, 0.0], None).into_iter().map(|it| it.svg).collect();
-    (Group { drawing: "rack", key: "panel:causes".into(), svg, label: describe(causes) }, panel.size)
+    (
+        Group { drawing: "rack", key: "panel:causes".into(), svg, label: describe(causes) },
+        panel.size,
+    )
 }
 
 /// The panel as text.
@@ -164,7 +167,12 @@ impl<'a> CausePanel<'a> {
     }
 
     /// The panel and then each step, with the panel's upper left corner at `origin`.
-    pub fn groups(&self, drawing: &'static str, origin: Extent, view: Option<&StageView>) -> Vec<Group> {
+    pub fn groups(
+        &self,
+        drawing: &'static str,
+        origin: Extent,
+        view: Option<&StageView>,
+    ) -> Vec<Group> {
         let group = |prefix: &str, name: &str, label: String, draw: &dyn Fn(&mut Ink)| {
             let mut ink = Ink::new(grown(self.field, 4.0));
             ink.pen.raw("<g transform=\"translate(").point(origin.into()).raw(")\">");
@@ -176,7 +184,9 @@ impl<'a> CausePanel<'a> {
             self.draw_heading(ink, origin[0] > 0.0);
             self.draw_lanes(ink, view);
         })];
-        let is_past = |(_, step): &(Option<usize>, &CauseStep)| view.is_some_and(|it| step.time_us <= it.time_us);
+        let is_past = |(_, step): &(Option<usize>, &CauseStep)| {
+            view.is_some_and(|it| step.time_us <= it.time_us)
+        };
         let reached = numbered(self.causes).take_while(is_past).count();
         for (position, (number, step)) in numbered(self.causes).enumerate() {
             let is_current = position + 1 == reached && number.is_some();

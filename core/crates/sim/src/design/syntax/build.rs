@@ -1,12 +1,13 @@
 //! Resolves the names in a design's lines, and assembles the [`Design`].
 
 use super::Mistake;
+use super::business::{check_transactions, check_undo};
 use super::lines::{DesignLine, OnLine, RequestLine};
 use super::names::{Word, is_a, suggest_name};
 use super::steps::{WrittenStep, request_type};
 use crate::design::{
-    Design, HANDLERS_MAX, Handler, PARTS_MAX, Part, PartId, PartKind, ROUTES_MAX, Route, Setting,
-    Stage, Unit, Verb,
+    Design, HANDLERS_MAX, Handler, KeySource, PARTS_MAX, Part, PartId, PartKind, ROUTES_MAX, Route,
+    Setting, Stage, Step, Unit, Verb,
 };
 use crate::language::diagnose::Diagnostic;
 use crate::language::{Action, Kind};
@@ -48,6 +49,16 @@ pub(super) fn build<'a>(kinds: &[&'a Kind]) -> Built<'a> {
         built.design.parts.push(Part::new(&name.text, *kind));
         built.parts.push((*number, name));
     }
+    for (number, line) in &lines {
+        let DesignLine::Table(line) = line else { continue };
+        match line.resolve(&built.design) {
+            Ok(table) => built.design.tables.push(table),
+            Err(mistake) => built.errors.push(mistake.on(*number)),
+        }
+    }
+    if !built.errors.is_empty() {
+        return built;
+    }
     // Requests come first, so that their types have the lowest IDs.
     for (number, line) in &lines {
         if let DesignLine::Request(request) = line
@@ -58,13 +69,22 @@ pub(super) fn build<'a>(kinds: &[&'a Kind]) -> Built<'a> {
     }
     for (number, line) in &lines {
         let result = match line {
-            DesignLine::On(on) => built.add_handler(*number, on),
+            DesignLine::On(on) if !on.is_failure => built.add_handler(*number, on),
             DesignLine::Set(assignment) => {
                 assignment.resolve(&built.design).map(|change| change.apply(&mut built.design))
             }
             _ => continue,
         };
         built.errors.extend(result.err().map(|mistake| mistake.on(*number)));
+    }
+    let is_sound = built.errors.is_empty();
+    for (number, line) in &lines {
+        if let DesignLine::On(on @ OnLine { is_failure: true, .. }) = line
+            && is_sound
+            && let Err(mistake) = built.add_failure_steps(on)
+        {
+            built.errors.push(mistake.on(*number));
+        }
     }
     for id in 0..built.parts.len() {
         built.split_rest(id);
@@ -96,6 +116,9 @@ impl<'a> Built<'a> {
             path.push(step);
             let message = match step.target {
                 None => "a path has only steps that lead to a part.".into(),
+                _ if step.verb == Verb::Undo || step.share_ppm.is_some() => {
+                    "a path cannot have this step, because every request follows it.".into()
+                }
                 Some(_) if path.len() == line.path.len() => continue,
                 Some(part) if !design.parts[part].kind.runs_steps() => {
                     format!("{}, so it cannot pass a request on.", is_a(design, part))
@@ -112,7 +135,11 @@ impl<'a> Built<'a> {
             return Err(Mistake::new(hop.origin.0, message, hint));
         }
         let share_ppm = line.share_ppm.unwrap_or(0);
-        design.routes.push(Route { users, request_type, share_ppm, path });
+        let key = line
+            .key
+            .as_ref()
+            .map(|(table, is_new)| Ok(KeySource::new(table.table(design)?, *is_new)));
+        design.routes.push(Route { users, request_type, share_ppm, path, key: key.transpose()? });
         self.routes.push((number, line));
         Ok(())
     }
@@ -143,15 +170,71 @@ impl<'a> Built<'a> {
         }
         let request_type = named.map(|word| request_type(design, word)).transpose()?;
         let mut group = |steps: &Vec<WrittenStep>| -> Result<_, Mistake> {
-            steps.iter().map(|step| step.resolve(design)).collect()
+            let resolved: Vec<Step> =
+                steps.iter().map(|step| step.resolve(design)).collect::<Result<_, _>>()?;
+            if let Some((_, undo)) =
+                resolved.iter().zip(steps).find(|(it, _)| it.verb == Verb::Undo)
+            {
+                let hint = format!(
+                    "For example: on {} {} failure: {undo}",
+                    line.part,
+                    named.map_or("any", |it| &it.text)
+                );
+                return Err(Mistake::new(
+                    undo.origin.0,
+                    "an undo belongs in a failure line.",
+                    hint,
+                ));
+            }
+            check_transactions(design, &resolved, steps).map(|()| resolved)
         };
         let mut stages = Vec::new();
         for stage in &line.stages {
             let alternatives = stage.iter().map(&mut group).collect::<Result<_, _>>()?;
             stages.push(Stage { alternatives });
         }
-        design.handlers.push(Handler { part, request_type, stages });
+        design.handlers.push(Handler::new(part, request_type, stages));
         self.handlers.push((number, line));
+        Ok(())
+    }
+
+    fn add_failure_steps(&mut self, line: &OnLine) -> Result<(), Mistake> {
+        let design = &mut self.design;
+        let (part, named) =
+            (line.part.part(design)?, line.request_type.as_ref().map(|it| &*it.text));
+        let is_own =
+            |it: &Handler| it.part == part && it.request_type.map(|id| &*design.types[id]) == named;
+        let Some(index) = design.handlers.iter().position(is_own) else {
+            let subject = format!("{} {}", line.part, named.unwrap_or("any"));
+            let message =
+                format!("there are no steps for “{subject}”, so there is nothing to undo.");
+            return Err(line
+                .request_type
+                .as_ref()
+                .unwrap_or(&line.part)
+                .mistake(message, format!("They need a line of their own: on {subject}: STEPS")));
+        };
+        for stage in &line.stages {
+            let mut steps = stage.iter().flatten();
+            let (Some(written), None) = (steps.next(), steps.next()) else {
+                return Err(line.part.mistake(
+                    "failure steps run one after another.",
+                    "Separate them with commas.",
+                ));
+            };
+            let undo = written.resolve(design)?;
+            check_undo(design, &design.handlers[index], &undo, written)?;
+            if undo != (Step { table: undo.table, ..Step::new(Verb::Undo, undo.target) }) {
+                let message =
+                    "an undo is for the same keys and requests as the step that it reverses.";
+                return Err(Mistake::new(
+                    written.origin.0,
+                    message,
+                    "Write only “undo” and a name.",
+                ));
+            }
+            design.handlers[index].failure.push(undo);
+        }
         Ok(())
     }
 

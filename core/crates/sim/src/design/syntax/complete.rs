@@ -25,7 +25,19 @@ pub(crate) fn complete(design: &Design, offer: &Offer, add: &mut dyn FnMut(&str,
             let instances = design.instances().into_iter().take(crate::design::INSTANCES_MAX);
             instances.for_each(|instance| add(&instance.name, "instance"));
         }
-        Offer::Part(verb) => parts(&|part| verb.is_none_or(|verb| verb.applies_to(part.kind))),
+        Offer::Part(verb) => {
+            let is_of_tables = |part: &Part| {
+                part.kind == PartKind::Database && verb.is_some_and(Verb::needs_table)
+            };
+            parts(&|part| {
+                verb.is_none_or(|verb| verb.applies_to(part.kind)) && !is_of_tables(part)
+            });
+            let tables = design
+                .tables
+                .iter()
+                .filter(|_| verb.is_some_and(|it| it.applies_to(PartKind::Database)));
+            tables.for_each(|table| add(&table.name, "table"));
+        }
         Offer::Region => parts(&|part| part.kind == PartKind::Region),
         Offer::RequestType => {
             parts(&|part| part.kind == PartKind::Queue);
@@ -38,12 +50,16 @@ pub(crate) fn complete(design: &Design, offer: &Offer, add: &mut dyn FnMut(&str,
         }
         Offer::Property => {
             parts(&|part| part.kind != PartKind::Region);
+            design.sent_types().for_each(|id| add(&design.types[id], "type of request"));
             metrics(design, Subject::Whole, add);
         }
         Offer::Metric(name, is_call) => match design.part_named(name) {
             Some(part) if *is_call => metrics(design, Subject::Call(part, part), add),
             Some(part) => metrics(design, Subject::Part(part), add),
             None if name == "recent" => metrics(design, Subject::Whole, add),
+            None if let Some(id) = design.type_named(name) => {
+                metrics(design, Subject::Requests(id), add)
+            }
             None => {}
         },
         _ => return false,

@@ -4,7 +4,8 @@ use super::Origin;
 use super::assignment::{Assignment, share};
 use super::names::Word;
 use super::steps::{self, WrittenStages, WrittenStep, joined, stage_text};
-use crate::design::{PartKind, Unit};
+use super::tables::TableLine;
+use crate::design::{PartKind, Unit, Verb};
 use crate::language::Kind;
 use crate::language::cursor::{Cursor, Offer, ParseResult};
 use crate::language::diagnose::suggest;
@@ -26,6 +27,8 @@ pub enum DesignLine {
     On(OnLine),
     /// `set app instances 3`
     Set(Assignment),
+    /// `table seats in db keys 100 initially 1`
+    Table(TableLine),
 }
 
 /// A [`Route`](crate::design::Route) as it was written.
@@ -37,6 +40,8 @@ pub struct RequestLine {
     /// Where the share is, or would be.
     pub(super) share_origin: Origin,
     pub(super) path: Vec<WrittenStep>,
+    /// The table after `for`, and whether the key is new.
+    pub(super) key: Option<(Word, bool)>,
 }
 
 /// A [`Handler`](crate::design::Handler) as it was written.
@@ -45,14 +50,16 @@ pub struct OnLine {
     pub(super) part: Word,
     /// `None` is written `any`.
     pub(super) request_type: Option<Word>,
+    pub(super) is_failure: bool,
     pub(super) stages: WrittenStages,
 }
 
-/// Parses what follows `keyword`, which is `part`, `request`, `on` or `set`.
+/// Parses what follows `keyword`, which is `part`, `table`, `request`, `on` or `set`.
 pub(crate) fn statement(cursor: &mut Cursor, keyword: &str) -> ParseResult<Kind> {
     Ok(Kind::Design(match keyword {
         "part" => part(cursor)?,
         "request" => DesignLine::Request(request(cursor)?),
+        "table" => DesignLine::Table(TableLine::parse(cursor)?),
         "on" => DesignLine::On(on(cursor)?),
         _ => DesignLine::Set(Assignment::parse(cursor, false)?),
     }))
@@ -64,6 +71,7 @@ impl DesignLine {
         match self {
             DesignLine::Part(name, _) => format!("part {name}"),
             DesignLine::Request(it) => format!("request {} {}", it.users, it.request_type),
+            DesignLine::Table(it) => format!("table {}", it.name),
             DesignLine::On(it) => format!("on {}:", it.subject()),
             DesignLine::Set(it) => format!("set {} {}", it.target, it.setting.word()),
         }
@@ -73,14 +81,22 @@ impl DesignLine {
     pub(crate) fn rest(&self) -> String {
         match self {
             DesignLine::Part(_, kind) => kind.word().into(),
-            DesignLine::Request(RequestLine { share_ppm, path, .. }) => {
+            DesignLine::Request(RequestLine { share_ppm, path, key, .. }) => {
                 let share = share_ppm.map(|ppm| Unit::Share.text(ppm) + " ").unwrap_or_default();
-                format!("{share}-> {}", joined(path, " -> ", WrittenStep::to_string))
+                let key = key.as_ref().map(|(table, is_new)| {
+                    format!(" for {}{table}", if *is_new { "new " } else { "" })
+                });
+                format!(
+                    "{share}-> {}{}",
+                    joined(path, " -> ", WrittenStep::to_string),
+                    key.unwrap_or_default()
+                )
             }
-            DesignLine::On(it) => {
-                joined(&it.stages, ", ", |it| stage_text(it, WrittenStep::to_string))
-            }
+            DesignLine::On(it) => joined(&it.stages, ", ", |it| {
+                stage_text(it, |step| (step.is_joined, step.to_string()))
+            }),
             DesignLine::Set(it) => it.value_text(),
+            DesignLine::Table(it) => it.rest(),
         }
     }
 
@@ -89,6 +105,7 @@ impl DesignLine {
         match self {
             DesignLine::Part(name, _) => format!("up the part “{name}”"),
             DesignLine::Request(it) => format!("up the request “{} {}”", it.users, it.request_type),
+            DesignLine::Table(it) => format!("up the table “{}”", it.name),
             DesignLine::On(it) => format!("the steps for “{}”", it.subject()),
             DesignLine::Set(it) => format!("{} {}", it.target, it.setting.word()),
         }
@@ -97,7 +114,8 @@ impl DesignLine {
 
 impl OnLine {
     fn subject(&self) -> String {
-        format!("{} {}", self.part, self.request_type.as_ref().map_or("any", |word| &word.text))
+        let request_type = self.request_type.as_ref().map_or("any", |word| &word.text);
+        format!("{} {request_type}{}", self.part, if self.is_failure { " failure" } else { "" })
     }
 }
 
@@ -137,7 +155,15 @@ fn request(cursor: &mut Cursor) -> ParseResult<RequestLine> {
     let share_origin = Origin(cursor.location());
     let share_ppm = at_number(cursor).then(|| share(cursor)).transpose()?;
     let path = steps::path(cursor, EXAMPLE)?;
-    Ok(RequestLine { users, request_type, share_ppm, share_origin, path })
+    let key = cursor.take_word("for").then(|| {
+        let is_new = cursor.peek_word(1).is_some() && cursor.take_word("new");
+        cursor.offer(Offer::Part(Some(Verb::Take)));
+        Ok((
+            Word::parse(cursor, "a table's name", "For example: for seats, or for new links")?,
+            is_new,
+        ))
+    });
+    Ok(RequestLine { users, request_type, share_ppm, share_origin, path, key: key.transpose()? })
 }
 
 fn on(cursor: &mut Cursor) -> ParseResult<OnLine> {
@@ -149,8 +175,9 @@ fn on(cursor: &mut Cursor) -> ParseResult<OnLine> {
         true => None,
         false => Some(Word::parse(cursor, "a type of request", EXAMPLE)?),
     };
+    let is_failure = cursor.take_word("failure");
     if !cursor.take(TokenKind::Colon) {
         return Err(cursor.expected("a colon before the steps", EXAMPLE));
     }
-    Ok(OnLine { part, request_type, stages: steps::stages(cursor)? })
+    Ok(OnLine { part, request_type, is_failure, stages: steps::stages(cursor)? })
 }

@@ -1,15 +1,17 @@
-//! The lines of a [design](crate::design): `part`, `request`, `on`, `set PART` and thresholds.
+//! The lines of a [design](crate::design): `part`, `table`, `request`, `on`, `set PART` and thresholds.
 //!
 //! Each line is parsed on its own, with names as words. [`build`] then resolves the names, so lines
 //! may come in any order, and [`validate`] checks the result.
 
 mod assignment;
 mod build;
+mod business;
 mod complete;
 mod fan_out;
 mod lines;
 mod names;
 mod steps;
+mod tables;
 #[cfg(test)]
 mod tests;
 mod threshold;
@@ -24,12 +26,13 @@ pub use lines::{DesignLine, OnLine, RequestLine};
 pub use names::{Target, Word, check_name};
 pub(crate) use names::{is_node, node, with_parts};
 pub(crate) use steps::stages_text;
+pub use tables::TableLine;
 pub use threshold::{Threshold, WrittenThreshold};
 pub(crate) use threshold::{is_field, is_plain_field, threshold};
 pub(crate) use validate::{Checked, validate};
 
 use crate::declare::{Declaration, NodeKind, same};
-use crate::design::{DATA_CHECKS, Design, PROTOCOL, Roster};
+use crate::design::{CHECKS, Design, PROTOCOL, Roster};
 use crate::language::diagnose::{Diagnostic, Location};
 use crate::language::*;
 use alloc::string::String;
@@ -117,7 +120,7 @@ impl Scenario {
     /// scenario's expectations adds these, so that the checks stay on.
     pub fn promise_lines(&self) -> Vec<Statement> {
         let line = |index: u8| {
-            let check = Property::Check(check_words(DATA_CHECKS[usize::from(index)]));
+            let check = Property::Check(check_words(CHECKS[usize::from(index)]));
             Statement::new(Kind::Expect(Expectation::Finally(check)))
         };
         self.design().into_iter().flat_map(|design| design.promises).map(line).collect()
@@ -155,6 +158,7 @@ pub(crate) fn design_of<'a>(kinds: impl Iterator<Item = &'a Kind>) -> Design {
     let mut design = build::build(&kinds).design;
     let named: Vec<&str> = kinds.iter().filter_map(|kind| kind.check_name()).collect();
     let is_named = |(_, check): &(u8, &str)| named.contains(&check_words(check).as_str());
-    design.promises = (0..).zip(DATA_CHECKS).filter(is_named).map(|(index, _)| index).collect();
+    design.promises =
+        (0..).zip(CHECKS.iter().copied()).filter(is_named).map(|(index, _)| index).collect();
     design
 }

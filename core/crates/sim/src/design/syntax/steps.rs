@@ -1,8 +1,11 @@
 //! Parses, prints and resolves steps: those of an `on` line, and the hops of a request's path.
 
+use super::assignment::share;
 use super::names::{Word, is_a};
 use super::{Mistake, Origin};
-use crate::design::{Design, PartKind, STEPS_MAX, Setting, Stage, Step, TYPES_MAX, TypeId, Verb};
+use crate::design::{
+    Design, PartKind, STEPS_MAX, Setting, Stage, Step, TYPES_MAX, TypeId, Unit, Verb,
+};
 use crate::language::Span;
 use crate::language::cursor::{Cursor, Offer, ParseResult};
 use crate::language::diagnose::{Location, suggest};
@@ -24,6 +27,8 @@ pub(crate) struct WrittenStep {
     pub request_type: Option<Word>,
     times: u32,
     time_us: Option<u64>,
+    pub is_joined: bool,
+    share_ppm: Option<u64>,
     /// Where its first word is.
     pub origin: Origin,
 }
@@ -38,10 +43,12 @@ fn verb_named(word: &str) -> Option<Verb> {
 /// Parses the rest of an `on` line. The comma before `else` or `and` is optional.
 pub(super) fn stages(cursor: &mut Cursor) -> ParseResult<WrittenStages> {
     let (mut stages, mut stage, mut group) = (Vec::new(), Vec::new(), Vec::new());
+    let mut is_joined = false;
     for _ in 0..STEPS_MAX {
-        group.push(step(cursor)?);
+        group.push(WrittenStep { is_joined, ..step(cursor)? });
         let has_comma = cursor.take(TokenKind::Comma);
-        if cursor.take_word("and") {
+        is_joined = cursor.take_word("with");
+        if is_joined || cursor.take_word("and") {
             continue;
         }
         stage.push(core::mem::take(&mut group));
@@ -62,7 +69,7 @@ pub(super) fn stages(cursor: &mut Cursor) -> ParseResult<WrittenStages> {
 /// Parses `-> gateway -> app -> put db`.
 pub(super) fn path(cursor: &mut Cursor, example: &str) -> ParseResult<Vec<WrittenStep>> {
     let mut path = Vec::new();
-    while path.is_empty() || !cursor.at_end() {
+    while path.is_empty() || !cursor.at_end() && cursor.peek_word(0) != Some("for") {
         cursor.offer(Offer::Word("->"));
         if !cursor.take(TokenKind::Arrow) {
             return Err(cursor.expected("an arrow", example));
@@ -95,6 +102,9 @@ fn step(cursor: &mut Cursor) -> ParseResult<WrittenStep> {
             "read" | "query" => "get",
             "write" | "set" | "update" => "put",
             "invalidate" | "purge" | "evict" => "delete",
+            "decrement" | "reserve" | "sell" => "take",
+            "increment" => "add",
+            "refund" | "cancel" | "rollback" => "undo",
             "send" | "enqueue" | "push" => "publish",
             other => other,
         };
@@ -117,10 +127,12 @@ fn operands(
         request_type,
         times: 1,
         time_us,
+        is_joined: false,
+        share_ppm: None,
         origin: Origin(location),
     };
     let has_operand = |cursor: &Cursor| {
-        let is_keyword = |word| matches!(word, "and" | "else" | "times");
+        let is_keyword = |word| matches!(word, "and" | "else" | "times" | "for");
         !cursor.at_caret() && cursor.peek_word(0).is_some_and(|word| !is_keyword(word))
     };
     if verb == Some(Verb::Work) {
@@ -130,19 +142,30 @@ fn operands(
             let hint = format!("The limit is {}.", Span(most_us));
             return Err(cursor.error(at, "this is too long for one step.", hint));
         }
-        return Ok(step);
+        return with_share(cursor, step);
     }
     cursor.offer(Offer::Part(verb));
     step.target = Some(Word::parse(cursor, "a part's name", "Use a name from a part line.")?);
     step.is_replica = matches!(verb, None | Some(Verb::Get)) && cursor.take_word("replica");
-    if verb == Some(Verb::Call) && has_operand(cursor) {
+    // A type of request may be called `with`.
+    let joins =
+        cursor.peek_word(0) == Some("with") && cursor.peek_word(1).and_then(verb_named).is_some();
+    if verb == Some(Verb::Call) && has_operand(cursor) && !joins {
         let hint = "For example: call search suggest";
         step.request_type = Some(Word::parse(cursor, "a type of request", hint)?);
     }
     if cursor.take_word("times") {
         step.times = cursor.number("a number of calls", 1, Step::TIMES_MAX.into())? as u32;
     }
-    Ok(step)
+    with_share(cursor, step)
+}
+
+/// Parses an optional `for 10%`.
+fn with_share(cursor: &mut Cursor, step: WrittenStep) -> ParseResult<WrittenStep> {
+    let is_share =
+        cursor.peek_word(1).is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()));
+    let share_ppm = (is_share && cursor.take_word("for")).then(|| share(cursor)).transpose()?;
+    Ok(WrittenStep { share_ppm, ..step })
 }
 
 /// The type of request with this name, which is added if it is new.
@@ -160,12 +183,23 @@ pub(super) fn request_type(design: &mut Design, word: &Word) -> Result<TypeId, M
 
 impl WrittenStep {
     pub(super) fn resolve(&self, design: &mut Design) -> Result<Step, Mistake> {
-        let WrittenStep { is_replica, times, time_us, .. } = *self;
+        let WrittenStep { is_replica, times, time_us, is_joined, share_ppm, .. } = *self;
         let Some(word) = &self.target else {
-            return Ok(Step { time_us, ..Step::new(Verb::Work, None) });
+            return Ok(Step { time_us, is_joined, share_ppm, ..Step::new(Verb::Work, None) });
         };
-        let target = word.part(design)?;
-        let (kind, what) = (design.parts[target].kind, is_a(design, target));
+        let is_party = design
+            .part_named(&word.text)
+            .is_some_and(|it| design.parts[it].kind == PartKind::ThirdParty);
+        let table = match self.verb {
+            Some(verb) if verb.needs_table() && !(verb == Verb::Undo && is_party) => {
+                Some(word.table(design)?)
+            }
+            _ => design.table_named(&word.text),
+        };
+        let target =
+            table.map_or_else(|| word.part(design), |it| Ok(design.tables[it].database))?;
+        let kind = design.parts[target].kind;
+        let what = table.map_or_else(|| is_a(design, target), |_| format!("{word} is a table"));
         let Some(usual) = Verb::usual_for(kind) else {
             let hint = match kind {
                 PartKind::Worker => format!("Publish to a queue, and add: on {word} QUEUE: work"),
@@ -176,7 +210,11 @@ impl WrittenStep {
         };
         let verb = self.verb.unwrap_or(usual);
         if !verb.applies_to(kind) {
-            let fitting = Verb::ALL.iter().filter(|verb| verb.applies_to(kind));
+            let fitting = Verb::ALL.iter().filter(|verb| {
+                verb.applies_to(kind)
+                    && **verb != Verb::Undo
+                    && (table.is_some() || !verb.needs_table())
+            });
             let hint = suggest("", &fitting.map(|verb| verb.word()).collect::<Vec<_>>());
             let message = format!("{what}, so “{}” does not apply to it.", verb.word());
             return Err(Mistake::new(self.origin.0, message, hint));
@@ -187,16 +225,37 @@ impl WrittenStep {
         }
         let named = self.request_type.as_ref();
         let request_type = named.map(|word| request_type(design, word)).transpose()?;
-        Ok(Step { verb, target: Some(target), is_replica, request_type, times, time_us })
+        Ok(Step {
+            verb,
+            target: Some(target),
+            is_replica,
+            request_type,
+            times,
+            time_us,
+            table,
+            is_joined,
+            share_ppm,
+        })
     }
 
     fn of(design: &Design, step: &Step) -> WrittenStep {
-        let Step { verb, is_replica, times, time_us, .. } = *step;
+        let Step { verb, is_replica, times, time_us, is_joined, share_ppm, .. } = *step;
         let origin = Origin(Location { column: 1, length: 1 });
         let word = |text: &String| Word { text: text.clone(), origin };
-        let target = step.target.map(|part| word(&design.parts[part].name));
+        let table = step.table.map(|id| word(&design.tables[id].name));
+        let target = table.or_else(|| step.target.map(|part| word(&design.parts[part].name)));
         let request_type = step.request_type.map(|id| word(&design.types[id]));
-        WrittenStep { verb: Some(verb), target, is_replica, request_type, times, time_us, origin }
+        WrittenStep {
+            verb: Some(verb),
+            target,
+            is_replica,
+            request_type,
+            times,
+            time_us,
+            is_joined,
+            share_ppm,
+            origin,
+        }
     }
 }
 
@@ -209,6 +268,7 @@ impl Display for WrittenStep {
             self.request_type.as_ref().map(Word::to_string),
             (self.times > 1).then(|| format!("times {}", self.times)),
             self.time_us.map(|us| Span(us).to_string()),
+            self.share_ppm.map(|ppm| format!("for {}", Unit::Share.text(ppm))),
         ];
         f.write_str(&words.into_iter().flatten().collect::<Vec<_>>().join(" "))
     }
@@ -218,12 +278,21 @@ pub(super) fn joined<T>(items: &[T], separator: &str, text: impl Fn(&T) -> Strin
     items.iter().map(text).collect::<Vec<_>>().join(separator)
 }
 
-pub(super) fn stage_text<T>(alternatives: &[Vec<T>], step: impl Fn(&T) -> String) -> String {
-    joined(alternatives, ", else ", |group| joined(group, " and ", &step))
+/// `step` gives a step's text, and before that whether it is joined to the previous one.
+pub(super) fn stage_text<T>(
+    alternatives: &[Vec<T>],
+    step: impl Fn(&T) -> (bool, String),
+) -> String {
+    let extend = |(_, all): (bool, String), (is_joined, text): (bool, String)| {
+        (false, all + if is_joined { " with " } else { " and " } + &text)
+    };
+    joined(alternatives, ", else ", |group| {
+        group.iter().map(&step).reduce(extend).unwrap_or_default().1
+    })
 }
 
 /// See [`Design::stages_text`].
 pub(crate) fn stages_text(design: &Design, stages: &[Stage]) -> String {
-    let step = |step: &Step| WrittenStep::of(design, step).to_string();
+    let step = |step: &Step| (step.is_joined, WrittenStep::of(design, step).to_string());
     joined(stages, ", ", |stage| stage_text(&stage.alternatives, step))
 }

@@ -164,6 +164,7 @@ impl WrittenThreshold {
             Subject::Part(part) | Subject::Replicas(part) => {
                 format!("{}, so it has no metric “{word}”.", is_a(design, part))
             }
+            Subject::Requests(_) => format!("a type of request has no metric “{word}”."),
             _ => format!("a call has no metric “{word}”."),
         };
         let has_it = |id: &usize| design.measures(Subject::Part(*id), self.rest.metric);
@@ -176,6 +177,12 @@ impl WrittenThreshold {
 
     fn subject(&self, design: &Design) -> Result<Subject, Mistake> {
         let Some(target) = &self.target else { return Ok(Subject::Whole) };
+        let name = &target.part.text;
+        let is_alone =
+            target.callee.is_none() && !self.is_replica && design.part_named(name).is_none();
+        if let Some(id) = design.sent_types().find(|it| is_alone && design.types[*it] == *name) {
+            return Ok(Subject::Requests(id));
+        }
         let (part, callee) = target.resolve(design)?;
         let last = callee.unwrap_or(part);
         if self.is_replica && design.parts[last].kind != PartKind::Database {

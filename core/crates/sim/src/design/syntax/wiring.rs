@@ -17,7 +17,11 @@ impl Built<'_> {
     pub(super) fn wiring_errors(&self) -> Vec<Diagnostic> {
         let parts = 0..self.parts.len();
         let mut errors: Vec<_> = parts.clone().filter_map(|id| self.wrong_shares(id)).collect();
-        if let Some(error) = self.endless_request().or_else(|| self.conflicting_path()) {
+        if let Some(error) = self
+            .endless_request()
+            .or_else(|| self.conflicting_path())
+            .or_else(|| self.count_without_keys())
+        {
             errors.push(error);
             return errors;
         }

@@ -1,46 +1,25 @@
 //! One copy of a database's shard, which is its primary or a replica.
 
+mod commit;
+mod data;
 mod monitor;
 mod primary;
+mod relay;
 mod replica;
 
+pub use data::Data;
 pub use monitor::Monitor;
 
 use super::io::{Alarm, Io};
-use crate::common::parts::paged_map::PagedMap;
 use crate::kit::*;
 use crate::system::declare::{Event, Rule};
 use crate::system::message::{
-    Heartbeat, Message, Outcome, Record, Reply, Request, Roles, Stamp, Value, Values,
+    Heartbeat, Message, Outcome, Record, Reply, Request, Roles, Value, Values,
 };
 use crate::system::report::{Report, Ticket};
 use happens_before_sim::design::{Setting, Verb};
 use primary::Primary;
 use replica::Replica;
-
-/// The keys that have been written. The write that its user began last wins, so a repeated or
-/// delayed write does no harm.
-#[derive(Clone, Default)]
-pub struct Data(PagedMap<Stamp, 6>);
-
-impl Data {
-    pub fn get(&self, key: u32) -> Stamp {
-        self.0.get((key.into(), 0)).copied().unwrap_or_default()
-    }
-
-    pub fn put(&mut self, key: u32, stamp: Stamp) {
-        let stored = self.0.or_insert((key.into(), 0), stamp);
-        *stored = stamp.max(*stored);
-    }
-
-    pub fn keys(&self) -> usize {
-        self.0.len()
-    }
-
-    pub fn heap_size(&self, later: Option<&Data>) -> usize {
-        self.0.heap_size(later.map(|it| &it.0))
-    }
-}
 
 #[derive(Clone)]
 pub struct Database {
@@ -77,7 +56,7 @@ impl Database {
         let lease_until_us = io.get(Setting::FailoverAfter);
         let mut copy = Database { data, roles, primary: None, replica, lease_until_us };
         copy.take_role(io);
-        if io.part.copies() > 1 {
+        if io.part.copies() > 1 || !io.part.links.is_empty() {
             copy.tick(io);
         }
         Ok(copy)
@@ -110,6 +89,9 @@ impl Database {
             || !(self.is_primary() || allows_replica)
         {
             io.answer(ticket, Reply::of(Outcome::NotServing));
+        } else if let (Some(_), Some(primary)) = (ticket.request.operation.0, &mut self.primary) {
+            primary.commit(ticket, &mut self.data, io);
+            self.relay(io);
         } else if let (Verb::Put, Some(primary)) = (verb, &mut self.primary) {
             primary.write(ticket, &mut self.data, io);
         } else {
@@ -145,8 +127,16 @@ impl Database {
                     self.adopt(roles, io);
                 }
             }
+            (Message::Reply(number, reply), Some(primary)) => {
+                primary.on_relayed(*number, reply, &mut self.data, io)
+            }
             _ => {}
         }
+        self.relay(io);
+    }
+
+    fn relay(&mut self, io: &mut Io) {
+        self.primary.iter_mut().for_each(|primary| primary.relay(&self.data, io));
     }
 
     fn adopt(&mut self, roles: Roles, io: &mut Io) {
@@ -173,6 +163,7 @@ impl Database {
     }
 
     fn tick(&mut self, io: &mut Io) {
+        self.relay(io);
         let heartbeat = match &self.primary {
             Some(primary) => primary.tick(io),
             None => Heartbeat { position: self.replica.position(), ..Heartbeat::default() },

@@ -5,6 +5,7 @@ use crate::kit::Rc;
 use crate::system::message::{Message, Record, Session, Write};
 use crate::system::node::io::Io;
 use crate::system::report::Report;
+use crate::system::rows::Row;
 use alloc::collections::BTreeMap;
 
 #[derive(Clone, Default)]
@@ -27,11 +28,15 @@ impl Replica {
                 data.put(*key, *stamp);
                 self.applied += 1;
             }
+            Record::Commit(rows) => {
+                data.apply(&rows.0);
+                self.applied += 1;
+            }
             Record::Snapshot(snapshot) => {
                 // Whatever only this copy had is discarded.
                 let (session, writes) = &**snapshot;
                 *data = Data::default();
-                writes.iter().for_each(|write| data.put(write.key, write.stamp));
+                writes.iter().for_each(|write| self.apply(&write.record(), data));
                 *self = Replica {
                     session: *session,
                     applied: writes.len() as u32,
@@ -62,10 +67,14 @@ impl Replica {
         }
         if session == self.session {
             let applied = self.applied;
-            self.early.extend((first..).zip(writes.iter().copied()).filter(|it| it.0 >= applied));
+            self.early.extend((first..).zip(writes.iter().cloned()).filter(|it| it.0 >= applied));
             while let Some(write) = self.early.remove(&self.applied) {
-                self.store(Record::Write(write.key, write.stamp), data, io);
-                io.report(Report::Copied(write.key, write.stamp));
+                self.store(write.record(), data, io);
+                let rows = write.rows.0.iter().flat_map(|it| it.0.iter());
+                let keys = rows
+                    .filter_map(|row| if let Row::Value(key, _) = row { Some(*key) } else { None });
+                keys.chain(write.rows.0.is_none().then_some(write.key))
+                    .for_each(|key| io.report(Report::Copied(key, write.stamp)));
                 io.report(Report::Lag(io.now_us - write.written_us));
             }
         }

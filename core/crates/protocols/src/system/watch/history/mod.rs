@@ -1,8 +1,9 @@
 //! Tells a data error as the history of its key, in the figure "How it happened".
 //!
-//! `reads` and `writes` choose the journal's entries that matter and put them into words. This file
+//! `reads`, `writes` and `counts` choose the journal's entries that matter and put them into words. This file
 //! arranges them in lanes. The journal is bounded, so a history may lack its oldest steps.
 
+mod counts;
 mod reads;
 mod writes;
 
@@ -40,6 +41,7 @@ struct Ending {
 pub fn tell(anomaly: &Anomaly, journal: &Journal, plan: &Plan, now_us: u64) -> DataError {
     let entries = match anomaly.kind {
         Kind::StaleRead { value, .. } => journal.select(|it| it.key == value.key),
+        Kind::Race(key) => journal.select(|it| it.key == key),
         _ => journal.select(|it| it.request == anomaly.stamp),
     };
     let (steps, lanes, arrows) = Default::default();
@@ -49,6 +51,9 @@ pub fn tell(anomaly: &Anomaly, journal: &Journal, plan: &Plan, now_us: u64) -> D
             reads::stale(&mut story, anomaly.stamp, value, write, (users, is_own))
         }
         Kind::RepeatedEffect => writes::repeated(&mut story, anomaly),
+        Kind::RepeatedChange(key) => writes::changed_twice(&mut story, anomaly, key),
+        Kind::Race(key) => counts::race(&mut story, anomaly, key),
+        Kind::Incomplete => writes::incomplete(&mut story, anomaly),
         Kind::Loss => writes::lost(&mut story, anomaly),
     };
     let mut error = DataError::default();
@@ -105,7 +110,13 @@ impl Story<'_> {
     }
 
     /// A step at a node, with the call that brought it about.
-    fn step_from(&mut self, from: u16, (moment, entry): (Moment, Entry), label: &str, text: String) {
+    fn step_from(
+        &mut self,
+        from: u16,
+        (moment, entry): (Moment, Entry),
+        label: &str,
+        text: String,
+    ) {
         let lane = self.lane(entry.node);
         self.arrows.push(((from, moment), (lane, Some(moment)), label.into()));
         self.step(moment, lane, text);
@@ -124,7 +135,8 @@ impl Story<'_> {
     /// The place of the step at a moment, or else the place between two steps.
     fn place(&self, moment: Moment) -> u8 {
         let before = self.steps.partition_point(|it| it.0 < moment);
-        let is_step = moment == self.end() || self.steps.get(before).is_some_and(|it| it.0 == moment);
+        let is_step =
+            moment == self.end() || self.steps.get(before).is_some_and(|it| it.0 == moment);
         (2 * before + usize::from(is_step)) as u8
     }
 
@@ -145,6 +157,7 @@ impl Story<'_> {
             let chip = match entry.deed {
                 // A database keeps the later of two values.
                 Deed::Stored | Deed::Copied if entry.value < write => continue,
+                Deed::Committed(_) => value(entry.value),
                 Deed::Stored | Deed::Copied | Deed::Cached | Deed::Filled | Deed::Read => {
                     value(entry.value)
                 }

@@ -26,7 +26,8 @@ pub(super) fn stale(
     let key = story.plan.key_name(value.key);
     let writer = story.named_lane(users.0, if is_own { "The user" } else { "The writer" });
     let is_of_store = |it: &Entry| story.plan.part_of(it.node).id == usize::from(value.store);
-    let stored = story.first(|it| it.deed == Deed::Stored && it.request == write && is_of_store(it));
+    let stored =
+        story.first(|it| it.deed == Deed::Stored && it.request == write && is_of_store(it));
     let published = story.first(|it| it.deed == Deed::Published && it.request == write);
     if let Some(it) = published.filter(|it| stored.is_none_or(|stored| it.0 < stored.0)) {
         let text = format!("A write of {key} waits in {}.", story.name(it.1.node));
@@ -86,7 +87,8 @@ impl Teller<'_, '_> {
             };
         }
         let write = self.write;
-        let copied = story.first(|it| (it.deed, it.node, it.request) == (Deed::Copied, seen.node, write));
+        let copied =
+            story.first(|it| (it.deed, it.node, it.request) == (Deed::Copied, seen.node, write));
         let lag = copied.map(|(_, it)| duration_text(it.time_us - stored.time_us));
         let label = lag.as_ref().map_or("not yet".into(), |it| format!("{it} late"));
         story.arrows.push(((stored.node.0, moment), (lane, copied.map(|it| it.0)), label));
@@ -101,8 +103,11 @@ impl Teller<'_, '_> {
         let here = |it: &Entry| it.node == seen.node;
         let is_update = |it: &Entry| matches!(it.deed, Deed::Invalidated | Deed::Cached);
         let is_entry = |it: &Entry| matches!(it.deed, Deed::Filled | Deed::Cached);
-        let update = self.story.last_before(seen.moment, |it| here(it) && is_update(it) && it.request == write);
-        let entered = self.story.last_before(seen.moment, |it| here(it) && is_entry(it) && it.value == old);
+        let update = self
+            .story
+            .last_before(seen.moment, |it| here(it) && is_update(it) && it.request == write);
+        let entered =
+            self.story.last_before(seen.moment, |it| here(it) && is_entry(it) && it.value == old);
         if let Some(it) = update {
             let (label, text) = match it.1.deed {
                 Deed::Cached => ("puts", format!("The write puts its value into {name}.")),
@@ -114,7 +119,12 @@ impl Teller<'_, '_> {
         match entered.filter(|it| since.is_none_or(|since| it.0 > since)) {
             Some(it) if it.1.deed == Deed::Cached && update.is_some() => {
                 let other = self.story.request_lane(1, "Another writer");
-                self.story.step_from(other, it, "puts", format!("An earlier write reaches {name}."));
+                self.story.step_from(
+                    other,
+                    it,
+                    "puts",
+                    format!("An earlier write reaches {name}."),
+                );
                 format!("Two writes reached {name} in the wrong order.")
             }
             Some(it) if it.1.deed == Deed::Filled && since.is_some() && depth < COPIES_MAX => {
@@ -139,13 +149,26 @@ impl Teller<'_, '_> {
         let other = self.story.request_lane(1, "Another reader");
         if depth == 0 {
             self.story.arrows.push(((lane, moment), (other, Some(moment)), "reads".into()));
-            self.story.step(moment, other, format!("Another request reads the old value from {from}."));
+            self.story.step(
+                moment,
+                other,
+                format!("Another request reads the old value from {from}."),
+            );
         }
         let who = if depth == 0 { "That request" } else { "Another request" };
-        self.story.step_from(other, fill, "fills", format!("{who} puts the old value into {name}."));
+        self.story.step_from(
+            other,
+            fill,
+            "fills",
+            format!("{who} puts the old value into {name}."),
+        );
         match is_race {
-            true => format!("Another request read the old value just before the write, and put it into {name} afterwards."),
-            false => format!("Another request put the old value into {name}, from {from}. {reason}"),
+            true => format!(
+                "Another request read the old value just before the write, and put it into {name} afterwards."
+            ),
+            false => {
+                format!("Another request put the old value into {name}, from {from}. {reason}")
+            }
         }
     }
 
@@ -153,11 +176,15 @@ impl Teller<'_, '_> {
         let (story, write) = (&mut *self.story, self.write);
         let (name, part) = (story.name(node), story.plan.part_of(node).id);
         let failed = story.first(|it| {
-            matches!(it.deed, Deed::Failed(_)) && it.request == write && story.plan.part_of(it.peer).id == part
+            matches!(it.deed, Deed::Failed(_))
+                && it.request == write
+                && story.plan.part_of(it.peer).id == part
         });
         let lane = story.lane(node);
         let Some((moment, _)) = failed else {
-            return format!("{name} still had the old value, because the write had not removed it.");
+            return format!(
+                "{name} still had the old value, because the write had not removed it."
+            );
         };
         story.arrows.push(((self.writer, moment), (lane, None), String::new()));
         story.step(moment, self.writer, format!("The write's call to {name} fails."));

@@ -1,9 +1,11 @@
 //! Random designs. Each promises the data checks that its settings make safe, and no others.
 
+mod business;
+
 use super::declare::Invariant;
 use crate::kit::{Draft, Rng, String, ToString, Vec, secs};
 use alloc::format;
-use happens_before_sim::design::{PartKind, Setting, Unit};
+use happens_before_sim::design::{CHECKS, DATA_CHECKS, PartKind, Setting, Unit};
 
 /// Rates and times are drawn in proportion to this, which is longer than a message takes.
 const BEAT_US: u64 = 25_000;
@@ -26,6 +28,7 @@ const OBSTACLES: &[Setting] = {
         Size,
         P99,
         HedgeAfter,
+        Poison,
     ]
 };
 
@@ -34,20 +37,31 @@ struct Designer<'a> {
     rng: &'a mut Rng,
     parts: Vec<(String, PartKind)>,
     promises: Vec<Invariant>,
+    has_tables: bool,
 }
 
 pub fn design(draft: &mut Draft, rng: &mut Rng) {
     let percent = *rng.pick(&[40, 100]);
-    let mut promises = Invariant::ALL.to_vec();
-    promises.retain(|check| *check != Invariant::Assertions && rng.percent(percent));
+    let has_tables = rng.percent(40);
+    let mut promises =
+        Invariant::ALL[..if has_tables { CHECKS.len() } else { DATA_CHECKS.len() }].to_vec();
+    // Copies of a cache can disagree, so a design that may have them promises nothing about reads.
+    promises.retain(|it| {
+        rng.percent(percent)
+            && !(has_tables && matches!(it, Invariant::OwnWrites | Invariant::Staleness))
+    });
     for check in &promises {
         draft.put(format!("goal \"{0}\" {0}", check.row().plain.to_lowercase()));
     }
     draft.put("set max-staleness 0ms");
     draft.put(format!("end {}us", BEATS * BEAT_US));
 
-    let mut designer = Designer { draft, rng, parts: Vec::new(), promises };
-    designer.add_users();
+    let mut designer = Designer { draft, rng, parts: Vec::new(), promises, has_tables };
+    if has_tables {
+        designer.add_business()
+    } else {
+        designer.add_users()
+    }
     for (name, kind) in designer.parts.clone() {
         designer.configure(&name, kind);
     }
@@ -126,7 +140,9 @@ impl Designer<'_> {
         match self.rng.between(0, 4) {
             0 => format!("call {callee} and call {}", self.add_service(0)),
             // Another service may write elsewhere than the reads look.
-            1 if self.needs_fresh_reads() || self.promises.contains(&Invariant::Durability) => format!("call {callee}, else call {callee}"),
+            1 if self.needs_fresh_reads() || self.promises.contains(&Invariant::Durability) => {
+                format!("call {callee}, else call {callee}")
+            }
             1 => format!("call {callee}, else call {}", self.add_service(0)),
             2 => format!("call {callee} and work"),
             _ => format!("call {callee}{}", self.times()),
@@ -169,7 +185,14 @@ impl Designer<'_> {
 
     fn configure(&mut self, part: &str, kind: PartKind) {
         use Setting::*;
-        for &setting in Setting::ALL.iter().filter(|it| it.applies_to(kind) && **it != Slowdown) {
+        for &setting in
+            Setting::ALL.iter().filter(|it| it.applies_to(kind) && !matches!(it, Slowdown | Price))
+        {
+            if !self.has_tables
+                && (setting == Copies || (setting, kind) == (Idempotency, PartKind::Database))
+            {
+                continue;
+            }
             let word = setting.word();
             if let Some(value) = self.safe_value(setting) {
                 self.draft.put(format!("set {part} {word} {value}"));
@@ -178,7 +201,9 @@ impl Designer<'_> {
             let percent = match setting {
                 Rate | UserCount | ThinkTime | Keys | FailoverAfter | RedeliverAfter | StartUp
                 | ScaleInAfter | BreakerWait => 100,
-                Replicas | Failover | Attempts | Instances | ReadBack | Timeout | Ttl => 70,
+                Replicas | Copies | Failover | Attempts | Instances | ReadBack | Timeout | Ttl => {
+                    70
+                }
                 _ if OBSTACLES.contains(&setting) => 12,
                 _ => 30,
             };
@@ -197,13 +222,16 @@ impl Designer<'_> {
     fn safe_value(&self, setting: Setting) -> Option<&'static str> {
         let (is_fresh, promises) =
             (self.needs_fresh_reads(), |check| self.promises.contains(&check));
-        let keeps_messages = promises(Invariant::Processing) || promises(Invariant::Durability);
+        let keeps_writes = promises(Invariant::Durability) || promises(Invariant::Agreement);
+        let keeps_messages = promises(Invariant::Processing) || keeps_writes;
         match setting {
-            Setting::Replication if is_fresh || promises(Invariant::Durability) => Some("sync"),
+            Setting::Replication if is_fresh || keeps_writes || promises(Invariant::Stock) => {
+                Some("sync")
+            }
             Setting::Leases | Setting::Required if is_fresh => Some("on"),
             Setting::Combine if is_fresh => Some("off"),
             Setting::Idempotency if promises(Invariant::EffectsOnce) => Some("on"),
-            Setting::Required if promises(Invariant::Durability) => Some("on"),
+            Setting::Required if keeps_writes => Some("on"),
             Setting::Durable if keeps_messages => Some("on"),
             Setting::MaxDeliveries if keeps_messages => Some("off"),
             _ => None,
@@ -224,7 +252,7 @@ impl Designer<'_> {
             }
             (Rate, _) => (per_beat / 8 + 1, per_beat / 3 + 1),
             (RateLimit, _) => (1, per_beat),
-            (Errors, _) => (1, 70),
+            (Errors | Poison, _) => (1, 70),
             (TargetUtilisation, _) => (1, 5),
             (Time, _) => (0, 20),
             (P99, _) => (200, 400),

@@ -1,0 +1,103 @@
+//! Tables, transactions and failure lines.
+
+use super::*;
+use crate::design::edit::TableChange;
+
+fn add_step(verb: &str, target: &str) -> DesignEdit {
+    AddStep {
+        part: "app".into(),
+        request: "write".into(),
+        verb: verb.into(),
+        target: Some(target.into()),
+    }
+}
+
+fn table(name: &str, change: TableChange) -> DesignEdit {
+    Table { table: name.into(), change }
+}
+
+fn shop() -> String {
+    let (stock, orders) = (add_step("take", "db"), add_step("insert", "db"));
+    edited(
+        NEW,
+        &[
+            add("database"),
+            stock,
+            step("write", 0, StepChange::Remove),
+            add("third-party"),
+            orders,
+            add("queue"),
+        ],
+    )
+}
+
+#[test]
+fn the_first_step_on_a_count_brings_its_table_and_its_keys() {
+    let expected = [
+        "table stock in db keys 10 initially 20",
+        "request users write 10% -> app for stock",
+        "on app write: put db, take stock",
+    ];
+    assert_eq!(written(&edited(NEW, &[add("database")]), &[add_step("take", "db")]), expected);
+}
+
+#[test]
+fn a_failure_line_undoes_later_steps_first_and_follows_them() {
+    let undone =
+        edited(&shop(), &[1, 0, 2].map(|index| step("write", index, StepChange::Undo(true))));
+    let failure = |edits: &[DesignEdit]| {
+        let text = edited(&undone, edits);
+        text.lines()
+            .find_map(|it| it.strip_prefix("on app write failure: "))
+            .unwrap_or_default()
+            .replace("undo ", "")
+    };
+    assert_eq!(failure(&[]), "orders, payments, stock");
+    assert_eq!(
+        failure(&[table("stock", TableChange::Rename("seats".into())), rename("payments", "bank")]),
+        "orders, bank, seats"
+    );
+    assert_eq!(failure(&[step("write", 2, StepChange::Undo(false)), remove("payments")]), "stock");
+    assert_eq!(failure(&[table("stock", TableChange::Remove)]), "orders, payments");
+    assert_eq!(failure(&[step("write", 3, StepChange::Join(Join::With))]), "payments, stock");
+    assert_eq!(failure(&[remove("db")]), "payments");
+    assert_eq!(
+        apply(&undone, &step("write", 3, StepChange::Undo(true))),
+        Err("This step cannot be undone.".into())
+    );
+}
+
+#[test]
+fn a_message_joins_the_last_write_and_leaves_with_it() {
+    let with = StepChange::Join(Join::With);
+    let outbox = edited(
+        &shop(),
+        &[step("write", 1, StepChange::Later), step("write", 1, with), step("write", 3, with)],
+    );
+    assert!(
+        outbox.contains("write: take stock with insert orders with publish queue, call payments\n"),
+        "{outbox}"
+    );
+    let line = |edits: &[DesignEdit]| written(&outbox, edits).pop().unwrap_or_default();
+    assert_eq!(
+        line(&[table("stock", TableChange::Remove)]),
+        "on app write: insert orders with publish queue, call payments"
+    );
+    assert_eq!(
+        line(&[remove("queue")]),
+        "on app write: take stock with insert orders, call payments"
+    );
+    assert_eq!(line(&[remove("db")]), "on app write: publish queue, call payments");
+    assert!(apply(&outbox, &step("write", 3, with)).is_err());
+}
+
+#[test]
+fn a_goal_follows_its_type_of_request() {
+    let text = format!("{NEW}expect write p99 < 1s\n");
+    let renamed = written(&text, &[RenameRequest { request: "write".into(), name: "book".into() }]);
+    assert_eq!(renamed, ["request users book 10% -> app", "expect book p99 < 1s"]);
+    assert!(
+        !edited(&text, &[RemoveRequest { users: "users".into(), request: "write".into() }])
+            .contains("expect")
+    );
+}
