@@ -4,6 +4,7 @@
 export * from "./pages/about.js";
 export * from "./pages/answers.js";
 export * from "./pages/course.js";
+export * from "./pages/feedback.js";
 export * from "./pages/gallery.js";
 export * from "./pages/glossary.js";
 export * from "./pages/playlist.js";
