@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
 import { addressConstants } from "./scripts/lib/addresses.mjs";
 import { coursePlugin } from "./scripts/build/course/plugin.js";
+import { buildGrader } from "./scripts/build/grader.mjs";
 import { buildServiceWorker } from "./scripts/build/offline.mjs";
 import { litWithoutGlobals } from "./scripts/build/lit.mjs";
 import { loaderPlugin } from "./scripts/build/loader.mjs";
@@ -99,14 +100,17 @@ function licencesPlugin(): Plugin {
   };
 }
 
-/** Adds the service worker, once all other files have been written. */
-function offlinePlugin(): Plugin {
+/** Adds the service worker and the command's grader, once all other files have been written. */
+function lastFilesPlugin(): Plugin {
   return {
-    name: "offline",
+    name: "last-files",
     apply: "build",
     writeBundle: {
       order: "post",
-      handler: ({ dir = "dist" }, bundle) => buildServiceWorker(dir, bundle),
+      async handler({ dir = "dist" }, bundle) {
+        await buildServiceWorker(dir, bundle);
+        await buildGrader(dir);
+      },
     },
   };
 }
@@ -126,7 +130,7 @@ export default defineConfig(({ mode }) => {
       loaderPlugin(),
       oneFilePlugin(),
       licencesPlugin(),
-      ...(hasSite ? [coursePlugin(), posterPlugin(), thumbnailsPlugin(), offlinePlugin()] : []),
+      ...(hasSite ? [coursePlugin(), posterPlugin(), thumbnailsPlugin(), lastFilesPlugin()] : []),
     ],
     worker: { ...WORKER, plugins: shared },
     build: {

@@ -13,6 +13,7 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Search for failures", &["sweep", "explore", "compare", "models"]),
     ("Test your own system", &["design", "maelstrom", "check", "causal", "quorum"]),
     ("Put runs in your docs", &["test", "render", "embed", "export", "mdbook"]),
+    ("Teach with the course", &["grade"]),
 ];
 
 const EXIT_CODES: &str = "\

@@ -15,6 +15,7 @@ mod fence;
 mod file;
 mod fmt;
 mod found;
+mod grade;
 mod guests;
 mod help;
 mod include;
@@ -101,6 +102,8 @@ enum Command {
     Embed(embed::Arguments),
     /// Act as an mdBook preprocessor that turns fenced happens-before blocks into live runs.
     Mdbook(mdbook::Arguments),
+    /// Replay a folder of learners' progress files from the course, and print the results as CSV.
+    Grade(grade::Arguments),
     /// Print a scenario in canonical form.
     Fmt(fmt::Arguments),
     /// Print the reference for the scenario language or for one protocol.
@@ -129,6 +132,7 @@ fn main() -> ExitCode {
             Command::Render(arguments) => render::run(&arguments),
             Command::Embed(arguments) => embed::run(&arguments),
             Command::Mdbook(arguments) => mdbook::run(&arguments),
+            Command::Grade(arguments) => grade::run(&arguments),
             Command::Fmt(arguments) => fmt::run(&arguments),
             Command::Reference(arguments) => reference::run(&arguments),
         },

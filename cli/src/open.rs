@@ -99,10 +99,15 @@ pub fn serve(first: Option<&str>, files: Files, arguments: &Serving) -> Status {
     Status::Holds
 }
 
+/// The folder that an option names as the built site, or else the one that a launcher does.
+pub fn configured_site(option: Option<&Path>) -> Option<PathBuf> {
+    let configured = std::env::var_os(PLAYGROUND).filter(|folder| !folder.is_empty());
+    option.map(Path::to_path_buf).or(configured.map(PathBuf::from))
+}
+
 /// The folder of the built site; a complaint on standard error if there is none.
 fn site(arguments: &Serving) -> Option<PathBuf> {
-    let configured = std::env::var_os(PLAYGROUND).filter(|folder| !folder.is_empty());
-    let Some(folder) = arguments.playground.clone().or(configured.map(PathBuf::from)) else {
+    let Some(folder) = configured_site(arguments.playground.as_deref()) else {
         eprintln!("{NO_PLAYGROUND}");
         return None;
     };

@@ -22,6 +22,9 @@ const AHEAD = [
   "about.js",
 ].map((name) => `assets/${name}`);
 
+/** The lessons' own pages repeat the course for search engines and links, so they are not saved. */
+const FOR_CRAWLERS = /^(?:lessons\/|sitemap\.xml$)/;
+
 /** @param {string | Buffer} content */
 const hashOf = (content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
 
@@ -29,7 +32,8 @@ const hashOf = (content) => createHash("sha256").update(content).digest("hex").s
 function contentsOf(folder) {
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join("/"));
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).split(sep).join("/"))
+    .filter((path) => !FOR_CRAWLERS.test(path));
   return new Map(paths.toSorted().map((path) => [path, readFileSync(join(folder, path))]));
 }
 

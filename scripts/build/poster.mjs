@@ -9,8 +9,8 @@ const STYLE = new URL("../../web/generated/picture.css", import.meta.url);
 /** The player's own limit, in web/player/input/main-actions.ts. */
 const BUTTONS = 3;
 /** The picture's room in a laptop's window and on a phone. In any other, the poster is scaled. */
-const WIDE = { width: 1280, height: 620 };
-const PHONE = { width: 390, height: 538 };
+const WIDE = { width: 1280, height: 556 };
+const PHONE = { width: 390, height: 478 };
 
 /** The figure for a room, sized to fill its box.
  * @param {{ poster_for(width: number, height: number): string }} engine @param {typeof WIDE} room */

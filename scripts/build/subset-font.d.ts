@@ -1,10 +1,10 @@
-// The part of subset-font that scripts/build/fonts.mjs uses; the package has no types of its own.
+// The part of subset-font that the build uses; the package has no types of its own.
 declare module "subset-font" {
   interface Options {
-    targetFormat: "woff2";
-    variationAxes: Record<string, { min: number; max: number }>;
-    keepFeatures: string[];
-    noHinting: boolean;
+    targetFormat: "woff2" | "sfnt";
+    variationAxes: Record<string, number | { min: number; max: number }>;
+    keepFeatures?: string[];
+    noHinting?: boolean;
   }
   export default function subsetFont(
     font: Buffer,

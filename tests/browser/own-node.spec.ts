@@ -187,7 +187,7 @@ test("a scenario with a module says how to run it, and offers no code editor", a
 test("nodes that never exchange a message get a warning instead of a pass", async ({ page }) => {
   const requests = "at 100ms c1 write 1 5\nat 200ms c1 read 1";
   const lines = `nodes 2\nset workload lin-kv\nset rate 0\nset time-limit 1s\n${requests}\nend 3s`;
-  const store = readFileSync("docs/course/14-raft-lab/nodes/1-store.js", "utf8");
+  const store = readFileSync("docs/course/16-raft-lab/nodes/1-store.js", "utf8");
   await openPage(page);
   await open(page, scenarioWith(lines, store), 3_000_000);
   await page.getByRole("tab", { name: "Code" }).waitFor();

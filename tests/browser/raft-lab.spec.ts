@@ -9,7 +9,7 @@ import { expect as quickly, test } from "./test.js";
 const expect = quickly.configure({ timeout: 150_000 });
 test.slow();
 
-const program = (name: string) => readFileSync(`docs/course/14-raft-lab/nodes/${name}.js`, "utf8");
+const program = (name: string) => readFileSync(`docs/course/16-raft-lab/nodes/${name}.js`, "utf8");
 const STORE = `// My own store.\n${program("1-store")}`;
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });

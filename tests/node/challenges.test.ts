@@ -67,7 +67,7 @@ const steps = lessonsOf(compileCourse().course)
   .filter(({ text, tasks }) => codeOf(text) !== "" && !tasks.some(labStageOf))
   .map((step) => ({ ...step, name: step.title.split(":")[0] ?? "" }));
 
-const CHAPTER = join(COURSE_FOLDER, "11-own-node");
+const CHAPTER = join(COURSE_FOLDER, "15-own-node");
 const read = (file: string): string => readFileSync(join(CHAPTER, file), "utf8");
 /** The compiled course leaves the wrong answers out, so they are read from the lessons. */
 const writtenTasks = readdirSync(CHAPTER)

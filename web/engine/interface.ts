@@ -578,6 +578,8 @@ export interface Change {
   before: string;
   /** Empty if the line was removed. */
   after: string;
+  /** When it first made a difference, in virtual µs; missing if it has made none by the cursor. */
+  time_us?: number | undefined;
 }
 export interface Beats {
   total: number;

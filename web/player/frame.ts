@@ -43,6 +43,7 @@ export function frameTemplate(
   const hasPanel = shell.lab || shell.element.panel;
   return html`<div class=${classes.filter(Boolean).join(" ")} tabindex="-1" lang=${texts.language}>
     ${shell.lab ? html`${skipTemplate(shell, panel)}${regions.header()}` : nothing}
+    ${shell.lab ? panel.guide?.banner?.() : nothing}
     ${(panel.isOpen && panel.guide?.outline?.()) || nothing} ${regions.stage()}
     ${regions.comparison()} ${hasPanel ? regions.panel() : nothing} ${regions.dock()}
     ${regions.toast()}

@@ -2,6 +2,7 @@
 // what comes before and after. The site's lessons and playlists are guides.
 
 import type { TemplateResult } from "lit";
+import type { Control } from "./panels/hints.js";
 import type { Task } from "./panels/tasks.js";
 
 export interface Link {
@@ -17,6 +18,8 @@ export interface Exercise {
   readonly text: string;
   readonly tasks: readonly Task[];
   isDone(goal: string): boolean;
+  /** Whether the reader has yet to answer the goal's question, which its explanation would give away. */
+  isAsking?(goal: string): boolean;
   /** Whether it has only ever been done with "Run the solution". */
   usedSolution?(goal: string): boolean;
   /** `scenario` is the text whose run has reached the goal. */
@@ -33,6 +36,14 @@ export interface TaskState {
   readonly explanation: string;
 }
 
+/** What a guide adds to a task, below its words. */
+export interface TaskAddition {
+  readonly body: unknown;
+  /** The body takes the place of these parts. */
+  readonly hasExplanation: boolean;
+  readonly hasObjection: boolean;
+}
+
 /** The scenario's goals, for a guide to place. */
 export interface GoalTemplates {
   readonly states: readonly TaskState[];
@@ -45,7 +56,9 @@ export interface GoalTemplates {
   /** The goals with a heading, or nothing if there are none. */
   section(): unknown;
   /** These goals, or else all. */
-  list(goals?: readonly string[]): unknown;
+  list(goals?: readonly string[], addition?: TaskAddition): unknown;
+  /** Opens a control, as a link in one of the task's hints does. */
+  openControl(control: Control, task: Task): void;
   startOver(): void;
 }
 
@@ -61,11 +74,7 @@ export interface Guide {
   readonly opensPanel?: boolean;
   /** The label of a button beside the caption that leads to it while the panel is closed. */
   readonly invitation?: string;
-  /** Something else to do, which is offered beside the invitation. */
-  readonly alternative?: Link;
   readonly next: Link | undefined;
-  /** The content links to what is next, so the pane needs no button for it. */
-  readonly hasOwnNext?: boolean;
   readonly previous?: Link | undefined;
   /** The place in a sequence, such as "2 of 5". Projector mode steps through sequences. */
   readonly place?: string;
@@ -82,4 +91,10 @@ export interface Guide {
   /** The goal that the reader is working on, if it is not simply the first open one. */
   readonly currentGoal?: string | undefined;
   outline?(): unknown;
+  /** What it needs is at hand, so the playground's title, tabs and usual actions stay out of sight. */
+  readonly isFocused?: boolean;
+  /** The header's title while it is focused, and buttons that replace the header's links. */
+  readonly head?: { title(): unknown; buttons(): unknown };
+  /** A strip between the header and the picture. It has the page's main button. */
+  banner?(): unknown;
 }

@@ -146,7 +146,8 @@ export class RenderLoop {
       return;
     }
     const before = run.view;
-    run.view = readView(session, before) ?? run.view;
+    const read = readView(session, before);
+    run.view = read ? this.#deps.goals.withoutOriginalTests(read) : run.view;
     const nodes = run.view?.description.nodes;
     if (before && nodes?.join() !== before.description.nodes.join()) {
       drawings.surface?.reset(session, drawings.places);

@@ -82,7 +82,7 @@ async function fetchVisit(
   kept: Kept | undefined,
 ): Promise<Visit | string> {
   if (route.kind === "lesson")
-    return (await import("./guides/lesson.js")).lessonVisit(lab, route.name, route.place);
+    return (await import("./guides/lesson.js")).lessonVisit(lab, route);
   if (route.kind === "playlist")
     return (await import("./guides/playlist.js")).playlistVisit(lab, route.packed, route.place);
   const { fragment } = route;

@@ -9,6 +9,7 @@ export function siteLinks(): TemplateResult {
   return html`<p class="site-links">
     <a href="#about">${texts.about}</a>
     ${REPOSITORY === "" ? nothing : html`<a href=${REPOSITORY}>${texts.source}</a>`}
+    <a href="./lessons/index.html">${texts.everyLesson}</a>
     <a href="#about/teachers">${texts.forTeachers}</a>
     <a href="#about/offline">${texts.useOffline}</a>
   </p>`;

@@ -12,7 +12,8 @@ export function headerLinks(): Link[] {
 export function markSection(route: Route): void {
   const header = document.querySelector<HTMLElement>(".site-head");
   if (header === null) return;
-  const section = route.kind === "page" ? route.name : "";
+  const page = route.kind === "page" ? route.name : "";
+  const section = page === "route" || page === "review" ? "course" : page;
   for (const link of header.querySelectorAll<HTMLAnchorElement>("nav a")) {
     if (link.hash === `#${section}`) link.setAttribute("aria-current", "true");
     else link.removeAttribute("aria-current");

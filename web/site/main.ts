@@ -4,6 +4,7 @@
 import { HappensBefore } from "../player/player.js";
 import * as texts from "../texts/site.js";
 import { adopt } from "../widget/sheets.js";
+import BANNER_STYLE from "./banner.css?inline";
 import { BrowserHistory, keptHere } from "./browser-history.js";
 import { Destinations } from "./destinations.js";
 import GUIDE_STYLE from "./guides/guide.css?inline";
@@ -41,6 +42,7 @@ function start(lab: HappensBefore): void {
   });
   const destinations = new Destinations(lab, pages, router);
   adopt(lab.root, GUIDE_STYLE);
+  adopt(lab.root, BANNER_STYLE);
   lab.siteLinks = headerLinks();
 
   lab.addEventListener("choose", (event) => destinations.scenarioChosen(nameOf(event)));

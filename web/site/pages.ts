@@ -25,6 +25,9 @@ type PageModule = { createPage: (host: PageHost) => Page | Promise<Page> };
 
 const MODULES: Record<PageName, () => Promise<PageModule>> = {
   course: () => import("./pages/course.js"),
+  route: () => import("./pages/route.js"),
+  review: () => import("./pages/review.js"),
+  "test-your-code": () => import("./pages/test-your-code.js"),
   scenarios: () => import("./pages/gallery.js"),
   glossary: () => import("./pages/glossary.js"),
   about: () => import("./pages/about.js"),
@@ -109,7 +112,7 @@ function arrive(element: HTMLElement, selector: string | undefined): void {
   const scrollY: unknown = Reflect.get(Object(window.history.state), "scrollY");
   (target ?? element.querySelector("h1"))?.focus({ preventScroll: true });
   if (typeof scrollY === "number") window.scrollTo(0, scrollY);
-  else if (target && !target.matches("input")) target.scrollIntoView();
+  else if (target) target.scrollIntoView({ block: target.matches("input") ? "center" : "start" });
   else window.scrollTo(0, 0);
 }
 

@@ -2,7 +2,7 @@
 
 /** The address of the history checker. */
 export const HISTORY = "history";
-const PAGES = ["course", "scenarios", "glossary", "about", "playlist", "teachers"] as const;
+const PAGES = ["course", "route", "review", "scenarios", "glossary", "about", "playlist", "teachers", "test-your-code"] as const;
 /** The name of the scenario in which users write their own node. */
 export const OWN_NODE = "own-node";
 /** The name of a new design. */
@@ -19,7 +19,8 @@ export type PageName = (typeof PAGES)[number];
 
 /** An address that the player shows. `place` counts steps or scenarios from 0. */
 export type PlayerRoute =
-  | { readonly kind: "lesson"; readonly name: string; readonly place: number }
+  /** `via` names the route or the assignment that the lesson is read in. */
+  | { readonly kind: "lesson"; readonly name: string; readonly place: number; readonly via?: string }
   | { readonly kind: "playlist"; readonly packed: string; readonly place: number }
   | { readonly kind: "scenario"; readonly fragment: string };
 
@@ -31,17 +32,21 @@ export type Route =
 export function routeOf(hash: string): Route {
   // Some write it as a path: "#/leader-dies".
   const fragment = hash.replace(/^#\/?/, "");
-  const [first = "", second = "", third = ""] = fragment.split("/");
+  const [first = "", second = "", third = "", fourth = ""] = fragment.split("/");
   if (hash === `#${HISTORY}`) return { kind: "history" };
-  if (first === "course" && second !== "" && second !== EXPORT) {
-    const name = decoded(second);
-    const moved = MOVED_STEPS.get(name)?.indexOf(placeOf(third) + 1) ?? -1;
-    return { kind: "lesson", name, place: moved < 0 ? placeOf(third) : moved };
-  }
+  if (first === "course" && second !== "" && second !== EXPORT) return lessonRoute(second, third);
+  if (first === "route" && third !== "")
+    return { ...lessonRoute(third, fourth), via: decoded(second) };
   if (first.startsWith(PLAYLIST))
     return { kind: "playlist", packed: first.slice(PLAYLIST.length), place: placeOf(second) };
   const name = PAGES.find((page) => page === first);
   return name ? { kind: "page", name, detail: decoded(second) } : { kind: "scenario", fragment };
+}
+
+function lessonRoute(lesson: string, step: string): PlayerRoute & { kind: "lesson" } {
+  const name = decoded(lesson);
+  const moved = MOVED_STEPS.get(name)?.indexOf(placeOf(step) + 1) ?? -1;
+  return { kind: "lesson", name, place: moved < 0 ? placeOf(step) : moved };
 }
 
 const placeOf = (number: string): number => (/^[1-9]\d*$/.test(number) ? Number(number) - 1 : 0);
@@ -51,14 +56,22 @@ const suffixOf = (place: number): string => (place > 0 ? `/${place + 1}` : "");
 export const stepNumber = (name: string, place: number): number =>
   MOVED_STEPS.get(name)?.[place] ?? place + 1;
 
-export const lessonAddress = (name: string, place = 0): string =>
-  `#course/${name}${suffixOf(stepNumber(name, place) - 1)}`;
+export function lessonAddress(name: string, place = 0, via?: string): string {
+  const start = via === undefined ? pageAddress("course") : pageAddress("route", via);
+  return `${start}/${name}${suffixOf(stepNumber(name, place) - 1)}`;
+}
+
+/** The lesson's own page, which has its text and needs no script. It is relative to the site's folder. */
+export const lessonPage = (name: string): string => `lessons/${name}.html`;
 
 export const playlistAddress = (packed: string, place = 0): string =>
   `#${PLAYLIST}${packed}${suffixOf(place)}`;
 
-export const pageAddress = (name: PageName, detail = ""): string =>
-  detail === "" ? `#${name}` : `#${name}/${encodeURIComponent(detail)}`;
+/** Colons and commas stay as they are, so that an assignment's address can be read. */
+export function pageAddress(name: PageName, detail = ""): string {
+  const encoded = encodeURIComponent(detail).replaceAll(/%3A|%2C/g, decodeURIComponent);
+  return detail === "" ? `#${name}` : `#${name}/${encoded}`;
+}
 
 /** Decodes part of a fragment, or returns it as it is if it is malformed. */
 export function decoded(part: string): string {

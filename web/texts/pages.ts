@@ -9,5 +9,7 @@ export * from "./pages/gallery.js";
 export * from "./pages/glossary.js";
 export * from "./pages/playlist.js";
 export * from "./pages/progress.js";
+export * from "./pages/routes.js";
 export * from "./pages/teachers.js";
 export * from "./pages/test-report.js";
+export * from "./pages/test-your-code.js";

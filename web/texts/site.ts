@@ -9,6 +9,8 @@ export const course = "Course";
 export const allScenarios = "All scenarios";
 export const designLink = "Design";
 export const designYourOwnSystem = "Design your own system";
+export const testYourOwnCode = "Test your own code";
+export const testLink = "Test your code";
 export const glossary = "Glossary";
 export const about = "About";
 export const source = "Source";
@@ -19,19 +21,15 @@ export const pageTitle = (title: string) => `${title} · Happens-Before`;
 export const untitledScenario = "Untitled scenario";
 
 export const overviewTab = "Overview";
-export const welcomeInvitation = "New here? Read the overview";
+export const whatThisIs = "A course and a simulator. The cluster below is live.";
+export const waysOn = "Where to begin";
+export const startLearning = "Start the course";
+export const everyLesson = "All lessons";
 export const welcomeHeading = "This is a live Raft cluster";
 export const welcomeText =
   "Five servers are running the Raft consensus protocol in your browser. Click one to crash it, or drag a line between them to partition the network, and watch how the others react.";
-export const welcomeCourseHeading = "New to distributed systems?";
-export const welcomeCourseText =
-  "The course starts with a single lost message and works up to consensus. Each lesson explains one idea and then lets you break it.";
-export const startTheCourse = "Start the course";
-export const welcomeDesignText =
-  "Connect services, caches and databases, send them traffic and break them";
 export const welcomeScenariosText = "Paxos, vector clocks, quorums, leases, gossip and more";
 export const welcomeGlossaryText = "The field's terms, each with scenarios that show it";
-export const theCourse = "The course";
 
 export const lessonsOnThis = "Lessons that use this scenario";
 export const termsInThis = "Terms";

@@ -167,7 +167,7 @@ fn nodes_that_never_met_get_no_cheerful_pass() {
 fn javascript_without_an_interpreter_takes_a_stage_in_virtual_time() {
     let place = Place::new();
     let store =
-        include_str!("../../../docs/course/14-raft-lab/nodes/1-store.js").replace("\r\n", "\n");
+        include_str!("../../../docs/course/16-raft-lab/nodes/1-store.js").replace("\r\n", "\n");
     let stage = |name| format!("maelstrom test --challenge {name} --bin node.js");
     place.write("node.js", format!("\u{feff}{}", store.replace('\n', "\r\n")));
     place.expect(

@@ -7,6 +7,7 @@ import { ROOT } from "../../lib/stages.mjs";
 import { Glossary } from "./glossary.js";
 import { lessonOf } from "./lesson.js";
 import { Prose } from "./prose.js";
+import { routeIn, weeksIn } from "./routes.js";
 import { Problems, Source, textOf } from "./source.js";
 
 export const COURSE_FOLDER = join(ROOT, "docs/course");
@@ -76,7 +77,16 @@ export function compileCourse(folder = COURSE_FOLDER): { course: Course; include
     };
   };
   const chapters = folders.filter((path) => lessonFiles(path).length > 0).map(chapterOf);
-  const course = { chapters, terms: glossary.terms(proseOf) };
+  const terms = glossary.terms(proseOf);
+  const lessons = chapters.flatMap((chapter) => chapter.lessons);
+  const lessonAt = (path: string) => lessons.find(({ name }) => name === names.get(path));
+  const context = { lessonAt, term: (words: string) => glossary.find(words, folder) };
+  const sourcesOf = (paths: readonly string[]) => paths.map((path) => new Source(path, problems));
+  const routes = sourcesOf(lessonFiles(join(folder, "routes"))).map((it) => routeIn(it, context));
+  const semester = sourcesOf(entriesOf(folder, /^semester\.md$/)).flatMap((it) =>
+    weeksIn(it, context),
+  );
+  const course = { chapters, routes, semester, terms };
   if (problems.all.length > 0)
     throw new Error(`The course cannot be compiled:\n${problems.all.join("\n")}`);
   return { course, included };

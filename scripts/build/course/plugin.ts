@@ -1,34 +1,65 @@
-// The Vite plug-in that serves the compiled course as the module `virtual:course`.
+// The Vite plug-in that serves the compiled course as the module `virtual:course`, and gives each lesson
+// a page of its own.
 
-import { resolve } from "node:path";
+import { extname, resolve } from "node:path";
 import type { Plugin } from "vite";
+import { lessonsOf } from "../../../web/site/course/library.js";
+import { addresses } from "../../lib/addresses.mjs";
 import { compileCourse, COURSE_FOLDER } from "./compile.js";
+import { lessonFiles } from "./files.js";
+import { homeLinks } from "./lesson-page.js";
 
 const RESOLVED = "\0course-content";
+const HOME_LINKS = "<!--lessons-->";
+const TYPES: Readonly<Record<string, string>> = {
+  ".html": "text/html; charset=utf-8",
+  ".css": "text/css",
+  ".svg": "image/svg+xml",
+};
 
 export function coursePlugin(): Plugin {
-  let included = new Set<string>();
+  let compiled: ReturnType<typeof compileCourse> | undefined;
   let watch: ((files: string[]) => void) | undefined;
+  const course = () => {
+    compiled ??= compileCourse();
+    watch?.([...compiled.included]);
+    return compiled.course;
+  };
   return {
     name: "course",
     resolveId: (source) => (source === "virtual:course" ? RESOLVED : undefined),
-    load(id) {
-      if (id !== RESOLVED) return undefined;
-      const compiled = compileCourse();
-      ({ included } = compiled);
-      watch?.([...included]);
-      // Browsers parse JSON faster than the same data as JavaScript.
-      return `export default JSON.parse(${JSON.stringify(JSON.stringify(compiled.course))});`;
+    // Browsers parse JSON faster than the same data as JavaScript.
+    load: (id) =>
+      id === RESOLVED
+        ? `export default JSON.parse(${JSON.stringify(JSON.stringify(course()))});`
+        : undefined,
+    // Under `npm start`, the first screen does not wait for the course.
+    transformIndexHtml: (html, { server }) =>
+      server ? html : html.replace(HOME_LINKS, () => homeLinks(lessonsOf(course()))),
+    async generateBundle() {
+      for (const [fileName, make] of lessonFiles(course(), addresses().site))
+        this.emitFile({ type: "asset", fileName, source: await make() });
     },
-    configureServer({ watcher, moduleGraph, ws }) {
+    configureServer({ watcher, moduleGraph, ws, middlewares }) {
       watch = (files) => void watcher.add(files);
       watch([COURSE_FOLDER]);
       watcher.on("all", (_event, file) => {
         const path = resolve(file);
+        if (!path.startsWith(COURSE_FOLDER) && !compiled?.included.has(path)) return;
+        compiled = undefined;
         const module = moduleGraph.getModuleById(RESOLVED);
-        if (!module || !(path.startsWith(COURSE_FOLDER) || included.has(path))) return;
+        if (!module) return;
         moduleGraph.invalidateModule(module);
         ws.send({ type: "full-reload" });
+      });
+      middlewares.use("/lessons/", (request, response, next) => {
+        const path = `lessons${request.url?.replace(/\?.*/, "")}`;
+        const send = async (): Promise<void> => {
+          const content = await lessonFiles(course(), "").get(path)?.();
+          if (content === undefined) response.writeHead(404).end();
+          else response.setHeader("content-type", TYPES[extname(path)] ?? "").end(content);
+        };
+        send().catch(next);
       });
     },
   };

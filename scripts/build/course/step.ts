@@ -13,6 +13,7 @@ import {
   withoutTaskNote,
 } from "../../../web/player/panels/tasks.js";
 import type { Passage, Step } from "../../../web/site/course/model.js";
+import { isAnswerNote, withAnswers } from "./answers.js";
 import { programLines, solutionFileOf, starterFileOf } from "./programs.mjs";
 import type { Prose } from "./prose.js";
 import { sectionsOf } from "./source.js";
@@ -76,14 +77,17 @@ export function stepOf(parts: StepParts, context: StepContext): Step {
   const written = lines.map(({ text }) => text).join("\n");
   const originOf = (number: number): number => lines[number - 1]?.origin ?? line;
   checkTasks(written, originOf, context);
+  const report = (number: number, problem: string): void =>
+    context.source.report(originOf(number), problem);
   const tasks = tasksIn(written).map((task) => {
     const file = solutionFileOf(task.solution);
-    if (file === undefined) return task;
+    if (file === undefined) return withAnswers(task, written, report);
     return { ...task, program: readProgram(file, originOf(task.line), context) };
   });
   // A button's line often spells out the solution, and the reader would see it in the editor.
   const hasWork = tasks.some(({ solution }) => solution !== WATCH);
-  const isSpoiler = (text: string): boolean => isTaskNote(text) || (hasWork && isButtonNote(text));
+  const isSpoiler = (text: string): boolean =>
+    isTaskNote(text) || isAnswerNote(text) || (hasWork && isButtonNote(text));
   const kept = lines.flatMap(({ text }) => (isSpoiler(text) ? [] : withoutTaskNote(text)));
   if (!kept.some((text) => /^\s*scenario\s/.test(text)))
     kept.unshift(`scenario ${JSON.stringify(title)}`);

@@ -31,13 +31,23 @@ export interface HeaderDeps {
 const LINKS = 2;
 
 export function headerTemplate(deps: HeaderDeps, more: TemplateResult): TemplateResult {
-  const description = deps.run.view?.description;
-  const title = (description?.title ?? titleIn(deps.run.scenario)) || texts.untitledRun;
+  const { guide } = deps.panel;
+  const phoneTools = html`${guide?.isFocused ? nothing : verdictButton(deps)}${more}`;
   return html`<header class="head">
     <a class="brand" href="./" aria-label=${texts.homePage}
       >${icons.mark}<span>${texts.productName}</span></a
     >
-    <h1>
+    ${guide?.isFocused ? guide.head?.title() : titleTemplate(deps)}
+    <div class="head-tools">
+      ${deps.shell.phone ? phoneTools : html`${guide?.head?.buttons()}${toolsTemplate(deps)}`}
+    </div>
+  </header>`;
+}
+
+function titleTemplate(deps: HeaderDeps): TemplateResult {
+  const description = deps.run.view?.description;
+  const title = (description?.title ?? titleIn(deps.run.scenario)) || texts.untitledRun;
+  return html`<h1>
       <button
         class="title"
         aria-haspopup="menu"
@@ -47,17 +57,17 @@ export function headerTemplate(deps: HeaderDeps, more: TemplateResult): Template
         <span>${title}</span>${icons.chevron}
       </button>
     </h1>
-    <div class="made-of"><p>${subtitleTemplate(deps)}</p></div>
-    <div class="head-tools">
-      ${deps.shell.phone ? html`${verdictButton(deps)}${more}` : toolsTemplate(deps)}
-    </div>
-  </header>`;
+    <div class="made-of"><p>${subtitleTemplate(deps)}</p></div>`;
 }
 
-function toolsTemplate(deps: HeaderDeps): TemplateResult {
+function toolsTemplate(deps: HeaderDeps): TemplateResult | typeof nothing {
   const { isDesign } = deps.run;
+  const { guide } = deps.panel;
+  // The tabs are the way back from whatever else a hint or a key has put into the panel.
+  const isGuideAtHand = deps.panel.isShowing("guide") || !deps.shell.hasRoomForPanel;
+  if (guide?.isFocused) return isGuideAtHand ? nothing : tabsTemplate(deps);
   // A design's tab and button take the room of the links, which the menu has too.
-  const links = isDesign ? [] : deps.shell.element.siteLinks.slice(0, LINKS);
+  const links = isDesign || guide?.head ? [] : deps.shell.element.siteLinks.slice(0, LINKS);
   const recorded = deps.run.session?.recorded ?? false;
   return html`${
       links.length === 0

@@ -17,6 +17,7 @@ import type { Actions } from "./actions.js";
 import {
   asksWhy,
   fitting,
+  isOfScenario,
   isRewrite,
   ranked,
   usualActions,
@@ -115,7 +116,8 @@ export class ActionBar {
       return session?.recorded ? [replay] : [...rewrites, goOn, replay];
     if (isAtSharedInstant && !this.#isLed && !clock?.playing)
       return [command(texts.playFromHere, "!play"), replay, ...rewrites];
-    return ranked(actions, loadActions(this.#deps.run), view?.text);
+    const all = ranked(actions, loadActions(this.#deps.run), view?.text);
+    return this.#deps.panel.guide?.isFocused && !asksWhy(all) ? all.filter(isOfScenario) : all;
   }
 
   #buttons(): ActionView[] {
@@ -170,7 +172,7 @@ export class ActionBar {
           action.key === "" ? texts.pressEnter : texts.pressKey(action.key),
         );
     };
-    const main = this.#isLed ? "button" : "button filled";
+    const main = this.#isLed || this.#deps.panel.guide?.banner ? "button" : "button filled";
     const filled = first ? (action.action === "!why" ? "button bad" : main) : "button";
     return html`<button
       class=${filled}

@@ -19,6 +19,11 @@ function isScenarioButton(view: ActionView): boolean {
   return isRewrite(view) || (view.key === "" && !view.action.startsWith("!"));
 }
 
+/** Whether an action belongs to this scenario's story, unlike a fault or a setting that any run has. */
+export function isOfScenario(view: ActionView): boolean {
+  return isScenarioButton(view) || view.action === "!traces";
+}
+
 /** Whether the scenario has labelled an action. One that replaces a usual action has that one's key. */
 function isOwn(view: ActionView, scenario: string): boolean {
   return isScenarioButton(view) || scenario.includes(`button: "${view.label}"`);

@@ -6,10 +6,12 @@ import { nothing } from "lit";
 import { Refused } from "../../engine/engine.js";
 import type { Assessment, Engine } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
-import type { Exercise, GoalTemplates, TaskState } from "../guide.js";
+import type { Exercise, GoalTemplates, TaskAddition, TaskState } from "../guide.js";
 import { withEnd } from "../input/run-end.js";
 import type { LabTester } from "../lab/tester.js";
 import { whenFetched } from "../lazy.js";
+import { isTest } from "./check-status.js";
+import type { Control } from "./hints.js";
 import { ownExercise } from "./own-exercise.js";
 import type { TaskList, TaskListDeps } from "./task-list.js";
 import {
@@ -102,7 +104,8 @@ export class Goals implements GoalTemplates {
         const usedSolution = this.#isGivenSolution(goal, view.text);
         const scenario = this.tester?.task?.goal === goal ? this.tester.answer : view.text;
         this.exercise?.markDone(goal, { scenario, usedSolution });
-        return { goal, isFresh, sentence: `${texts.goalReached(goal)} ${explanation}`.trim() };
+        const lesson = this.exercise?.isAsking?.(goal) ? "" : explanation.replaceAll("**", "");
+        return { goal, isFresh, sentence: `${texts.goalReached(goal)} ${lesson}`.trim() };
       }
       const isNew = objection !== "" && objection !== old?.objection;
       return isNew ? { goal, isFresh, sentence: objection } : [];
@@ -149,8 +152,32 @@ export class Goals implements GoalTemplates {
     return this.#list?.section() ?? nothing;
   }
 
-  list(goals = this.states.map(({ goal }) => goal)): unknown {
-    return this.#list?.list(goals) ?? nothing;
+  list(goals = this.states.map(({ goal }) => goal), addition?: TaskAddition): unknown {
+    return this.#list?.list(goals, addition) ?? nothing;
+  }
+
+  openControl(control: Control, task: Task): void {
+    this.#list?.openControl(control, task);
+  }
+
+  /** A scenario's tests describe its own run. Once the reader has changed the run for a task, they are
+   * left out, unless meeting them is the task. */
+  withoutOriginalTests(view: View): View {
+    const given = this.#deps.panel.guide?.exercise;
+    if (!given || given.tasks.some(isChallenge) || !this.isEdited) return view;
+    const original = new Set(given.text.split("\n"));
+    const lines = view.text.split("\n");
+    const isOriginal = (line = 0): boolean => original.has(lines[line - 1] ?? "");
+    const unmet = view.checks.filter(
+      (check) => isTest(check) && check.state !== "holds" && isOriginal(check.line),
+    );
+    return {
+      ...view,
+      checks: view.checks.filter((check) => !unmet.includes(check)),
+      lines: view.lines.map((it, place) =>
+        unmet.some(({ line }) => line === place + 1) ? { ...it, violated: false } : it,
+      ),
+    };
   }
 
   /** Returns to the scenario as it was set, where the current task starts. Undo brings the reader's

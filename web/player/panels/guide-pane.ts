@@ -19,7 +19,7 @@ export interface GuidePaneDeps {
 }
 
 export function guidePaneTemplate({ guide }: SidePanel, goals: Goals): TemplateResult {
-  const { previous, next } = guide?.hasOwnNext ? {} : (guide ?? {});
+  const { previous, next } = guide ?? {};
   const back = previous
     ? html`<a class="button" href=${previous.href} title=${previous.title}
         >${texts.previousShort}</a
@@ -66,17 +66,11 @@ export function guideOffersTemplate(deps: GuidePaneDeps, goals: Goals): unknown 
   const hasGoals = count > 0 && !goals.isComplete;
   const invitation = panel.guide?.invitation ?? (hasGoals ? texts.showTheGoals(count) : undefined);
   const next = isGuideShown ? undefined : offerOf(deps, goals);
-  const alternative = shell.hasRoomForPanel && !panel.isOpen ? alternativeTemplate(panel) : nothing;
-  if (next) return html`${alternative}${nextTemplate(next)}`;
+  if (next) return nextTemplate(next);
   if (invitation === undefined || panel.isOpen || !shell.lab) return nothing;
-  return html`${alternative}<button class="button invitation" @click=${() => panel.choose("guide")}>
-      ${invitation}
-    </button>`;
-}
-
-function alternativeTemplate({ guide }: SidePanel): unknown {
-  const link = guide?.alternative;
-  return link ? html`<a class="button alternative" href=${link.href}>${link.title}</a>` : nothing;
+  return html`<button class="button invitation" @click=${() => panel.choose("guide")}>
+    ${invitation}
+  </button>`;
 }
 
 /** The goal that the reader is working on. */
@@ -116,7 +110,7 @@ export function guidePeekTemplate(deps: GuidePaneDeps, goals: Goals): unknown {
       <span class="peek-summary">${goals.isComplete ? texts.allGoalsReached : guide?.summary}</span>
       <span class="peek-text">${label} ${icons.chevronUp}</span>
     </button>
-    ${next ? nextTemplate(next) : alternativeTemplate(panel)}
+    ${next ? nextTemplate(next) : nothing}
   </div>`;
   const tasks = goalsAtHand(panel, goals);
   if (tasks === undefined) return row;

@@ -9,7 +9,7 @@ import { clockText } from "../../shared/format.js";
 import * as icons from "../../shared/icons.js";
 import { runToVerdict } from "../code/judging.js";
 import type { Toast } from "../dialogs/toast.js";
-import type { TaskState } from "../guide.js";
+import type { TaskAddition, TaskState } from "../guide.js";
 import type { Edits } from "../input/edits.js";
 import { LabTester } from "../lab/tester.js";
 import type { Playback } from "../playback.js";
@@ -18,6 +18,7 @@ import type { Goals } from "./goals.js";
 import { openControl } from "./hint-controls.js";
 import type { ControlDeps } from "./hint-controls.js";
 import { controlOf, hintParts } from "./hints.js";
+import type { Control } from "./hints.js";
 import { asGivenSolution, solutionLines, WATCH, withSolution } from "./tasks.js";
 import type { Task } from "./tasks.js";
 
@@ -54,20 +55,25 @@ export class TaskList {
     </section>`;
   }
 
-  list(goals: readonly string[]): TemplateResult {
+  list(goals: readonly string[], addition?: TaskAddition): TemplateResult {
     const states = this.#goals.states.filter(({ goal }) => goals.includes(goal));
     return html`<ul class="tasks">
-      ${states.map((state) => this.#taskTemplate(state))}
+      ${states.map((state) => this.#taskTemplate(state, addition))}
     </ul>`;
   }
 
-  #taskTemplate({ goal, reached, objection, explanation }: TaskState): TemplateResult {
+  openControl(control: Control, task: Task): void {
+    openControl(this.#deps, control, task);
+  }
+
+  #taskTemplate(state: TaskState, addition: TaskAddition | undefined): TemplateResult {
+    const { goal, reached, objection, explanation } = state;
     const { exercise } = this.#goals;
     const isDone = reached !== undefined || this.#goals.isDone(goal);
     const isGiven = exercise?.usedSolution?.(goal) ?? false;
     const task = exercise?.tasks.find((known) => known.goal === goal);
     // Whoever has gone on to another task is not told that the run no longer solves this one.
-    const objects = objection !== "" && (!isDone || isGiven);
+    const objects = objection !== "" && (!isDone || isGiven) && !addition?.hasObjection;
     const isLab = goal === this.tester.task?.goal;
     return html`<li class="task ${isDone ? "done" : ""} ${isGiven ? "given" : ""}">
       <span class="task-mark">${isDone ? icons.tick : nothing}</span>
@@ -75,7 +81,8 @@ export class TaskList {
         ${goal}<span class="unseen"> (${isDone ? texts.goalDone : texts.goalOpen})</span>
       </p>
       ${objects ? this.#objectionTemplate(objection) : nothing}
-      ${isDone && explanation !== "" ? html`<p class="explanation">${explanation}</p>` : nothing}
+      ${isDone && !addition?.hasExplanation ? explanationTemplate(explanation) : nothing}
+      ${addition?.body}
       ${isDone && !isLab ? this.#doneTemplate(reached, isGiven) : nothing}
       ${isLab ? this.#labTemplate(isDone, isGiven) : nothing}
       ${task && reached === undefined ? this.#helpTemplate(task) : nothing}
@@ -198,6 +205,13 @@ function solutionTemplate({ solution, program }: Task): TemplateResult {
       ${isWatch ? texts.solutionIsToWatch : introduction}
     </p>
     ${isWatch ? nothing : html`<pre class="mono ${program ? "listing" : ""}" tabindex=${program ? 0 : nothing}>${code}</pre>`}`;
+}
+
+/** Words between double asterisks are terms that it introduces. */
+export function explanationTemplate(explanation: string): TemplateResult | typeof nothing {
+  if (explanation === "") return nothing;
+  const parts = explanation.split("**").map((words, k) => (k % 2 ? html`<b>${words}</b>` : words));
+  return html`<p class="explanation">${parts}</p>`;
 }
 
 /** The card that congratulates the reader. */

@@ -48,6 +48,7 @@ export const frameStyles = css`
     display: grid;
     grid-template:
       "head head head" auto
+      "banner banner banner" auto
       "outline stage panel" minmax(0, 1fr)
       "outline peek panel" auto
       "dock dock dock" auto / var(--hb-outline) minmax(0, 1fr) var(--hb-panel);

@@ -165,20 +165,6 @@ export const guideStyles = css`
     margin-right: 12px;
     padding: 0 8px 0 12px;
   }
-  .peek-row .alternative.alternative {
-    flex: none;
-    width: 102px;
-    height: 44px;
-    padding: 0 8px;
-    border-width: 1px 0 0 1px;
-    border-color: var(--hb-line);
-    border-radius: 0;
-    outline-offset: -2px;
-    font-size: 12px;
-    line-height: 14px;
-    text-align: center;
-    white-space: normal;
-  }
   .peek-row .next .long {
     display: none;
   }
@@ -191,12 +177,6 @@ export const guideStyles = css`
     }
     .caption-tools .next .short {
       display: inline;
-    }
-  }
-  /* Two offers leave the caption less room. */
-  @container hb (max-width: 1239px) {
-    .caption-box:has(.alternative) .caption {
-      font-size: 18px;
     }
   }
   /* The peek leads to the guide. */

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { Replayer } from "./replayer.js";
-import type { Request } from "./replay-worker.js";
+import type { Request } from "./respond.js";
 
 const { workers } = vi.hoisted(() => ({ workers: [] as { isDismissed: boolean }[] }));
 const REPLAYED = { assessments: [], changes: [] };

@@ -6,46 +6,74 @@ import { firstWorker } from "../../engine/worker-client.js";
 import type { WorkerClient } from "../../engine/worker-client.js";
 import { labStageOf, tasksIn } from "../../player/panels/tasks.js";
 import * as texts from "../../texts/pages.js";
+import type { Attempt, Miss } from "../feedback/diagnose.js";
 import type { Answer, Replayed } from "./replay.js";
-import type { Request, Response } from "./replay-worker.js";
+import type { Request, Response } from "./respond.js";
 
 /** `problem` says why the answer could not be played. */
 export type Outcome = Replayed | { readonly problem: string };
+
+export type Client = Pick<WorkerClient<Request, Response>, "ask" | "dismiss">;
 
 const LIMIT_SECONDS = 60;
 /** A stage of the Raft lab takes many runs. */
 const LAB_LIMIT_SECONDS = 600;
 
-export class Replayer {
-  #worker: WorkerClient<Request, Response> | undefined;
+async function startWebWorker(engine: Request): Promise<Client> {
+  const { default: url } = await import("./replay-worker.ts?worker&url");
+  return (await firstWorker<Request, Response>(url, engine))[0];
+}
 
-  /** Rejects if the engine or the worker cannot be started, which is no fault of the answer. Wait for
-   * one replay before asking for the next. */
+/** Wait for one result before asking for the next. */
+export class Replayer {
+  readonly #start: (engine: Request) => Promise<Client>;
+  #worker: Client | undefined;
+
+  /** `start` starts a worker, and has it answer its first request. */
+  constructor(start = startWebWorker) {
+    this.#start = start;
+  }
+
+  /** Rejects if the engine or the worker cannot be started, which is no fault of the answer. */
   async replay(answer: Answer): Promise<Outcome> {
     const isLab = tasksIn(answer.source).some(labStageOf);
-    const seconds = isLab ? LAB_LIMIT_SECONDS : LIMIT_SECONDS;
     // The small engine could not read an original of another protocol.
     const own = buildFor(answer.scenario);
     const build = own === "happens_before" || isLab ? buildFor(answer.source) : own;
     const engine = { build, module: await loadBuild(build) };
     const worker = await this.#started(engine);
-    let timer: number | undefined;
+    try {
+      const seconds = isLab ? LAB_LIMIT_SECONDS : LIMIT_SECONDS;
+      const { replayed, refusal = "" } = await this.#ask(worker, { ...engine, answer }, seconds);
+      return replayed ?? { problem: texts.answerIsInvalid(refusal) };
+    } catch (error: unknown) {
+      return { problem: error instanceof Error ? error.message : String(error) };
+    }
+  }
+
+  /** Resolves to nothing if the attempt does its task. Rejects if it cannot be played. */
+  async diagnose(attempt: Attempt): Promise<Miss | undefined> {
+    const build = buildFor(attempt.step.text);
+    const engine = { build, module: await loadBuild(build) };
+    const worker = await this.#started(engine);
+    const { miss, refusal } = await this.#ask(worker, { ...engine, attempt }, LIMIT_SECONDS);
+    if (refusal !== undefined) throw new Error(refusal);
+    return miss;
+  }
+
+  async #ask(worker: Client, request: Request, seconds: number): Promise<Response> {
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const late = new Promise<never>((_resolve, reject) => {
-      const expire = (): void => reject(new Error(texts.replayTooLong(seconds)));
-      timer = window.setTimeout(expire, seconds * 1000);
+      timer = setTimeout(() => reject(new Error(texts.replayTooLong(seconds))), seconds * 1000);
     });
     try {
-      const { replayed, refusal = "" } = await Promise.race([
-        worker.ask({ ...engine, answer }),
-        late,
-      ]);
-      return replayed ?? { problem: texts.answerIsInvalid(refusal) };
+      return await Promise.race([worker.ask(request), late]);
     } catch (error: unknown) {
       // The worker is still busy, or its engine is in an unknown state.
       this.dismiss();
-      return { problem: error instanceof Error ? error.message : String(error) };
+      throw error;
     } finally {
-      window.clearTimeout(timer);
+      clearTimeout(timer);
     }
   }
 
@@ -55,12 +83,9 @@ export class Replayer {
     this.#worker = undefined;
   }
 
-  async #started(engine: Request): Promise<WorkerClient<Request, Response>> {
+  async #started(engine: Request): Promise<Client> {
     if (this.#worker) await this.#worker.ask(engine);
-    else {
-      const { default: url } = await import("./replay-worker.ts?worker&url");
-      [this.#worker] = await firstWorker<Request, Response>(url, engine);
-    }
+    else this.#worker = await this.#start(engine);
     return this.#worker;
   }
 }

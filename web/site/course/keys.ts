@@ -19,3 +19,9 @@ export function stepKeys(lesson: Lesson, step: Step): [string, ...string[]] {
   const keyOf = (title: string): string => `${lesson.name}/${title}`;
   return [keyOf(step.title), ...new Set(former.map(keyOf))];
 }
+
+/** The index of the prediction's option that has these words, or once had them; or -1. */
+export function optionCalled({ prediction }: Lesson, words: string): number {
+  const present = prediction?.options.indexOf(words) ?? -1;
+  return present >= 0 ? present : (prediction?.was.findIndex((was) => was.includes(words)) ?? -1);
+}

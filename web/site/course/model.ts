@@ -5,6 +5,10 @@ import type { Task } from "../../player/panels/tasks.js";
 
 export interface Course {
   readonly chapters: readonly Chapter[];
+  /** The first is the one for newcomers. */
+  readonly routes: readonly CourseRoute[];
+  /** The weeks of the semester plan. */
+  readonly semester: readonly Week[];
   /** In alphabetical order. */
   readonly terms: readonly Term[];
 }
@@ -14,6 +18,35 @@ export interface Chapter {
   readonly title: string;
   readonly introduction: string;
   readonly lessons: readonly Lesson[];
+}
+
+/** Some lessons in an order of their own. A teacher's assignment is a route too. */
+export interface CourseRoute {
+  /** Its address is `#route/NAME`. */
+  readonly name: string;
+  readonly title: string;
+  readonly summary: string;
+  readonly keywords: readonly string[];
+  /** An `<svg>` for its card. */
+  readonly picture?: string;
+  readonly stages: readonly Stage[];
+}
+
+/** A lesson as part of a route. */
+export interface Stage {
+  /** The lesson's name. */
+  readonly lesson: string;
+  /** A short title. */
+  readonly label: string;
+  /** The names of the terms that the lesson takes for granted, and that the route has not explained yet. */
+  readonly terms: readonly string[];
+}
+
+export interface Week {
+  readonly title: string;
+  readonly summary: string;
+  /** The names of its lessons. */
+  readonly lessons: readonly string[];
 }
 
 export interface Lesson {
@@ -58,9 +91,49 @@ export interface Step {
   readonly text: string;
   /** The names of the gallery's scenarios that it includes. */
   readonly scenarios: readonly string[];
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly LessonTask[];
   /** The text below the tasks. */
   readonly closing: readonly string[];
+}
+
+/** A task with what only a lesson shows. Edits are written as in a `# solution:`. */
+export interface LessonTask extends Task {
+  /** The changes that the reader picks from, in alphabetical order. */
+  readonly choices?: readonly { readonly label: string; readonly edits: string }[];
+  /** The controls to have at hand, unless there are choices. */
+  readonly tools?: readonly Tool[];
+  readonly mistakes?: readonly Mistake[];
+  /** The answers to the question in its goal, and the index of the right one. */
+  readonly question?: { readonly options: readonly string[]; readonly answer: number };
+}
+
+/** A wrong answer, and what happens instead. */
+export interface Mistake {
+  readonly edits: string;
+  /** If it has `{node}`, it is also for the same action on another node. */
+  readonly sentence: string;
+}
+
+/** A control that a task needs, or that one of its wrong answers does. */
+export type Tool =
+  /** `action` has `{node}` for any node whose name begins with `letter`. */
+  | { readonly kind: "action"; readonly action: string; readonly letter: string }
+  /** `setting` is how its line begins, such as `set r`, `set n1 weight` or `seed`. */
+  | { readonly kind: "setting"; readonly setting: string }
+  /** `target` is that of a link in a hint. */
+  | { readonly kind: "form"; readonly target: string }
+  | { readonly kind: "heal" | "messages" | "faults" };
+
+/** The words of some prose, without its markup. */
+export function plainText(blocks: readonly string[]): string {
+  return blocks
+    .join(" ")
+    .replaceAll(/<[^>]*>/g, "")
+    .replaceAll(/\s+/g, " ")
+    .replaceAll("&gt;", ">")
+    .replaceAll("&lt;", "<")
+    .replaceAll("&quot;", '"')
+    .replaceAll("&amp;", "&");
 }
 
 /** A step's passages and closing text. */

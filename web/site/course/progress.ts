@@ -1,8 +1,8 @@
 // The reader's answers and completed tasks. They stay in this browser, or last only as long as the
 // page where storage is forbidden.
 
-import { taskKeys } from "./keys.js";
-import type { Lesson, Step } from "./model.js";
+import { optionCalled, taskKeys } from "./keys.js";
+import type { Lesson, LessonTask, Step } from "./model.js";
 import { proofOf, readProof } from "./proof.js";
 import type { Proof } from "./proof.js";
 import { erase, readJson, write } from "./store.js";
@@ -21,12 +21,7 @@ export interface Solved {
 }
 
 const proofKey = (taskKey: string): string => `proof.${taskKey}`;
-
-/** The index of the prediction's option that has these words, or once had them; or -1. */
-export function optionCalled({ prediction }: Lesson, words: string): number {
-  const present = prediction?.options.indexOf(words) ?? -1;
-  return present >= 0 ? present : (prediction?.was.findIndex((was) => was.includes(words)) ?? -1);
-}
+const answerKey = (taskKey: string): string => `${taskKey}/answer`;
 
 class Progress {
   #entries = stored();
@@ -98,9 +93,25 @@ class Progress {
     this.#save();
   }
 
+  /** The index of the reader's answer to the question that a task asks, or -1. */
+  answerToTask(lesson: Lesson, step: Step, { goal, question }: LessonTask): number {
+    const answers = taskKeys(lesson, step, goal).map((key) => this.#entries.get(answerKey(key)));
+    return question?.options.findIndex((option) => answers.includes(option)) ?? -1;
+  }
+
+  answerTask(lesson: Lesson, step: Step, { goal, question }: LessonTask, place: number): void {
+    this.#entries.set(answerKey(taskKeys(lesson, step, goal)[0]), question?.options[place] ?? "");
+    this.#save();
+  }
+
+  /** The name of the lesson in which the reader last worked; empty if there is none. */
+  get latestLesson(): string {
+    return [...this.#entries.keys()].at(-1)?.split("/")[0] ?? "";
+  }
+
   /** The lesson to go on with: the first unfinished one from where the reader last worked. */
   nextLesson(lessons: readonly Lesson[]): Lesson | undefined {
-    const [latest] = [...this.#entries.keys()].at(-1)?.split("/") ?? [];
+    const latest = this.latestLesson;
     const from = lessons.findIndex(({ name }) => name === latest);
     return [...lessons.slice(Math.max(0, from)), ...lessons].find((lesson) => !this.isDone(lesson));
   }

@@ -1,10 +1,10 @@
 // Collects this browser's progress and code for a file, and merges a file into them.
 
 import { claimsIn, tasksOf } from "./claims.js";
-import { stepKeys, taskKeys } from "./keys.js";
+import { optionCalled, stepKeys, taskKeys } from "./keys.js";
 import type { Lesson, Step } from "./model.js";
 import type { ProgressFile } from "./progress-file.js";
-import { optionCalled, progress } from "./progress.js";
+import { progress } from "./progress.js";
 import { codeOfStep, setCodeOfStep } from "./saved-code.js";
 
 /** A step for which the browser and the file have different programs. The browser's is kept. */

@@ -3,6 +3,7 @@
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
+import { isDesign } from "../../engine/builds.js";
 import { Engine, loadEngine } from "../../engine/engine.js";
 import { codeOf } from "../../player/code/program.js";
 import type { Exercise, GoalTemplates, Guide, Link, Origin } from "../../player/guide.js";
@@ -15,23 +16,28 @@ import * as siteTexts from "../../texts/site.js";
 import { adopt } from "../../widget/sheets.js";
 import type { Visit } from "../address.js";
 import { stepName } from "../answers/origin.js";
+import { Itinerary } from "../course/itinerary.js";
 import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import type { Course, Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
+import { dueAmong, missedAmong } from "../course/review.js";
 import { saveCode, savedCode } from "../course/saved-code.js";
-import { lessonAddress } from "../routes.js";
+import { lessonPage } from "../routes.js";
+import type { PlayerRoute } from "../routes.js";
+import { placeTemplate, shown, togglesTemplate } from "./lesson-head.js";
 import STYLE from "./lesson.css?inline";
 import { outlineTemplate } from "./outline.js";
-import { Prose } from "./prose.js";
+import { primerOf, Prose } from "./prose.js";
+import { stopsOf } from "./sequence.js";
 import { StepView } from "./step-view.js";
+import TASK_STYLE from "./task-view.css?inline";
 
 /** A step opens paused at its first passage. A projector shows no passages, so there it opens at the
  * start. */
 export async function lessonVisit(
   lab: HappensBefore,
-  name: string,
-  wantedPlace: number,
+  { name, place: wantedPlace, via }: PlayerRoute & { kind: "lesson" },
 ): Promise<Visit | string> {
   const course = await loadCourse();
   const lesson = lessonsOf(course).find((known) => known.name === name);
@@ -39,7 +45,11 @@ export async function lessonVisit(
   const step = lesson?.steps[place];
   if (!lesson || !step) return siteTexts.noSuchLesson(name);
   adopt(lab.root, STYLE);
-  const guide = new LessonGuide(lab, course, lesson, step);
+  adopt(lab.root, TASK_STYLE);
+  // A link to a lesson still opens it once its route has changed or gone.
+  const wanted = via === undefined ? undefined : Itinerary.called(course, via);
+  const itinerary = wanted?.lessons.includes(lesson) ? wanted : new Itinerary(course);
+  const guide = new LessonGuide(lab, course, itinerary, lesson, step);
   const arrived = (): void =>
     lab.whenOpen(() => {
       document.title = siteTexts.pageTitle(lesson.title);
@@ -73,16 +83,20 @@ class LessonGuide implements Guide {
 
   readonly #lab: HappensBefore;
   readonly #course: Course;
+  readonly #itinerary: Itinerary;
   readonly #lesson: Lesson;
   readonly #step: Step;
   readonly #prose: Prose;
   readonly #view: StepView;
+  /** Everything that the step's tasks need is in the lesson's own panel. */
+  readonly #isSelfContained: boolean;
   /** The scenario that was on stage at the last update. */
   #seen: string | undefined;
 
-  constructor(lab: HappensBefore, course: Course, lesson: Lesson, step: Step) {
+  constructor(lab: HappensBefore, course: Course, itinerary: Itinerary, lesson: Lesson, step: Step) {
     this.#lab = lab;
     this.#course = course;
+    this.#itinerary = itinerary;
     this.#lesson = lesson;
     this.#step = step;
     this.#prose = new Prose(lab, course.terms);
@@ -90,18 +104,44 @@ class LessonGuide implements Guide {
     this.summary = step.title;
     const place = lesson.steps.indexOf(step);
     this.place = texts.playlistPlace(place + 1, lesson.steps.length);
-    this.previous = neighbour(course, lesson, place, -1);
-    this.next = neighbour(course, lesson, place, 1);
+    this.previous = neighbour(itinerary, lesson, place, -1);
+    this.next = neighbour(itinerary, lesson, place, 1);
     this.origin = { step: stepName(lesson, step) };
     const { previous, next, label } = this;
-    this.#view = new StepView({ lab, lesson, step, prose: this.#prose, previous, next, label });
+    const others = lessonsOf(course).filter((it) => it !== lesson);
+    const stops = stopsOf(lesson, step, {
+      primer: primerOf(itinerary.termsBefore(lesson), course.terms),
+      recalled: dueAmong(others, lesson.name)[0],
+    });
+    const prose = this.#prose;
+    this.#view = new StepView({ lab, lesson, step, stops, prose, previous, next, label });
+    const needsEditor = isDesign(step.text) && step.tasks.some(({ choices }) => !choices);
+    this.#isSelfContained = !lesson.isChallenge && !needsEditor && codeOf(step.text) === "";
     this.exercise = {
       text: step.text,
       tasks: step.tasks,
       isDone: (goal) => progress.hasTask(lesson, step, goal),
+      isAsking: (goal) =>
+        step.tasks.some(
+          (it) => it.goal === goal && it.question && progress.answerToTask(lesson, step, it) < 0,
+        ),
       usedSolution: (goal) => progress.usedSolution(lesson, step, goal),
       markDone: (goal, how) => progress.addTask(lesson, step, goal, how),
     };
+  }
+
+  readonly head = {
+    title: () => placeTemplate(this.#itinerary, this.#lesson),
+    buttons: () =>
+      togglesTemplate(this.#isSelfContained, () => {
+        // Where the panel covers the picture, it opens only for the contents.
+        this.#lab.showTab("guide");
+        this.#lab.togglePanel(this.#lab.hasRoomForPanel || shown.contents);
+      }),
+  };
+
+  get isFocused(): boolean {
+    return this.#isSelfContained && !shown.tools;
   }
 
   get currentGoal(): string | undefined {
@@ -126,19 +166,35 @@ class LessonGuide implements Guide {
   }
 
   outline(): unknown {
-    const lesson = this.#lesson;
-    return guard([lesson, progress.revision], () => outlineTemplate(this.#course, lesson));
+    if (!shown.contents) return undefined;
+    const [itinerary, lesson] = [this.#itinerary, this.#lesson];
+    return guard([itinerary, lesson, progress.revision], () =>
+      outlineTemplate(this.#course, itinerary, lesson),
+    );
   }
 
   content(goals: GoalTemplates): TemplateResult {
     const lesson = this.#lesson;
+    // A narrow screen opens the panel only to read all of the lesson.
+    if (shown.contents || !this.#lab.hasRoomForPanel) return this.#wholeTemplate(goals);
+    return html`<h2 class="guide-title">${lesson.title}</h2>
+      <nav class="step-bar" aria-label=${texts.stepsOfLesson}>
+        ${lesson.steps.map((step, place) => this.#segmentTemplate(step, place))}
+      </nav>
+      <h3 class="step-name">${this.#step.title}</h3>
+      <div class="focused-stops">${this.#view.stops(!this.#isSelfContained)}</div>
+      ${this.#toolsTemplate(goals)}
+      ${this.#view.reading.next === undefined ? this.#successTemplate() : nothing}`;
+  }
+
+  #wholeTemplate(goals: GoalTemplates): TemplateResult {
+    const lesson = this.#lesson;
     const { done, all } = this.#tasksDone();
     return html`<p class="eyebrow">
-        <a href="#course">${this.#position()}</a> · ${texts.lessonLength(lesson.minutes)} ·
-        ${texts.lessonsDone(done, all)}
+        ${texts.lessonLength(lesson.minutes)} · ${texts.lessonsDone(done, all)} ·
+        <a href="./${lessonPage(lesson.name)}">${texts.pageToShare}</a>
       </p>
       <h2 class="guide-title">${lesson.title}</h2>
-      ${this.#step === lesson.steps[0] ? this.#prose.template(lesson.body) : nothing}
       <ol class="steps lesson-steps">
         ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
       </ol>
@@ -151,6 +207,18 @@ class LessonGuide implements Guide {
               ${this.#prose.template(lesson.sources)}
             </section>`
       }`;
+  }
+
+  #segmentTemplate(step: Step, place: number): TemplateResult {
+    const isDone = progress.tasksDone(this.#lesson, step) === step.tasks.length;
+    const label = texts.stepCalled(place + 1, step.title, isDone);
+    return html`<a
+      class=${isDone ? "done" : ""}
+      href=${this.#itinerary.addressOf(this.#lesson, place)}
+      title=${label}
+      aria-label=${label}
+      aria-current=${step === this.#step ? "step" : nothing}
+    ></a>`;
   }
 
   foot(): TemplateResult {
@@ -178,15 +246,6 @@ class LessonGuide implements Guide {
     };
   }
 
-  #position(): string {
-    const lesson = this.#lesson;
-    const chapter = this.#course.chapters.find(({ lessons }) => lessons.includes(lesson));
-    const all = lessonsOf(this.#course);
-    return lesson.isChallenge
-      ? texts.challengePlace(chapter?.number ?? 0)
-      : texts.lessonPlace(all.indexOf(lesson) + 1, all.length);
-  }
-
   #stepTemplate(step: Step, place: number, goals: GoalTemplates): TemplateResult {
     const lesson = this.#lesson;
     const done = progress.tasksDone(lesson, step);
@@ -197,14 +256,14 @@ class LessonGuide implements Guide {
       const tick = html`${icons.tick}<span class="unseen">${texts.isDone}</span>`;
       const count = done < length ? `${done}/${length}` : tick;
       return html`<li class="step">
-        <a class="step-head" href=${lessonAddress(lesson.name, place)}
+        <a class="step-head" href=${this.#itinerary.addressOf(lesson, place)}
           >${heading}<span class="summary">${length > 0 ? count : nothing}</span></a
         >
       </li>`;
     }
     return html`<li class="step current" aria-current="step">
       <h3 class="step-head">${heading}</h3>
-      ${this.#view.stops()} ${this.#toolsTemplate(goals)}
+      ${this.#view.stops(true)} ${this.#toolsTemplate(goals)}
     </li>`;
   }
 
@@ -212,9 +271,9 @@ class LessonGuide implements Guide {
     const lab = this.#lab;
     const code = this.savedCode;
     const canRestore = code !== undefined && code !== codeOf(lab.scenario);
-    // An objection has that button itself.
+    // An objection and a miss have that button themselves.
     const isObjected = goals.states.some((it) => it.objection && !this.exercise.isDone(it.goal));
-    const canStartOver = goals.isEdited && !isObjected;
+    const canStartOver = goals.isEdited && !isObjected && !this.#view.tasks.diagnosis;
     if (!canStartOver && !canRestore) return nothing;
     const restore = async (): Promise<void> => lab.open(await withCode(this.#step, this.savedCode));
     return html`<p class="guide-tools">
@@ -224,26 +283,29 @@ class LessonGuide implements Guide {
   }
 
   #successTemplate(): TemplateResult | typeof nothing {
-    if (!progress.isDone(this.#lesson)) return nothing;
-    const all = lessonsOf(this.#course);
-    const heading = this.#lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
-    return successTemplate(heading, texts.completeNote(progress.lessonsDone(all), all.length));
+    const lesson = this.#lesson;
+    if (!progress.isDone(lesson) || this.#view.reading.awaitsAnswer) return nothing;
+    const { lessons, route } = this.#itinerary;
+    const heading = lesson.isChallenge ? texts.challengeComplete : texts.lessonComplete;
+    const note = texts.completeNote(progress.lessonsDone(lessons), lessons.length, route?.title);
+    const isMissed = missedAmong([lesson]).length > 0;
+    return successTemplate(heading, isMissed ? `${note} ${texts.predictionComesBack}` : note);
   }
 }
 
 const toolButton = (label: string, press: () => unknown): TemplateResult =>
   html`<button class="plain link" @click=${press}>${label}</button>`;
 
-/** The adjacent step, or else the adjacent lesson, or else the course's page. */
-function neighbour(course: Course, lesson: Lesson, place: number, direction: 1 | -1): Link {
+/** The adjacent step, or else the adjacent lesson, or else the page that lists the lessons. */
+function neighbour(itinerary: Itinerary, lesson: Lesson, place: number, direction: 1 | -1): Link {
   const step = lesson.steps[place + direction];
   if (step) {
-    const href = lessonAddress(lesson.name, place + direction);
+    const href = itinerary.addressOf(lesson, place + direction);
     return { title: step.title, href, label: texts.nextStep(step.title) };
   }
-  const all = lessonsOf(course);
-  const other = all[all.indexOf(lesson) + direction];
-  return other
-    ? { title: other.title, href: lessonAddress(other.name) }
-    : { title: texts.courseOverview, href: "#course" };
+  const { lessons, route, href } = itinerary;
+  const other = lessons[lessons.indexOf(lesson) + direction];
+  if (other) return { title: other.title, href: itinerary.addressOf(other) };
+  const title = route?.title ?? texts.courseOverview;
+  return { title, href, ...(route ? { label: texts.backTo(title) } : {}) };
 }

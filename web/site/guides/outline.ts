@@ -1,27 +1,31 @@
-// The course's outline beside a lesson, with the reader's progress.
+// The outline of the course or of a route, beside a lesson, with the reader's progress.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { ref } from "lit/directives/ref.js";
 import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
-import { lessonsOf } from "../course/library.js";
+import type { Itinerary } from "../course/itinerary.js";
 import type { Chapter, Course, Lesson } from "../course/model.js";
 import { progress } from "../course/progress.js";
 import { siteLinks } from "../footer.js";
-import { lessonAddress } from "../routes.js";
 
-export function outlineTemplate(course: Course, current: Lesson): TemplateResult {
-  const all = lessonsOf(course);
-  const done = progress.lessonsDone(all);
+export function outlineTemplate(
+  course: Course,
+  itinerary: Itinerary,
+  current: Lesson,
+): TemplateResult {
+  const { lessons, href, title, route } = itinerary;
+  const done = progress.lessonsDone(lessons);
+  const list = (some: readonly Lesson[]): TemplateResult => listTemplate(some, itinerary, current);
   return html`<nav class="outline" aria-label=${texts.courseOutline}>
     <div class="outline-head">
-      <a href="#course">${texts.courseHeading}</a>
-      <span class="summary">${texts.lessonsDone(done, all.length)}</span>
-      <progress aria-label=${texts.courseProgress} max=${all.length} value=${done}></progress>
+      <a href=${href}>${title}</a>
+      <span class="summary">${texts.lessonsDone(done, lessons.length)}</span>
+      <progress aria-label=${texts.courseProgress} max=${lessons.length} value=${done}></progress>
     </div>
     <div class="outline-chapters">
-      ${course.chapters.map((chapter) => chapterTemplate(chapter, current))}
+      ${route ? list(lessons) : course.chapters.map((it) => chapterTemplate(it, current, list))}
     </div>
     <div class="outline-foot">
       <p>${texts.progressIsLocal}</p>
@@ -46,7 +50,7 @@ function reveal(link: Element | undefined): void {
 const doneMark = (): TemplateResult =>
   html`${icons.tick}<span class="unseen">(${texts.isDone})</span>`;
 
-function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson): TemplateResult {
+function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson, list: (lessons: readonly Lesson[]) => TemplateResult): TemplateResult {
   const done = progress.lessonsDone(lessons);
   return html`<details ?open=${lessons.includes(current)}>
     <summary>
@@ -56,12 +60,17 @@ function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson): 
         >${done === lessons.length ? doneMark() : `${done}/${lessons.length}`}</span
       >
     </summary>
-    <ol>
+    ${list(lessons)}
+  </details>`;
+}
+
+function listTemplate(lessons: readonly Lesson[], itinerary: Itinerary, current: Lesson): TemplateResult {
+  return html`<ol>
       ${lessons.map(
         (lesson) =>
           html`<li>
             <a
-              href=${lessonAddress(lesson.name)}
+              href=${itinerary.addressOf(lesson)}
               aria-current=${lesson === current ? "page" : nothing}
               ${ref(lesson === current ? reveal : undefined)}
             >
@@ -72,6 +81,5 @@ function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson): 
             </a>
           </li>`,
       )}
-    </ol>
-  </details>`;
+    </ol>`;
 }

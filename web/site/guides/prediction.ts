@@ -1,12 +1,14 @@
-// A lesson's prediction. The right answer and its explanation appear once the reader has chosen.
+// A lesson's own prediction, and one from an earlier lesson that the reader has missed.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import type { Lesson } from "../course/model.js";
 import { progress } from "../course/progress.js";
+import { noteAnswer } from "../course/review.js";
 import type { Prose } from "./prose.js";
+import { questionTemplate } from "./question.js";
+import type { Recall } from "./sequence.js";
 
 export function predictionTemplate(
   lesson: Lesson,
@@ -15,42 +17,36 @@ export function predictionTemplate(
 ): TemplateResult | typeof nothing {
   if (lesson.prediction === undefined) return nothing;
   const { question, options, answer, explanation } = lesson.prediction;
-  const chosen = progress.answerTo(lesson);
-  const isAnswered = chosen >= 0;
-  const optionTemplate = (option: string, place: number): TemplateResult => {
-    const isRight = isAnswered && place === answer;
-    const isWrong = place === chosen && !isRight;
-    const choose = (): void => {
-      if (!isAnswered) progress.answer(lesson, option);
-      changed();
-    };
-    // A disabled button would lose the focus.
-    return html`<button
-      class="option ${isRight ? "done" : ""} ${isWrong ? "wrong" : ""}"
-      aria-disabled=${isAnswered}
-      @click=${choose}
-    >
-      <span class="task-mark">${isRight ? icons.tick : isWrong ? icons.close : nothing}</span>
-      ${option}
-      ${
-        isRight || isWrong
-          ? html`<span class="unseen">(${isRight ? texts.rightAnswer : texts.yourAnswer})</span>`
-          : nothing
-      }
-    </button>`;
+  const choose = (place: number): void => {
+    progress.answer(lesson, options[place] ?? "");
+    noteAnswer(lesson, place, lesson.name);
+    changed();
   };
-  const verdict = chosen === answer ? texts.predictionRight : texts.predictionWrong;
+  const chosen = progress.answerTo(lesson);
   return html`<div role="group" aria-label=${texts.predict}>
     <p class="stop-label">${texts.predict}</p>
     ${prose.template(question)}
-    <div class="options">${options.map(optionTemplate)}</div>
-    <div aria-live="polite">
-      ${
-        isAnswered
-          ? html`<p class="verdict">${verdict}</p>
-              ${prose.template(explanation)}`
-          : nothing
-      }
-    </div>
+    ${questionTemplate({ options, answer, chosen, choose }, prose.template(explanation))}
+  </div>`;
+}
+
+export function recallTemplate(
+  recall: Recall,
+  during: Lesson,
+  prose: Prose,
+  changed: () => void,
+): TemplateResult | typeof nothing {
+  const { lesson, chosen } = recall;
+  if (lesson.prediction === undefined) return nothing;
+  const { question, options, answer, explanation } = lesson.prediction;
+  const choose = (place: number): void => {
+    recall.chosen = place;
+    noteAnswer(lesson, place, during.name);
+    changed();
+  };
+  const asked = { options, answer, chosen, choose, isRepeated: true };
+  return html`<div role="group" aria-label=${texts.onceMore(lesson.title)}>
+    <p class="stop-label">${texts.onceMore(lesson.title)}</p>
+    ${prose.template(question)} ${questionTemplate(asked, prose.template(explanation))}
   </div>`;
 }

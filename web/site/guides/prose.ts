@@ -9,6 +9,28 @@ import type { Term } from "../course/model.js";
 import { pageAddress } from "../routes.js";
 import { focusVisible } from "./reading-buttons.js";
 
+/** A node's name, outside any tag or code. */
+const NODE_NAME = /<code>.*?<\/code>|<[^>]*>|(?<![\w./-])([nckbdmrstwao]\d{1,2})(?![\w/-])/gs;
+
+/** Draws the names in a paragraph like the nodes that they stand for. */
+const withNodesMarked = (block: string): string =>
+  block.replaceAll(NODE_NAME, (all, name?: string) =>
+    name === undefined ? all : `<span class="node-name of-${name.charAt(0)}">${name}</span>`,
+  );
+
+/** The first sentence of each term's definition, for a reader whose route has not reached it. */
+export function primerOf(names: readonly string[], terms: readonly Term[]): string[] {
+  const items = names.flatMap((wanted) => {
+    const { name, title, definition = [] } = terms.find((it) => it.name === wanted) ?? {};
+    const text = definition.join(" ").replaceAll(/<[^>]*>/g, "");
+    const [sentence] = text.split(/(?<=\.)\s+(?=[A-Z])/);
+    const link = `<a class="term" href="#glossary/${name}" data-term="${name}">${title}</a>`;
+    return name === undefined ? [] : `<li>${link}: ${sentence}</li>`;
+  });
+  if (items.length === 0) return [];
+  return [`<div class="primer"><p>${texts.primerHeading}</p><ul>${items.join("")}</ul></div>`];
+}
+
 export class Prose {
   readonly #lab: HappensBefore;
   readonly #terms: readonly Term[];
@@ -26,7 +48,7 @@ export class Prose {
       (block) =>
         html`<div
             class="prose"
-            .innerHTML=${block}
+            .innerHTML=${withNodesMarked(block)}
             @click=${(event: MouseEvent) => this.#onClick(event, block)}
           ></div>
           ${this.#open?.block === block ? this.#definitionTemplate(this.#open.term, block) : nothing}`,

@@ -3,7 +3,6 @@
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Link } from "../../player/guide.js";
-import type { Task } from "../../player/panels/tasks.js";
 import type { HappensBefore } from "../../player/player.js";
 import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
@@ -19,22 +18,6 @@ export interface ButtonDeps {
 const link = (label: string, press: () => void): TemplateResult =>
   html`<button class="link" @click=${press}>${label}</button>`;
 
-/** Offers the task's next hint, if it has one left. */
-function hintLink(lab: HappensBefore, task: Task | undefined): TemplateResult | typeof nothing {
-  const { revealed } = lab.goals;
-  const shown = revealed.get(task?.goal ?? "") ?? 0;
-  if (task === undefined || shown >= task.hints.length) return nothing;
-  const reveal = async (): Promise<void> => {
-    revealed.set(task.goal, shown + 1);
-    lab.requestUpdate();
-    await lab.updateComplete;
-    const hints = lab.root.querySelectorAll(":is(.stop.current, .card-body) .hints p:last-of-type");
-    [...hints].find((it) => it.checkVisibility())?.scrollIntoView({ block: "nearest" });
-    if (shown + 1 === task.hints.length) focusVisible(lab, ".run-notice .link");
-  };
-  return html`${link(shown === 0 ? texts.getAHint : texts.getNextHint, () => void reveal())} ·`;
-}
-
 /** Says so if the picture is not what the current stop takes for granted. */
 export function noticeTemplate({ lab, reading }: ButtonDeps): TemplateResult {
   const { notice, differs, hasProgram, hasRunAside } = reading;
@@ -45,7 +28,7 @@ export function noticeTemplate({ lab, reading }: ButtonDeps): TemplateResult {
   else if (hasRunAside && !lab.goals.isEdited)
     content = html`${texts.ownRunIsKept} ${link(texts.backToOwnRun, () => reading.returnToOwnRun())}`;
   else if (notice !== "")
-    content = html`${notice} ${hintLink(lab, reading.missedTask)}
+    content = html`${notice}
     ${lab.goals.isEdited ? link(texts.startOver, () => lab.goals.startOver()) : nothing}`;
   return html`<p class="run-notice ${content === nothing ? "unseen" : ""}" role="status">
     ${content}
@@ -73,7 +56,7 @@ export function buttonsTemplate(deps: ButtonDeps, between: unknown = nothing): T
       ? html`<a class="plain link" href=${next.href}>${texts.skip}</a>`
       : html`<button class="plain link" @click=${() => reading.skip()}>${texts.skip}</button>`;
   return html`<div class="reading-buttons">
-    ${back}${between}${reading.isOpen(reading.stop) ? skip : nothing}${mainTemplate(deps)}
+    ${back}${between}${reading.isOpen(reading.stop) || reading.awaitsAnswer ? skip : nothing}${mainTemplate(deps)}
   </div>`;
 }
 
@@ -85,8 +68,10 @@ function mainTemplate(deps: ButtonDeps): TemplateResult {
       lab.uncoverPicture();
       lab.play();
     });
-  if (stop?.kind === "prediction" && reading.isOpen(stop))
-    return mainButton(texts.chooseAnAnswer, () => focusVisible(lab, ".option"), true);
+  if (reading.awaitsAnswer) {
+    const toOptions = (): void => focusVisible(lab, ":is(.stop.current, .card-body) .option");
+    return mainButton(texts.chooseAnAnswer, toOptions, true);
+  }
   if (reading.isOpen(stop)) return taskButton(deps);
   if (place !== undefined)
     return mainButton(html`${texts.continueReading}${icons.right}`, () => reading.go(place));

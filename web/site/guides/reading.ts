@@ -10,7 +10,7 @@ import * as texts from "../../texts/pages.js";
 import type { Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
 import { Glide } from "./glide.js";
-import { givenStartOf, isTimed, momentOf, passageAt, startOf, stopsOf } from "./sequence.js";
+import { givenStartOf, momentOf, passageAt, startOf } from "./sequence.js";
 import type { Stop } from "./sequence.js";
 
 export class Reading {
@@ -37,13 +37,13 @@ export class Reading {
   #actedUs: number | undefined;
   #wereSettingsShown = false;
 
-  constructor(lab: HappensBefore, lesson: Lesson, step: Step, moved: () => void) {
+  constructor(lab: HappensBefore, lesson: Lesson, step: Step, stops: readonly Stop[], moved: () => void) {
     this.#lab = lab;
     this.#lesson = lesson;
     this.#step = step;
     this.#moved = moved;
     this.#glide = new Glide(lab);
-    this.stops = stopsOf(lesson, step);
+    this.stops = stops;
     this.hasProgram = codeOf(step.text) !== "";
   }
 
@@ -52,7 +52,8 @@ export class Reading {
     const lab = this.#lab;
     const open = this.#firstOpenTask;
     // Beside the picture, the opening is in view together with what follows it.
-    if (this.stop?.kind === "opening" && lab.hasRoomForPanel) this.place = 1;
+    if (this.stop?.kind === "opening" && lab.hasRoomForPanel)
+      this.place = this.stops.findIndex(({ kind }) => kind !== "opening");
     if (lab.goals.isEdited && !this.hasProgram && open >= 0) this.place = open;
     else if (momentOf(this.stop) !== undefined && !lab.goals.isEdited)
       this.place = passageAt(this.stops, this.place, lab.time);
@@ -80,7 +81,21 @@ export class Reading {
   /** Whether the stop still asks something of the reader. */
   isOpen(stop: Stop | undefined): boolean {
     if (stop?.kind === "prediction") return progress.answerTo(this.#lesson) < 0;
+    if (stop?.kind === "recall") return stop.chosen < 0;
     return stop?.kind === "task" && !progress.hasTask(this.#lesson, this.#step, stop.task.goal);
+  }
+
+  /** Whether the current stop waits for the reader to pick one of its options. */
+  get awaitsAnswer(): boolean {
+    const { stop } = this;
+    if (stop?.kind !== "task") return this.isOpen(stop);
+    const { choices, question } = stop.task;
+    if (this.isOpen(stop)) return choices !== undefined && !this.#lab.clock?.playing;
+    return question !== undefined && progress.answerToTask(this.#lesson, this.#step, stop.task) < 0;
+  }
+
+  get isGliding(): boolean {
+    return this.#glide.isMoving;
   }
 
   /** Where Continue leads; undefined if the step is over. A reader who has solved a task out of turn
@@ -110,15 +125,7 @@ export class Reading {
   /** The reader has just changed the paused run, and has yet to see what comes of it. */
   get awaitsPlay(): boolean {
     const { goals, time, clock, view } = this.#lab;
-    return this.#actedUs === time && goals.isEdited && !clock?.playing && !view?.ended;
-  }
-
-  /** The current task, if the reader's run has ended without reaching its goal. */
-  get missedTask(): Task | undefined {
-    const { stop } = this;
-    const { goals, view } = this.#lab;
-    if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return undefined;
-    return view?.ended && goals.isEdited && !this.#isObjected ? stop.task : undefined;
+    return !this.isGliding && this.#actedUs === time && goals.isEdited && !clock?.playing && !view?.ended;
   }
 
   get #isObjected(): boolean {
@@ -127,11 +134,14 @@ export class Reading {
 
   /** What the reader should know about the run at the current task. */
   get notice(): string {
-    const { stop, missedTask } = this;
+    const { stop } = this;
     const { goals, time, view } = this.#lab;
     if (stop?.kind !== "task" || !this.isOpen(stop) || this.hasProgram) return "";
-    if (missedTask) return isTimed(missedTask) ? texts.endedMindTheMoment : texts.endedWithoutGoal;
+    if (stop.task.solution === WATCH && view?.ended && goals.isEdited && !this.#isObjected)
+      return texts.endedWithoutGoal;
     if (this.awaitsPlay && !this.#isObjected) return texts.pausedAfterChange;
+    // A choice or a setting applies to the whole run, so it does not matter where the run stands.
+    if (stop.task.choices || stop.task.tools?.every(({ kind }) => kind === "setting")) return "";
     if (time > 0 && time === givenStartOf(stop.task) && !goals.isEdited)
       return texts.pausedForTask(clockText(time + 1));
     if (this.#rewoundUs === time) {
@@ -170,6 +180,17 @@ export class Reading {
   skip(): void {
     if (this.stop) this.#skipped.add(this.stop);
     if (this.next !== undefined) this.go(this.next);
+  }
+
+  /** Puts a scenario on stage as the reader's own, and plays all of it quickly. */
+  playThrough(scenario: string): void {
+    this.#lab.uncoverPicture();
+    this.#swap(scenario, 0);
+    this.#aside = undefined;
+    this.#remember();
+    const endUs = this.#lab.session?.read((engine) => engine.end());
+    if (endUs === undefined) this.#lab.play();
+    else this.#glide.to(endUs);
   }
 
   /** Shows the moment that the current passage describes. */
@@ -239,7 +260,9 @@ export class Reading {
     const other = this.stops[place];
     if (stop?.kind !== "task" || other?.kind !== "task") return place;
     const own = this.#lab.goals.states.find(({ goal }) => goal === stop.task.goal);
-    const hasOwnNews = own?.reached !== undefined || Boolean(own?.objection);
+    // A wrong choice may solve another task, but the reader should first see why it is wrong here.
+    const isChoosing = stop.task.choices !== undefined && this.isOpen(stop);
+    const hasOwnNews = own?.reached !== undefined || Boolean(own?.objection) || isChoosing;
     const isSolvedAhead =
       place > this.place && !this.isOpen(other) && other.task.solution !== WATCH;
     return isSolvedAhead && !hasOwnNews ? place : this.place;

@@ -3,7 +3,7 @@
 import { timeOf } from "../../player/panels/hints.js";
 import { solutionLines } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
-import type { Lesson, Step } from "../course/model.js";
+import type { Lesson, LessonTask, Step } from "../course/model.js";
 
 /** One thing that the reader attends to. */
 export type Stop =
@@ -13,19 +13,38 @@ export type Stop =
       readonly timeUs: number;
     }
   | { readonly kind: "prediction" }
-  | { readonly kind: "task"; readonly task: Task }
+  | { readonly kind: "task"; readonly task: LessonTask }
+  | Recall
   | { readonly kind: "closing"; readonly prose: readonly string[] };
 
-export function stopsOf(lesson: Lesson, step: Step): Stop[] {
+/** A prediction of an earlier lesson that the reader has missed. `chosen` is their new answer, or -1. */
+export interface Recall {
+  readonly kind: "recall";
+  readonly lesson: Lesson;
+  chosen: number;
+}
+
+/** What a lesson has only for this reader. */
+export interface Extras {
+  /** The definitions that their route gives before the lesson. */
+  readonly primer?: readonly string[];
+  /** The lesson whose prediction comes back at the end. */
+  readonly recalled?: Lesson | undefined;
+}
+
+export function stopsOf(lesson: Lesson, step: Step, { primer = [], recalled }: Extras = {}): Stop[] {
   const place = lesson.steps.indexOf(step);
   const stops: Stop[] = [];
-  if (place === 0 && lesson.body.length > 0)
-    stops.push({ kind: "opening", prose: lesson.body, timeUs: step.passages[0]?.timeUs ?? 0 });
+  for (const prose of place === 0 ? [primer, lesson.body] : [])
+    if (prose.length > 0)
+      stops.push({ kind: "opening", prose, timeUs: step.passages[0]?.timeUs ?? 0 });
   for (const { html, timeUs } of step.passages)
     stops.push({ kind: "passage", prose: [html], timeUs });
   if (lesson.prediction?.step === place) stops.push({ kind: "prediction" });
   for (const task of step.tasks) stops.push({ kind: "task", task });
   if (step.closing.length > 0) stops.push({ kind: "closing", prose: step.closing });
+  if (recalled && step === lesson.steps.at(-1))
+    stops.push({ kind: "recall", lesson: recalled, chosen: -1 });
   return stops;
 }
 
@@ -51,10 +70,6 @@ function actionsIn(lines: readonly string[]): { timeUs: number; action: string }
     return timeUs === undefined ? [] : { timeUs, action: action.trim() };
   });
 }
-
-/** Whether the task's solution acts at some moment, rather than only changing settings. */
-export const isTimed = ({ solution }: Task): boolean =>
-  actionsIn(solutionLines(solution)).length > 0;
 
 /** Where the unedited run should stand for the reader to begin a task. Like the timeline, it stops
  * 1 µs early, so that an action is written at the task's very time. */

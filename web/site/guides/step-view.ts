@@ -8,26 +8,31 @@ import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
 import type { Lesson, Step } from "../course/model.js";
 import { progress } from "../course/progress.js";
-import { predictionTemplate } from "./prediction.js";
+import { predictionTemplate, recallTemplate } from "./prediction.js";
 import type { Prose } from "./prose.js";
 import { buttonsTemplate, focusVisible, noticeTemplate } from "./reading-buttons.js";
 import type { ButtonDeps } from "./reading-buttons.js";
 import { Reading } from "./reading.js";
 import type { Stop } from "./sequence.js";
+import { TaskView } from "./task-view.js";
 
 export interface StepViewDeps extends Omit<ButtonDeps, "reading"> {
   readonly lesson: Lesson;
   readonly step: Step;
+  readonly stops: readonly Stop[];
   readonly prose: Prose;
   /** The name of the lesson's tab. */
   readonly label: string;
 }
 
 /** What does something of its own when it is pressed inside a stop. */
-const CONTROLS = 'a, button, [role="button"], .definition';
+const CONTROLS = 'a, button, [role="button"], .definition, .toolbox';
+
+const isBody = ({ kind }: Stop): boolean => kind !== "opening";
 
 export class StepView {
   readonly reading: Reading;
+  readonly tasks: TaskView;
 
   readonly #deps: StepViewDeps;
   readonly #buttonDeps: ButtonDeps;
@@ -36,19 +41,30 @@ export class StepView {
 
   constructor(deps: StepViewDeps) {
     this.#deps = deps;
-    this.reading = new Reading(deps.lab, deps.lesson, deps.step, () => void this.#moved());
+    const { lab, lesson, step, stops } = deps;
+    this.reading = new Reading(lab, lesson, step, stops, () => void this.#moved());
+    this.tasks = new TaskView(lab, lesson, step, this.reading);
     this.#buttonDeps = { ...deps, reading: this.reading };
   }
 
   /** Call this after each update of the player. */
   follow(): void {
     this.reading.follow();
+    this.tasks.follow();
     this.#scrollToStop();
     this.#keepCardHeight();
   }
 
-  stops(): unknown[] {
-    return this.reading.stops.map((stop, place) => this.#stopTemplate(stop, place));
+  /** The current stop and the passages that have led to it, or else all stops. */
+  stops(areAllShown: boolean): unknown[] {
+    const { stops, place: current } = this.reading;
+    const isReading = stops[current]?.kind === "passage" || current === stops.findIndex(isBody);
+    return stops.map((stop, place) => {
+      if (stop.kind === "opening")
+        return areAllShown || isReading ? this.#deps.prose.template(stop.prose) : nothing;
+      const isShown = place === current || (stop.kind === "passage" && place < current);
+      return areAllShown || isShown ? this.#stopTemplate(stop, place) : nothing;
+    });
   }
 
   foot(): TemplateResult {
@@ -77,7 +93,7 @@ export class StepView {
       tabindex="0"
     >
       ${place === 0 && stop.kind !== "task" ? html`<h2 class="card-title">${title}</h2>` : nothing}
-      ${this.#stopContent(stop)} ${next === undefined && !isPinned ? success : nothing}
+      ${this.#stopContent(stop, isPinned)} ${next === undefined && !isPinned ? success : nothing}
     </div>`;
     // The Code tab has the main button for a program.
     if (isPinned && this.reading.hasProgram && this.reading.isOpen(stop)) return body;
@@ -85,8 +101,7 @@ export class StepView {
     ${buttonsTemplate(this.#buttonDeps, isPinned ? nothing : readAll)}`;
   }
 
-  #stopTemplate(stop: Stop, place: number): TemplateResult | typeof nothing {
-    if (stop.kind === "opening") return nothing;
+  #stopTemplate(stop: Stop, place: number): TemplateResult {
     const reading = this.reading;
     const isCurrent = place === reading.place;
     const choose = ({ target }: Event): void => {
@@ -114,12 +129,13 @@ export class StepView {
     </div>`;
   }
 
-  #stopContent(stop: Stop): unknown {
-    if (stop.kind === "task") return this.#deps.lab.goals.list([stop.task.goal]);
-    if (stop.kind !== "prediction") return this.#deps.prose.template(stop.prose);
-    return predictionTemplate(this.#deps.lesson, this.#deps.prose, () =>
-      this.#deps.lab.requestUpdate(),
-    );
+  #stopContent(stop: Stop, isPinned = false): unknown {
+    const { lab, lesson, prose } = this.#deps;
+    const changed = (): void => lab.requestUpdate();
+    if (stop.kind === "task") return this.tasks.template(stop.task, isPinned);
+    if (stop.kind === "recall") return recallTemplate(stop, lesson, prose, changed);
+    if (stop.kind === "prediction") return predictionTemplate(lesson, prose, changed);
+    return prose.template(stop.prose);
   }
 
   /** Tells a screen reader the new stop, and keeps the focus on the buttons, which may be replaced. */
@@ -139,18 +155,22 @@ export class StepView {
     const { place } = this.reading;
     const isShown = root.querySelector("#pane-guide:not([hidden])") !== null;
     const state = goals.states.find(({ goal }) => goal === this.reading.goal);
-    const reason = [place, isShown, progress.revision, state?.objection].join();
+    const { diagnosis } = this.tasks;
+    const { awaitsAnswer } = this.reading;
+    const news = [progress.revision, state?.objection, typeof diagnosis, awaitsAnswer];
+    const reason = [place, isShown, ...news].join();
     const isFirst = this.#scrolledFor === "";
     if (reason === this.#scrolledFor) return;
     this.#scrolledFor = reason;
     root.querySelector(".card-body [aria-live] .verdict")?.scrollIntoView({ block: "start" });
+    root.querySelector(".card-body .miss")?.scrollIntoView({ block: "nearest" });
     // A lesson begins with its title and opening.
-    if (!isShown || (isFirst && this.#deps.step === this.#deps.lesson.steps[0] && place <= 1))
+    const isAtStart = place <= this.reading.stops.findIndex(isBody);
+    if (!isShown || (isFirst && this.#deps.step === this.#deps.lesson.steps[0] && isAtStart))
       return;
     const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    root
-      .querySelector(".stop.current")
-      ?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
+    const current = root.querySelector(".stop.current .miss") ?? root.querySelector(".stop.current");
+    current?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
   }
 
   /** While a stop is current its card does not shrink, because each change lays the picture out again. */

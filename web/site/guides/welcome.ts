@@ -12,33 +12,22 @@ export const welcome: Guide = {
   get summary() {
     return texts.shortTagline;
   },
-  get next() {
-    return { title: texts.theCourse, href: "#course" };
-  },
-  get invitation() {
-    return texts.welcomeInvitation;
-  },
-  get alternative() {
-    return { title: texts.designYourOwnSystem, href: "#design" };
-  },
-  hasOwnNext: true,
+  next: undefined,
+  banner: () =>
+    html`<div class="banner">
+      <p><strong>${texts.shortTagline}</strong> <span>${texts.whatThisIs}</span></p>
+      <nav aria-label=${texts.waysOn}>
+        <a href="#course">${texts.startLearning}</a>
+        <a href="#design">${texts.designYourOwnSystem}</a>
+        <a href="#test-your-code">${texts.testYourOwnCode}</a>
+      </nav>
+    </div>`,
   content: (goals) =>
     html`<h2 class="guide-title">${texts.welcomeHeading}</h2>
       <p class="guide-text">${texts.welcomeText}</p>
       ${goals.section()}
       <section>
-        <h3>${texts.welcomeCourseHeading}</h3>
-        <p class="guide-text">${texts.welcomeCourseText}</p>
-        <p class="guide-tools">
-          <a class="button filled" href="#course">${texts.startTheCourse}</a>
-        </p>
-      </section>
-      <section>
         <ul class="guide-links">
-          <li>
-            <a href="#design">${texts.designYourOwnSystem}</a>
-            <p>${texts.welcomeDesignText}</p>
-          </li>
           <li>
             <a href="#scenarios">${texts.allScenarios}</a>
             <p>${texts.welcomeScenariosText}</p>

@@ -1,36 +1,129 @@
-// The course's own page: every chapter and lesson, with the reader's progress.
+// The course's own page: a search, the routes, and every chapter, with the reader's progress.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
-import * as icons from "../../shared/icons.js";
 import * as texts from "../../texts/pages.js";
-import { lessonsOf } from "../course/library.js";
-import { loadCourse } from "../course/load.js";
-import type { Chapter, Lesson } from "../course/model.js";
+import * as siteTexts from "../../texts/site.js";
+import { Itinerary } from "../course/itinerary.js";
+import { loadCourse, loadLibrary } from "../course/load.js";
+import type { Chapter, Course } from "../course/model.js";
 import { progress } from "../course/progress.js";
+import { forgetReview } from "../course/review.js";
 import type { Page, PageHost } from "../pages.js";
 import { EXPORT, lessonAddress, pageAddress } from "../routes.js";
-import { pageTemplate } from "./layout.js";
+import { pageTemplate, searchField } from "./layout.js";
+import {
+  cardTemplate,
+  continueTemplate,
+  leadTemplate,
+  lessonMark,
+  reviewTemplate,
+} from "./route-card.js";
 import { Transfer } from "./transfer.js";
 
+/** These outlive the page, so that the way back from a lesson finds them again. */
+const left = { query: "", areChaptersOpen: false };
+
 export async function createPage(host: PageHost): Promise<Page> {
-  const course = await loadCourse();
-  const lessons = lessonsOf(course);
-  const transfer = new Transfer(host, lessons);
-  let isConfirming = false;
-  const confirm = (wanted: boolean): void => {
-    isConfirming = wanted;
-    host.update();
-    const { element } = host;
-    const last = element.querySelector<HTMLElement>(".reset button:last-child");
-    (last ?? element.querySelector("h1"))?.focus();
-  };
-  const reset = (): void => {
-    progress.reset();
-    confirm(false);
-  };
-  const resetTemplate = (): TemplateResult =>
-    isConfirming
+  const page = new CoursePage(host, await loadCourse());
+  // Only the browser's Back returns to a search. A link to the course leads to its routes.
+  const isReturn = window.history.state !== null && host.detail === "";
+  await page.find(isReturn ? left.query : "");
+  return page;
+}
+
+class CoursePage implements Page {
+  readonly title = texts.courseHeading;
+  readonly target: string | undefined;
+
+  readonly #host: PageHost;
+  readonly #course: Course;
+  readonly #whole: Itinerary;
+  readonly #transfer: Transfer;
+  #isConfirming = false;
+  #results: (query: string) => unknown = () => nothing;
+
+  constructor(host: PageHost, course: Course) {
+    this.#host = host;
+    this.#course = course;
+    this.#whole = new Itinerary(course);
+    this.#transfer = new Transfer(host, this.#whole.lessons);
+    this.target = host.detail === EXPORT ? ".transfer input" : undefined;
+  }
+
+  /** The search and the catalogue are fetched for the first query. */
+  async find(query: string): Promise<void> {
+    left.query = query;
+    if (query.trim() === "") return;
+    try {
+      const [library, { resultsTemplate }] = await Promise.all([
+        loadLibrary(),
+        import("./course-search.js"),
+      ]);
+      this.#results = (typed) => resultsTemplate(library, typed);
+    } catch (error: unknown) {
+      console.error("happens-before: the search could not be loaded", error);
+      this.#results = () => html`<p class="problem" role="alert">${texts.searchNotLoaded}</p>`;
+    }
+  }
+
+  template(): TemplateResult {
+    const { query } = left;
+    const typed = (words: string): void => void this.find(words).then(() => this.#host.update());
+    return pageTemplate(
+      "course",
+      html`<h1 tabindex="-1">${siteTexts.shortTagline}</h1>
+        <p class="lead">${texts.courseIntroduction}</p>
+        <div class="course-search">
+          ${searchField(texts.searchTheCourse, texts.courseSearchPlaceholder, query, typed)}
+        </div>
+        ${query.trim() === "" ? this.#routesTemplate() : this.#results(query)}`,
+    );
+  }
+
+  #routesTemplate(): TemplateResult {
+    const { routes, chapters } = this.#course;
+    const { lessons } = this.#whole;
+    const [lead, ...others] = routes.map((route) => new Itinerary(this.#course, route));
+    const done = progress.lessonsDone(lessons);
+    const toggle = ({ target }: Event): void => {
+      left.areChaptersOpen = target instanceof HTMLDetailsElement && target.open;
+    };
+    return html`${lead ? leadTemplate(lead, reviewTemplate(lessons)) : reviewTemplate(lessons)}
+      <ul class="route-cards">
+        ${others.map(cardTemplate)}
+      </ul>
+      <p class="course-links"><a href=${pageAddress("teachers")}>${texts.forTeachers}</a></p>
+      <details class="all-lessons" ?open=${left.areChaptersOpen || !lead} @toggle=${toggle}>
+        <summary>${texts.allLessons(lessons.length)}</summary>
+        <div class="course-state">
+          ${continueTemplate(this.#whole)}
+          <progress aria-label=${texts.courseProgress} max=${lessons.length} value=${done}></progress>
+          <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
+        </div>
+        <div class="course-chapters">${chapters.map(chapterTemplate)}</div>
+      </details>
+      <p class="course-tools">
+        <span class="reset dim">${this.#resetTemplate()}</span>${this.#transfer.buttons()}
+      </p>
+      ${this.#transfer.template()}`;
+  }
+
+  #resetTemplate(): unknown {
+    if (progress.isEmpty) return texts.progressIsLocal;
+    const confirm = (wanted: boolean): void => {
+      this.#isConfirming = wanted;
+      this.#host.update();
+      const { element } = this.#host;
+      const last = element.querySelector<HTMLElement>(".reset button:last-child");
+      (last ?? element.querySelector("h1"))?.focus();
+    };
+    const reset = (): void => {
+      progress.reset();
+      forgetReview();
+      confirm(false);
+    };
+    return this.#isConfirming
       ? html`${texts.resetQuestion}
           <button class="text-button" @click=${reset}>${texts.confirmReset}</button>
           <button class="text-button" @click=${() => confirm(false)}>${texts.cancelReset}</button>`
@@ -38,35 +131,7 @@ export async function createPage(host: PageHost): Promise<Page> {
           <button class="text-button" @click=${() => confirm(true)}>
             ${texts.resetProgress}
           </button>`;
-  const template = (): TemplateResult => {
-    const done = progress.lessonsDone(lessons);
-    return html`<h1 tabindex="-1">${texts.courseHeading}</h1>
-      <p class="lead">${texts.courseIntroduction}</p>
-      <div class="course-state">
-        ${startTemplate(progress.nextLesson(lessons))}
-        <progress aria-label=${texts.courseProgress} max=${lessons.length} value=${done}></progress>
-        <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
-      </div>
-      <p class="reset dim">${progress.isEmpty ? texts.progressIsLocal : resetTemplate()}</p>
-      <p class="course-tools">
-        ${transfer.buttons()} <a href=${pageAddress("teachers")}>${texts.forTeachers}</a>
-      </p>
-      ${transfer.template()}
-      <div class="course-chapters">${course.chapters.map(chapterTemplate)}</div>`;
-  };
-  return {
-    title: texts.courseHeading,
-    target: host.detail === EXPORT ? ".transfer input" : undefined,
-    template: () => pageTemplate("course", template()),
-  };
-}
-
-function startTemplate(lesson: Lesson | undefined): TemplateResult {
-  if (lesson === undefined) return html`<strong>${texts.courseComplete}</strong>`;
-  const label = progress.isEmpty ? texts.startWith : texts.continueWith;
-  return html`<a class="button filled" href=${lessonAddress(lesson.name)}
-    >${label(lesson.title)}${icons.right}</a
-  >`;
+  }
 }
 
 function chapterTemplate({ number, title, introduction, lessons }: Chapter): TemplateResult {
@@ -74,18 +139,18 @@ function chapterTemplate({ number, title, introduction, lessons }: Chapter): Tem
     <h2><span class="dim">${number}</span> ${title}</h2>
     <p>${introduction}</p>
     <ol>
-      ${lessons.map((lesson) => {
-        const isDone = progress.isDone(lesson);
-        return html`<li>
-          <a href=${lessonAddress(lesson.name)}>
-            <span class=${isDone ? "lesson-mark done" : "lesson-mark"}
-              >${isDone ? icons.tick : nothing}</span
-            >
-            <span class="lesson-title">${lesson.title}</span>
-            <span class="dim">${isDone ? texts.isDone : texts.minutesShort(lesson.minutes)}</span>
-          </a>
-        </li>`;
-      })}
+      ${lessons.map(
+        (lesson) =>
+          html`<li>
+            <a href=${lessonAddress(lesson.name)}>
+              ${lessonMark(lesson)}
+              <span class="lesson-title">${lesson.title}</span>
+              <span class="dim"
+                >${progress.isDone(lesson) ? texts.isDone : texts.minutesShort(lesson.minutes)}</span
+              >
+            </a>
+          </li>`,
+      )}
     </ol>
   </section>`;
 }

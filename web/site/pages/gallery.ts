@@ -8,13 +8,12 @@ import type { CatalogueEntry } from "../../engine/interface.js";
 import * as texts from "../../texts/pages.js";
 import type { Library, Shelf } from "../course/library.js";
 import { loadLibrary } from "../course/load.js";
-import type { Term } from "../course/model.js";
 import type { Page, PageHost } from "../pages.js";
 import { OWN_NODE, pageAddress } from "../routes.js";
 import { protocolOf } from "../scenario-text.js";
 import { search } from "../search/search.js";
 import type { Results } from "../search/search.js";
-import { jumpTo, lessonLink, linkRow, pageTemplate, searchField } from "./layout.js";
+import { definitionTemplate, jumpTo, lessonLink, linkRow, pageTemplate, searchField } from "./layout.js";
 import "./gallery.css";
 
 /** How many results of each kind are shown. Further scenarios are folded. */
@@ -112,8 +111,8 @@ class Gallery implements Page {
     </details>`;
   }
 
-  #resultsTemplate({ scenarios, lessons, terms, isPartial }: Results): TemplateResult {
-    if (scenarios.length + lessons.length + terms.length === 0) {
+  #resultsTemplate({ scenarios, routes, lessons, terms, isPartial }: Results): TemplateResult {
+    if (scenarios.length + routes.length + lessons.length + terms.length === 0) {
       if (isOwnNodeWanted(this.#query)) return html``;
       const clear = (): void => {
         this.#setQuery("");
@@ -129,9 +128,11 @@ class Gallery implements Page {
       title,
       href: pageAddress("glossary", name),
     }));
+    const routeLinks = routes.map(({ name, title }) => ({ title, href: pageAddress("route", name) }));
     return html`<section class="shelf">
       ${isPartial ? html`<p class="dim">${texts.closestMatches}</p>` : nothing}
       ${best ? definitionTemplate(best) : nothing}
+      ${linkRow(texts.routesLabel, routeLinks)}
       ${linkRow(texts.lessonsLabel, lessons.slice(0, SHOWN.lessons).map(lessonLink))}
       ${linkRow(texts.termsLabel, termLinks)} ${cardsTemplate(scenarios.slice(0, SHOWN.scenarios))}
       ${this.#foldTemplate(RESULTS_FOLD, scenarios.slice(SHOWN.scenarios))}
@@ -151,13 +152,6 @@ function isOwnNodeWanted(query: string): boolean {
     .toLowerCase()
     .split(/\s+/)
     .every((word) => known.includes(` ${word}`));
-}
-
-function definitionTemplate({ name, title, definition }: Term): TemplateResult {
-  return html`<div class="best-term">
-    <a href=${pageAddress("glossary", name)}>${title}</a>
-    <div .innerHTML=${definition.join("")}></div>
-  </div>`;
 }
 
 function cardsTemplate(entries: readonly CatalogueEntry[]): TemplateResult {

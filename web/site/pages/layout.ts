@@ -3,9 +3,9 @@
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Link } from "../../player/guide.js";
-import type { Lesson } from "../course/model.js";
+import type { Lesson, Term } from "../course/model.js";
 import { siteLinks } from "../footer.js";
-import { lessonAddress } from "../routes.js";
+import { lessonAddress, pageAddress } from "../routes.js";
 import "./pages.css";
 
 /** A page with its footer. `kind` is its CSS class. */
@@ -21,6 +21,13 @@ export function linkRow(label: string, links: readonly Link[]): TemplateResult |
   return html`<p class="link-row">
     <span>${label}</span>${links.map(({ title, href }) => html`<a href=${href}>${title}</a>`)}
   </p>`;
+}
+
+export function definitionTemplate({ name, title, definition }: Term): TemplateResult {
+  return html`<div class="best-term">
+    <a href=${pageAddress("glossary", name)}>${title}</a>
+    <div .innerHTML=${definition.join("")}></div>
+  </div>`;
 }
 
 export function searchField(

@@ -1,4 +1,5 @@
 // The teachers' page: it takes learners' progress files, replays every claimed task, and shows a table.
+// Below that, it hands out assignments.
 
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
@@ -6,6 +7,7 @@ import { download } from "../../shared/download.js";
 import * as texts from "../../texts/pages.js";
 import * as siteTexts from "../../texts/site.js";
 import { Replayer } from "../answers/replayer.js";
+import { Itinerary } from "../course/itinerary.js";
 import { lessonsOf } from "../course/library.js";
 import { loadCourse } from "../course/load.js";
 import type { Course } from "../course/model.js";
@@ -13,9 +15,12 @@ import { BadFile, readProgressFile } from "../course/progress-file.js";
 import { offline } from "../offline/offline.js";
 import { holdsWork } from "../offline/unsaved-work.js";
 import type { Page, PageHost } from "../pages.js";
-import { lessonsCsv, tasksCsv } from "../teachers/csv.js";
+import { pageAddress } from "../routes.js";
+import { Assignments, weeksOf } from "../teachers/assignments.js";
+import { lessonsCsv, narrowed, predictionsCsv, tasksCsv } from "../teachers/csv.js";
 import { detailsTemplate } from "../teachers/details.js";
 import { Gradebook } from "../teachers/gradebook.js";
+import { predictionsTemplate } from "../teachers/predictions.js";
 import { tableTemplate } from "../teachers/table.js";
 import type { Column, Selection } from "../teachers/table.js";
 import { fileButton, pageTemplate } from "./layout.js";
@@ -36,11 +41,21 @@ export async function createPage(host: PageHost): Promise<Page> {
   return page;
 }
 
-/** The whole course by chapter, or one chapter by lesson. The first column is the total. */
+/** The whole course by chapter, or one chapter or assignment by lesson. The first column is the total. */
 interface Scope {
   readonly title: string;
   readonly columns: readonly Column[];
+  readonly assignment?: Itinerary;
 }
+
+const scopeOf = (assignment: Itinerary): Scope => ({
+  title: assignment.title,
+  assignment,
+  columns: [
+    { title: texts.wholeAssignment, lessons: assignment.lessons },
+    ...assignment.lessons.map((lesson) => ({ title: lesson.title, lessons: [lesson] })),
+  ],
+});
 
 function scopesOf(course: Course): Scope[] {
   const chapters = course.chapters.map(({ number, title, lessons }) => ({
@@ -57,15 +72,18 @@ function scopesOf(course: Course): Scope[] {
         ...lessons.map((lesson) => ({ title: lesson.title, lessons: [lesson] })),
       ],
     })),
+    ...course.routes.map((route) => scopeOf(new Itinerary(course, route))),
+    ...weeksOf(course).map(scopeOf),
   ];
 }
 
 class Teachers implements Page {
-  readonly title = texts.classResultsHeading;
+  readonly title = texts.teachersHeading;
 
   readonly #course: Course;
   readonly #gradebook: Gradebook;
-  readonly #scopes: readonly Scope[];
+  readonly #scopes: Scope[];
+  readonly #assignments: Assignments;
   #host: PageHost;
   #scope = 0;
   #selected: Selection | undefined;
@@ -78,11 +96,14 @@ class Teachers implements Page {
     this.#course = course;
     this.#gradebook = new Gradebook(lessonsOf(course));
     this.#scopes = scopesOf(course);
+    this.#assignments = new Assignments(course, () => this.#host.update());
     holdsWork(siteTexts.classResults, () => this.#gradebook.learners.length > 0);
   }
 
   showIn(host: PageHost): void {
     this.#host = host;
+    this.#problems = [];
+    if (host.detail !== "") this.#score(host.detail);
     // A file that misses the marked area would otherwise replace the page, and the table with it.
     host.element.addEventListener("dragover", (event) => event.preventDefault());
     host.element.addEventListener("drop", (event) => {
@@ -90,6 +111,18 @@ class Teachers implements Page {
       event.stopPropagation();
       void this.#add([...(event.dataTransfer?.files ?? [])]);
     });
+  }
+
+  /** Makes the table score the route or assignment with this name. */
+  #score(name: string): void {
+    const assignment = Itinerary.called(this.#course, name);
+    const { missing = [], lessons = [] } = assignment ?? {};
+    if (missing.length > 0) this.#problems.push(texts.lessonsMissing(missing));
+    else if (lessons.length === 0) this.#problems.push(texts.noSuchRoute(name));
+    if (assignment === undefined || lessons.length === 0) return;
+    const known = this.#scopes.findIndex((it) => it.assignment?.route?.name === name);
+    this.#scope = known < 0 ? this.#scopes.push(scopeOf(assignment)) - 1 : known;
+    this.#selected = undefined;
   }
 
   async #add(files: readonly File[]): Promise<void> {
@@ -130,17 +163,22 @@ class Teachers implements Page {
   }
 
   template(): TemplateResult {
+    const assignment = this.#scopes[this.#scope]?.assignment;
+    const heading = assignment ? texts.resultsOf(assignment.title) : texts.classResultsHeading;
     return pageTemplate(
       "teachers",
-      html`<h1 tabindex="-1">${texts.classResultsHeading}</h1>
-        <p class="lead">${texts.teachersIntroduction}</p>
+      html`<h1 tabindex="-1">${texts.teachersHeading}</h1>
+        <p class="lead">${texts.teachersOverview}</p>
+        <h2>${heading}</h2>
+        <p>${texts.teachersIntroduction}</p>
         <div class="drop-area">
           ${fileButton("button filled", texts.chooseFiles, true, (files) => void this.#add(files))}
           <span>${texts.orDropFiles}</span>
         </div>
         <div class="problem" role="alert">${this.#problems.map((it) => html`<p>${it}</p>`)}</div>
         ${this.#gradebook.learners.length > 0 ? this.#resultsTemplate() : nothing}
-        <p class="caveat dim">${texts.whatAReplayProves}</p>`,
+        <p class="caveat dim">${texts.whatAReplayProves}</p>
+        ${this.#assignments.planTemplate()} ${this.#assignments.formTemplate()}`,
     );
   }
 
@@ -160,20 +198,26 @@ class Teachers implements Page {
       if (selected) this.#gradebook.remove(selected.learner);
       focus(".drop-area button");
     };
-    return html`${this.#toolsTemplate()}
-    ${tableTemplate(learners, this.#scopes[this.#scope]?.columns ?? [], selected, select)}
-    ${selected ? detailsTemplate(selected, remove) : nothing}`;
+    const columns = this.#scopes[this.#scope]?.columns ?? [];
+    return html`${this.#toolsTemplate()} ${tableTemplate(learners, columns, selected, select)}
+    ${selected ? detailsTemplate(selected, remove) : nothing}
+    ${predictionsTemplate(learners, columns[0]?.lessons ?? [])}`;
   }
 
   #toolsTemplate(): TemplateResult {
     const choose = ({ target }: Event): void => {
       if (target instanceof HTMLSelectElement) this.#scope = target.selectedIndex;
       this.#selected = undefined;
+      const name = this.#scopes[this.#scope]?.assignment?.route?.name;
+      window.history.replaceState(window.history.state, "", pageAddress("teachers", name));
       this.#host.update();
     };
     const csvButton = (label: string, csvOf: typeof tasksCsv, name: string): TemplateResult => {
       const save = (): void => {
-        const csv = csvOf(this.#gradebook.learners, this.#course.chapters);
+        const { chapters } = this.#course;
+        const lessons = this.#scopes[this.#scope]?.assignment?.lessons;
+        const scored = lessons ? narrowed(chapters, lessons) : chapters;
+        const csv = csvOf(this.#gradebook.learners, scored);
         download(new Blob([csv], { type: "text/csv" }), name);
       };
       return html`<button class="button" ?disabled=${this.#replays !== "idle"} @click=${save}>
@@ -188,6 +232,7 @@ class Teachers implements Page {
       <div class="button-row">
         ${csvButton(texts.csvByLesson, lessonsCsv, "results-by-lesson.csv")}
         ${csvButton(texts.csvByTask, tasksCsv, "results-by-task.csv")}
+        ${csvButton(texts.csvOfPredictions, predictionsCsv, "predictions.csv")}
       </div>
     </div>`;
   }

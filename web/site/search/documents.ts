@@ -1,14 +1,15 @@
-// What search knows about each scenario, lesson and glossary term.
+// What search knows about each scenario, route, lesson and glossary term.
 
 import type { CatalogueEntry } from "../../engine/interface.js";
 import type { Library } from "../course/library.js";
-import { proseOf } from "../course/model.js";
-import type { Lesson, Term } from "../course/model.js";
+import { plainText, proseOf } from "../course/model.js";
+import type { CourseRoute, Lesson, Term } from "../course/model.js";
 import { captionsOf, protocolOf } from "../scenario-text.js";
 import { phraseOf } from "./words.js";
 
 export type Subject =
   | { readonly kind: "scenario"; readonly scenario: CatalogueEntry }
+  | { readonly kind: "route"; readonly route: CourseRoute }
   | { readonly kind: "lesson"; readonly lesson: Lesson }
   | { readonly kind: "term"; readonly term: Term };
 
@@ -29,20 +30,21 @@ export interface SearchDocument {
 
 const namesOf = ({ title, synonyms }: Term): string[] => [title, ...synonyms];
 
-const withoutMarkup = (blocks: readonly string[]): string =>
-  blocks
-    .join(" ")
-    .replaceAll(/<[^>]*>/g, "")
-    .replaceAll("&gt;", ">")
-    .replaceAll("&lt;", "<")
-    .replaceAll(/&\w+;/g, " ");
+const ofRoute = (route: CourseRoute): SearchDocument => ({
+  subject: { kind: "route", route },
+  title: route.title,
+  keywords: route.keywords,
+  summary: route.summary,
+  body: route.stages.map(({ label }) => label).join(" "),
+  isCore: false,
+});
 
 const ofTerm = (term: Term): SearchDocument => ({
   subject: { kind: "term", term },
   title: term.title,
   keywords: term.synonyms,
   summary: "",
-  body: withoutMarkup(term.definition),
+  body: plainText(term.definition),
   isCore: false,
 });
 
@@ -76,11 +78,12 @@ export function documentsOf(library: Library): SearchDocument[] {
     title: lesson.title,
     keywords: terms.filter(({ name }) => lesson.terms.includes(name)).flatMap(namesOf),
     summary: lesson.steps.map(({ title }) => title).join(" "),
-    body: withoutMarkup([...lesson.body, ...lesson.steps.flatMap(proseOf), ...lesson.sources]),
+    body: plainText([...lesson.body, ...lesson.steps.flatMap(proseOf), ...lesson.sources]),
     isCore: false,
   });
   return [
     ...library.scenarios.map(ofScenario),
+    ...library.course.routes.map(ofRoute),
     ...library.lessons.map(ofLesson),
     ...terms.map(ofTerm),
   ];

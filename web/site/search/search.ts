@@ -1,10 +1,10 @@
-// Searches the scenarios, the lessons and the glossary together.
+// Searches the scenarios, the routes, the lessons and the glossary together.
 
 import MiniSearch from "minisearch";
 import type { SearchOptions } from "minisearch";
 import type { CatalogueEntry } from "../../engine/interface.js";
 import type { Library } from "../course/library.js";
-import type { Lesson, Term } from "../course/model.js";
+import type { CourseRoute, Lesson, Term } from "../course/model.js";
 import { documentsOf } from "./documents.js";
 import type { SearchDocument, Subject } from "./documents.js";
 import { ideasOf } from "./everyday.js";
@@ -14,6 +14,7 @@ import { indexedWordsOf, phraseOf, stemOf, wordsOf } from "./words.js";
 /** Each list has its best match first. */
 export interface Results {
   readonly scenarios: readonly CatalogueEntry[];
+  readonly routes: readonly CourseRoute[];
   readonly lessons: readonly Lesson[];
   readonly terms: readonly Term[];
   /** No scenario has every word of the query, so these have most of them. */
@@ -58,6 +59,7 @@ export function search(library: Library, query: string): Results {
   const { found, isPartial } = own.find(query.slice(0, LONGEST_QUERY));
   return {
     scenarios: found.flatMap((subject) => (subject.kind === "scenario" ? subject.scenario : [])),
+    routes: found.flatMap((subject) => (subject.kind === "route" ? subject.route : [])),
     lessons: found.flatMap((subject) => (subject.kind === "lesson" ? subject.lesson : [])),
     terms: found.flatMap((subject) => (subject.kind === "term" ? subject.term : [])),
     isPartial,

@@ -1,9 +1,10 @@
-// The gradebook as CSV, with a row for each learner and lesson, or for each learner and task.
+// The gradebook as CSV, with a row for each learner and lesson, task or prediction.
 
 import { stringify } from "csv-stringify/browser/esm/sync";
 import * as texts from "../../texts/pages.js";
 import type { Replayed } from "../answers/replay.js";
 import { tasksOf } from "../course/claims.js";
+import { plainText } from "../course/model.js";
 import type { Chapter, Lesson } from "../course/model.js";
 import { tallyOf } from "./gradebook.js";
 import type { Learner } from "./gradebook.js";
@@ -56,6 +57,25 @@ export function tasksCsv(learners: readonly Learner[], chapters: readonly Chapte
   );
   return csvOf([[...texts.csvColumns, ...texts.csvTaskColumns], ...rows]);
 }
+
+export function predictionsCsv(learners: readonly Learner[], chapters: readonly Chapter[]): string {
+  const rows = rowsOf(learners, chapters, ({ predictions }, lesson) => {
+    if (lesson.prediction === undefined) return [];
+    const { question, options, answer } = lesson.prediction;
+    const chosen = predictions.get(lesson);
+    const verdict = chosen === answer ? texts.csvRight : texts.csvWrong;
+    const result = chosen === undefined ? texts.csvUnanswered : verdict;
+    return [[plainText(question), options[chosen ?? -1] ?? "", result]];
+  });
+  return csvOf([[...texts.csvColumns, ...texts.csvPredictionColumns], ...rows]);
+}
+
+/** The chapters with only these lessons, such as those of an assignment. */
+export const narrowed = (chapters: readonly Chapter[], kept: readonly Lesson[]): Chapter[] =>
+  chapters.map((chapter) => ({
+    ...chapter,
+    lessons: chapter.lessons.filter((lesson) => kept.includes(lesson)),
+  }));
 
 function changeText({ before, after }: Replayed["changes"][number]): string {
   if (before === "") return after;

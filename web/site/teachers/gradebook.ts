@@ -7,6 +7,7 @@ import type { Answer, Replayed } from "../answers/replay.js";
 import type { Outcome } from "../answers/replayer.js";
 import { claimsIn, tasksOf } from "../course/claims.js";
 import type { Claim } from "../course/claims.js";
+import { optionCalled } from "../course/keys.js";
 import type { Lesson } from "../course/model.js";
 import type { ProgressFile } from "../course/progress-file.js";
 import { scenarioOf } from "../course/proof.js";
@@ -32,6 +33,8 @@ export interface Learner {
   readonly fileName: string;
   readonly exported: string;
   readonly entries: ReadonlyMap<Task, Entry>;
+  /** The index of the option that they chose first, for each lesson whose prediction they answered. */
+  readonly predictions: ReadonlyMap<Lesson, number>;
   /** How many of the file's tasks are not in this course. */
   readonly unknown: number;
 }
@@ -60,11 +63,17 @@ export class Gradebook {
         { claim, grade: { status: claim.proof ? "waiting" : "unproven" } },
       ]),
     );
+    const predictions = new Map(
+      this.#lessons
+        .map((it) => [it, optionCalled(it, file.predictions.get(it.name) ?? "")] as const)
+        .filter(([, option]) => option >= 0),
+    );
     const others = this.learners.filter(
       (it) => it.name !== name || it.exported !== exported || it.fileName !== fileName,
     );
-    this.learners = [...others, { name, fileName, exported, entries, unknown }].toSorted((a, b) =>
-      a.name.localeCompare(b.name),
+    this.learners = [...others, { name, fileName, exported, entries, predictions, unknown }].toSorted(
+      // The order is the same in every browser and in the command.
+      (a, b) => a.name.localeCompare(b.name, "en") || a.fileName.localeCompare(b.fileName, "en"),
     );
   }
 

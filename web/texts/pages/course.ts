@@ -4,13 +4,12 @@ import { counted } from "../en/counts.js";
 
 export const courseHeading = "Course";
 export const courseIntroduction =
-  "Each lesson explains one idea, asks you for a prediction, and then hands you a running system to break. Each chapter ends with a challenge. You need no background beyond programming.";
+  "Every picture is a real protocol, running in your browser. You need no background beyond programming.";
 export const lessonsDone = (done: number, all: number) => `${done} of ${all} done`;
 export const courseProgress = "Progress in the course";
 export const courseOutline = "Course outline";
 export const startWith = (title: string) => `Start: ${title}`;
 export const continueWith = (title: string) => `Continue: ${title}`;
-export const courseComplete = "You have completed the whole course.";
 export const progressIsLocal = "Progress stays in this browser.";
 export const resetProgress = "Reset progress";
 export const resetQuestion = "Forget all your answers and completed tasks?";
@@ -21,8 +20,6 @@ export const isDone = "done";
 
 export const lessonTab = "Lesson";
 export const challengeTab = "Challenge";
-export const lessonPlace = (number: number, all: number) => `Lesson ${number} of ${all}`;
-export const challengePlace = (chapter: number) => `Challenge of chapter ${chapter}`;
 export const lessonLength = (minutes: number) => counted(minutes, "minute", "minutes");
 export const predict = "Predict";
 export const predictionRight = "That's right.";
@@ -52,10 +49,6 @@ export const pausedForTask = (time: string) =>
   `The run is paused at ${time}, where this task begins.`;
 export const rewoundTo = (time: string) => `The run is back at ${time}, where you last acted.`;
 export const endedWithoutGoal = "This run has ended without reaching the goal.";
-export const endedMindTheMoment =
-  "This run has ended without reaching the goal. The moment of an action may matter, so try acting earlier or later.";
-export const getAHint = "Get a hint";
-export const getNextHint = "Get the next hint";
 export const pausedAfterChange = "The run is paused. Nothing more happens until you play it.";
 export const seeWhatHappens = "See what happens";
 export const endedUnchanged = "The run has ended. Play it again, and change it on the way.";
@@ -69,9 +62,40 @@ export const startOver = "Start over";
 export const restoreMyCode = "Restore my code";
 export const lessonComplete = "Lesson complete";
 export const challengeComplete = "Challenge complete";
-export const completeNote = (done: number, all: number) =>
-  `You have finished ${done} of the course's ${all} lessons and challenges.`;
+export const completeNote = (done: number, all: number, route: string | undefined) =>
+  route === undefined
+    ? `You have finished ${done} of the course's ${all} lessons and challenges.`
+    : `You have finished ${done} of the ${all} lessons in “${route}”.`;
+export const predictionComesBack = "The prediction that you missed will come back later.";
 export const sources = "Sources";
 export const courseOverview = "Course overview";
 export const openInGlossary = "Open in the glossary";
 export const closeDefinition = "Close the definition";
+
+export const contents = "Contents";
+export const playgroundTools = "Playground tools";
+export const stepsOfLesson = "The lesson's steps";
+export const stepCalled = (number: number, title: string, isComplete: boolean) =>
+  `${number} ${title}${isComplete ? " (done)" : ""}`;
+export const pageToShare = "A page to share";
+export const primerHeading = "This lesson builds on these terms:";
+export const onceMore = (lesson: string) => `Once more, from “${lesson}”`;
+export const nowAnswer = "That is the run. Now answer the question from what it shows.";
+export const yourAnswerLabel = "Your answer";
+
+export const choicesOfTask = "Changes to choose from";
+export const controlsOfTask = "Controls for this task";
+export const settingsAtHand = "Settings";
+export const faultsAtHand = "Faults in this run";
+export const actAt = (time: string) => `Play or drag to the right moment, and act. Now: ${time}`;
+export const howToDrop = "Pause the run while a message is on its way, and click the message.";
+export const healTheNetwork = "Heal the network";
+export const partition = "Partition the network…";
+export const requestFrom = (client: string) => `Send a request from ${client}…`;
+/** For an action that the node's menu does not offer at the moment. */
+export function actionCalled(verb: string, rest: readonly string[]): string {
+  const own = { tell: [], traitor: ["betray:"], timeout: ["force a timeout"] }[verb] ?? [verb];
+  const words = [...own, ...rest].join(" ").replaceAll(/(?<=[a-z])-(?=[a-z])/g, " ");
+  const spaced = words.replaceAll(/(\d)(ms|s)\b/g, "$1 $2");
+  return spaced.charAt(0).toUpperCase() + spaced.slice(1);
+}

@@ -2,8 +2,11 @@
 
 import { counted } from "../en/counts.js";
 
-export const forTeachers = "For teachers: check a class's results";
+export const forTeachers = "For teachers: a semester plan and assignments";
 export const classResultsHeading = "Check a class's results";
+export const teachersOverview =
+  "Hand out a week of the semester plan or any lessons of your choice as a link, and check the results here. Nobody needs an account.";
+export const resultsOf = (assignment: string) => `Results of “${assignment}”`;
 export const teachersIntroduction =
   "Ask your learners to choose “Export progress” on the course page, and add their files here. This page replays every task that a file claims, and judges it by the course's own rules. The files never leave your browser.";
 export const whatAReplayProves =
@@ -17,10 +20,11 @@ export const replayProgress = (done: number, all: number) => `Replaying: ${done}
 export const replaysDone = (tasks: number) => `Replayed ${counted(tasks, "task", "tasks")}`;
 
 export const resultsTable = "Results";
-export const chapterShown = "Chapter";
+export const chapterShown = "Chapter or assignment";
 export const allChapters = "All chapters";
 export const wholeCourse = "Whole course";
 export const wholeChapter = "Whole chapter";
+export const wholeAssignment = "Whole assignment";
 export const learnerColumn = "Learner";
 export const tableLegend = "A cell counts verified tasks. Choose one for details.";
 export const verifiedOf = (verified: number, all: number) => `${verified} of ${all} verified`;
@@ -49,3 +53,33 @@ export const csvColumns = ["Learner", "File", "Chapter", "Lesson"];
 export const csvTasks = "Tasks";
 export const csvTaskColumns = ["Step", "Task", "Result", "Reason", "Changes"];
 export const removedLine = (line: string) => `removed: ${line}`;
+export const csvOfPredictions = "CSV of predictions";
+export const csvPredictionColumns = ["Question", "Answer", "Result"];
+export const csvRight = "Right";
+export const csvWrong = "Wrong";
+export const csvUnanswered = "Not answered";
+
+export const predictionsHeading = "What the class predicted";
+export const predictionsExplained =
+  "These are first answers, given before the explanation. The most often missed come first.";
+export const predictedRight = (right: number, all: number) => `${right} of ${all} right`;
+
+export const planHeading = "A semester plan";
+export const planExplained =
+  "Each week's title is the link to hand out. Choose Assign to copy that link, change its lessons or score it.";
+export const weekCalled = (number: number, title: string) => `Week ${number}: ${title}`;
+export const assign = "Assign";
+export const assignCalled = (week: string) => `Assign ${week}`;
+export const assignmentHeading = "Make an assignment";
+export const assignmentTitle = "Title";
+export const tickLessons = "Tick lessons below, in the order in which learners should take them.";
+export const chosenCount = (lessons: number) => `${lessons} chosen`;
+export const linkForLearners = "Link for learners";
+export const copyAssignment = "Copy the link";
+export const assignmentCopied = "The link is copied.";
+export const copyByHand = "This browser did not allow copying. Select the link, and copy it.";
+export const scoreIt = "Score this assignment";
+
+export const noProgressFiles = (folder: string) =>
+  `“${folder}” has no .json files. Learners make them with “Export progress” on the course page.`;
+export const startedByCommand = "Start this script with `happens-before grade FOLDER`.";

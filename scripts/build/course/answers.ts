@@ -1,0 +1,91 @@
+// Reads the comments under a goal that only a lesson has: the sentences for wrong answers, the choices
+// to offer, and the answers to the goal's question.
+
+import { notesIn } from "../../../web/player/panels/tasks.js";
+import type { Task } from "../../../web/player/panels/tasks.js";
+import { isCommentOrBlank } from "../../../web/shared/scenario-source.js";
+import type { LessonTask } from "../../../web/site/course/model.js";
+import { toolsFor } from "./tools.js";
+
+type Report = (line: number, problem: string) => void;
+
+/** A `# solution:`, `# also:` or `# wrong:` comment, with the comments that describe it. */
+interface Answer {
+  readonly kind: string;
+  readonly edits: string;
+  readonly line: number;
+  choice?: string;
+  instead?: string;
+}
+
+const NOTE = /^\s*#\s*(instead|choice|answers)\s*:\s*(.*?)\s*$/;
+const ANSWER_KINDS = new Set(["solution", "also", "wrong"]);
+const RIGHT = /^\[x\]\s+/i;
+const FEWEST_CHOICES = 3;
+
+export const isAnswerNote = (line: string): boolean => NOTE.test(line);
+
+/** `written` is the step's scenario with all its comments. */
+export function withAnswers(task: Task, written: string, reportAt: Report): LessonTask {
+  const report: Report = (line, problem) => reportAt(line, `the task "${task.goal}" ${problem}`);
+  const notes = notesIn(written).find(({ line }) => line === task.line)?.notes ?? [];
+  const answers = notes.flatMap(({ kind, text, line }): Answer[] =>
+    ANSWER_KINDS.has(kind) ? [{ kind, edits: text, line }] : [],
+  );
+  let question: LessonTask["question"];
+  for (const [place, text] of written.split("\n").slice(task.line).entries()) {
+    if (!isCommentOrBlank(text)) break;
+    const line = task.line + place + 1;
+    const [, keyword, words = ""] = NOTE.exec(text) ?? [];
+    const answer = answers.findLast((it) => it.line < line);
+    if (keyword === undefined) continue;
+    if (words === "") report(line, `has an empty "# ${keyword}:".`);
+    else if (keyword === "answers") question = questionOf(words, line, report);
+    else if (keyword === "choice" && answer && !answer.choice) answer.choice = words;
+    else if (keyword === "instead" && answer?.kind === "wrong" && !answer.instead)
+      answer.instead = words;
+    else {
+      const owner = keyword === "choice" ? "an answer" : 'a "# wrong:"';
+      report(line, `has a "# ${keyword}:" that does not follow ${owner} of its own.`);
+    }
+  }
+  if (task.goal.includes("?") && !question)
+    report(task.line, 'asks a question. Add "# answers: ONE | [x] ANOTHER" under its goal.');
+
+  const choices = choicesOf(answers, task.line, report);
+  const tools = choices.length > 0 ? [] : toolsFor(written, answers);
+  const mistakes = answers.flatMap(({ edits, instead }) =>
+    instead === undefined ? [] : { edits, sentence: instead },
+  );
+  return {
+    ...task,
+    ...(choices.length > 0 ? { choices } : {}),
+    ...(tools.length > 0 ? { tools } : {}),
+    ...(mistakes.length > 0 ? { mistakes } : {}),
+    ...(question ? { question } : {}),
+  };
+}
+
+function questionOf(words: string, line: number, report: Report): LessonTask["question"] {
+  const options = words.split(" | ").map((option) => option.trim());
+  if (options.length < 2 || options.filter((option) => RIGHT.test(option)).length !== 1)
+    report(line, 'needs at least two answers between " | ", and "[x]" before exactly one.');
+  return {
+    options: options.map((option) => option.replace(RIGHT, "")),
+    answer: options.findIndex((option) => RIGHT.test(option)),
+  };
+}
+
+/** In alphabetical order, so that the place of the right one gives nothing away. */
+function choicesOf(answers: readonly Answer[], goalLine: number, report: Report) {
+  const offered = answers.filter(({ choice }) => choice !== undefined);
+  for (const { kind, instead, line } of offered)
+    if (kind === "wrong" && instead === undefined)
+      report(line, 'offers this wrong answer as a choice, so it needs an "# instead:".');
+  const hasRight = offered.some(({ kind }) => kind !== "wrong");
+  if (offered.length > 0 && (offered.length < FEWEST_CHOICES || !hasRight))
+    report(goalLine, `needs at least ${FEWEST_CHOICES} choices, and a right one among them.`);
+  return offered
+    .map(({ choice = "", edits }) => ({ label: choice, edits }))
+    .toSorted((a, b) => a.label.localeCompare(b.label, "en"));
+}

@@ -1,0 +1,45 @@
+// The files that give each lesson a real address: its page, its pictures and the sitemap.
+
+import { codeOf } from "../../../web/player/code/program.js";
+import { lessonsOf } from "../../../web/site/course/library.js";
+import type { Course, Lesson } from "../../../web/site/course/model.js";
+import { lessonPage } from "../../../web/site/routes.js";
+import { siteName } from "../../../web/texts/lesson-pages.js";
+import { loadBuilds } from "../../lib/builds.mjs";
+import { readCatalogue } from "../../lib/engine.mjs";
+import { thumbnail } from "../thumbnails.mjs";
+import { indexHtml, lessonHtml, pictureOf, previewOf, sitemapOf, STYLE } from "./lesson-page.js";
+
+type Content = string | Uint8Array;
+
+/** Each file by its path in the site, made when it is asked for. `site` is the site's address, or empty.
+ * A sitemap and a link preview need full addresses, so without it there are none. */
+export function lessonFiles(
+  course: Course,
+  site: string,
+): Map<string, () => Content | Promise<Content>> {
+  const lessons = lessonsOf(course);
+  const files = new Map<string, () => Content | Promise<Content>>([
+    ["lessons/index.html", () => indexHtml(course, site)],
+    ["lessons/lessons.css", () => STYLE],
+  ]);
+  if (site) files.set("sitemap.xml", () => sitemapOf(lessons, site));
+  for (const lesson of lessons) {
+    files.set(lessonPage(lesson.name), () => lessonHtml(course, lesson, site));
+    if (pictureOf(lesson).startsWith("lessons/")) files.set(pictureOf(lesson), () => still(lesson));
+    if (site) files.set(previewOf(lesson), () => preview(lesson));
+  }
+  return files;
+}
+
+/** The build runs no programs, so a lesson about one shows the first screen's cluster. */
+async function still({ steps }: Lesson): Promise<string> {
+  const own = steps[0]?.text ?? "";
+  const text = codeOf(own) === "" ? own : (readCatalogue().find(({ hero }) => hero)?.text ?? "");
+  return thumbnail((await loadBuilds()).classFor(text), text);
+}
+
+async function preview(lesson: Lesson): Promise<Uint8Array> {
+  const { previewPng } = await import("./preview.js");
+  return previewPng(lesson.title, siteName, await still(lesson));
+}

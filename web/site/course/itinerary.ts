@@ -1,0 +1,80 @@
+// The order in which a reader goes through lessons: that of a route, of an assignment, or of the chapters.
+
+import * as texts from "../../texts/pages.js";
+import { lessonAddress, pageAddress } from "../routes.js";
+import { lessonsOf } from "./library.js";
+import type { Course, CourseRoute, Lesson } from "./model.js";
+
+export const LONGEST_TITLE = 80;
+
+/** An assignment is stored nowhere: its name holds its title and its lessons. */
+export function assignmentName(title: string, lessons: readonly string[]): string {
+  return `${title.trim().replaceAll(/\p{Surrogate}/gu, "")}:${lessons.join(",")}`;
+}
+
+function assignmentCalled(name: string): CourseRoute | undefined {
+  const colon = name.lastIndexOf(":");
+  if (colon < 0) return undefined;
+  const lessons = new Set(name.slice(colon + 1).split(","));
+  return {
+    name,
+    title: name.slice(0, Math.min(colon, LONGEST_TITLE)) || texts.untitledAssignment,
+    summary: texts.assignmentSummary,
+    keywords: [],
+    stages: [...lessons].filter(Boolean).map((lesson) => ({ lesson, label: "", terms: [] })),
+  };
+}
+
+export class Itinerary {
+  /** Undefined for the whole course. */
+  readonly route: CourseRoute | undefined;
+  readonly isAssignment: boolean;
+  readonly lessons: readonly Lesson[];
+  /** The names in an assignment that are no lessons of this course. */
+  readonly missing: readonly string[];
+
+  constructor(course: Course, route?: CourseRoute) {
+    const all = lessonsOf(course);
+    const names = route?.stages.map(({ lesson }) => lesson);
+    this.route = route;
+    this.isAssignment = route !== undefined && !course.routes.includes(route);
+    this.lessons = names?.flatMap((name) => all.find((it) => it.name === name) ?? []) ?? all;
+    this.missing = names?.filter((name) => all.every((it) => it.name !== name)) ?? [];
+  }
+
+  /** The route or assignment with this name, if there is one. */
+  static called(course: Course, name: string): Itinerary | undefined {
+    const route = course.routes.find((it) => it.name === name) ?? assignmentCalled(name);
+    return route && new Itinerary(course, route);
+  }
+
+  get title(): string {
+    return this.route?.title ?? texts.courseHeading;
+  }
+
+  /** The address of the page that lists its lessons. */
+  get href(): string {
+    return this.route ? pageAddress("route", this.route.name) : pageAddress("course");
+  }
+
+  get minutes(): number {
+    return this.lessons.reduce((sum, { minutes }) => sum + minutes, 0);
+  }
+
+  addressOf({ name }: Lesson, place = 0): string {
+    return lessonAddress(name, place, this.route?.name);
+  }
+
+  labelOf(lesson: Lesson): string {
+    return this.#stageOf(lesson)?.label || lesson.title;
+  }
+
+  /** The names of the terms to explain before a lesson. */
+  termsBefore(lesson: Lesson): readonly string[] {
+    return this.#stageOf(lesson)?.terms ?? [];
+  }
+
+  #stageOf({ name }: Lesson) {
+    return this.route?.stages.find(({ lesson }) => lesson === name);
+  }
+}

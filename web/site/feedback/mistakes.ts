@@ -1,0 +1,104 @@
+// Finds the written wrong answer that an attempt amounts to. Its sentence states facts about a run, so
+// the attempt must make the same changes, err in the same direction, and end in the same way.
+
+import type { Change } from "../../engine/interface.js";
+import { timeOf } from "../../player/panels/hints.js";
+import { solutionLines } from "../../player/panels/tasks.js";
+import type { Mistake } from "../course/model.js";
+import type { Trial } from "./trial.js";
+
+export interface Matching {
+  readonly mistakes: readonly Mistake[];
+  readonly solution: string;
+  /** The solutions of the step's other tasks, which may still be in the run. */
+  readonly otherSolutions: readonly string[];
+  /** What some edits change in the step's scenario. */
+  changesOf(edits: string): readonly Change[];
+  trialOf(edits: string): Trial;
+}
+
+/** A change, with its times and amounts taken out. */
+interface Shape {
+  readonly words: string;
+  /** The first node that it names; empty if there is none. */
+  readonly node: string;
+  readonly amounts: readonly number[];
+}
+
+const ANY_NODE = "{node}";
+const NODE = /\b[a-z]\d+\b/;
+const AMOUNT = /(?<![\w#])\d+(?:\.\d+)?(?:us|ms|s|min|ppm|%)?(?!\w)/g;
+
+function shapeOf(line: string): Shape {
+  const amounts = [...line.matchAll(AMOUNT)].map(([it]) => timeOf(it) ?? Number.parseFloat(it));
+  return { words: line.replaceAll(AMOUNT, "_"), node: NODE.exec(line)?.[0] ?? "", amounts };
+}
+
+const shapesOf = (changes: readonly Change[]): Shape[] =>
+  changes.map(({ before, after }) => shapeOf(after === "" ? `remove ${before}` : after));
+
+const renamed = (text: string, from: string, to: string): string =>
+  from === "" ? text : text.replaceAll(new RegExp(`\\b${from}\\b`, "g"), to);
+
+/** The sentence for an attempt, or nothing if no wrong answer is close enough to it. */
+export function sentenceFor(attempt: Trial, matching: Matching): string | undefined {
+  const own = shapesOf(attempt.changes);
+  const leftOver = new Set(
+    matching.otherSolutions.flatMap((edits) => solutionLines(edits).map((it) => shapeOf(it).words)),
+  );
+  const solution = solutionLines(matching.solution).map(shapeOf);
+  const candidates = matching.mistakes.flatMap(({ edits, sentence }) => {
+    const changes = matching.changesOf(edits);
+    const written = shapesOf(changes);
+    const from = sentence.includes(ANY_NODE) ? (written[0]?.node ?? "") : "";
+    const nodes = from === "" ? [""] : new Set(own.map(({ node }) => node));
+    return [...nodes].flatMap((node) => {
+      const moved = written.map((it) => ({ ...it, words: renamed(it.words, from, node) }));
+      const pairs = pairsOf(moved, own, leftOver);
+      const references = [...solution, ...changes.map(({ before }) => shapeOf(before))];
+      if (!pairs?.every(([a, b]) => isOnSameSide(a, b, references))) return [];
+      const isExact = pairs.every(([a, b]) => a.amounts.join() === b.amounts.join());
+      return { edits, from, node, isExact, sentence: sentence.replaceAll(ANY_NODE, node) };
+    });
+  });
+  return candidates
+    .toSorted((a, b) => Number(b.isExact) - Number(a.isExact))
+    .find(({ edits, from, node }) => {
+      const ending = endingOf(matching.trialOf(edits));
+      return [ending, renamed(ending, from, node)].includes(endingOf(attempt));
+    })?.sentence;
+}
+
+/** Each written change with the attempt's change of the same shape. The attempt may have no others,
+ * except those that are left over from another task. */
+function pairsOf(
+  written: readonly Shape[],
+  own: readonly Shape[],
+  leftOver: ReadonlySet<string>,
+): [Shape, Shape][] | undefined {
+  const rest = [...own];
+  const pairs: [Shape, Shape][] = [];
+  for (const shape of written) {
+    const place = rest.findIndex(({ words }) => words === shape.words);
+    const [partner] = place < 0 ? [] : rest.splice(place, 1);
+    if (partner === undefined) return undefined;
+    pairs.push([shape, partner]);
+  }
+  return rest.every(({ words }) => leftOver.has(words)) ? pairs : undefined;
+}
+
+/** Too early is another mistake than too late, and too small another than too large. */
+function isOnSameSide(written: Shape, own: Shape, references: readonly Shape[]): boolean {
+  const isTimed = written.words.startsWith("at ");
+  return references.every(({ words, amounts }) => {
+    const isAlike = words.replace(NODE, "") === written.words.replace(NODE, "");
+    const shared = isAlike ? amounts : isTimed && words.startsWith("at ") ? amounts.slice(0, 1) : [];
+    return shared.every((reference, place) => {
+      const side = Math.sign((written.amounts[place] ?? 0) - reference);
+      return side === 0 || side === Math.sign((own.amounts[place] ?? 0) - reference);
+    });
+  });
+}
+
+const endingOf = ({ objection, violated, outcome, readings }: Trial): string =>
+  JSON.stringify([objection !== "", violated, outcome, readings.map(({ reached }) => reached)]);

@@ -1,0 +1,78 @@
+// Plays one answer to a task to its end, and reports what came of it.
+
+import type { Change, Engine, EngineClass } from "../../engine/interface.js";
+import { tasksIn } from "../../player/panels/tasks.js";
+import { conditionOf, readingsOf, withProbes } from "./readings.js";
+import type { Reading } from "./readings.js";
+
+/** A task as the engine judges it. */
+export interface Judged {
+  /** The step's scenario, with the rules under its goals. */
+  readonly source: string;
+  readonly goal: string;
+}
+
+export interface Trial {
+  readonly isSolved: boolean;
+  /** Why the run does not count, although it reaches the goal. */
+  readonly objection: string;
+  readonly changes: readonly Change[];
+  readonly readings: readonly Reading[];
+  /** How the run ends, in the system's own terms. */
+  readonly outcome: string;
+  /** The check that was violated first; empty if none was. */
+  readonly violated: string;
+  readonly events: number;
+  readonly endUs: number;
+}
+
+/** How far a scenario without an `end` is played. */
+const HORIZON_US = 10_000_000;
+
+export function withEngine<T>(
+  Simulator: EngineClass,
+  scenario: string,
+  use: (engine: Engine) => T,
+): T {
+  const engine = new Simulator(scenario);
+  try {
+    return use(engine);
+  } finally {
+    engine.free();
+  }
+}
+
+/** A later end is not part of an answer, because the page adds it. */
+export const changesOf = (engine: Engine, { source }: Judged): Change[] =>
+  engine.changes(source).filter(({ after }) => !after.startsWith("end "));
+
+export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged): Trial {
+  const { source, goal } = judged;
+  const line = tasksIn(source).find((task) => task.goal === goal)?.line ?? 0;
+  const condition = conditionOf(source.split("\n")[line - 1] ?? "");
+  return withEngine(Simulator, withProbes(scenario, condition), (engine) => {
+    const endUs = engine.end() ?? HORIZON_US;
+    engine.seek(endUs);
+    const assessment = engine.assess(source).find((it) => it.goal === goal);
+    const violation = engine.violation();
+    const closing = engine.beats().spoken.at(-1)?.text ?? "";
+    return {
+      isSolved: assessment?.reached !== undefined,
+      objection: assessment?.objection ?? "",
+      changes: changesOf(engine, judged),
+      readings: readingsOf(engine, condition),
+      outcome: violation?.summary ?? violation?.statement ?? closing,
+      violated: violation?.check ?? "",
+      events: engine.events(),
+      endUs,
+    };
+  });
+}
+
+/** Whether a scenario does the task. This is cheaper than a whole trial. */
+export function solves(Simulator: EngineClass, scenario: string, { source, goal }: Judged): boolean {
+  return withEngine(Simulator, scenario, (engine) => {
+    engine.seek(engine.end() ?? HORIZON_US);
+    return engine.assess(source).some((it) => it.goal === goal && it.reached !== undefined);
+  });
+}

@@ -1,0 +1,89 @@
+// Routes as the course's page and a route's own page show them, with the reader's progress.
+
+import { html, nothing } from "lit";
+import type { TemplateResult } from "lit";
+import * as icons from "../../shared/icons.js";
+import * as texts from "../../texts/pages.js";
+import type { Itinerary } from "../course/itinerary.js";
+import type { Lesson } from "../course/model.js";
+import { progress } from "../course/progress.js";
+import { dueAmong, missedAmong } from "../course/review.js";
+import { pageAddress } from "../routes.js";
+import "./routes.css";
+
+/** The lesson to go on with. A route goes in its own order, whatever the reader did elsewhere. */
+function nextOf({ route, lessons }: Itinerary): Lesson | undefined {
+  return route ? lessons.find((it) => !progress.isDone(it)) : progress.nextLesson(lessons);
+}
+
+/** The button to the next lesson, which opens at its first unfinished step. */
+export function continueTemplate(itinerary: Itinerary): TemplateResult {
+  const { lessons } = itinerary;
+  const lesson = nextOf(itinerary);
+  if (lesson === undefined) {
+    const isMissed = missedAmong(lessons).length > 0;
+    return html`<strong>${isMissed ? texts.allTasksDone : texts.allComplete}</strong>`;
+  }
+  const isBegun = (it: Lesson): boolean =>
+    progress.answerTo(it) >= 0 || it.steps.some((step) => progress.tasksDone(it, step) > 0);
+  const label = lessons.some(isBegun) ? texts.continueWith : texts.startWith;
+  const open = lesson.steps.findIndex((it) => progress.tasksDone(lesson, it) < it.tasks.length);
+  return html`<a class="button filled" href=${itinerary.addressOf(lesson, isBegun(lesson) ? open : 0)}
+    >${label(lesson.title)}${icons.right}</a
+  >`;
+}
+
+/** Leads to the missed predictions, or says that they will come back. */
+export function reviewTemplate(lessons: readonly Lesson[]): TemplateResult | typeof nothing {
+  const [due, missed] = [dueAmong(lessons).length, missedAmong(lessons).length];
+  if (missed === 0) return nothing;
+  return html`<p class="review-link">
+    ${due > 0 ? html`<a href=${pageAddress("review")}>${texts.questionsReady(due)}</a>` : texts.questionsLater(missed)}
+  </p>`;
+}
+
+export function lessonMark(lesson: Lesson, pending: unknown = nothing): TemplateResult {
+  if (!progress.isDone(lesson)) return html`<span class="lesson-mark">${pending}</span>`;
+  return html`<span class="lesson-mark done">${icons.tick}</span>`;
+}
+
+/** The first route, with all its lessons on a line. */
+export function leadTemplate(itinerary: Itinerary, review: unknown): TemplateResult {
+  const { lessons, title, href, minutes, route } = itinerary;
+  const next = nextOf(itinerary);
+  return html`<section class="lead-route">
+    <div>
+      <h2><a href=${href}>${title}</a></h2>
+      <span class="dim">${texts.routeLength(lessons.length, minutes)}</span>
+      <p>${route?.summary}</p>
+    </div>
+    ${continueTemplate(itinerary)}
+    <ol class="stages">
+      ${lessons.map((lesson, place) => {
+        const [label, isDone] = [itinerary.labelOf(lesson), progress.isDone(lesson)];
+        return html`<li class=${isDone ? "done" : ""}>
+          <a
+            href=${itinerary.addressOf(lesson)}
+            aria-label=${texts.stepCalled(place + 1, label, isDone)}
+            aria-current=${lesson === next ? "step" : nothing}
+            >${lessonMark(lesson, place + 1)}<span>${label}</span></a
+          >
+        </li>`;
+      })}
+    </ol>
+    ${review}
+  </section>`;
+}
+
+/** `picture` is the course's own markup. */
+export function cardTemplate({ lessons, title, href, route }: Itinerary): TemplateResult {
+  const done = progress.lessonsDone(lessons);
+  const count = done > 0 ? texts.lessonsDone(done, lessons.length) : texts.lessonCount(lessons.length);
+  return html`<li>
+    <a class="route-card" href=${href}>
+      <span class="route-picture" aria-hidden="true" .innerHTML=${route?.picture ?? ""}></span>
+      <strong>${title}</strong> <span class="dim">${count}</span>
+      <span class="route-summary">${route?.summary}</span>
+    </a>
+  </li>`;
+}
