@@ -1,7 +1,7 @@
 // A scenario's own buttons and its choice of figure: they edit the scenario, so they can be undone and
 // shared, and they give away no answer.
 import type { Page } from "@playwright/test";
-import { openPage, showTab, type Player } from "./player.js";
+import { openPage, openWholeLesson, showTab, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
@@ -89,7 +89,7 @@ test("buttons wait until the reader has seen every hint of a task", async ({ pag
 });
 
 test("a lesson offers no fix while that is the task", async ({ page }) => {
-  await openPage(page, "./#course/write-behind");
+  await openWholeLesson(page, "./#course/write-behind");
   expect(await scenario(page)).toContain("with bug");
   await expect(page.locator(".actions button").first()).toBeVisible();
   await expect(main(page, "Fix it")).toHaveCount(0);

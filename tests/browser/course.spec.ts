@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { axeViolations } from "./accessibility.js";
-import { openPage, PHONE, type Player } from "./player.js";
+import { openPage, openWholeLesson, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const { course } = compileCourse("tests/browser/course");
@@ -37,6 +37,7 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
 }) => {
   await page.goto("./#course");
   await page.getByRole("link", { name: "Start: Elections" }).click();
+  await button(page, "Contents").click();
   const lesson = page.getByRole("tabpanel", { name: "Lesson" });
   await lesson.getByRole("link", { name: "timeouts" }).click();
   await expect(page.getByRole("note", { name: "Timeout" })).toContainText("How long a node waits");
@@ -70,6 +71,7 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await expect(lesson.getByRole("link", { name: "Next: Two primaries" })).toBeFocused();
 
   await page.reload();
+  await button(page, "Contents").click();
   const outline = page.getByRole("navigation", { name: "Course outline" });
   await expect(outline).toContainText("1 of 2 done");
   await lesson.getByRole("link", { name: /^1 Crash a server/ }).click();
@@ -77,6 +79,7 @@ test("a lesson is read, predicted and tried, and progress is kept until it is re
   await expect(lesson).toContainText("The other two are still a majority.");
   await outline.getByRole("link", { name: "Course" }).click();
   await expect(page.getByRole("link", { name: "Continue: Two primaries" })).toBeVisible();
+  await expect(page.getByText("1 question that you missed will come back")).toBeVisible();
   await button(page, "Reset progress").click();
   await button(page, "Yes, reset").click();
   await expect(page.getByRole("link", { name: "Start: Elections" })).toBeVisible();
@@ -102,7 +105,7 @@ test("passages move the picture, and follow it", async ({ page }) => {
 });
 
 test("a passage shows the original run, and the reader's own is kept", async ({ page }) => {
-  await openPage(page, "./#course/elections");
+  await openWholeLesson(page, "./#course/elections");
   await player(page).evaluate((element: Player) => element.apply("pause n1"));
   await expect(page.getByText("this passage may not match the picture")).toBeVisible();
   await button(page, "Show the run at 0.400 s").click();
@@ -239,7 +242,7 @@ test("axe finds nothing in a lesson or on a page", async ({ page }) => {
   const addresses = ["course/elections", "course", "scenarios/primary", "glossary", "about"];
   for (const address of [...addresses, "playlist"]) {
     await page.goto(`./#${address}`);
-    await expect(page.locator(".outline:visible, .page h1")).toBeVisible();
+    await expect(page.locator(".guide-title:visible, .page h1")).toBeVisible();
     expect(await axeViolations(page), address).toEqual([]);
   }
 });

@@ -30,8 +30,11 @@ test("the picture gets three quarters of a wide window", async ({ page }) => {
 
 test("a phone has one main action, and the picture gets the rest", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  // The first screen also has a line that leads to the overview.
+  // The first screen also says what the site is, and has three ways on.
   await openPage(page, "./");
+  expect((await boxOf(page, ".picture")).height).toBeGreaterThanOrEqual(470);
+  await openPage(page, "./#leader-dies");
+  await expect(page.locator(".banner:visible")).toHaveCount(0);
   for (const width of [PHONE.width, 320]) {
     await page.setViewportSize({ ...PHONE, width });
     expect((await boxOf(page, ".picture")).height).toBeGreaterThanOrEqual(520);
@@ -100,6 +103,7 @@ test("a lesson and an error open the panel, without changing the user's choice",
   await openPage(page, "./#course/fencing-tokens");
   await expect(page.getByRole("tabpanel", { name: "Lesson" })).toBeVisible();
   await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.getByRole("button", { name: "Playground tools" }).click();
   await tab(page, "Checks").click();
   await openPage(page, "./#leader-dies");
   await expect(panel(page)).toBeHidden();

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
-import { chooseFromMore, openPage, type Player } from "./player.js";
+import { chooseFromMore, openPage, openWholeLesson, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const player = (page: Page) => page.locator("happens-before");
@@ -55,7 +55,7 @@ async function openChallenge(page: Page) {
   await page.route(/course-content.*\.js$/, (route) =>
     route.fulfill({ contentType: "text/javascript", body }),
   );
-  await openPage(page, "./#course/crash-challenge");
+  await openWholeLesson(page, "./#course/crash-challenge");
 }
 
 test("a task starts at its own time, leads to Play, and helps after a miss", async ({ page }) => {
@@ -68,11 +68,12 @@ test("a task starts at its own time, leads to Play, and helps after a miss", asy
   await button(page, "See what happens").click();
   await button(page, "Pause the run").click();
   await seek(page, 1_000_000);
-  await expect(notice).toContainText("The moment of an action may matter");
-  await button(page, "Get a hint").click();
-  await button(page, "Get the next hint").click();
+  await expect(page.locator(".miss").getByRole("row").last()).toHaveText(/crashes\s*twice\s*once/);
+  await expect(page.locator(".miss")).not.toContainText(/earlier|later/);
+  await button(page, "Show a hint").click();
+  await button(page, "Show another hint").click();
   await expect(page.getByText("Click another.")).toBeInViewport();
-  await notice.getByRole("button", { name: "Start over" }).click();
+  await button(page, "Try again").click();
   await expect.poll(() => time(page)).toBe(299_999);
   await expect(notice).toContainText("where this task begins");
 });
@@ -86,7 +87,7 @@ test("the settings begin with the scenario's own bugs and parameters", async ({ 
 });
 
 test("a parameter that is fixed during a run is in view under From now on", async ({ page }) => {
-  await openPage(page, "./#course/consistent-hashing/1");
+  await openWholeLesson(page, "./#course/consistent-hashing/1");
   await chooseTask(page, 0);
   await button(page, "Change parameters").click();
   const row = page.locator('[data-setting="set placement"]');
@@ -95,7 +96,7 @@ test("a parameter that is fixed during a run is in view under From now on", asyn
 });
 
 test("the arrows step through the narration of an edited run", async ({ page }) => {
-  await openPage(page, "./#course/paxos");
+  await openWholeLesson(page, "./#course/paxos");
   await seek(page, 0);
   await apply(page, "crash n1");
   const place = page.locator(".story span");
@@ -108,7 +109,7 @@ test("the arrows step through the narration of an edited run", async ({ page }) 
 });
 
 test("a click on the end of the timeline extends a run that needs it", async ({ page }) => {
-  await openPage(page, "./#course/pbft/4");
+  await openWholeLesson(page, "./#course/pbft/4");
   await chooseTask(page, 0);
   await seek(page, 599_999);
   await apply(page, "crash n2");
@@ -120,7 +121,7 @@ test("a click on the end of the timeline extends a run that needs it", async ({ 
 
 for (const from of ["passage", "finished task"])
   test(`the settings pin the open task when opened from a ${from}`, async ({ page }) => {
-    await openPage(page, "./#course/paxos/2");
+    await openWholeLesson(page, "./#course/paxos/2");
     await seek(page, 60_000_000);
     await expect(page.locator(".task.done")).toHaveCount(1);
     if (from === "finished task") await chooseTask(page, 0);
@@ -132,14 +133,14 @@ for (const from of ["passage", "finished task"])
 test("a task for watching objects to a change only while it is the current one", async ({
   page,
 }) => {
-  await openPage(page, "./#course/crdts/3");
+  await openWholeLesson(page, "./#course/crdts/3");
   await chooseTask(page, 1);
   await seek(page, 473_999);
   await apply(page, "heal");
   await seek(page, 60_000_000);
-  await expect(page.locator(".run-notice")).toContainText("without reaching the goal");
+  await expect(page.locator(".miss")).toContainText("Not yet.");
   await expect(page.locator(".objection")).toHaveCount(0);
-  await button(page, "Start over").first().click();
+  await button(page, "Try again").click();
   await chooseTask(page, 0);
   await seek(page, 473_999);
   await apply(page, "heal");
@@ -148,7 +149,7 @@ test("a task for watching objects to a change only while it is the current one",
 });
 
 test("the request form suggests a value of the kind that the key holds", async ({ page }) => {
-  await openPage(page, "./#course/snapshot-isolation");
+  await openWholeLesson(page, "./#course/snapshot-isolation");
   await chooseFromMore(page, "Operations");
   await page.getByRole("menuitem", { name: /^Write…/ }).click();
   await expect(page.locator(".would")).toHaveText("c1 write bob on");
@@ -166,6 +167,6 @@ test("the request form leaves out the values that an operation does not need", a
 
 test("the outline shows the current lesson, however far down it is", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await openPage(page, "./#course/content-delivery");
+  await openWholeLesson(page, "./#course/content-delivery");
   await expect(page.locator('.outline [aria-current="page"]')).toBeInViewport({ ratio: 1 });
 });

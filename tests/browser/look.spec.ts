@@ -161,7 +161,7 @@ test("at 400 % nothing is cut or covered, and only the page's height is scrolled
     expect(wide, within).toBeLessThanOrEqual(320);
   };
   await narrow(".frame");
-  await page.locator(".peek").click();
+  await chooseFromMore(page, "Scenario");
   await narrow(".panel");
   await page.locator(".panel").getByRole("button", { name: "Close" }).click();
   for (const key of ["?", "y", "m", "x"]) {
@@ -211,7 +211,7 @@ test("the panel stands beside the stage from 1100 px on, below that it is a draw
   await expect.poll(stageWidth).toBe(1099);
   await page.keyboard.press("Escape");
   await expect(page.locator(".panel")).toBeHidden();
-  await expect(page.locator(".peek")).toBeVisible();
+  await expect(page.getByRole("tab", { name: "Scenario" })).toBeVisible();
 });
 
 test("a phone's first screen says what it is, what just happened and what can be done", async ({
@@ -221,7 +221,7 @@ test("a phone's first screen says what it is, what just happened and what can be
   await openPage(page, "./");
   await expect(page.getByRole("link", { name: "Happens-Before" })).toBeInViewport();
   await expect(page.locator(".caption")).toContainText("Raft");
-  await expect(page.locator(".peek")).toContainText("Learn distributed systems");
+  await expect(page.locator(".banner:visible")).toContainText("Learn distributed systems");
   await expect(page.locator(".caption")).not.toBeEmpty();
   await expect(page.locator(".under")).not.toBeEmpty();
   const bottom = async (selector: string) => {

@@ -14,7 +14,6 @@ test("the first screen opens at the first caption and fetches nothing else", asy
   await page.emulateMedia({ reducedMotion: "reduce" });
   await openPage(page, "./");
   await expect(page.locator(".story")).toContainText(/^\s*1 of/);
-  await page.getByRole("button", { name: "New here?" }).click();
   await expect(page.getByRole("link", { name: "Start the course" })).toBeVisible();
   await expect(page.locator(".rows")).toBeHidden();
   expect(fetched.filter((url) => /course|catalogue|search/.test(url))).toEqual([]);

@@ -90,7 +90,7 @@ test("Escape closes the text", async ({ browser }) => {
   const page = await context.newPage();
   await openPage(page);
   const panel = page.getByRole("complementary", { name: "Scenario and checks" });
-  await page.locator(".peek").tap();
+  await chooseFromMore(page, "Scenario");
   await expect(panel).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(panel).toBeHidden();

@@ -40,6 +40,14 @@ export const showTab = (page: Page, tab: Tab) =>
     });
   }, tab);
 
+/** Opens a lesson with all that it hides at first: its whole text and outline, and the playground's tools. */
+export async function openWholeLesson(page: Page, address: string) {
+  await openPage(page, address);
+  for (const name of ["Contents", "Playground tools"])
+    for (const toggle of await page.getByRole("button", { name, pressed: false }).all())
+      await toggle.click();
+}
+
 /** Chooses an entry of the "More" menu by the start of its name. */
 export async function chooseFromMore(within: Page | Locator, name: string) {
   await within.getByRole("button", { name: "More", exact: true }).click();

@@ -1,5 +1,7 @@
 // Progress files, the teachers' page and shared answers, with the real course.
-import { readFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Browser, Page } from "@playwright/test";
 import { compileCourse } from "../../scripts/build/course/compile.js";
@@ -279,4 +281,57 @@ test("an answer to a teacher's own task carries the original, also after a reloa
   await expect(page.getByRole("textbox", { name: "Link to this run" })).toHaveValue(
     /^(?!.*&o=).*#1=/,
   );
+});
+
+test("an assignment is a link, the table scores it, and the command writes the same CSV", async ({
+  page,
+  browser,
+}, info) => {
+  const released = readFileSync("tests/compat/stored-7387fcc0/progress.json");
+  const cheat = progressOf("=Eve", {
+    [keyOf(DETECTOR)]: { patch: ["+loss 0%"], usedSolution: false },
+  });
+  const files = [fileOf("old.json", released), fileOf("eve.json", cheat)];
+  const folder = info.outputPath("class");
+  mkdirSync(folder);
+  for (const { name, buffer } of files) writeFileSync(join(folder, name), buffer);
+  const grade = (...words: string[]) =>
+    spawnSync(process.execPath, ["dist/grade.mjs", folder, ...words], { encoding: "utf8" });
+
+  await page.goto("./#teachers");
+  await page.getByRole("button", { name: /^Assign Week 7/ }).click();
+  await page.getByRole("textbox", { name: "Title" }).fill("<b>Raft</b> & sagas");
+  await page.locator(".lesson-picker summary", { hasText: "Transactions" }).click();
+  await page.getByRole("checkbox", { name: "Sagas" }).check();
+  const link = await page.getByRole("textbox", { name: "Link for learners" }).inputValue();
+  const learner = await inFreshBrowser(browser, link);
+  await expect(learner.getByRole("heading", { level: 1 })).toHaveText("<b>Raft</b> & sagas");
+  await expect(learner.locator(".lesson-list li")).toHaveCount(6);
+  await learner.close();
+
+  await page.getByRole("link", { name: "Score this assignment" }).click();
+  await expect(page.getByRole("heading", { name: /^Results of/ })).toBeVisible();
+  await choose(page, "Choose files", ...files);
+  await expect(page.getByText("Replayed 45 tasks")).toBeVisible({ timeout: 120_000 });
+  await expect(
+    page.getByRole("button", { name: /Whole assignment: 7 of \d+ verified/ }),
+  ).toBeVisible();
+  await expect(page.locator(".polls summary")).toHaveText([/Raft.*0 of 1 right/s, /Sagas/]);
+  await expectAccessible(page);
+  for (const [label, table] of [
+    ["CSV by lesson", "lesson"],
+    ["CSV of predictions", "prediction"],
+  ] as const)
+    expect(grade(table, link).stdout).toBe((await downloaded(page, label)).buffer.toString());
+
+  await page.getByRole("combobox", { name: "Chapter" }).selectOption({ index: 0 });
+  const all = (await downloaded(page, "CSV by task")).buffer.toString();
+  expect(all.match(/,"Verified",/g)).toHaveLength(44);
+  writeFileSync(join(folder, "cut.json"), cheat.slice(0, 60));
+  expect(grade("task")).toMatchObject({
+    stdout: all,
+    stderr: expect.stringContaining("“cut.json” cannot be used"),
+    status: 3,
+  });
+  expect(grade("task", "#route/x:nothing")).toMatchObject({ stdout: "", status: 3 });
 });

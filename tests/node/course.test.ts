@@ -1,5 +1,5 @@
 // The course compiler, and the real course's solutions as the page applies them.
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -87,6 +87,25 @@ test.each([
     "# start: 1s",
     ':34: the task "Crash a server." starts at 1s, but the run ends at 1s',
   ],
+  [
+    LESSON,
+    "# requires: crash",
+    "# instead: No.",
+    ':34: the task "Crash a server." has a "# instead:" that',
+  ],
+  [
+    LESSON,
+    "# requires: crash",
+    "# answers: A | B",
+    ':34: the task "Crash a server." needs at least two',
+  ],
+  [
+    LESSON,
+    "# explanation: The other",
+    "# choice: A\n# explanation:",
+    ':32: the task "Crash a server." needs at least 3',
+  ],
+  [LESSON, 'goal "Crash a server.', 'goal "Who?', ':32: the task "Who?" asks a question'],
   [LESSON, "leader-dies.hb", "gone.hb", ":50: cannot include"],
   [LESSON, "at 10ms crash n1", "program gone.js", ":32: cannot read the program gone.js"],
   [LESSON, "# solution: watch", "# program: glossary.md", ":30: cannot read the program glossary"],
@@ -108,12 +127,31 @@ test.each([
   expect(() => compileCourse(folder)).toThrow(file + message);
 });
 
+test.each([
+  [
+    "[Gone](../1-failover/02-gone.md)",
+    ':5: each item must link to a lesson, but "../1-failover/02-gone.md"',
+  ],
+  [`[One](../1-failover/${LESSON}), after **alarms**`, ':5: the bold term "alarms" is not in'],
+  [
+    `[One](../1-failover/${LESSON})\n- [Two](../1-failover/${LESSON})`,
+    `:6: ../1-failover/${LESSON} is in`,
+  ],
+])("a mistake in a route is reported with its line: %s", (item, message) => {
+  const folder = mkdtempSync(join(tmpdir(), "course-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(FIXTURE, folder, { recursive: true });
+  mkdirSync(join(folder, "routes"));
+  writeFileSync(join(folder, "routes/1-short.md"), `# Short\n\nIt is short.\n\n- ${item}\n`);
+  expect(() => compileCourse(folder)).toThrow(`1-short.md${message}`);
+});
+
 test("the reader's scenarios have none of their tasks' notes", () => {
   const texts = lessonsOf(compileCourse().course).flatMap(({ steps }) =>
     steps.map((it) => it.text),
   );
   const note =
-    /^# (?:hint|solution|also|wrong|was|challenge|requires|forbids|allows|at most|explanation)\b.*/gm;
+    /^# (?:hint|solution|also|wrong|was|challenge|requires|forbids|allows|at most|explanation|instead|choice|answers)\b.*/gm;
   expect(texts.join("\n").match(note)).toBeNull();
 });
 

@@ -3,7 +3,8 @@ import { lessonsOf } from "../../web/site/course/library.js";
 import type { Course, CourseRoute, Lesson, Term } from "../../web/site/course/model.js";
 
 /** Headings of the glossary that need no explanation for a programmer. */
-const COMMON = "Acknowledgement, Client, Crash, Message, Node, Retry, Scenario, Timeout, Transaction";
+const COMMON =
+  "Acknowledgement, Client, Crash, Message, Node, Retry, Scenario, Timeout, Transaction";
 /** Headings that are also everyday words, as in "watch the leader". Their lessons set them in bold. */
 const AMBIGUOUS =
   "Chosen, Confirmation, Controller, Coordinator, Delivery, Dot, Marker, Promise, Reconciliation, Round, Slot, View, Watch";

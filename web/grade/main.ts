@@ -61,7 +61,8 @@ async function grade(folder = "", table = "", assignment?: string): Promise<void
   const csvOf = TABLES.get(table);
   if (csvOf === undefined) throw new BadFile(texts.startedByCommand);
   const course = await loadCourse();
-  const lessons = assignment === undefined ? lessonsOf(course) : lessonsAssigned(course, assignment);
+  const lessons =
+    assignment === undefined ? lessonsOf(course) : lessonsAssigned(course, assignment);
   const gradebook = new Gradebook(lessons);
   await addFolder(gradebook, folder);
   if (gradebook.learners.length === 0) return;

@@ -81,8 +81,7 @@ async function fetchVisit(
   route: PlayerRoute,
   kept: Kept | undefined,
 ): Promise<Visit | string> {
-  if (route.kind === "lesson")
-    return (await import("./guides/lesson.js")).lessonVisit(lab, route);
+  if (route.kind === "lesson") return (await import("./guides/lesson.js")).lessonVisit(lab, route);
   if (route.kind === "playlist")
     return (await import("./guides/playlist.js")).playlistVisit(lab, route.packed, route.place);
   const { fragment } = route;

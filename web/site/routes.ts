@@ -2,7 +2,17 @@
 
 /** The address of the history checker. */
 export const HISTORY = "history";
-const PAGES = ["course", "route", "review", "scenarios", "glossary", "about", "playlist", "teachers", "test-your-code"] as const;
+const PAGES = [
+  "course",
+  "route",
+  "review",
+  "scenarios",
+  "glossary",
+  "about",
+  "playlist",
+  "teachers",
+  "test-your-code",
+] as const;
 /** The name of the scenario in which users write their own node. */
 export const OWN_NODE = "own-node";
 /** The name of a new design. */
@@ -20,7 +30,12 @@ export type PageName = (typeof PAGES)[number];
 /** An address that the player shows. `place` counts steps or scenarios from 0. */
 export type PlayerRoute =
   /** `via` names the route or the assignment that the lesson is read in. */
-  | { readonly kind: "lesson"; readonly name: string; readonly place: number; readonly via?: string }
+  | {
+      readonly kind: "lesson";
+      readonly name: string;
+      readonly place: number;
+      readonly via?: string;
+    }
   | { readonly kind: "playlist"; readonly packed: string; readonly place: number }
   | { readonly kind: "scenario"; readonly fragment: string };
 

@@ -1,6 +1,5 @@
 // The texts of the site's first screen. Like the course, the site is in English only.
 
-export const tagline = "Learn distributed systems by running real protocols and breaking them";
 export const shortTagline = "Learn distributed systems by breaking them";
 export const siteDescription =
   "A course and a playground for distributed systems. Run Raft, Paxos, vector clocks and more in your browser, crash their nodes and see what survives.";

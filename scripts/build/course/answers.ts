@@ -1,6 +1,7 @@
 // Reads the comments under a goal that only a lesson has: the sentences for wrong answers, the choices
 // to offer, and the answers to the goal's question.
 
+import { createHash } from "node:crypto";
 import { notesIn } from "../../../web/player/panels/tasks.js";
 import type { Task } from "../../../web/player/panels/tasks.js";
 import { isCommentOrBlank } from "../../../web/shared/scenario-source.js";
@@ -76,7 +77,9 @@ function questionOf(words: string, line: number, report: Report): LessonTask["qu
   };
 }
 
-/** In alphabetical order, so that the place of the right one gives nothing away. */
+const hashOf = (label: string): string => createHash("sha256").update(label).digest("hex");
+
+/** In the order of their hashes, so that the place of the right one gives nothing away. */
 function choicesOf(answers: readonly Answer[], goalLine: number, report: Report) {
   const offered = answers.filter(({ choice }) => choice !== undefined);
   for (const { kind, instead, line } of offered)
@@ -87,5 +90,5 @@ function choicesOf(answers: readonly Answer[], goalLine: number, report: Report)
     report(goalLine, `needs at least ${FEWEST_CHOICES} choices, and a right one among them.`);
   return offered
     .map(({ choice = "", edits }) => ({ label: choice, edits }))
-    .toSorted((a, b) => a.label.localeCompare(b.label, "en"));
+    .toSorted((a, b) => hashOf(a.label).localeCompare(hashOf(b.label), "en"));
 }

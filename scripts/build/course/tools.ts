@@ -50,5 +50,9 @@ function toolOf(line: string): Tool | undefined {
   if (NODE.test(verb)) return { kind: "form", target: `request ${verb}` };
   if (!NODE_ACTIONS.has(verb) || !(NODE.test(node) || node === "leader")) return undefined;
   const words = [verb, "{node}", ...(PLAIN_FAULTS.has(verb) ? [] : rest)];
-  return { kind: "action", action: words.join(" "), letter: NODE.test(node) ? node.charAt(0) : "n" };
+  return {
+    kind: "action",
+    action: words.join(" "),
+    letter: NODE.test(node) ? node.charAt(0) : "n",
+  };
 }

@@ -25,7 +25,12 @@ const lesson = (name: string, ...scenarios: string[]): Lesson => ({
 
 const lessons = [lesson("first", "t3", "gone"), lesson("second", "t1", "t3")];
 const library = new Library(
-  { chapters: [{ number: 1, title: "", introduction: "", lessons }], routes: [], semester: [], terms: [] },
+  {
+    chapters: [{ number: 1, title: "", introduction: "", lessons }],
+    routes: [],
+    semester: [],
+    terms: [],
+  },
   [
     ...["t1", "t2", "t3", "t4"].map((name) => scenario("Time", name)),
     ...["l1", "l2", "l3", "l4", "l5"].map((name) => scenario("Locks", name)),

@@ -98,7 +98,7 @@ export interface Step {
 
 /** A task with what only a lesson shows. Edits are written as in a `# solution:`. */
 export interface LessonTask extends Task {
-  /** The changes that the reader picks from, in alphabetical order. */
+  /** The changes that the reader picks from. */
   readonly choices?: readonly { readonly label: string; readonly edits: string }[];
   /** The controls to have at hand, unless there are choices. */
   readonly tools?: readonly Tool[];

@@ -51,20 +51,27 @@ export function sentenceFor(attempt: Trial, matching: Matching): string | undefi
     const changes = matching.changesOf(edits);
     const written = shapesOf(changes);
     const from = sentence.includes(ANY_NODE) ? (written[0]?.node ?? "") : "";
-    const nodes = from === "" ? [""] : new Set(own.map(({ node }) => node));
+    const isOfKind = (node: string): boolean => node.startsWith(from.charAt(0));
+    const nodes = from === "" ? [""] : new Set(own.map(({ node }) => node).filter(isOfKind));
     return [...nodes].flatMap((node) => {
       const moved = written.map((it) => ({ ...it, words: renamed(it.words, from, node) }));
       const pairs = pairsOf(moved, own, leftOver);
       const references = [...solution, ...changes.map(({ before }) => shapeOf(before))];
       if (!pairs?.every(([a, b]) => isOnSameSide(a, b, references))) return [];
       const isExact = pairs.every(([a, b]) => a.amounts.join() === b.amounts.join());
-      return { edits, from, node, isExact, sentence: sentence.replaceAll(ANY_NODE, node) };
+      const isMoved = pairs.some(
+        ([a, b]) => a.words.startsWith("at ") && a.amounts[0] !== b.amounts[0],
+      );
+      return { edits, from, node, isExact, isMoved, sentence: sentence.replaceAll(ANY_NODE, node) };
     });
   });
   return candidates
-    .toSorted((a, b) => Number(b.isExact) - Number(a.isExact))
-    .find(({ edits, from, node }) => {
-      const ending = endingOf(matching.trialOf(edits));
+    .toSorted((a, b) => b.size - a.size || Number(b.isExact) - Number(a.isExact))
+    .find(({ edits, from, node, isMoved }) => {
+      const written = matching.trialOf(edits);
+      const ending = endingOf(written);
+      // At another time or place, an action may lead to the same end by another way.
+      if ((isMoved || from !== node) && attempt.story !== written.story) return false;
       return [ending, renamed(ending, from, node)].includes(endingOf(attempt));
     })?.sentence;
 }
@@ -92,7 +99,11 @@ function isOnSameSide(written: Shape, own: Shape, references: readonly Shape[]):
   const isTimed = written.words.startsWith("at ");
   return references.every(({ words, amounts }) => {
     const isAlike = words.replace(NODE, "") === written.words.replace(NODE, "");
-    const shared = isAlike ? amounts : isTimed && words.startsWith("at ") ? amounts.slice(0, 1) : [];
+    const shared = isAlike
+      ? amounts
+      : isTimed && words.startsWith("at ")
+        ? amounts.slice(0, 1)
+        : [];
     return shared.every((reference, place) => {
       const side = Math.sign((written.amounts[place] ?? 0) - reference);
       return side === 0 || side === Math.sign((own.amounts[place] ?? 0) - reference);
@@ -100,5 +111,8 @@ function isOnSameSide(written: Shape, own: Shape, references: readonly Shape[]):
   });
 }
 
-const endingOf = ({ objection, violated, outcome, readings }: Trial): string =>
-  JSON.stringify([objection !== "", violated, outcome, readings.map(({ reached }) => reached)]);
+function endingOf({ objection, violated, outcome, readings, changes }: Trial): string {
+  const idle = changes.filter(({ time_us }) => time_us === undefined).length;
+  const values = readings.map(({ reached }) => reached);
+  return JSON.stringify([objection !== "", violated, outcome, values, idle]);
+}

@@ -51,7 +51,14 @@ export function withProbes(scenario: string, { broken, property, events }: Condi
 /** The unmet parts of the condition. The engine is at the end of a scenario from `withProbes`. */
 export function readingsOf(engine: Engine, { broken, property, events }: Condition): Reading[] {
   const lastLine = engine.text().split("\n").length;
-  const verdict = engine.checks().find(({ line }) => line === lastLine);
+  // A check that the scenario expects already has its verdict on that earlier line.
+  const name = (broken ?? property ?? "").toLowerCase();
+  const verdict = engine
+    .checks()
+    .find(
+      (it) =>
+        it.line === lastLine || [it.plain, it.formal].some((n) => n && n.toLowerCase() === name),
+    );
   const readings: Reading[] = [];
   if (broken !== undefined && verdict?.state !== "violated") {
     const subject = texts.checkCalled(verdict?.plain ?? broken);
@@ -64,7 +71,11 @@ export function readingsOf(engine: Engine, { broken, property, events }: Conditi
   if (events && seen.length < events.count) {
     const about = engine.declaration().events.find(({ name }) => name === events.name)?.about;
     const subject = texts.eventCalled(events.name, events.node, about);
-    readings.push({ subject, wanted: texts.times(events.count), reached: texts.times(seen.length) });
+    readings.push({
+      subject,
+      wanted: texts.times(events.count),
+      reached: texts.times(seen.length),
+    });
   }
   const violation = engine.violation();
   if (property !== undefined && violation !== undefined) {
@@ -83,7 +94,11 @@ function propertyReading(property: string, detail: string): Reading {
   const [, node, field = "", value] = FIELD.exec(left) ?? [];
   const wanted = right ?? value;
   if (wanted === undefined || found === undefined)
-    return { subject: texts.atTheEnd(property), wanted: texts.isTrue, reached: texts.isFalse };
+    return {
+      subject: texts.atTheEnd(texts.claimCalled(property)),
+      wanted: texts.isTrue,
+      reached: texts.isFalse,
+    };
   const subject = node ? texts.fieldOf(node, field.replaceAll('"', "")) : texts.totalCalled(left);
   return {
     subject: texts.atTheEnd(subject),

@@ -38,7 +38,10 @@ export function betterTiming(search: TimingSearch): Timing | undefined {
   // All the actions move together, or one of them moves alone.
   const groups = actions.length > 1 ? [actions, ...actions.map((it) => [it])] : [actions];
   const known = solutionLines(search.solution).flatMap((line) => timeIn(line) ?? []);
-  const steps = Array.from({ length: STEPS }, (_, k) => Math.round((k * endUs) / STEPS / 1e3) * 1e3);
+  const steps = Array.from(
+    { length: STEPS },
+    (_, k) => Math.round((k * endUs) / STEPS / 1e3) * 1e3,
+  );
   const moves = [...new Set([...known, ...steps])].flatMap((toUs) =>
     groups.flatMap((group) => {
       const shiftUs = toUs - (group[0]?.timeUs ?? toUs);

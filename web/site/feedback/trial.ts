@@ -20,6 +20,8 @@ export interface Trial {
   readonly readings: readonly Reading[];
   /** How the run ends, in the system's own terms. */
   readonly outcome: string;
+  /** The kinds of thing that its captions have told, without their numbers or order. */
+  readonly story: string;
   /** The check that was violated first; empty if none was. */
   readonly violated: string;
   readonly events: number;
@@ -55,13 +57,18 @@ export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged
     engine.seek(endUs);
     const assessment = engine.assess(source).find((it) => it.goal === goal);
     const violation = engine.violation();
-    const closing = engine.beats().spoken.at(-1)?.text ?? "";
+    const { spoken } = engine.beats();
+    const closing = spoken.at(-1)?.text ?? "";
+    const told = spoken.flatMap(({ line: written, text }) =>
+      written === 0 ? text.replaceAll(/[a-z]?\d+(?:(?:, | and )[a-z]\d+)*/g, "") : [],
+    );
     return {
       isSolved: assessment?.reached !== undefined,
       objection: assessment?.objection ?? "",
       changes: changesOf(engine, judged),
       readings: readingsOf(engine, condition),
       outcome: violation?.summary ?? violation?.statement ?? closing,
+      story: [...new Set(told)].toSorted().join(),
       violated: violation?.check ?? "",
       events: engine.events(),
       endUs,
@@ -70,7 +77,11 @@ export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged
 }
 
 /** Whether a scenario does the task. This is cheaper than a whole trial. */
-export function solves(Simulator: EngineClass, scenario: string, { source, goal }: Judged): boolean {
+export function solves(
+  Simulator: EngineClass,
+  scenario: string,
+  { source, goal }: Judged,
+): boolean {
   return withEngine(Simulator, scenario, (engine) => {
     engine.seek(engine.end() ?? HORIZON_US);
     return engine.assess(source).some((it) => it.goal === goal && it.reached !== undefined);

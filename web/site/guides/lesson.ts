@@ -93,7 +93,13 @@ class LessonGuide implements Guide {
   /** The scenario that was on stage at the last update. */
   #seen: string | undefined;
 
-  constructor(lab: HappensBefore, course: Course, itinerary: Itinerary, lesson: Lesson, step: Step) {
+  constructor(
+    lab: HappensBefore,
+    course: Course,
+    itinerary: Itinerary,
+    lesson: Lesson,
+    step: Step,
+  ) {
     this.#lab = lab;
     this.#course = course;
     this.#itinerary = itinerary;
@@ -176,15 +182,18 @@ class LessonGuide implements Guide {
   content(goals: GoalTemplates): TemplateResult {
     const lesson = this.#lesson;
     // A narrow screen opens the panel only to read all of the lesson.
-    if (shown.contents || !this.#lab.hasRoomForPanel) return this.#wholeTemplate(goals);
+    if (shown.contents || !this.#isSelfContained || !this.#lab.hasRoomForPanel)
+      return this.#wholeTemplate(goals);
+    const isOver = this.#view.reading.next === undefined && this.#step === lesson.steps.at(-1);
     return html`<h2 class="guide-title">${lesson.title}</h2>
       <nav class="step-bar" aria-label=${texts.stepsOfLesson}>
         ${lesson.steps.map((step, place) => this.#segmentTemplate(step, place))}
       </nav>
       <h3 class="step-name">${this.#step.title}</h3>
-      <div class="focused-stops">${this.#view.stops(!this.#isSelfContained)}</div>
+      <div class="focused-stops">${this.#view.stops(false)}</div>
       ${this.#toolsTemplate(goals)}
-      ${this.#view.reading.next === undefined ? this.#successTemplate() : nothing}`;
+      ${this.#view.reading.next === undefined ? this.#successTemplate() : nothing}
+      ${isOver ? this.#sourcesTemplate() : nothing}`;
   }
 
   #wholeTemplate(goals: GoalTemplates): TemplateResult {
@@ -198,15 +207,16 @@ class LessonGuide implements Guide {
       <ol class="steps lesson-steps">
         ${lesson.steps.map((step, place) => this.#stepTemplate(step, place, goals))}
       </ol>
-      ${this.#successTemplate()}
-      ${
-        lesson.sources.length === 0
-          ? nothing
-          : html`<section class="sources">
-              <h3>${texts.sources}</h3>
-              ${this.#prose.template(lesson.sources)}
-            </section>`
-      }`;
+      ${this.#successTemplate()} ${this.#sourcesTemplate()}`;
+  }
+
+  #sourcesTemplate(): TemplateResult | typeof nothing {
+    const { sources } = this.#lesson;
+    if (sources.length === 0) return nothing;
+    return html`<section class="sources">
+      <h3>${texts.sources}</h3>
+      ${this.#prose.template(sources)}
+    </section>`;
   }
 
   #segmentTemplate(step: Step, place: number): TemplateResult {

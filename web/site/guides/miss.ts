@@ -13,9 +13,11 @@ export function missTemplate(
   again: unknown,
 ): TemplateResult {
   const body =
-    typeof diagnosis === "string"
-      ? html`<p><b>${texts.notYet}</b> ${objection || texts.endedWithoutGoal}</p>`
-      : findingsTemplate(diagnosis, objection);
+    diagnosis === "pending"
+      ? html`<p>${texts.diagnosing}</p>`
+      : diagnosis === "unknown"
+        ? html`<p><b>${texts.notYet}</b> ${objection || texts.endedWithoutGoal}</p>`
+        : findingsTemplate(diagnosis, objection);
   return html`<div class="miss">
     <div role="status" aria-busy=${diagnosis === "pending"}>${body}</div>
     ${again}

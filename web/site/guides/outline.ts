@@ -50,7 +50,11 @@ function reveal(link: Element | undefined): void {
 const doneMark = (): TemplateResult =>
   html`${icons.tick}<span class="unseen">(${texts.isDone})</span>`;
 
-function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson, list: (lessons: readonly Lesson[]) => TemplateResult): TemplateResult {
+function chapterTemplate(
+  { number, title, lessons }: Chapter,
+  current: Lesson,
+  list: (lessons: readonly Lesson[]) => TemplateResult,
+): TemplateResult {
   const done = progress.lessonsDone(lessons);
   return html`<details ?open=${lessons.includes(current)}>
     <summary>
@@ -64,22 +68,26 @@ function chapterTemplate({ number, title, lessons }: Chapter, current: Lesson, l
   </details>`;
 }
 
-function listTemplate(lessons: readonly Lesson[], itinerary: Itinerary, current: Lesson): TemplateResult {
+function listTemplate(
+  lessons: readonly Lesson[],
+  itinerary: Itinerary,
+  current: Lesson,
+): TemplateResult {
   return html`<ol>
-      ${lessons.map(
-        (lesson) =>
-          html`<li>
-            <a
-              href=${itinerary.addressOf(lesson)}
-              aria-current=${lesson === current ? "page" : nothing}
-              ${ref(lesson === current ? reveal : undefined)}
+    ${lessons.map(
+      (lesson) =>
+        html`<li>
+          <a
+            href=${itinerary.addressOf(lesson)}
+            aria-current=${lesson === current ? "page" : nothing}
+            ${ref(lesson === current ? reveal : undefined)}
+          >
+            <span class="outline-mark"
+              >${progress.isDone(lesson) ? doneMark() : icons.pending}</span
             >
-              <span class="outline-mark"
-                >${progress.isDone(lesson) ? doneMark() : icons.pending}</span
-              >
-              ${lesson.title}
-            </a>
-          </li>`,
-      )}
-    </ol>`;
+            ${lesson.title}
+          </a>
+        </li>`,
+    )}
+  </ol>`;
 }

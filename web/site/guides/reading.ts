@@ -37,7 +37,13 @@ export class Reading {
   #actedUs: number | undefined;
   #wereSettingsShown = false;
 
-  constructor(lab: HappensBefore, lesson: Lesson, step: Step, stops: readonly Stop[], moved: () => void) {
+  constructor(
+    lab: HappensBefore,
+    lesson: Lesson,
+    step: Step,
+    stops: readonly Stop[],
+    moved: () => void,
+  ) {
     this.#lab = lab;
     this.#lesson = lesson;
     this.#step = step;
@@ -125,7 +131,9 @@ export class Reading {
   /** The reader has just changed the paused run, and has yet to see what comes of it. */
   get awaitsPlay(): boolean {
     const { goals, time, clock, view } = this.#lab;
-    return !this.isGliding && this.#actedUs === time && goals.isEdited && !clock?.playing && !view?.ended;
+    return (
+      !this.isGliding && this.#actedUs === time && goals.isEdited && !clock?.playing && !view?.ended
+    );
   }
 
   get #isObjected(): boolean {

@@ -32,7 +32,11 @@ export interface Extras {
   readonly recalled?: Lesson | undefined;
 }
 
-export function stopsOf(lesson: Lesson, step: Step, { primer = [], recalled }: Extras = {}): Stop[] {
+export function stopsOf(
+  lesson: Lesson,
+  step: Step,
+  { primer = [], recalled }: Extras = {},
+): Stop[] {
   const place = lesson.steps.indexOf(step);
   const stops: Stop[] = [];
   for (const prose of place === 0 ? [primer, lesson.body] : [])

@@ -55,14 +55,16 @@ export class StepView {
     this.#keepCardHeight();
   }
 
-  /** The current stop and the passages that have led to it, or else all stops. */
+  /** The current stop after the text that leads up to it, or else all stops. */
   stops(areAllShown: boolean): unknown[] {
     const { stops, place: current } = this.reading;
     const isReading = stops[current]?.kind === "passage" || current === stops.findIndex(isBody);
+    const lastPassage = stops.findLastIndex(({ kind }) => kind === "passage");
     return stops.map((stop, place) => {
       if (stop.kind === "opening")
         return areAllShown || isReading ? this.#deps.prose.template(stop.prose) : nothing;
-      const isShown = place === current || (stop.kind === "passage" && place < current);
+      const leadsUp = stop.kind === "passage" && (isReading || place === lastPassage);
+      const isShown = place === current || (leadsUp && place < current);
       return areAllShown || isShown ? this.#stopTemplate(stop, place) : nothing;
     });
   }
@@ -169,7 +171,8 @@ export class StepView {
     if (!isShown || (isFirst && this.#deps.step === this.#deps.lesson.steps[0] && isAtStart))
       return;
     const isStill = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    const current = root.querySelector(".stop.current .miss") ?? root.querySelector(".stop.current");
+    const current =
+      root.querySelector(".stop.current .miss") ?? root.querySelector(".stop.current");
     current?.scrollIntoView({ block: "nearest", behavior: isStill || isFirst ? "auto" : "smooth" });
   }
 

@@ -101,7 +101,8 @@ export class Toolbox {
     });
     const offer = {
       label: entries[0]?.label ?? known?.label ?? texts.actionCalled(verb, rest),
-      nodes: isCommand && entries.length > 0 ? entries.map(({ node }) => node) : (known?.nodes ?? all),
+      nodes:
+        isCommand && entries.length > 0 ? entries.map(({ node }) => node) : (known?.nodes ?? all),
     };
     this.#offers.set(action + letter, offer);
     return offer;
@@ -120,7 +121,9 @@ export class Toolbox {
     }
     this.#declaration ??= session?.read((engine) => engine.declaration());
     const name = setting.replace("set ", "");
-    const parameter = this.#declaration?.parameters.find((it) => it.name === name.split(" ").at(-1));
+    const parameter = this.#declaration?.parameters.find(
+      (it) => it.name === name.split(" ").at(-1),
+    );
     if (parameter === undefined) return nothing;
     // A node's own value falls back on the one that all nodes share.
     const shared = readParameter(scenario, parameter);

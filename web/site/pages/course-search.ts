@@ -25,13 +25,20 @@ export function resultsTemplate(library: Library, query: string): TemplateResult
   return html`<p class="dim" role="status">
       ${isEmpty ? texts.nothingFound(query.trim()) : texts.courseResults(cards.length, shown.length)}
     </p>
-    ${cards.length > 0 ? html`<ul class="route-cards">${cards}</ul>` : nothing}
-    ${term ? definitionTemplate(term) : nothing}
-    ${lessonListTemplate(new Itinerary(course), shown)}
+    ${
+      cards.length > 0
+        ? html`<ul class="route-cards">
+            ${cards}
+          </ul>`
+        : nothing
+    }
+    ${term ? definitionTemplate(term) : nothing} ${lessonListTemplate(new Itinerary(course), shown)}
     ${
       scenarios.length > 0
         ? html`<p class="course-links">
-            <a href=${pageAddress("scenarios", query.trim())}>${texts.scenariosFound(scenarios.length)}</a>
+            <a href=${pageAddress("scenarios", query.trim())}
+              >${texts.scenariosFound(scenarios.length)}</a
+            >
           </p>`
         : nothing
     }`;

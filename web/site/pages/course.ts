@@ -98,7 +98,11 @@ class CoursePage implements Page {
         <summary>${texts.allLessons(lessons.length)}</summary>
         <div class="course-state">
           ${continueTemplate(this.#whole)}
-          <progress aria-label=${texts.courseProgress} max=${lessons.length} value=${done}></progress>
+          <progress
+            aria-label=${texts.courseProgress}
+            max=${lessons.length}
+            value=${done}
+          ></progress>
           <span class="dim">${texts.lessonsDone(done, lessons.length)}</span>
         </div>
         <div class="course-chapters">${chapters.map(chapterTemplate)}</div>

@@ -13,7 +13,14 @@ import { OWN_NODE, pageAddress } from "../routes.js";
 import { protocolOf } from "../scenario-text.js";
 import { search } from "../search/search.js";
 import type { Results } from "../search/search.js";
-import { definitionTemplate, jumpTo, lessonLink, linkRow, pageTemplate, searchField } from "./layout.js";
+import {
+  definitionTemplate,
+  jumpTo,
+  lessonLink,
+  linkRow,
+  pageTemplate,
+  searchField,
+} from "./layout.js";
 import "./gallery.css";
 
 /** How many results of each kind are shown. Further scenarios are folded. */
@@ -128,11 +135,13 @@ class Gallery implements Page {
       title,
       href: pageAddress("glossary", name),
     }));
-    const routeLinks = routes.map(({ name, title }) => ({ title, href: pageAddress("route", name) }));
+    const routeLinks = routes.map(({ name, title }) => ({
+      title,
+      href: pageAddress("route", name),
+    }));
     return html`<section class="shelf">
       ${isPartial ? html`<p class="dim">${texts.closestMatches}</p>` : nothing}
-      ${best ? definitionTemplate(best) : nothing}
-      ${linkRow(texts.routesLabel, routeLinks)}
+      ${best ? definitionTemplate(best) : nothing} ${linkRow(texts.routesLabel, routeLinks)}
       ${linkRow(texts.lessonsLabel, lessons.slice(0, SHOWN.lessons).map(lessonLink))}
       ${linkRow(texts.termsLabel, termLinks)} ${cardsTemplate(scenarios.slice(0, SHOWN.scenarios))}
       ${this.#foldTemplate(RESULTS_FOLD, scenarios.slice(SHOWN.scenarios))}

@@ -47,7 +47,9 @@ export async function createPage(host: PageHost): Promise<Page> {
   const endTemplate = (): TemplateResult => {
     const left = missedAmong(lessons).length;
     return html`<p class="lead">${left > 0 ? texts.questionsLater(left) : texts.noQuestionsLeft}</p>
-      <a class="button filled" href=${pageAddress("course")}>${texts.backTo(texts.courseHeading)}</a>`;
+      <a class="button filled" href=${pageAddress("course")}
+        >${texts.backTo(texts.courseHeading)}</a
+      >`;
   };
   const template = (): TemplateResult => {
     const lesson = due[place];

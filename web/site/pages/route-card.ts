@@ -28,7 +28,9 @@ export function continueTemplate(itinerary: Itinerary): TemplateResult {
     progress.answerTo(it) >= 0 || it.steps.some((step) => progress.tasksDone(it, step) > 0);
   const label = lessons.some(isBegun) ? texts.continueWith : texts.startWith;
   const open = lesson.steps.findIndex((it) => progress.tasksDone(lesson, it) < it.tasks.length);
-  return html`<a class="button filled" href=${itinerary.addressOf(lesson, isBegun(lesson) ? open : 0)}
+  return html`<a
+    class="button filled"
+    href=${itinerary.addressOf(lesson, isBegun(lesson) ? open : 0)}
     >${label(lesson.title)}${icons.right}</a
   >`;
 }
@@ -78,7 +80,8 @@ export function leadTemplate(itinerary: Itinerary, review: unknown): TemplateRes
 /** `picture` is the course's own markup. */
 export function cardTemplate({ lessons, title, href, route }: Itinerary): TemplateResult {
   const done = progress.lessonsDone(lessons);
-  const count = done > 0 ? texts.lessonsDone(done, lessons.length) : texts.lessonCount(lessons.length);
+  const count =
+    done > 0 ? texts.lessonsDone(done, lessons.length) : texts.lessonCount(lessons.length);
   return html`<li>
     <a class="route-card" href=${href}>
       <span class="route-picture" aria-hidden="true" .innerHTML=${route?.picture ?? ""}></span>

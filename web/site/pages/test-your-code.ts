@@ -34,7 +34,9 @@ function template(): TemplateResult {
     <section>
       <h2>${texts.commandWayHeading}</h2>
       <p>${texts.commandWay}</p>
-      <pre tabindex="0"><code>happens-before maelstrom test -w broadcast --bin ./my-node</code></pre>
+      <pre
+        tabindex="0"
+      ><code>happens-before maelstrom test -w broadcast --bin ./my-node</code></pre>
       <p class="dim">${texts.manualIsIn(manual)}</p>
       ${REPOSITORY ? html`<a class="button" href="${REPOSITORY}/blob/HEAD/${manual}">${texts.readTheManual}</a>` : nothing}
     </section>`;

@@ -70,7 +70,9 @@ export class Assignments {
         <input maxlength=${LONGEST_TITLE} .value=${live(this.#title)} @input=${name}
       /></label>
       ${this.#linkTemplate()}
-      <div class="lesson-picker">${this.#course.chapters.map((it) => this.#chapterTemplate(it))}</div>
+      <div class="lesson-picker">
+        ${this.#course.chapters.map((it) => this.#chapterTemplate(it))}
+      </div>
     </section>`;
   }
 
@@ -126,7 +128,8 @@ export class Assignments {
     };
     return html`<details>
       <summary>
-        ${number} ${title} ${count > 0 ? html`<span class="dim">${texts.chosenCount(count)}</span>` : nothing}
+        ${number} ${title}
+        ${count > 0 ? html`<span class="dim">${texts.chosenCount(count)}</span>` : nothing}
       </summary>
       ${lessons.map(
         (lesson) =>

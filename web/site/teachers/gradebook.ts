@@ -71,7 +71,10 @@ export class Gradebook {
     const others = this.learners.filter(
       (it) => it.name !== name || it.exported !== exported || it.fileName !== fileName,
     );
-    this.learners = [...others, { name, fileName, exported, entries, predictions, unknown }].toSorted(
+    this.learners = [
+      ...others,
+      { name, fileName, exported, entries, predictions, unknown },
+    ].toSorted(
       // The order is the same in every browser and in the command.
       (a, b) => a.name.localeCompare(b.name, "en") || a.fileName.localeCompare(b.fileName, "en"),
     );

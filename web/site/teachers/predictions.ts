@@ -36,7 +36,9 @@ export function predictionsTemplate(
               return html`<li>
                 <meter aria-hidden="true" max=${chosen.length} value=${count}></meter>
                 <b>${count}</b>
-                <span>${option}${place === prediction.answer ? ` (${texts.rightAnswer})` : ""}</span>
+                <span
+                  >${option}${place === prediction.answer ? ` (${texts.rightAnswer})` : ""}</span
+                >
               </li>`;
             })}
           </ul>

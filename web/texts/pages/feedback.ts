@@ -1,5 +1,6 @@
 // The texts about a run that has not done its task.
 
+export const diagnosing = "Working out what happened…";
 export const notYet = "Not yet.";
 export const wantedColumn = "Wanted";
 export const reachedColumn = "This run";
@@ -29,9 +30,27 @@ const TOTALS: Readonly<Record<string, string>> = {
 export const totalCalled = (name: string) =>
   TOTALS[name] ?? name.replaceAll("-", " ").replace(/^[a-z](?!\d)/, (it) => it.toUpperCase());
 
+export const claimCalled = (property: string) =>
+  property.replace(/^leader$/, "There is a leader").replace(/^leader (\S+)$/, "$1 is the leader");
+
+/** The events that every protocol has. */
+const EVENTS: Readonly<Record<string, string>> = {
+  crash: "A node crashes",
+  kill: "A process is killed",
+  restart: "A node restarts",
+  pause: "A process pauses",
+  resume: "A paused process resumes",
+  wipe: "A disk is wiped",
+  drift: "A clock starts to drift",
+  partition: "The network is partitioned",
+  heal: "The network heals",
+  answer: "A client gets its reply",
+  "give-up": "A client gives up",
+};
+
 /** `about` is the protocol's description of the event. Its first clause says what happens. */
 export function eventCalled(name: string, node: string, about: string | undefined): string {
-  const what = about?.split(/[.:;](?: |$)/)[0] ?? `The event “${name}”`;
+  const what = about?.split(/[.:;](?: |$)/)[0] ?? EVENTS[name] ?? `The event “${name}”`;
   return node === "" ? what : `${what} (at ${node})`;
 }
 

@@ -14,7 +14,8 @@ export const allLessons = (lessons: number) => `All ${lessons} lessons, by chapt
 export const allRoutes = "All routes";
 export const routeProgress = "Progress on this route";
 export const allComplete = "You have completed all of it.";
-export const allTasksDone = "You have done every task. Only the questions that you missed are left.";
+export const allTasksDone =
+  "You have done every task. Only the questions that you missed are left.";
 export const routeNotFound = "No such route";
 export const noSuchRoute = (name: string) =>
   `This course has no route or lessons called “${name}”. Check that the link is complete.`;
@@ -27,8 +28,10 @@ export const lessonsMissing = (names: readonly string[]) =>
   `The link also names ${lessonCount(names.length)} that this course does not have: ${names.join(", ")}.`;
 
 export const searchTheCourse = "Search the course";
-export const courseSearchPlaceholder = "What do you want to understand? Try “customer charged twice”";
-export const searchNotLoaded = "The search could not be loaded. Check your connection, and type again.";
+export const courseSearchPlaceholder =
+  "What do you want to understand? Try “customer charged twice”";
+export const searchNotLoaded =
+  "The search could not be loaded. Check your connection, and type again.";
 export const courseResults = (routes: number, lessons: number) =>
   `Best matches: ${routes > 0 ? `${counted(routes, "route", "routes")} and ` : ""}${lessonCount(lessons)}`;
 export const scenariosFound = (scenarios: number) =>

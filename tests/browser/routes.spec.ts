@@ -1,0 +1,154 @@
+// Ways into the course, and tasks that take thought, with the real course.
+import type { Page } from "@playwright/test";
+import { axeViolations } from "./accessibility.js";
+import { openPage, PHONE, type Player, WIDE } from "./player.js";
+import { expect, test } from "./test.js";
+
+const button = (page: Page, name: string) => page.getByRole("button", { name });
+const link = (page: Page, name: string | RegExp) => page.getByRole("link", { name });
+const miss = (page: Page) => page.locator(".miss:visible");
+const playToEnd = (page: Page) =>
+  page.locator("happens-before").evaluate((player: Player) => void (player.time = 60e6));
+
+/** Goes on, past whatever is asked on the way, until these words are the current stop's. */
+async function goTo(page: Page, words: string) {
+  const current = page.locator(":is(.stop.current, .card-body):visible");
+  await expect(async () => {
+    if (!(await current.innerText()).includes(words))
+      await page.getByRole("button", { name: /^(Skip|Continue)$/ }).click();
+    await expect(current).toContainText(words, { timeout: 100 });
+  }).toPass({ intervals: [0] });
+}
+
+test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
+
+test("the first screen says what it is, and offers three ways on", async ({ page }) => {
+  await openPage(page, "./");
+  const ways = page.getByRole("navigation", { name: "Where to begin" }).getByRole("link");
+  for (const size of [WIDE, PHONE]) {
+    await page.setViewportSize(size);
+    await expect(page.locator(".banner p:visible")).toContainText("A course and a simulator");
+    await expect(ways).toHaveText([/course/, /Design/, /Test your own code/]);
+    for (const way of await ways.all()) await expect(way).toBeInViewport({ ratio: 1 });
+  }
+  await ways.last().click();
+  await link(page, "Open the editor").click();
+  await expect(page.getByRole("tabpanel", { name: "Code" })).toBeVisible();
+});
+
+test("search finds a route, which has its own order and explains its terms first", async ({
+  page,
+}) => {
+  await page.goto("./#course");
+  await expect(link(page, /^Start: A request gets no reply/).first()).toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole("searchbox").fill("customer charged twice");
+  await expect(page.locator(".lesson-list")).toContainText("idempoten", { ignoreCase: true });
+  await page.getByRole("searchbox").fill("interview");
+  await link(page, /^A design interview/).click();
+  await link(page, /^Start: When one server/).click();
+  await expect(page.locator(".lesson-place")).toHaveText(/A design interview\s+1 of \d+/);
+  await expect(page.locator(".primer")).toContainText("Percentile: The value below which");
+  await link(page, /^3 When you need a second/).click();
+  await goTo(page, "Stay with one machine");
+  await expect(link(page, /^Next: Load balancing/)).toHaveAttribute(
+    "href",
+    "#route/interview/load-balancing",
+  );
+  await page.goto("./#route/nowhere");
+  await expect(page.getByRole("alert")).toContainText("no route or lessons called “nowhere”");
+});
+
+test("a lesson hides what it does not need, and explains a wrong action", async ({ page }) => {
+  await openPage(page, "./#route/essentials/raft-elections");
+  await goTo(page, "elect a new leader, by taking");
+  await expect(page.locator(".outline, .seed, [role=tab], .actions button")).toHaveCount(0);
+  const crash = page.getByRole("group", { name: /^Crash/ });
+  await expect(crash.getByRole("button")).toHaveCount(5);
+  await crash.getByRole("button", { name: "n2" }).click();
+  await playToEnd(page);
+  await expect(miss(page)).toContainText("You crashed n2, a follower. n4 still leads");
+  await expect(miss(page)).not.toContainText(/earlier|later/);
+  expect(await axeViolations(page)).toEqual([]);
+  await button(page, "Try again").click();
+  await crash.getByRole("button", { name: "n4" }).click();
+  await playToEnd(page);
+  await expect(page.locator(".task.done")).toContainText("The heartbeats stopped");
+
+  await button(page, "Playground tools").click();
+  await page.getByRole("tab", { name: "Checks" }).click();
+  await expect(page.getByRole("tabpanel", { name: "Checks" })).not.toContainText(/failed|not met/);
+});
+
+test("a near miss shows the value reached beside the value wanted", async ({ page }) => {
+  await openPage(page, "./#course/queueing/2");
+  await goTo(page, "finish 1,400 requests");
+  const queue = page.getByRole("spinbutton", { name: "queue" });
+  await queue.fill("15");
+  await queue.press("Enter");
+  await expect(miss(page).getByRole("row").last()).toHaveText(/served.*at least 1400\s*1296/s);
+  await button(page, "Try again").click();
+  await button(page, "Increase workers").click();
+  await expect(page.locator(".task.done")).toBeVisible();
+});
+
+test("on a phone, a fix is chosen, and its question is answered before it is explained", async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONE);
+  await openPage(page, "./#course/raft-elections/3");
+  await goTo(page, "Choose the fix");
+  await button(page, "Have a leader step down").click();
+  await expect(miss(page)).toContainText("term 2 already has two leaders");
+  await expect(miss(page)).toBeInViewport({ ratio: 0.9 });
+  await button(page, "Write the vote to disk").click();
+  await expect(button(page, "Term 3")).toBeVisible();
+  await expect(page.locator("happens-before")).not.toContainText("n4 wins term 3");
+  await button(page, "Term 2").click();
+  await expect(page.locator(".card-body")).toContainText(/Not quite\.\s*n4 wins term 3/);
+});
+
+test("if the worker cannot start, a miss is still reported", async ({ page }) => {
+  await page.route(/replay-worker/, (route) => route.abort());
+  await openPage(page, "./#course/raft-elections/3");
+  await goTo(page, "Choose the fix");
+  await button(page, "Have a leader step down").click();
+  await expect(miss(page)).toContainText("ended without reaching the goal");
+});
+
+test("a missed prediction comes back after another lesson, and in the review", async ({ page }) => {
+  await openPage(page, "./#course/raft-elections");
+  await goTo(page, "Predict");
+  await button(page, "One, because").click();
+  await page.goto("./#course/merged-logs/2");
+  await goTo(page, "3 ms apart");
+  await button(page, "The first one happened first").click();
+  await page.goto("./#course/merged-logs/3");
+  await goTo(page, "Once more, from “Raft: electing a leader”");
+  await button(page, "Two, in different terms").click();
+  await page.goto("./#course/one-server");
+  await goTo(page, "You replace the four servers");
+  await button(page, "They get faster").click();
+
+  await page.goto("./#course");
+  await link(page, "1 question that you missed is ready").click();
+  await button(page, "Nothing, unless a message").click();
+  expect(await axeViolations(page)).toEqual([]);
+  await button(page, "Continue").click();
+  await expect(page.getByText("There are none left.")).toBeVisible();
+});
+
+test("a lesson's own page needs no script, and leads into the lesson", async ({
+  page,
+  browser,
+}) => {
+  const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
+  await plain.goto("./");
+  await link(plain, "Fencing tokens").click();
+  await expect(plain.getByRole("heading", { level: 1 })).toHaveText("Fencing tokens");
+  await page.goto(plain.url());
+  await plain.close();
+  expect(await axeViolations(page)).toEqual([]);
+  await link(page, "Start the interactive lesson").click();
+  await expect(page.locator(".guide-title")).toHaveText("Fencing tokens");
+});

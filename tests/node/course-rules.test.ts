@@ -1,0 +1,87 @@
+// What the real course promises beyond its format: routes explain their terms, and tasks take thought.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { compileCourse, COURSE_FOLDER } from "../../scripts/build/course/compile.js";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
+import type { EngineClass } from "../../web/engine/interface.js";
+import { exerciseSource, notesIn, withSolution } from "../../web/player/panels/tasks.js";
+import { tasksOf } from "../../web/site/course/claims.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { trialOf, withEngine } from "../../web/site/feedback/trial.js";
+import { sample } from "../sample.js";
+import { unexplainedTerms } from "./route-terms.js";
+
+const Engine: EngineClass = await loadEngine();
+const { course } = compileCourse();
+const tasks = tasksOf(lessonsOf(course)).filter(({ task }) => task.program === undefined);
+/** More would be a lesson of their own, so the route should have that lesson first. */
+const MOST_TERMS = 4;
+
+test.each(course.routes)("the route $name explains each term before it uses it", (route) => {
+  const remedy = 'Set the term in bold in that lesson, or add ", after **term**" to its item.';
+  expect(unexplainedTerms(course, route), remedy).toEqual([]);
+  expect(route.stages.filter(({ terms }) => terms.length > MOST_TERMS)).toEqual([]);
+});
+
+test("a term is found if its lesson comes too late", () => {
+  const routeOf = (...lessons: string[]) => ({
+    name: "",
+    title: "",
+    summary: "",
+    keywords: [],
+    stages: lessons.map((lesson) => ({ lesson, label: "", terms: [] })),
+  });
+  const early = unexplainedTerms(course, routeOf("raft-elections", "failure-detection"));
+  expect(early).toContain("raft-elections: Heartbeat");
+  const late = unexplainedTerms(course, routeOf("failure-detection", "raft-elections"));
+  expect(late).not.toContain("raft-elections: Heartbeat");
+});
+
+test("no task only flips a switch: it offers choices, or it asks a question", () => {
+  const flips = tasks.filter(({ step, task: { solution, choices, question } }) => {
+    const name = /^set (\S+) [a-z-]+$/.exec(solution)?.[1];
+    if (choices || question || name === undefined)
+      return !choices && solution.startsWith("protocol ");
+    const { parameters } = withEngine(Engine, step.text, (engine) => engine.declaration());
+    const unit = parameters.find((it) => it.name === name)?.unit;
+    return typeof unit === "object" && unit.Choice.length === 2;
+  });
+  expect(flips.map(({ lesson, task }) => `${lesson.name}: ${task.goal}`)).toEqual([]);
+});
+
+const files = readdirSync(COURSE_FOLDER, { recursive: true, encoding: "utf8" });
+
+/** The goals in a lesson's file, with the comments that the compiled course leaves out. */
+function writtenIn(name: string) {
+  const file = files.find((it) => new RegExp(`^\\d.*[/\\\\]\\d+-${name}\\.md$`).test(it)) ?? "";
+  return notesIn(readFileSync(join(COURSE_FOLDER, file), "utf8"));
+}
+
+test("a wrong answer has a sentence, unless the rule that it breaks speaks for it", () => {
+  const bare = tasks.flatMap(({ lesson, step, task }) =>
+    writtenIn(lesson.name)
+      .flatMap(({ goal, notes }) => (goal === task.goal ? notes : []))
+      .filter(
+        ({ kind, text }) => kind === "wrong" && !task.mistakes?.some((it) => it.edits === text),
+      )
+      .map(({ text }) => ({ step, goal: task.goal, edits: text })),
+  );
+  const silent = sample(bare, 20).filter(({ step, goal, edits }) => {
+    const judged = { source: exerciseSource(step), goal };
+    return trialOf(Engine, withSolution(step.text, edits), judged).objection === "";
+  });
+  expect(silent.map(({ goal, edits }) => `${goal}: ${edits}`)).toEqual([]);
+});
+
+test("the right choice is given away neither by its place nor by its length", () => {
+  const offered = tasks.flatMap(({ task: { choices, solution } }) => {
+    const right = choices?.findIndex(({ edits }) => edits === solution) ?? -1;
+    const lengths = choices?.map(({ label }) => label.length) ?? [];
+    return choices ? { right, isLongest: lengths[right] === Math.max(...lengths) } : [];
+  });
+  const share = (has: (it: (typeof offered)[number]) => boolean): number =>
+    offered.filter(has).length / offered.length;
+  for (const place of [0, 1, 2]) expect(share(({ right }) => right === place)).toBeLessThan(0.5);
+  expect(share(({ isLongest }) => isLongest)).toBeLessThan(0.5);
+});

@@ -1,0 +1,117 @@
+// What a lesson says about a run that has missed its task. The claims are checked by other means: by the
+// teachers' replay, by the inspector, and by trying every time.
+import { expect, test } from "vitest";
+import { compileCourse } from "../../scripts/build/course/compile.js";
+import { loadEngine } from "../../scripts/lib/engine.mjs";
+import type { EngineClass } from "../../web/engine/interface.js";
+import { exerciseSource, withSolution } from "../../web/player/panels/tasks.js";
+import { replay } from "../../web/site/answers/replay.js";
+import { tasksOf } from "../../web/site/course/claims.js";
+import type { CourseTask } from "../../web/site/course/claims.js";
+import { lessonsOf } from "../../web/site/course/library.js";
+import { diagnose } from "../../web/site/feedback/diagnose.js";
+import { withEngine } from "../../web/site/feedback/trial.js";
+import { dice, FIRST_SEED } from "../random.js";
+import { sample } from "../sample.js";
+import { attemptsAt } from "./attempts.js";
+
+const Engine: EngineClass = await loadEngine();
+const tasks = tasksOf(lessonsOf(compileCourse().course));
+
+function missAt(name: string, place: number, edits: string) {
+  const found = tasks.filter(({ lesson }) => lesson.name === name)[place];
+  if (found === undefined) throw new Error(`${name} has no task ${place + 1}.`);
+  const { step, task } = found;
+  return diagnose(Engine, { scenario: withSolution(step.text, edits), step, goal: task.goal });
+}
+
+function isVerified({ step, task }: CourseTask, scenario: string): boolean {
+  const answer = { scenario, source: exerciseSource(step), goals: [task.goal] };
+  return replay(Engine, answer).assessments[0]?.reached !== undefined;
+}
+
+test("a sentence covers the same mistake at another node and time, and no other", () => {
+  for (const edits of ["at 350ms crash n2", "at 610ms crash n5"])
+    expect(missAt("raft-elections", 0, edits)?.sentence).toMatch(/^You crashed n[25], a follower/);
+  // n4 is not the leader yet, so another server wins, and "n4 still leads" would be false.
+  expect(missAt("raft-elections", 0, "at 100ms crash n4")?.sentence).toBeUndefined();
+  expect(missAt("raft-elections", 0, "at 350ms crash n1; loss 1%")?.sentence).toBeUndefined();
+  // The sentence is about a web server, and d2 is a name server.
+  expect(missAt("dns", 0, "at 1500ms crash d2")?.sentence).toBeUndefined();
+  expect(missAt("dns", 1, "set dns-ttl 45s")?.sentence).toContain("With a longer TTL");
+});
+
+test.each([
+  ["raft-elections", 0, "at 350ms crash n2"],
+  ["sagas", 0, "at 100ms tell n3 fail"],
+  ["write-ahead-log", 1, "at 380ms pause n1 for 50ms"],
+  ["lamport-clocks", 0, "at 200ms tell n3 send n2"],
+  ["lowes-attack", 1, "at 200ms tell n3 forward"],
+])("a wrong action gets a sentence, and no advice about its time: %s", (name, place, edits) => {
+  expect(missAt(name, place, edits)).toMatchObject({
+    sentence: expect.any(String),
+    timing: undefined,
+  });
+});
+
+test("a right action at the wrong time is told which way to move", () => {
+  expect(missAt("lamport-clocks", 0, "at 130ms tell n3 send n1")?.timing?.direction).toBe("later");
+  expect(missAt("dual-writes", 0, "at 700ms crash n1")?.timing?.direction).toBe("earlier");
+});
+
+test("any other attempt gets its outcome, and the value reached beside the value wanted", () => {
+  expect(missAt("queueing", 1, "set queue 15")).toMatchObject({
+    sentence: undefined,
+    outcome: expect.stringContaining("requests succeeded"),
+    readings: [{ subject: "n1's “served”, at the end", wanted: "at least 1400", reached: "1296" }],
+  });
+  expect(missAt("raft-elections", 0, "at 350ms restart n2")).toMatchObject({
+    idle: ["at 350ms restart n2"],
+    readings: [{ subject: expect.stringContaining("leader"), wanted: "twice", reached: "once" }],
+  });
+});
+
+test("an answer that only needs more time is no miss", () => {
+  expect(missAt("raft-elections", 0, "at 890ms crash leader")).toBeUndefined();
+});
+
+const named = (some: readonly CourseTask[]) => some.map((it) => ({ ...it, name: it.task.goal }));
+
+test.each(named(sample(tasks.filter(({ task }) => task.mistakes))))(
+  "each written mistake gets its own sentence: $name",
+  ({ step, task }) => {
+    for (const { edits, sentence } of task.mistakes ?? []) {
+      const scenario = withSolution(step.text, edits);
+      const said = diagnose(Engine, { scenario, step, goal: task.goal })?.sentence;
+      const node = /\b[a-z]\d+\b/.exec(edits)?.[0] ?? "";
+      expect(said, edits).toBe(sentence.replaceAll("{node}", node));
+    }
+  },
+);
+
+const withTools = named(tasks.filter(({ task }) => task.tools));
+
+test.each(sample(withTools))(`feedback is true of seed ${FIRST_SEED}'s attempts: $name`, (it) => {
+  const { step, task } = it;
+  const random = dice(FIRST_SEED + withTools.indexOf(it));
+  for (const { scenario, words, timeMs } of attemptsAt(Engine, it, random)) {
+    const miss = diagnose(Engine, { scenario, step, goal: task.goal });
+    if (isVerified(it, scenario)) expect(miss, words).toBeUndefined();
+    if (miss === undefined) continue;
+    withEngine(Engine, scenario, (engine) => {
+      engine.seek(engine.end() ?? 0);
+      const verdict = engine.assess(exerciseSource(step)).find(({ goal }) => goal === task.goal);
+      expect(miss.readings.length > 0 || verdict?.objection !== "", words).toBe(true);
+      for (const { subject, reached } of miss.readings) {
+        const [, node = "", field] = /^(\w+)'s “(.*)”/.exec(subject) ?? [];
+        const shown = engine.inspect(node)?.fields.find(([name]) => name === field)?.[1];
+        if (shown !== undefined) expect(reached, words).toBe(shown);
+      }
+    });
+    if (timeMs === undefined) expect(miss.timing, words).toBeUndefined();
+    if (miss.timing === undefined) continue;
+    const movedUs = Number(/^at (\d+)us /m.exec(miss.timing.scenario)?.[1]);
+    expect(isVerified(it, withSolution(step.text, `at ${movedUs}us ${words}`)), words).toBe(true);
+    expect(miss.timing.direction).toBe(movedUs < (timeMs ?? 0) * 1000 ? "earlier" : "later");
+  }
+});
