@@ -90,7 +90,7 @@ test("a parameter that is fixed during a run is in view under From now on", asyn
   await openWholeLesson(page, "./#course/consistent-hashing/1");
   await chooseTask(page, 0);
   await button(page, "Change parameters").click();
-  const row = page.locator('[data-setting="set placement"]');
+  const row = page.locator('.settings [data-setting="set placement"]');
   await expect(row.getByRole("combobox")).toBeInViewport({ ratio: 1 });
   await expect(row).toContainText("A change applies to the whole run.");
 });

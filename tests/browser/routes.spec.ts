@@ -4,7 +4,7 @@ import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
 
-const button = (page: Page, name: string) => page.getByRole("button", { name });
+const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
 const link = (page: Page, name: string | RegExp) => page.getByRole("link", { name });
 const miss = (page: Page) => page.locator(".miss:visible");
 const playToEnd = (page: Page) =>
@@ -88,7 +88,7 @@ test("a near miss shows the value reached beside the value wanted", async ({ pag
   await queue.press("Enter");
   await expect(miss(page).getByRole("row").last()).toHaveText(/served.*at least 1400\s*1296/s);
   await button(page, "Try again").click();
-  await button(page, "Increase workers").click();
+  await button(page, "workers: one more").click();
   await expect(page.locator(".task.done")).toBeVisible();
 });
 
@@ -102,9 +102,9 @@ test("on a phone, a fix is chosen, and its question is answered before it is exp
   await expect(miss(page)).toContainText("term 2 already has two leaders");
   await expect(miss(page)).toBeInViewport({ ratio: 0.9 });
   await button(page, "Write the vote to disk").click();
-  await expect(button(page, "Term 3")).toBeVisible();
+  await expect(button(page, /^Term 3$/)).toBeVisible();
   await expect(page.locator("happens-before")).not.toContainText("n4 wins term 3");
-  await button(page, "Term 2").click();
+  await button(page, /^Term 2$/).click();
   await expect(page.locator(".card-body")).toContainText(/Not quite\.\s*n4 wins term 3/);
 });
 

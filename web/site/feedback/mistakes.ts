@@ -62,7 +62,8 @@ export function sentenceFor(attempt: Trial, matching: Matching): string | undefi
       const isMoved = pairs.some(
         ([a, b]) => a.words.startsWith("at ") && a.amounts[0] !== b.amounts[0],
       );
-      return { edits, from, node, isExact, isMoved, sentence: sentence.replaceAll(ANY_NODE, node) };
+      const said = sentence.replaceAll(ANY_NODE, node);
+      return { edits, from, node, isExact, isMoved, size: pairs.length, sentence: said };
     });
   });
   return candidates
