@@ -1,7 +1,7 @@
 // Ways into the course, and tasks that take thought, with the real course.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
-import { openPage, PHONE, type Player, WIDE } from "./player.js";
+import { apply, openPage, PHONE, type Player, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
@@ -106,6 +106,23 @@ test("on a phone, a fix is chosen, and its question is answered before it is exp
   await expect(page.locator("happens-before")).not.toContainText("n4 wins term 3");
   await button(page, /^Term 2$/).click();
   await expect(page.locator(".card-body")).toContainText(/Not quite\.\s*n4 wins term 3/);
+});
+
+test("a wrong answer is explained even if it solves the next task", async ({ page }) => {
+  await openPage(page, "./#course/idempotency");
+  await goTo(page, "Interfere so that c1 retries");
+  await apply(page, "drop n1->c1 reply #1");
+  await playToEnd(page);
+  await expect(miss(page)).toContainText("n1 had already added 1 when its reply was lost");
+});
+
+test("a task keeps its choices while another tab is open", async ({ page }) => {
+  await openPage(page, "./#course/raft-elections/3");
+  await goTo(page, "Choose the fix");
+  await button(page, "Playground tools").click();
+  await page.getByRole("tab", { name: "Scenario" }).click();
+  await button(page, "Have a leader step down").click();
+  await expect(miss(page)).toContainText("term 2 already has two leaders");
 });
 
 test("if the worker cannot start, a miss is still reported", async ({ page }) => {

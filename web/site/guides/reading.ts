@@ -268,9 +268,11 @@ export class Reading {
     const other = this.stops[place];
     if (stop?.kind !== "task" || other?.kind !== "task") return place;
     const own = this.#lab.goals.states.find(({ goal }) => goal === stop.task.goal);
-    // A wrong choice may solve another task, but the reader should first see why it is wrong here.
-    const isChoosing = stop.task.choices !== undefined && this.isOpen(stop);
-    const hasOwnNews = own?.reached !== undefined || Boolean(own?.objection) || isChoosing;
+    // A wrong answer may solve another task, but the reader should first see why it is wrong here.
+    const { choices, mistakes } = stop.task;
+    const isMistake = choices ?? mistakes?.some(({ edits }) => edits === other.task.solution);
+    const isMistaken = Boolean(isMistake) && this.isOpen(stop);
+    const hasOwnNews = own?.reached !== undefined || Boolean(own?.objection) || isMistaken;
     const isSolvedAhead =
       place > this.place && !this.isOpen(other) && other.task.solution !== WATCH;
     return isSolvedAhead && !hasOwnNews ? place : this.place;

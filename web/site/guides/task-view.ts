@@ -53,7 +53,7 @@ export class TaskView {
     this.#coach.ask(this.#attemptAt(task));
   }
 
-  /** Where Settings or the design editor is open above the task, it needs no controls of its own. */
+  /** Where Settings or the design editor is open above the task, it needs only its choices. */
   template(task: LessonTask, isPinned: boolean): unknown {
     const { goal, question } = task;
     const { goals } = this.#lab;
@@ -61,7 +61,8 @@ export class TaskView {
     const isDone = progress.hasTask(this.#lesson, this.#step, goal);
     const state = goals.states.find((it) => it.goal === goal);
     const diagnosis = isCurrent ? this.diagnosis : undefined;
-    const hasWork = isCurrent && !isPinned && state?.reached === undefined;
+    const hasControls = !isPinned || task.choices !== undefined;
+    const hasWork = isCurrent && hasControls && state?.reached === undefined;
     const body = html`${isDone && question ? this.#questionTemplate(task, question) : nothing}
     ${hasWork ? this.#controlsTemplate(task) : nothing}
     ${diagnosis ? missTemplate(diagnosis, this.#objectionTo(task), this.#againTemplate(task)) : nothing}`;
