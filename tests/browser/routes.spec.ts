@@ -125,6 +125,16 @@ test("a task keeps its choices while another tab is open", async ({ page }) => {
   await expect(miss(page)).toContainText("term 2 already has two leaders");
 });
 
+test("the task after a choice begins with the original run", async ({ page }) => {
+  await openPage(page, "./#course/health-checks/3");
+  await goTo(page, "Choose the fix");
+  await button(page, "Ignore the health checks").click();
+  await expect(page.locator(".stop.current .task.done")).toBeVisible();
+  await goTo(page, "Leave the bug on");
+  await button(page, "workers: one more").click();
+  await expect(page.locator(".stop.current .task.done")).toBeVisible();
+});
+
 test("if the worker cannot start, a miss is still reported", async ({ page }) => {
   await page.route(/replay-worker/, (route) => route.abort());
   await openPage(page, "./#course/raft-elections/3");

@@ -2,7 +2,8 @@
 // run, and playing or changing the run moves the place.
 
 import { codeOf } from "../../player/code/program.js";
-import { labStageOf, WATCH } from "../../player/panels/tasks.js";
+import { withoutEnd } from "../../player/input/run-end.js";
+import { labStageOf, WATCH, withSolution } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { HappensBefore } from "../../player/player.js";
 import { clockText } from "../../shared/format.js";
@@ -290,9 +291,19 @@ export class Reading {
     if (task.solution === WATCH) return;
     if (!lab.goals.isEdited) this.#restore();
     if (!isOpen || this.hasProgram) return;
+    if (this.#showsChoiceOfAnother(task)) this.#swap(this.#step.text, 0);
     this.#pauseAt(
       lab.goals.isEdited ? startOf(task, this.#step.text, lab.scenario) : givenStartOf(task),
     );
+  }
+
+  /** A choice belongs to its task, and the next task has no control that would take it back. */
+  #showsChoiceOfAnother({ goal }: Task): boolean {
+    const { text, tasks } = this.#step;
+    const onStage = withoutEnd(this.#lab.scenario);
+    return tasks
+      .flatMap((other) => (other.goal === goal ? [] : (other.choices ?? [])))
+      .some(({ edits }) => withoutEnd(withSolution(text, edits)) === onStage);
   }
 
   #pauseAt(startUs: number): void {
