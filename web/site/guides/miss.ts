@@ -27,7 +27,7 @@ export function missTemplate(
 function findingsTemplate(miss: Miss, objection: string): TemplateResult {
   const { sentence, outcome, readings, idle, timing } = miss;
   const advice = timing?.direction === "earlier" ? texts.worksEarlier : texts.worksLater;
-  const words = [sentence ?? (objection || outcome), ...idle.map(texts.hadNoEffect)];
+  const words = [sentence ?? `${objection} ${outcome}`.trim(), ...idle.map(texts.hadNoEffect)];
   return html`<p><b>${texts.notYet}</b> ${words.join(" ")}</p>
     ${sentence === undefined && objection === "" ? readingsTemplate(readings) : nothing}
     ${timing ? html`<p>${advice}</p>` : nothing}`;
