@@ -1,7 +1,7 @@
 // Ways into the course, and tasks that take thought, with the real course.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
-import { apply, openPage, PHONE, type Player, WIDE } from "./player.js";
+import { openPage, PHONE, type Player, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
@@ -111,7 +111,7 @@ test("on a phone, a fix is chosen, and its question is answered before it is exp
 test("a wrong answer is explained even if it solves the next task", async ({ page }) => {
   await openPage(page, "./#course/idempotency");
   await goTo(page, "Interfere so that c1 retries");
-  await apply(page, "drop n1->c1 reply #1");
+  await page.locator("happens-before").evaluate((it: Player) => it.apply("drop n1->c1 reply #1"));
   await playToEnd(page);
   await expect(miss(page)).toContainText("n1 had already added 1 when its reply was lost");
 });

@@ -36,9 +36,16 @@ test("a sentence covers the same mistake at another node and time, and no other"
   // n4 is not the leader yet, so another server wins, and "n4 still leads" would be false.
   expect(missAt("raft-elections", 0, "at 100ms crash n4")?.sentence).toBeUndefined();
   expect(missAt("raft-elections", 0, "at 350ms crash n1; loss 1%")?.sentence).toBeUndefined();
-  // The sentence is about a web server, and d2 is a name server.
-  expect(missAt("dns", 0, "at 1500ms crash d2")?.sentence).toBeUndefined();
+  // An earlier sentence is about any web server, but d2 is a name server.
+  expect(missAt("dns", 0, "at 1500ms crash d2")?.sentence).toMatch(/^d2 keeps com/);
   expect(missAt("dns", 1, "set dns-ttl 45s")?.sentence).toContain("With a longer TTL");
+});
+
+test("a mistake is recognised in the form in which the page writes it", () => {
+  const dropped = missAt("idempotency", 0, "at 165ms drop n1->c1 reply #1");
+  expect(dropped?.sentence).toContain("its reply was lost");
+  const parted = missAt("primary-backup", 0, "at 500ms partition n3 n2 | n1");
+  expect(parted?.sentence).toContain("n1 is still running");
 });
 
 test.each([

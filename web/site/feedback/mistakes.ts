@@ -29,7 +29,18 @@ const ANY_NODE = "{node}";
 const NODE = /\b[a-z]\d+\b/;
 const AMOUNT = /(?<![\w#])\d+(?:\.\d+)?(?:us|ms|s|min|ppm|%)?(?!\w)/g;
 
-function shapeOf(line: string): Shape {
+/** A click on a message writes a time, but the message's name already says when it is. */
+const TIME_OF_MESSAGE = /^at \S+ (?=(?:drop|hold|delay|duplicate) .*#\d)/;
+
+const inOrder = (sides: string): string =>
+  sides
+    .split(" | ")
+    .map((side) => side.split(" ").toSorted().join(" "))
+    .toSorted()
+    .join(" | ");
+
+function shapeOf(written: string): Shape {
+  const line = written.replace(TIME_OF_MESSAGE, "").replace(/(?<= partition ).*/, inOrder);
   const amounts = [...line.matchAll(AMOUNT)].map(([it]) => timeOf(it) ?? Number.parseFloat(it));
   return { words: line.replaceAll(AMOUNT, "_"), node: NODE.exec(line)?.[0] ?? "", amounts };
 }
