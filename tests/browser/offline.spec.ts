@@ -80,7 +80,7 @@ test("a first visit saves Raft and the full engine, and says what is not saved",
   await expect(notice(page)).toContainText("has not been saved in this browser");
   await expect(page.getByRole("alert")).toContainText("could not be loaded");
   await host.setOffline(page, false);
-  await expect(page.getByRole("tab", { name: "Lesson" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Continue" })).toBeVisible();
   await expect.poll(() => scenarioOf(page)).toContain("protocol pbft");
   await expect(notice(page)).toHaveCount(0);
 });

@@ -174,7 +174,9 @@ export class ActionBar {
           action.key === "" ? texts.pressEnter : texts.pressKey(action.key),
         );
     };
-    const main = this.#isLed || this.#deps.panel.guide?.banner ? "button" : "button filled";
+    // A banner has the page's main button, unless the engine has stopped.
+    const isOutranked = this.#deps.panel.guide?.banner && action.action !== "!revive";
+    const main = this.#isLed || isOutranked ? "button" : "button filled";
     const filled = first ? (action.action === "!why" ? "button bad" : main) : "button";
     return html`<button
       class=${filled}
