@@ -150,7 +150,8 @@ export class Reading {
       return texts.endedWithoutGoal;
     if (this.awaitsPlay && !this.#isObjected) return texts.pausedAfterChange;
     // A choice or a setting applies to the whole run, so it does not matter where the run stands.
-    if (stop.task.choices || stop.task.tools?.every(({ kind }) => kind === "setting")) return "";
+    const { choices, tools } = stop.task;
+    if (choices || tools?.every(({ kind }) => kind === "setting" || kind === "faults")) return "";
     if (time > 0 && time === givenStartOf(stop.task) && !goals.isEdited)
       return texts.pausedForTask(clockText(time + 1));
     if (this.#rewoundUs === time) {
