@@ -24,14 +24,15 @@ test.each(course.routes)("the route $name explains each term before it uses it",
   expect(route.stages.filter(({ terms }) => terms.length > MOST_TERMS)).toEqual([]);
 });
 
+const routeOf = (...lessons: string[]) => ({
+  name: "",
+  title: "",
+  summary: "",
+  keywords: [],
+  stages: lessons.map((lesson) => ({ lesson, label: "", terms: [] })),
+});
+
 test("a term is found if its lesson comes too late", () => {
-  const routeOf = (...lessons: string[]) => ({
-    name: "",
-    title: "",
-    summary: "",
-    keywords: [],
-    stages: lessons.map((lesson) => ({ lesson, label: "", terms: [] })),
-  });
   const early = unexplainedTerms(course, routeOf("raft-elections", "failure-detection"));
   expect(early).toContain("raft-elections: Heartbeat");
   const late = unexplainedTerms(course, routeOf("failure-detection", "raft-elections"));

@@ -54,6 +54,8 @@ test.each([undefined, "{", "[7]", '{"one":null}'])(
   },
 );
 
+const opened = (address = "") => routeOf(new URL(address, "https://example.org").hash);
+
 test.each(["Week 3", "a/b: 100% #1, <b>?", "第3週 🎓"])(
   "the assignment %s survives its link",
   (title) => {
@@ -62,7 +64,6 @@ test.each(["Week 3", "a/b: 100% #1, <b>?", "第3週 🎓"])(
     const name = assignmentName(title, ["two", "gone", "one", "two"]);
     const assignment = Itinerary.called(course, name);
     expect(assignment).toMatchObject({ title, lessons: [two, one], missing: ["gone"] });
-    const opened = (address = "") => routeOf(new URL(address, "https://example.org").hash);
     expect(opened(assignment?.href)).toEqual({ kind: "page", name: "route", detail: name });
     const place = { kind: "lesson", name: "one", place: 1, via: name };
     expect(opened(assignment?.addressOf(one, 1))).toEqual(place);

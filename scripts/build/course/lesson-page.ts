@@ -142,14 +142,16 @@ export function lessonHtml(course: Course, lesson: Lesson, site: string): string
   return pageOf(head, site, parts.join("\n"));
 }
 
+const indexItem = (lesson: Lesson): string =>
+  `${link(`../${lessonPage(lesson.name)}`, lesson.title)} <span class="dim">${escapeHtml(descriptionOf(lesson))}</span>`;
+
+const indexSection = ({ title, introduction, lessons }: Chapter): string =>
+  `<h2>${escapeHtml(title)}</h2>\n<p>${escapeHtml(introduction)}</p>\n${list(lessons.map(indexItem))}`;
+
 export function indexHtml({ chapters }: Course, site: string): string {
-  const item = (lesson: Lesson): string =>
-    `${link(`../${lessonPage(lesson.name)}`, lesson.title)} <span class="dim">${escapeHtml(descriptionOf(lesson))}</span>`;
-  const section = ({ title, introduction, lessons }: Chapter): string =>
-    `<h2>${escapeHtml(title)}</h2>\n<p>${escapeHtml(introduction)}</p>\n${list(lessons.map(item))}`;
   const title = siteTexts.everyLesson;
   const head = { title, description: siteTexts.siteDescription, path: "lessons/index.html" };
-  return pageOf(head, site, [`<h1>${title}</h1>`, ...chapters.map(section)].join("\n"));
+  return pageOf(head, site, [`<h1>${title}</h1>`, ...chapters.map(indexSection)].join("\n"));
 }
 
 /** The list of all lessons for the home page. */

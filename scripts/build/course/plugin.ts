@@ -55,11 +55,15 @@ export function coursePlugin(): Plugin {
       middlewares.use("/lessons/", (request, response, next) => {
         const path = `lessons${request.url?.replace(/\?.*/, "")}`;
         const send = async (): Promise<void> => {
-          const content = await lessonFiles(course(), "").get(path)?.();
-          if (content === undefined) response.writeHead(404).end();
-          else response.setHeader("content-type", TYPES[extname(path)] ?? "").end(content);
+          try {
+            const content = await lessonFiles(course(), "").get(path)?.();
+            if (content === undefined) response.writeHead(404).end();
+            else response.setHeader("content-type", TYPES[extname(path)] ?? "").end(content);
+          } catch (error: unknown) {
+            next(error);
+          }
         };
-        send().catch(next);
+        void send();
       });
     },
   };

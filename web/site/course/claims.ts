@@ -1,15 +1,14 @@
 // Matches the tasks in a progress file with those of this site's course.
 
-import type { Task } from "../../player/panels/tasks.js";
 import { taskKeys } from "./keys.js";
-import type { Lesson, Step } from "./model.js";
+import type { Lesson, LessonTask, Step } from "./model.js";
 import type { ProgressFile } from "./progress-file.js";
 import type { Proof } from "./proof.js";
 
 export interface CourseTask {
   readonly lesson: Lesson;
   readonly step: Step;
-  readonly task: Task;
+  readonly task: LessonTask;
 }
 
 /** A task that a file lists as done. */

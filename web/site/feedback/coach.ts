@@ -27,7 +27,7 @@ export class Coach {
     if (this.known(attempt) !== undefined) return;
     const entry: { attempt: Attempt; diagnosis: Diagnosis } = { attempt, diagnosis: "pending" };
     this.#latest = entry;
-    queue = queue.then(async () => {
+    const work = async (): Promise<void> => {
       if (this.#latest !== entry) return;
       try {
         entry.diagnosis = (await replayer.diagnose(attempt)) ?? "solved";
@@ -36,6 +36,7 @@ export class Coach {
         entry.diagnosis = "unknown";
       }
       this.#changed();
-    });
+    };
+    queue = queue.then(work);
   }
 }

@@ -69,7 +69,7 @@ export function readingsOf(engine: Engine, { broken, property, events }: Conditi
     readings.push(propertyReading(property, verdict.detail));
   const seen = engine.goals().filter((it) => it.text.startsWith(PROBE) && it.reached !== undefined);
   if (events && seen.length < events.count) {
-    const about = engine.declaration().events.find(({ name }) => name === events.name)?.about;
+    const about = engine.declaration().events.find((it) => it.name === events.name)?.about;
     const subject = texts.eventCalled(events.name, events.node, about);
     readings.push({
       subject,

@@ -16,6 +16,9 @@ function nextOf({ route, lessons }: Itinerary): Lesson | undefined {
   return route ? lessons.find((it) => !progress.isDone(it)) : progress.nextLesson(lessons);
 }
 
+const isBegun = (it: Lesson): boolean =>
+  progress.answerTo(it) >= 0 || it.steps.some((step) => progress.tasksDone(it, step) > 0);
+
 /** The button to the next lesson, which opens at its first unfinished step. */
 export function continueTemplate(itinerary: Itinerary): TemplateResult {
   const { lessons } = itinerary;
@@ -24,8 +27,6 @@ export function continueTemplate(itinerary: Itinerary): TemplateResult {
     const isMissed = missedAmong(lessons).length > 0;
     return html`<strong>${isMissed ? texts.allTasksDone : texts.allComplete}</strong>`;
   }
-  const isBegun = (it: Lesson): boolean =>
-    progress.answerTo(it) >= 0 || it.steps.some((step) => progress.tasksDone(it, step) > 0);
   const label = lessons.some(isBegun) ? texts.continueWith : texts.startWith;
   const open = lesson.steps.findIndex((it) => progress.tasksDone(lesson, it) < it.tasks.length);
   return html`<a
