@@ -17,6 +17,7 @@ import type { Actions } from "./actions.js";
 import {
   asksWhy,
   fitting,
+  isOfScenario,
   isRewrite,
   ranked,
   usualActions,
@@ -115,14 +116,17 @@ export class ActionBar {
       return session?.recorded ? [replay] : [...rewrites, goOn, replay];
     if (isAtSharedInstant && !this.#isLed && !clock?.playing)
       return [command(texts.playFromHere, "!play"), replay, ...rewrites];
-    return ranked(actions, loadActions(this.#deps.run), view?.text);
+    const all = ranked(actions, loadActions(this.#deps.run), view?.text);
+    return this.#deps.panel.guide?.isFocused && !asksWhy(all) ? all.filter(isOfScenario) : all;
   }
 
   #buttons(): ActionView[] {
     const { shell, views } = this.#deps;
     if (!shell.phone) return fitting(this.#offered(), shell.actionsPx);
-    // In the space-time view, a phone's only button leads back to the stage.
-    return views.mode === "stage" ? this.#offered().slice(0, 1) : [];
+    // In the space-time view, a phone's only button leads back to the stage. A lesson needs the room.
+    return views.mode === "stage" && !this.#deps.panel.guide?.isFocused
+      ? this.#offered().slice(0, 1)
+      : [];
   }
 
   template(): TemplateResult {
@@ -170,7 +174,9 @@ export class ActionBar {
           action.key === "" ? texts.pressEnter : texts.pressKey(action.key),
         );
     };
-    const main = this.#isLed ? "button" : "button filled";
+    // A banner has the page's main button, unless the engine has stopped.
+    const isOutranked = this.#deps.panel.guide?.banner && action.action !== "!revive";
+    const main = this.#isLed || isOutranked ? "button" : "button filled";
     const filled = first ? (action.action === "!why" ? "button bad" : main) : "button";
     return html`<button
       class=${filled}
