@@ -37,6 +37,19 @@ fn why_and_run_name_the_overloaded_part() {
 }
 
 #[test]
+fn the_printed_lines_of_a_remedy_make_the_goals_hold() {
+    let overloaded = DESIGN.replace("rate 20", "rate 80");
+    let printed = call(&["design", "remedies", "-"], &overloaded);
+    assert_eq!(printed.code, VIOLATED);
+    let first = printed.out.split("What would help").nth(1).and_then(|it| it.split("\n\n").next());
+    let lines =
+        |sign| first.expect("a remedy").lines().filter_map(move |it| it.trim().strip_prefix(sign));
+    let kept = overloaded.lines().filter(|line| lines("- ").all(|it| it != *line));
+    let repaired = Vec::from_iter(kept.chain(lines("+ "))).join("\n");
+    assert_eq!(call(&["run", "-"], &repaired).code, HOLDS, "{}", printed.out);
+}
+
+#[test]
 fn capacity_is_the_same_on_any_number_of_threads_and_with_any_line_ending() {
     let one = call(&["design", "capacity", "-", "--threads", "1"], DESIGN);
     assert_eq!(one.code, HOLDS);

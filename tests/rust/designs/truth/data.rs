@@ -55,7 +55,7 @@ fn draw(seed: u64, rng: &mut Rng) -> Case {
             plain,
             "",
             "writes it later",
-            "conditional write",
+            "atomically",
         ),
         1 => {
             let lines = format!(
@@ -119,7 +119,7 @@ fn draw(seed: u64, rng: &mut Rng) -> Case {
         6 => (
             agree,
             "take stock with insert orders",
-            during("kill db".into(), "restart db"),
+            if share % 4 == 0 { during("kill db".into(), "restart db") } else { errors("db") },
             "on app buy: take stock, insert orders".into(),
             "db",
             "one by one",

@@ -57,11 +57,11 @@ pub fn measure(seeds: std::ops::Range<u64>) -> [usize; 3] {
 
 #[test]
 fn the_single_points_of_failure_are_those_of_the_graph() {
-    assert!(matches!(measure(fixed_seeds(0..3)), [1.., 0, 0]));
+    assert!(matches!(measure(fixed_seeds(0..3)), [(1..), 0, 0]));
 }
 
 #[test]
 #[ignore = "long"]
 fn the_single_points_of_failure_are_those_of_many_graphs() {
-    assert!(matches!(measure(random_seeds(10_000..10_100)), [1.., 0, 0]));
+    assert!(matches!(measure(random_seeds(10_000..10_100)), [(1..), 0, 0]));
 }

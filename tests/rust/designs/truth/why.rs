@@ -160,7 +160,7 @@ fn nearly_all_answers_are_right() {
     for (causes, cases, right_percent, wrong_percent) in
         [(1, 504, 95, 2), (2, 108, 80, 5), (0, 100, 97, 3)]
     {
-        let grades = measure(fixed_seeds(10_000..10_000 + cases), causes);
+        let grades = measure(fixed_seeds(20_000..20_000 + cases), causes);
         let count = |grade| grades.get(&grade).map_or(0, |it| *it as u64);
         assert!(100 * count(Grade::Right) >= right_percent * cases, "{grades:?}");
         assert!(100 * count(Grade::Wrong) <= wrong_percent * cases, "{grades:?}");

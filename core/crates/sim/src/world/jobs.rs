@@ -118,7 +118,9 @@ pub trait Designs {
     /// See [`Protocol::diagnose_design`].
     fn diagnose_design(&self, world: &World, now_us: u64, period: Period) -> Option<Diagnosis>;
     /// See [`Protocol::data_errors`].
-    fn data_errors(&self, world: &World, now_us: u64, is_over: bool) -> Vec<Rc<DataError>>;
+    fn data_errors(&self, _world: &World, _now_us: u64, _is_over: bool) -> Vec<Rc<DataError>> {
+        Vec::new()
+    }
 }
 
 /// Starts the clients' operations, and keeps their history.

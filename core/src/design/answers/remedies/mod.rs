@@ -103,7 +103,7 @@ impl Remedies {
         Some(Remedy {
             title: proposal.title.clone(),
             cures: runs.cures(problem),
-            effect: runs.effect(problem),
+            effect: runs.effect(problem, *position == 0),
             drawbacks: runs.drawbacks().into_iter().chain(proposal.caveat.clone()).collect(),
             added_lines: lacking(&scenario, &self.text),
             removed_lines: lacking(&self.text, &scenario),

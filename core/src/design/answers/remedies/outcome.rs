@@ -81,10 +81,11 @@ impl Runs<'_> {
         })
     }
 
-    pub fn effect(&self, problem: &Problem) -> String {
+    pub fn effect(&self, problem: &Problem, is_main: bool) -> String {
         let ([before, after], all) = (self.absences(problem), self.after.len());
         let runs =
             if after == all { format!("all {all} runs") } else { format!("{after} of {all} runs") };
+        let noun = if is_main { "problem" } else { "other problem" };
         let change = |name: &str, metric, (before, after)| {
             let [before, after] = [before, after].map(|it| value_text(metric, it));
             format!("{name} is {after} instead of {before}.")
@@ -100,9 +101,9 @@ impl Runs<'_> {
                     .map(|it| change(&name, target.gauge.metric(), it));
                 let verdict = match (after, problem.is_violation) {
                     (0, true) => "The goals are still missed.".into(),
-                    (0, false) => "Some of the problem remains.".into(),
+                    (0, false) => format!("Some of the {noun} remains."),
                     (_, true) => format!("The goals hold in {runs}."),
-                    (_, false) => format!("The problem is gone in {runs}."),
+                    (_, false) => format!("The {noun} is gone in {runs}."),
                 };
                 (verdict, figures)
             }

@@ -142,3 +142,44 @@ fn a_double_charge_is_told_and_cured_by_an_idempotency_key() {
     assert!(steps(&report).contains(&"app tries again."), "{:?}", steps(&report));
     assert_eq!(report.remedies[0].added_lines, ["set bank idempotency on"]);
 }
+
+fn remedies_of(name: &str) -> Report {
+    let entry = crate::catalogue::CATALOGUE.iter().find(|it| it.name == name).expect(name);
+    Inquiry::remedies(&Source::new(entry.text).expect("a design"), None).finish()
+}
+
+#[test]
+fn a_seat_that_is_sold_twice_shows_both_requests() {
+    let report = remedies_of("seat-booking");
+    let expected = [
+        "One request reads that seats/156 is 1.",
+        "Another request reads that seats/156 is 1.",
+        "The first request changes it to 0.",
+        "The second request changes it to 0.",
+        "Two requests have both been sold seats/156.",
+    ];
+    assert_eq!(steps(&report), expected);
+    let cures = report.remedies.iter().filter(|it| it.cures).map(|it| &*it.added_lines[0]);
+    let changes = Vec::from_iter(cures.filter_map(|it| it.split(" changes ").nth(1)));
+    assert_eq!(changes, ["atomic", "conditional", "conditional"]);
+}
+
+#[test]
+fn a_half_done_request_shows_its_charge_and_the_crash() {
+    let report = remedies_of("checkout");
+    assert_eq!(steps(&report)[1..3], ["payments carries out the call.", "shop-1 goes down."]);
+    assert!(
+        report.ineffective.iter().any(|it| it.starts_with("Refund payments")),
+        "an undo dies with its instance"
+    );
+}
+
+#[test]
+fn failing_sooner_is_no_remedy_for_failures() {
+    let report = remedies_of("likes");
+    assert!(
+        report.remedies.iter().all(|it| !it.title.starts_with("Give up")),
+        "{:?}",
+        report.remedies
+    );
+}

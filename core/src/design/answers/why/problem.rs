@@ -137,7 +137,12 @@ impl Gauges {
         guards.retain(|it| it.gauge.is_of_whole() && is_about_service(it.gauge.metric()));
         // Refusing requests is no cure for latency or stale reads, whatever the goals say.
         let errors = self.target(self.all.len() - 1, seen, 0);
-        let errors = errors.map(|it| Target { limit: it.observed * 5 / 4 + ERROR_RATE_PPM, ..it });
+        let errors = errors.map(|it| {
+            // Other seeds must keep to this limit too, so it allows for three standard errors.
+            let chance =
+                3 * it.observed / seen.whole.get(Metric::Errors).unwrap_or(0).isqrt().max(1);
+            Target { limit: it.observed + chance.max(it.observed / 4) + ERROR_RATE_PPM, ..it }
+        });
         let (of_data, mut failed): (Vec<_>, Vec<_>) = failed
             .into_iter()
             .partition(|it| seen.errors.iter().any(|error| counts(it.gauge.metric(), error)));

@@ -65,6 +65,9 @@ impl<'a> Search<'a> {
         let mut proofs = self.causes_among(triggers, 0)?;
         if proofs.is_empty() {
             proofs = self.causes_among(settings, triggers)?;
+        } else if self.problem.error.is_some() {
+            // A fault only sets off a data error. What allows it is a missing safeguard.
+            proofs.extend(self.curing(settings)?);
         }
         let is_explained = !proofs.is_empty();
         proofs.extend(self.bottleneck(is_explained)?);

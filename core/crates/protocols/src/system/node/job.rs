@@ -345,9 +345,8 @@ impl Job {
                 self.failure.get_or_insert(Outcome::Declined);
             }
             Outcome::Ok if step.verb == Verb::Put && callee.kind == PartKind::Database => {
-                if key_in(step.table, key) == key {
-                    self.ticket.request.wrote_to = Some(callee.id as u16);
-                }
+                let store = Some(callee.id as u16).filter(|_| key_in(step.table, key) == key);
+                self.ticket.request.wrote_to = store.or(self.ticket.request.wrote_to);
             }
             Outcome::Ok => reply.values.all().iter().for_each(|value| self.values.push(*value)),
             Outcome::Miss => {

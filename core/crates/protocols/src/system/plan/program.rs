@@ -1,6 +1,6 @@
 //! A part's steps for one type of request, and what they write and cause further down.
 
-use super::{Commit, Deed, Deeds, Effects, Plan, deed_of, reads_replica};
+use super::{Commit, Deeds, Effects, Plan, deed_of, reads_replica};
 use crate::kit::Vec;
 use alloc::collections::{BTreeMap, BTreeSet};
 use happens_before_sim::design::{

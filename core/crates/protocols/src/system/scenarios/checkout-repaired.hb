@@ -2,7 +2,7 @@
 # position: 5585
 # summary: One transaction stores the order with its message, and workers retry the rest until it is done.
 # keywords: system design, checkout, transactional outbox, transaction, idempotency key, dual write, at least once
-# digest: 0000000000000000 (world 3, system 1)
+# digest: 78474fc09e304b12 (world 3, system 1)
 
 scenario "A checkout with an outbox"
 protocol system
@@ -35,8 +35,8 @@ end 9s
 
 # button: "Kill the biller" at 5s kill biller; at 5500ms restart biller
 
-at 1s say "The shop commits the item, the order and its message in one transaction." "The database relays that message from its outbox, and a worker charges the card." # point: db # run: this
-at 3500ms say "shop-1 has died, but no checkout is half done." "A checkout has either committed, and the workers finish it, or it has changed nothing." # point: shop # run: this
+at 1s say "The shop commits the item, the order and its message in one transaction." "The database relays that message from its outbox, and a worker charges the card." # point: db # run: this 51e3d4abde
+at 3500ms say "shop-1 has died, but no checkout is half done." "A checkout has either committed, and the workers finish it, or it has changed nothing." # point: shop # run: this 51e3db399c
 
 expect effects happen at most once
 expect every message is processed

@@ -2,7 +2,7 @@
 # position: 5584
 # summary: A server dies between the steps of a checkout, and leaves cards charged for orders that do not exist.
 # keywords: system design, checkout, payment, stock, e-mail, dual write, partial failure, atomicity, compensation
-# digest: 0000000000000000 (world 3, system 1)
+# digest: cf31b7f752bf078c (world 3, system 1)
 
 scenario "A checkout charges without an order"
 protocol system
@@ -32,8 +32,8 @@ end 9s
 
 # button: "Undo the steps of a failed checkout" on shop buy failure: undo orders, undo payments, undo stock
 
-at 1s say "A checkout reserves an item, charges the card, stores the order and sends an e-mail." "Each step commits on its own." # point: shop # run: this
-at 3500ms say "shop-1 has died in the middle of some checkouts." "Their first steps stand, and nothing remembers that the others are missing." # point: shop # run: this
+at 1s say "A checkout reserves an item, charges the card, stores the order and sends an e-mail." "Each step commits on its own." # point: shop # run: this 836f459ccf
+at 3500ms say "shop-1 has died in the middle of some checkouts." "Their first steps stand, and nothing remembers that the others are missing." # point: shop # run: this 836f4ae9fa
 
 expect effects happen at most once
 expect incomplete > 0

@@ -2,7 +2,7 @@
 # position: 5587
 # summary: The database adds each like in one step, and an idempotency key keeps a retry from counting twice.
 # keywords: system design, counter, likes, atomic increment, idempotency key, retry, lost update
-# digest: 0000000000000000 (world 3, system 1)
+# digest: 89efd9f4279f2534 (world 3, system 1)
 
 scenario "A counter with atomic increments"
 protocol system
@@ -30,8 +30,8 @@ end 8s
 
 # button: "Drop the idempotency keys" set db idempotency off
 
-at 500ms say "The database adds each like itself, in one step." "No other like can come between its read and its write." # point: db # run: this
-at 5s say "Some replies are lost, so the app tries again." "The database recognises the idempotency key, and does not count the like twice." # point: app->db # run: this
+at 500ms say "The database adds each like itself, in one step." "No other like can come between its read and its write." # point: db # run: this fba7551ade
+at 5s say "Some replies are lost, so the app tries again." "The database recognises the idempotency key, and does not count the like twice." # point: app->db # run: this fba75c1c57
 
 expect availability >= 99.5%
 expect app->db retries > 0

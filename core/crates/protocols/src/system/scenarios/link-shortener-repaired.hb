@@ -2,7 +2,7 @@
 # position: 5589
 # summary: A new link goes into a replicated cache as well, so its first visit never reaches the replica.
 # keywords: system design, link shortener, URL shortener, write-through cache, cache replica, read your writes
-# digest: 0000000000000000 (world 3, system 1)
+# digest: 7f20e7d1b0dbe7b8 (world 3, system 1)
 
 scenario "A link shortener with a write-through cache"
 protocol system
@@ -34,8 +34,8 @@ end 6s
 
 # button: "Kill the other copy too" at 4s kill cache-2
 
-at 500ms say "The app writes a new link to the database and to the cache." "A link never changes, so its entry cannot become stale." # point: cache # run: this
-at 3500ms say "One copy of the cache has died, and the other has all its entries." "Without it, new links would be missing until the replica has them." # point: cache # run: this
+at 500ms say "The app writes a new link to the database and to the cache." "A link never changes, so its entry cannot become stale." # point: cache # run: this a84ce1a03d
+at 3500ms say "One copy of the cache has died, and the other has all its entries." "Without it, new links would be missing until the replica has them." # point: cache # run: this a84cea84ce
 
 expect visit p99 < 100ms
 expect users read their own writes

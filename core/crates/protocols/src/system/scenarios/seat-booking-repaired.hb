@@ -2,7 +2,7 @@
 # position: 5583
 # summary: A conditional write refuses the second buyer of a seat, who then finds it sold.
 # keywords: system design, ticket booking, conditional write, compare-and-set, optimistic concurrency, double booking
-# digest: 0000000000000000 (world 3, system 1)
+# digest: d97841de2641317f (world 3, system 1)
 
 scenario "Ticket booking with a conditional write"
 protocol system
@@ -29,8 +29,8 @@ end 6s
 
 # button: "Do not try again" set app->db attempts 1
 
-at 100ms say "The database refuses a write if the seat has changed since it was read." "The app then reads it again, and tells the buyer that it is sold." # point: db # run: this
-at 5s say "Every seat that was sold has one buyer." "No request had to wait for a lock." # point: db # run: this
+at 100ms say "The database refuses a write if the seat has changed since it was read." "The app then reads it again, and tells the buyer that it is sold." # point: db # run: this ad503ad503
+at 5s say "Every seat that was sold has one buyer." "No request had to wait for a lock." # point: db # run: this ad503ad503
 
 expect availability >= 99.9%
 expect sales > 270

@@ -62,6 +62,8 @@ pub struct Entry {
     /// The value that was read or stored.
     pub value: Stamp,
     pub count: i32,
+    /// What a request meant to add to the count.
+    pub change: i8,
 }
 
 #[derive(Clone, Default)]
@@ -83,6 +85,7 @@ impl Journal {
             request,
             value: request,
             count: 0,
+            change: 0,
         };
         let of = |deed, request: &Request, peer| Entry {
             peer,
@@ -96,8 +99,11 @@ impl Journal {
             Report::CountRead(request, count) => {
                 self.push(Entry { count: *count, ..of(Deed::CountRead, request, node) })
             }
-            Report::Counted(it) => self
-                .push(Entry { count: it.after, ..entry(Deed::Counted, it.key, it.request.stamp) }),
+            Report::Counted(it) => self.push(Entry {
+                count: it.after,
+                change: it.change as i8,
+                ..entry(Deed::Counted, it.key, it.request.stamp)
+            }),
             Report::Committed(request, rows) => match (rows.0.last(), request.operation.0) {
                 (Some(Row::Done(_)), Some(it)) => {
                     self.push(of(Deed::Committed(it.commit), request, node))
@@ -169,6 +175,7 @@ impl Journal {
             request,
             value,
             count: 0,
+            change: 0,
         });
     }
 

@@ -1,21 +1,16 @@
 //! The history of a count that two requests have changed at cross purposes.
 
 use super::{Deed, Ending, Entry, Moment, Story};
-use crate::kit::String;
+use crate::kit::{String, Vec};
 use crate::system::declare::Invariant;
 use crate::system::watch::anomaly::Anomaly;
 use alloc::format;
 
 pub(super) fn race(story: &mut Story, anomaly: &Anomaly, key: u32) -> Ending {
-    let (name, is_write) = (story.plan.key_name(key), |it: &Entry| it.deed == Deed::Counted);
-    let own = story.last_before(story.end(), |it| is_write(it) && it.request == anomaly.stamp);
-    let is_other = |it: &Entry| is_write(it) && it.request != anomaly.stamp;
-    let twin = story.last_before(story.end(), |it| {
-        is_other(it) && own.is_some_and(|own| own.1.count == it.count)
-    });
-    let other = twin.or_else(|| story.last_before(own.map_or(story.end(), |it| it.0), is_other));
-    let mut writes = [other, own];
-    writes.sort_by_key(|it| it.map(|(moment, _)| moment));
+    let name = story.plan.key_name(key);
+    let own = story
+        .last_before(story.end(), |it| it.deed == Deed::Counted && it.request == anomaly.stamp);
+    let writes = last_clash(story).unwrap_or([None, own]);
     let mut reads = [None; 2];
     for (index, (who, write)) in
         ["One request", "Another request"].into_iter().zip(writes).enumerate()
@@ -39,14 +34,25 @@ pub(super) fn race(story: &mut Story, anomaly: &Anomaly, key: u32) -> Ending {
         );
     }
     let explanation = explain(story, writes, reads[1]).unwrap_or_else(|| anomaly.reason.clone());
-    let lane = match anomaly.check {
-        Some(Invariant::Stock) => story.request_lane(
-            u16::from(writes[1].map(|it| it.0) == own.map(|it| it.0)),
-            "Another request",
-        ),
-        _ => story.lane(anomaly.node),
+    let position = writes.iter().position(|it| it.is_some_and(|it| it.1.request == anomaly.stamp));
+    let lane = match position.filter(|_| anomaly.check == Some(Invariant::Stock)) {
+        Some(position) => story.request_lane(position as u16, "Another request"),
+        None => story.lane(anomaly.node),
     };
     Ending { lane, statement: format!("{}.", anomaly.statement), explanation, write: None }
+}
+
+/// The last two changes of which the second did not build on the first. A stock can run out long after that.
+fn last_clash(story: &Story) -> Option<[Option<(Moment, Entry)>; 2]> {
+    let writes =
+        story.entries.iter().copied().enumerate().filter(|(_, it)| it.deed == Deed::Counted);
+    let writes = Vec::from_iter(writes);
+    let clashes = |[first, second]: [Entry; 2]| {
+        first.request != second.request
+            && first.count.saturating_add(second.change.into()) != second.count
+    };
+    let pair = writes.windows(2).rfind(|it| clashes([it[0].1, it[1].1]))?;
+    Some([Some(pair[0]), Some(pair[1])])
 }
 
 fn explain(

@@ -19,14 +19,16 @@ use happens_before_sim::diagram::{CauseArrow, CauseSpan, CauseStep, Causes};
 /// A position among a story's entries. The error itself comes after the last.
 type Moment = usize;
 
+/// Its lane and moment at each end, and its label. One that has not arrived has no moment there.
+type Arrow = ((u16, Moment), (u16, Option<Moment>), String);
+
 struct Story<'a> {
     plan: &'a Plan,
     entries: Vec<Entry>,
     /// Each with its lane and its sentence.
     steps: Vec<(Moment, u16, String)>,
     lanes: Vec<(u16, String)>,
-    /// An arrow that has not arrived has no moment at its end.
-    arrows: Vec<((u16, Moment), (u16, Option<Moment>), String)>,
+    arrows: Vec<Arrow>,
 }
 
 /// The last step: where the error shows, what it is, and how it came about.
