@@ -1,9 +1,9 @@
-//! What must hold of the ABD register, checked after every handler for the node that it
-//! touched. What is on disks is read from the disks, not taken from what any replica says.
+//! The ABD register's invariants, checked after every handler for the node that ran it. Durability
+//! is checked against the disks, not against what replicas report.
 
 use super::declare::Invariant;
 use super::message::{Content, Message, Record, Tag};
-use super::{Abd, Client, Node, said};
+use super::{Abd, Client, Node, content_text};
 use crate::common::checks::remains::{concluded, on_disks};
 use crate::common::checks::survival::kept_nowhere;
 use crate::common::checks::survival::{confirm_loss, only_in_transit};
@@ -12,20 +12,20 @@ use crate::renaming::Beside;
 use alloc::format;
 use litemap::LiteMap;
 
-/// What is known of one replica.
+/// The checker's record of one replica.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known {
-    /// The tag of each register when it was touched last.
+    /// The latest tag of each register.
     tags: LiteMap<Text, Tag>,
-    /// The highest tag that it has acknowledged: a restart does not unsay it.
+    /// The highest tag acknowledged for each register. This is kept across restarts.
     acked: LiteMap<Text, Tag>,
-    /// The highest tag that has been on its synced disk.
+    /// The highest tag synced to disk for each register.
     synced: LiteMap<Text, Tag>,
-    /// Records of its disk that have been read.
+    /// How many of its disk records the checker has read.
     records: Beside<usize>,
-    /// What is on its disk and not known to be synced, with the record's position.
+    /// Written tags that are not yet known to be synced, each with its record's position.
     unsynced: Vec<(Text, Tag, u64)>,
-    /// What its disk has kept, while it is down.
+    /// The contents of its disk while it is down.
     kept: Beside<Chunked<Record>>,
 }
 
@@ -40,7 +40,7 @@ pub struct Invariants {
     examined: Examined,
 }
 
-/// Keeps the highest.
+/// Raises the tag of `key` to `tag`, unless it is already higher.
 fn raise(tags: &mut LiteMap<Text, Tag>, key: &Text, tag: Tag) {
     match tags.get_mut(key) {
         Some(known) => *known = (*known).max(tag),
@@ -48,7 +48,7 @@ fn raise(tags: &mut LiteMap<Text, Tag>, key: &Text, tag: Tag) {
     }
 }
 
-/// Whether a client or its message may still bring this tag, or a higher one, to a replica.
+/// Whether a client, or a message in flight, may still bring this tag or a higher one to a replica.
 fn is_in_transit(view: &WorldView<Abd>, key: &Text, tag: Tag) -> bool {
     let is_held = |id| {
         let Some(Node::Client(Client { open: Some(open), .. })) = view.process(id) else {
@@ -75,7 +75,7 @@ impl Checker<Node> for Invariants {
         let known = &mut self.replicas[node.index()];
         let registers = replica.registers.iter();
         known.tags = registers.map(|(key, register)| (key.clone(), register.tag)).collect();
-        known.follow(records);
+        known.read_disk(records);
         *known.kept = Chunked::default();
     }
 
@@ -105,14 +105,14 @@ impl Checker<Node> for Invariants {
         _found: &mut Findings,
     ) {
         if let Some(known) = self.replicas.get_mut(node.index()) {
-            known.follow(records);
+            known.read_disk(records);
             known.count_synced(node, kernel);
         }
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.replicas.get_mut(node.index()) {
-            known.follow(records);
+            known.read_disk(records);
             *known.kept = records.clone();
         }
     }
@@ -131,26 +131,27 @@ impl Checker<Node> for Invariants {
             + self.complete.len() * size_of::<(Text, Tag)>()
     }
 
-    /// How many registers hold what a complete operation wrote or read.
+    /// The number of registers on which an operation has completed.
     fn committed(&self) -> u64 {
         self.complete.len() as u64
     }
 }
 
 impl Known {
-    /// Reads what is new on the disk, or forgets what is gone.
-    fn follow(&mut self, records: &Chunked<Record>) {
+    /// Reads new disk records, and forgets any that the disk has lost.
+    fn read_disk(&mut self, records: &Chunked<Record>) {
         self.unsynced.retain(|(_, _, write)| *write <= records.len() as u64);
         *self.records = self.records.min(records.len());
-        for (place, record) in (*self.records as u64 + 1..).zip(records.iter_from(*self.records)) {
+        for (position, record) in (*self.records as u64 + 1..).zip(records.iter_from(*self.records))
+        {
             if let Record::Stored(key, tag, _) = record {
-                self.unsynced.push((key.clone(), *tag, place));
+                self.unsynced.push((key.clone(), *tag, position));
             }
         }
         *self.records = records.len();
     }
 
-    /// Counts what has reached the medium since.
+    /// Moves the tags whose records are now durable from `unsynced` to `synced`.
     fn count_synced(&mut self, node: NodeId, kernel: &Kernel) {
         let disk = &kernel.node(node).disk;
         let synced = &mut self.synced;
@@ -224,25 +225,25 @@ impl Invariants {
         tags
     }
 
-    /// The value that was stored with this tag before. If there is none, `content` becomes it.
+    /// The value first stored with this tag. If there is none, it records `content` as that value.
     fn earlier_value(&mut self, key: &Text, tag: Tag, content: &Content) -> Option<Content> {
         if !self.values.contains_key(key) {
             self.values.insert(key.clone(), Chunked::default());
         }
         let values = self.values.get_mut(key)?;
-        let place = values.partition_point(|(known, _)| *known < tag);
-        if let Some((_, first)) = values.get(place).filter(|(known, _)| *known == tag) {
+        let position = values.partition_point(|(known, _)| *known < tag);
+        if let Some((_, first)) = values.get(position).filter(|(known, _)| *known == tag) {
             return Some(first.clone());
         }
         // A new tag is nearly always the highest, so little has to move.
-        let higher: Vec<_> = values.iter_from(place).cloned().collect();
-        values.truncate(place);
+        let higher: Vec<_> = values.iter_from(position).cloned().collect();
+        values.truncate(position);
         values.push((tag, content.clone()));
         higher.into_iter().for_each(|value| values.push(value));
         None
     }
 
-    /// A replica takes what is newer, and one value has one tag.
+    /// Checks that a replica's tags never decrease, and that each tag has only one value.
     fn check_records(&mut self, node: NodeId, fresh: &[EffectOf<Node>], found: &mut Findings) {
         for effect in fresh {
             let Effect::Write(Record::Stored(key, tag, content)) = effect else { continue };
@@ -263,7 +264,8 @@ impl Invariants {
             self.examined.note(Invariant::Monotonic.index());
             self.examined.note(Invariant::OneValue.index());
             if let Some(first) = self.earlier_value(key, *tag, content).filter(|it| it != content) {
-                let (tag, first, second) = (tag.short(), said(&first), said(content));
+                let (tag, first, second) =
+                    (tag.short(), content_text(&first), content_text(content));
                 let statement =
                     format!("{key} = {first} and {key} = {second} have the same tag, {tag}.");
                 found.push(wrong(Invariant::OneValue, statement).value(first).value(second));
@@ -271,7 +273,7 @@ impl Invariants {
         }
     }
 
-    /// What it has acknowledged it has, also after a restart.
+    /// Checks that a replica still has every tag that it acknowledged, even after a restart.
     fn check_acked(
         &mut self,
         node: NodeId,
@@ -297,7 +299,7 @@ impl Invariants {
                 );
             }
         }
-        // Answers that wait for the disk have not been said.
+        // An acknowledgement that is waiting for the disk has not been sent yet.
         let durable = kernel.node(node).disk.durable;
         for effect in fresh {
             if let Effect::Send { message: Message::Ack(_, key, tag), after, .. } = effect
@@ -308,7 +310,7 @@ impl Invariants {
         }
     }
 
-    /// An operation is done: what it wrote or returns is on a majority of synced disks.
+    /// Checks that the value of a completed operation is synced on a majority of the disks.
     fn check_client(
         &mut self,
         node: NodeId,
@@ -333,7 +335,7 @@ impl Invariants {
     }
 }
 
-/// Each returned value, or a newer one, is safe on a majority of intact disks.
+/// Checks that each returned value, or a newer one, is on a majority of intact disks.
 pub(super) fn examine_loss(view: &WorldView<Abd>, check: u8) -> Remains {
     if check != Invariant::Durability.index() {
         return Remains::Intact;

@@ -1,6 +1,6 @@
-//! A client: reader and writer. Each operation is two phases, and each phase waits for a
-//! majority (Attiya, Bar-Noy and Dolev 1995; with many writers Lynch and Shvartsman 1997). No
-//! server coordinates; whoever is not answered asks again, which changes nothing: the tag stays.
+//! A client, which both reads and writes. Each operation has two phases, and each phase waits for a
+//! majority (Attiya, Bar-Noy and Dolev 1995; for multiple writers, Lynch and Shvartsman 1997). No
+//! server coordinates. Retries are idempotent because they carry the same tag.
 
 use super::declare::{Event, State};
 use super::message::{Content, Message, Phase, Record, Round, Tag};
@@ -10,38 +10,39 @@ use crate::machine::{Answer, Command};
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// An operation on its way.
+/// An operation in progress.
 #[derive(Clone, Debug, Hash)]
 pub struct Open {
-    /// Whose.
+    /// The ID of the request.
     pub id: RequestId,
-    /// What.
+    /// The read or write to perform.
     pub command: Command,
-    /// Where it stands.
+    /// The current phase.
     pub phase: Phase,
-    /// In the first phase the highest tag heard of and its value, in the second what is told.
+    /// The highest tag received so far in the query phase, or the tag being written in the update
+    /// phase.
     pub tag: Tag,
-    /// The value.
+    /// The value that belongs to `tag`.
     pub content: Content,
-    /// Who has answered in this phase.
+    /// Which replicas have replied in this phase.
     pub from: Vec<bool>,
-    /// How many of them count.
+    /// The number of replies that count towards the quorum.
     pub count: u16,
-    /// How often it has asked in vain.
+    /// How many attempts have timed out in this phase.
     tries: u32,
-    /// A writer's number is on disk before anybody hears of it.
+    /// The disk write of a new tag number, which must be synced before the tag is sent.
     after: WriteId,
 }
 
-/// All that a client knows.
+/// A client's state.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) config: Rc<Config>,
-    /// The highest number that it has used in a tag; on disk.
+    /// The highest tag number that this client has used. It is kept on disk.
     pub(super) used: u64,
-    /// One operation at a time.
+    /// The operation in progress. Others wait in `queue`.
     pub(super) open: Option<Open>,
-    /// What it completed last: whose, of which register, with which tag.
+    /// The request ID, key and tag of the last completed operation.
     pub(super) last: Option<(RequestId, Text, Tag)>,
     queue: Vec<(RequestId, Command)>,
 }
@@ -88,7 +89,7 @@ impl Actor<Node> for Client {
 }
 
 impl Client {
-    /// Starts from what the disk holds.
+    /// Recovers the highest used tag number from disk.
     pub fn boot(config: &Rc<Config>, disk: Disk<Record>) -> Result<Client, BootError> {
         let mut used = 0;
         replay(disk, |record, _| {
@@ -99,15 +100,15 @@ impl Client {
         Ok(Client { config: config.clone(), used, open: None, last: None, queue: Vec::new() })
     }
 
-    /// The workload asks; one operation after the other.
+    /// Queues an operation, and starts it if the client is idle.
     pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         self.queue.push((id, command.clone()));
         if self.open.is_none() {
-            self.next(cx);
+            self.start_next(cx);
         }
     }
 
-    /// Everything that arrives.
+    /// Counts a replica's reply, and ends the phase once a quorum has replied.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         let (round, phase) = match message {
             Message::Value(round, ..) => (round, Phase::Query),
@@ -117,11 +118,11 @@ impl Client {
         let rules = self.config.rules;
         let Some(open) = &mut self.open else { return };
         let own = open.id.number == round.request || !rules.is_on(Rule::OwnRound);
-        let Some(said) = open.from.get_mut(from.index()) else { return };
+        let Some(has_replied) = open.from.get_mut(from.index()) else { return };
         if open.phase != phase || !own {
             return;
         }
-        let is_new = !core::mem::replace(said, true);
+        let is_new = !core::mem::replace(has_replied, true);
         if !is_new && rules.is_on(Rule::ASet) {
             return;
         }
@@ -135,36 +136,35 @@ impl Client {
         open.count += 1;
         if open.count >= self.config.quorum(cx.servers()) {
             match phase {
-                Phase::Query => self.heard(cx),
+                Phase::Query => self.finish_query(cx),
                 Phase::Update => self.complete(cx),
             }
         }
     }
 
-    /// A majority has said what it has.
-    fn heard(&mut self, cx: &mut Context) {
+    /// Ends the query phase: a writer chooses its tag, and a reader writes back what it found.
+    fn finish_query(&mut self, cx: &mut Context) {
         let Some(open) = &self.open else { return };
         let (tag, content) = (open.tag, open.content.clone());
         match open.command.clone() {
             Command::Put(_, value) => {
                 let number = tag.number.max(self.used) + 1;
-                self.choose(number, value, cx);
+                self.choose_tag(number, value, cx);
             }
-            // Before the first write there is nothing to write back: everybody has it.
+            // The initial value needs no write-back, because every replica has it.
             _ if tag == Tag::NONE || !self.config.rules.is_on(Rule::WriteBack) => self.complete(cx),
-            // The reader writes what it is about to return to a majority: else a later reader
-            // might miss it.
+            // Write the value to a majority before returning it, or a later reader might miss it.
             _ => {
                 cx.event(Event::WriteBack).epoch(tag.number).index(u64::from(tag.writer)).emit();
-                self.update(tag, content, WriteId::NONE, cx);
+                self.start_update(tag, content, WriteId::NONE, cx);
             }
         }
     }
 
-    /// The writer chooses a tag higher than any that a majority has: the next number, and its own
-    /// name. It remembers the number, for it may crash before anybody has heard of it, and must
-    /// not give the same tag to something else (Guerraoui and Levy 2004).
-    fn choose(&mut self, number: u64, value: Text, cx: &mut Context) {
+    /// Chooses a tag higher than any that the quorum reported: the next number, with the writer's
+    /// ID to break ties. The number goes to disk first, so that a writer that crashes cannot reuse
+    /// the tag for another value (Guerraoui and Levy 2004).
+    fn choose_tag(&mut self, number: u64, value: Text, cx: &mut Context) {
         let rules = self.config.rules;
         let named = rules.is_on(Rule::WriterInTag);
         let tag = Tag { number, writer: if named { cx.id().0 + 1 } else { 0 } };
@@ -175,11 +175,11 @@ impl Client {
             cx.tagged(tag.number, u64::from(tag.writer), open.id);
         }
         cx.event(Event::Choose).epoch(tag.number).index(u64::from(tag.writer)).emit();
-        self.update(tag, Some(value), after, cx);
+        self.start_update(tag, Some(value), after, cx);
     }
 
-    /// The second phase.
-    fn update(&mut self, tag: Tag, content: Content, after: WriteId, cx: &mut Context) {
+    /// Starts the update phase.
+    fn start_update(&mut self, tag: Tag, content: Content, after: WriteId, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         (open.phase, open.tag, open.content, open.after) = (Phase::Update, tag, content, after);
         (open.count, open.tries) = (0, 0);
@@ -187,7 +187,7 @@ impl Client {
         self.ask(cx);
     }
 
-    /// A majority has it: the operation is done.
+    /// Completes the operation, returns its result and starts the next one.
     fn complete(&mut self, cx: &mut Context) {
         let Some(open) = self.open.take() else { return };
         let answer = match &open.command {
@@ -199,10 +199,10 @@ impl Client {
         cx.reply(open.id, answer, WriteId::NONE);
         self.last = Some((open.id, open.command.key().clone(), open.tag));
         cx.cancel_timer(Timer::Retry);
-        self.next(cx);
+        self.start_next(cx);
     }
 
-    /// Not enough answers in time: it asks those again that have not answered.
+    /// Retries the replicas that have not replied in time, or gives up after the last attempt.
     pub fn on_retry(&mut self, cx: &mut Context) {
         let tries = self.config.tries;
         let Some(open) = &mut self.open else { return };
@@ -210,19 +210,19 @@ impl Client {
         if open.tries >= tries {
             cx.give_up(open.id);
             self.open = None;
-            self.next(cx);
+            self.start_next(cx);
             return;
         }
         cx.event(Event::AskAgain).epoch(open.tag.number).index(u64::from(open.tag.writer)).emit();
         self.ask(cx);
     }
 
-    fn next(&mut self, cx: &mut Context) {
+    fn start_next(&mut self, cx: &mut Context) {
         if self.queue.is_empty() {
             return;
         }
         let (id, command) = self.queue.remove(0);
-        let own_count = match &command {
+        let unqueried_value = match &command {
             Command::Put(_, value) if !self.config.rules.is_on(Rule::QueryFirst) => {
                 Some(value.clone())
             }
@@ -239,19 +239,19 @@ impl Client {
             tries: 0,
             after: WriteId::NONE,
         });
-        match own_count {
-            Some(value) => self.choose(self.used + 1, value, cx),
+        match unqueried_value {
+            Some(value) => self.choose_tag(self.used + 1, value, cx),
             None => self.ask(cx),
         }
     }
 
-    /// Asks, or tells, all replicas that have not answered.
+    /// Sends the current phase's request to every replica that has not replied.
     fn ask(&mut self, cx: &mut Context) {
         let Some(open) = &self.open else { return };
         let round = Round { request: open.id.number, phase: open.phase };
         let key = open.command.key();
-        for place in 0..cx.servers() {
-            if open.from.get(usize::from(place)) != Some(&false) {
+        for replica in 0..cx.servers() {
+            if open.from.get(usize::from(replica)) != Some(&false) {
                 continue;
             }
             let message = match open.phase {
@@ -260,12 +260,12 @@ impl Client {
                     Message::Update(round, key.clone(), open.tag, open.content.clone())
                 }
             };
-            cx.send(NodeId(place), message, open.after);
+            cx.send(NodeId(replica), message, open.after);
         }
         cx.set_timer(Timer::Retry, self.config.retry_us);
     }
 
-    /// Answers that it has in this phase.
+    /// The progress of the current phase towards its quorum.
     pub(super) fn votes(&self) -> Option<Votes> {
         let open = self.open.as_ref()?;
         let of = open.from.len() as u16;

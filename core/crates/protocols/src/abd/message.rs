@@ -1,50 +1,49 @@
-//! What clients and replicas send each other and what they write to disk: two types that never
-//! mix with volatile state.
+//! The messages between clients and replicas, and the records that they write to disk.
 
 use crate::kit::*;
 
-/// What orders writes: a number, and the name of the writer (Lynch and Shvartsman 1997).
+/// A tag orders writes, first by number and then by writer (Lynch and Shvartsman 1997).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tag {
-    /// Higher than any number that the writer has heard of; 0 before the first write.
+    /// Higher than any number that the writer has seen. It is 0 before the first write.
     pub number: u64,
-    /// The writer's node, counted from 1: breaks ties.
+    /// The writer's node number, counted from 1. It breaks ties.
     pub writer: u16,
 }
 
 impl Tag {
-    /// Before every write.
+    /// The initial tag, which is lower than that of any write.
     pub const NONE: Tag = Tag { number: 0, writer: 0 };
 
-    /// "3.2": the third number, from the second of all nodes.
+    /// Formats the tag as "number.writer", such as "3.2".
     pub fn short(self) -> String {
         alloc::format!("{}.{}", self.number, self.writer)
     }
 }
 
-/// What a register holds: nothing before the first write.
+/// A register's value, which is `None` before the first write.
 pub type Content = Option<Text>;
 
 /// The two phases of every operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// Ask a majority what it has.
+    /// Reads the tags and values of a majority.
     Query,
-    /// Tell a majority.
+    /// Stores a tag and value on a majority.
     Update,
 }
 
-/// One phase of one of a client's operations: an answer says to which it belongs.
+/// Identifies one phase of one operation, so that a reply can be matched to its request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Round {
     /// The operation's number at its client.
     pub request: u64,
-    /// Which phase of it.
+    /// The phase of that operation.
     pub phase: Phase,
 }
 
 messages! {
-    /// Between a client and a replica.
+    /// A message between a client and a replica.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Phase 1: asks for a register's tag and value.
@@ -57,12 +56,12 @@ messages! {
     }
 }
 
-/// What must survive a crash.
+/// A record on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// A replica has taken this for a register.
+    /// A replica stored this tag and value in a register.
     Stored(Text, Tag, Content),
-    /// A writer has used this number.
+    /// A writer used this tag number.
     Used(u64),
 }
 

@@ -1,7 +1,6 @@
-//! The ABD register as a protocol of this crate: "any wait-free algorithm based on atomic
-//! registers can be emulated in a message-passing system" in which fewer than half fail (Attiya,
-//! Bar-Noy and Dolev 1995). Clients run the two phases, replicas answer. What must hold stands
-//! in `check`.
+//! The ABD register (Attiya, Bar-Noy and Dolev 1995): an atomic register emulated by message
+//! passing, which tolerates the failure of a minority of its replicas. Clients run both phases of
+//! an operation, and replicas only reply. The invariants are in `check`.
 
 mod check;
 mod client;
@@ -28,17 +27,17 @@ pub use rules::{Rule, Rules};
 use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 
-/// The protocol.
+/// The ABD register protocol.
 pub struct Abd;
 
 impl Config {
-    /// A majority of so many replicas.
+    /// The quorum size for this number of replicas.
     fn quorum(&self, servers: u16) -> u16 {
         if self.rules.is_on(Rule::Majority) { majority(servers) } else { servers.div_ceil(2) }
     }
 }
 
-/// Its only timer.
+/// The protocol's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// A client's retry timeout.
@@ -62,7 +61,7 @@ nodes! {
     }
 }
 
-fn said(content: &Content) -> String {
+fn content_text(content: &Content) -> String {
     content.as_ref().map_or("nothing".to_string(), ToString::to_string)
 }
 

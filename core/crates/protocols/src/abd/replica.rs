@@ -1,31 +1,30 @@
-//! A replica: for each register a tag and a value. It answers queries, takes what is newer, and
-//! never asks anything itself.
+//! A replica, which stores a tag and a value for each register. It answers queries, accepts updates
+//! with higher tags, and never sends requests of its own.
 
 use super::declare::{Event, State};
 use super::message::{Content, Message, Record, Tag};
-use super::{Config, Node, Rule, Timer, said};
+use super::{Config, Node, Rule, Timer, content_text};
 use crate::kit::*;
 use alloc::format;
 use litemap::LiteMap;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// One register, as this replica has it.
+/// A replica's copy of one register.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Register {
-    /// Of the newest write that it has heard of.
+    /// The tag of the newest write that the replica has received.
     pub tag: Tag,
-    /// What was written.
+    /// The value of that write.
     pub content: Content,
-    /// The record that holds it: not more than this is acknowledged before.
+    /// The position of its disk record, which must be synced before the value is acknowledged.
     pub write: Option<u64>,
 }
 
-/// All that a replica knows.
+/// A replica's state.
 #[derive(Clone, Debug, Hash)]
 pub struct Replica {
     pub(super) config: Rc<Config>,
-    /// By key.
     pub(super) registers: LiteMap<Text, Register>,
     pub(super) durable: WriteId,
 }
@@ -48,7 +47,8 @@ impl Actor<Node> for Replica {
     }
 
     fn inspect(&self) -> Inspection<Timer> {
-        let values = || self.registers.iter().map(|(key, register)| (key, said(&register.content)));
+        let values =
+            || self.registers.iter().map(|(key, register)| (key, content_text(&register.content)));
         let all: Vec<_> = values().map(|(key, value)| format!("{key} = {value}")).collect();
         let inspection = Inspection::showing(all.join(", ")).field("tag", self.highest().short());
         values().fold(inspection, |inspection, (key, value)| inspection.field(key, value))
@@ -59,7 +59,7 @@ impl Actor<Node> for Replica {
         let cell = |(key, register): (&Text, &Register)| Cell {
             epoch: register.tag.number,
             safety: if is_synced(register) { Safety::OnDisk } else { Safety::Written },
-            label: format!("{key} = {}", said(&register.content)),
+            label: format!("{key} = {}", content_text(&register.content)),
         };
         Cells { first: 1, cells: self.registers.iter().take(most).map(cell).collect() }
     }
@@ -70,7 +70,7 @@ impl Actor<Node> for Replica {
 }
 
 impl Replica {
-    /// Starts from what the disk holds.
+    /// Recovers the registers from disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -86,18 +86,18 @@ impl Replica {
         Ok(Replica { config: config.clone(), registers, durable: cx.written() })
     }
 
-    /// Everything that arrives.
+    /// Answers a query, or stores and acknowledges an update.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
-            // What it has in memory only may be told: whoever acts on it writes it to a
-            // majority of disks first.
+            // It is safe to report an unsynced value, because a reader writes it to a majority of
+            // the disks before returning it.
             Message::Query(round, key) => {
                 let register = self.registers.get(key).cloned().unwrap_or_default();
                 let answer = Message::Value(*round, register.tag, register.content);
                 cx.send(from, answer, WriteId::NONE);
             }
             Message::Update(round, key, tag, content) => {
-                let write = self.take(key, *tag, content, cx);
+                let write = self.store_if_newer(key, *tag, content, cx);
                 let sync = self.config.rules.is_on(Rule::SyncBeforeAck);
                 let after = if sync { write } else { WriteId::NONE };
                 cx.send(from, Message::Ack(*round, key.clone(), *tag), after);
@@ -106,9 +106,15 @@ impl Replica {
         }
     }
 
-    /// If the tag is higher than its own it takes tag and value, else it keeps what it has; either
-    /// way it acknowledges. The record to wait for.
-    fn take(&mut self, key: &Text, tag: Tag, content: &Content, cx: &mut Context) -> WriteId {
+    /// Stores the value if its tag is higher than the register's. Returns the disk write that the
+    /// acknowledgement must wait for.
+    fn store_if_newer(
+        &mut self,
+        key: &Text,
+        tag: Tag,
+        content: &Content,
+        cx: &mut Context,
+    ) -> WriteId {
         let known = self.registers.get(key);
         let has = known.map_or(Tag::NONE, |register| register.tag);
         if tag <= has && (self.config.rules.is_on(Rule::KeepNewer) || tag == has) {

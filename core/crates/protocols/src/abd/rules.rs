@@ -1,4 +1,4 @@
-//! The safety rules that can be switched off one by one, and who made that mistake.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -17,14 +17,14 @@ rules! {
             "Attiya, Bar-Noy and Dolev 1995; made optional in palantir/cassandra PR 422, argued \
              against in scylladb PR 29387",
         ),
-        /// A replica acknowledges what is on its disk (Guerraoui and Levy 2004).
+        /// A replica acknowledges a value only once it is on disk (Guerraoui and Levy 2004).
         SyncBeforeAck = bug(
             "ack-before-sync",
             "Sync before acknowledging",
             "A replica acknowledges a value before it is on disk, so a crash can lose it.",
             "Guerraoui and Levy 2004",
         ),
-        /// A tag holds its writer's name (Lynch and Shvartsman 1997).
+        /// A tag includes its writer's ID (Lynch and Shvartsman 1997).
         WriterInTag = bug(
             "tag-without-writer",
             "Add the writer's name to the tag",
@@ -32,7 +32,7 @@ rules! {
              first.",
             "Lynch and Shvartsman 1997",
         ),
-        /// Of several answers the one with the highest tag counts.
+        /// A client uses the reply with the highest tag.
         HighestTag = bug(
             "first-answer",
             "Use the reply with the highest tag",
@@ -40,7 +40,7 @@ rules! {
              write.",
             "Attiya, Bar-Noy and Dolev 1995",
         ),
-        /// A quorum is a majority: any two have a replica in common.
+        /// A quorum is a majority, so any two quorums overlap.
         Majority = bug(
             "half-is-enough",
             "Require more than half",
@@ -56,28 +56,28 @@ rules! {
              later write can get a lower tag.",
             "Lynch and Shvartsman 1997, who extend the single-writer algorithm",
         ),
-        /// A replica keeps what it has against an older update.
+        /// A replica ignores an update with a lower tag than its own.
         KeepNewer = bug(
             "overwrite-newer",
             "Keep the newer value",
             "A delayed update overwrites a value that has a higher tag.",
             "Attiya, Bar-Noy and Dolev 1995",
         ),
-        /// A writer remembers on disk the numbers that it has used (Guerraoui and Levy 2004).
+        /// A writer keeps its highest tag number on disk (Guerraoui and Levy 2004).
         PersistNumber = bug(
             "reuse-tag",
             "Keep the last tag on disk",
             "A restarted writer may give a new value a tag that it has already used.",
             "Guerraoui and Levy 2004: a writer logs before it sends",
         ),
-        /// A replica counts once.
+        /// Each replica counts only once towards a quorum.
         ASet = bug(
             "count-twice",
             "Count each replica once",
             "A reply that the network duplicates counts twice towards the majority.",
             "The same bug in Raft: xraft #27",
         ),
-        /// An answer counts for the phase and the operation that asked for it.
+        /// A reply counts only for the operation and phase that requested it.
         OwnRound = bug(
             "count-old-answers",
             "Ignore replies to earlier operations",

@@ -1,4 +1,5 @@
-//! How things stand: whether the replicas agree, and whether a client can reach a majority.
+//! Summarises the current state: whether the replicas agree, and whether a client can reach a
+//! majority.
 
 use super::{Abd, Node, Rule};
 use crate::common::explain::situation::{no_quorum, processes, replicas};

@@ -20,7 +20,10 @@ pub(super) fn why_not(view: &WorldView<Abd>, question: Question) -> Vec<Reason> 
     let what = match open.phase {
         Phase::Query => format!("{name} is querying the replicas"),
         Phase::Update => {
-            format!("{name} is asking the replicas to store “{}”", super::said(&open.content))
+            format!(
+                "{name} is asking the replicas to store “{}”",
+                super::content_text(&open.content)
+            )
         }
     };
     let silent: Vec<NodeId> =

@@ -16,13 +16,13 @@ use crate::kit::*;
 use crate::renaming::Beside;
 use alloc::format;
 
-/// What is known of one server.
+/// The checker's record of one server.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known {
     epoch: u64,
     commit: u64,
     leading: bool,
-    /// It leads and its epoch is on disk, so the others may hear of it.
+    /// It is the primary and its epoch is on disk, so it can announce that epoch.
     announced: bool,
     log: HashedLog,
     /// Its epoch when all that it had written was last synced. A restart must not lose it.
@@ -194,8 +194,8 @@ impl Invariants {
         )
     }
 
-    /// No epoch is led twice. An epoch counts once it is on disk: until then nobody can have heard
-    /// of it, and a crash may take it back.
+    /// Checks that each epoch has only one takeover. An epoch counts once it is on disk, because
+    /// until then no other server can have seen it and a crash may undo it.
     fn check_epoch(&mut self, node: NodeId, epoch: u64, found: &mut Findings) {
         self.examined.note(Invariant::Epochs.index());
         if let Some(first) = self.history.note_leader(epoch, node) {
@@ -245,7 +245,7 @@ impl Invariants {
         if last == 0 || has(last - 1) {
             return;
         }
-        // The first acknowledged entry that it lacks: chained hashes differ from there on.
+        // Binary search for the first missing entry. Chained hashes differ from there on.
         let (mut low, mut high) = (0, last);
         while low < high {
             let middle = low + (high - low) / 2;
@@ -318,10 +318,10 @@ impl Invariants {
             |who: &NodeId| self.servers[who.index()].log.is_durable(index, hash, *who, kernel);
         let others = || (0..self.servers.len() as u16).map(NodeId).filter(|who| *who != node);
         let holders = others().filter(has).count();
-        let demanded = others().filter(|who| server.demands(who.index()));
+        let required = others().filter(|who| server.requires_ack_from(who.index()));
         let enough = match server.config.mode {
-            Mode::Sync => demanded.clone().all(|who| has(&who)),
-            Mode::SemiSync => holders >= usize::from(server.config.acks).min(demanded.count()),
+            Mode::Sync => required.clone().all(|who| has(&who)),
+            Mode::SemiSync => holders >= usize::from(server.config.acks).min(required.count()),
             Mode::Async => true,
         };
         if enough && has(&node) {
@@ -375,8 +375,8 @@ impl Invariants {
     }
 }
 
-/// Any server may take over, so each one that has lost records must have the last acknowledged entry
-/// again.
+/// Checks that every server that lost records has regained the last acknowledged entry, because any
+/// of them may take over.
 pub(super) fn examine_loss(view: &WorldView<super::PrimaryBackup>, check: u8) -> Remains {
     let checker = view.checker();
     let (Some(Invariant::Survives | Invariant::Durability), Some(&hash)) =

@@ -7,9 +7,9 @@ use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;
 
 choices! {
-    /// When a client is answered.
+    /// Which servers must have a write before the client is answered.
     pub enum Mode {
-        /// All backups that count have the write on disk.
+        /// Every backup that has not been excluded has the write on disk.
         Sync = "sync",
         /// As many backups as `acks` says have it on disk.
         SemiSync = "semi-sync",
@@ -89,23 +89,23 @@ events! {
 
 checks! {
     pub enum Invariant {
-        /// No two servers, and no server twice, lead in one epoch.
+        /// Each epoch has at most one primary, which takes over only once.
         Epochs = invariant("One primary per epoch", "Unique epochs"),
         /// At most one server acts as the primary at any time.
         OnePrimary = invariant("One primary at a time", "Pb1"),
-        /// Logs agree.
+        /// Two logs with an entry of the same index and epoch are identical up to that entry.
         LogMatching = invariant("Same index, same epoch: same log", "Log matching"),
-        /// What was acknowledged is in every later primary's log.
+        /// Every acknowledged entry is in the log of every later primary.
         Survives = invariant("Acknowledged writes are not lost", "Acknowledged survives"),
-        /// Acknowledged means on the disks that the mode asks for.
+        /// An acknowledged entry is on the disks that the mode requires.
         Durability = invariant("Acknowledged writes are on disk", "Durability"),
-        /// Epochs never go back.
+        /// A server's epoch never decreases.
         Monotonic = invariant("Epochs never decrease", "Monotonic state"),
         Linearizable = CheckInfo::linearizable("Clients see one copy"),
     }
 }
 
-/// Late or lost is what the failure detector takes for dead.
+/// The failure detector cannot tell late or lost messages from a crash.
 const TAKEN_FOR_DEAD: &str = "A slow or unreachable primary is declared dead, and a backup \
      takes over. No quorum is needed, so both can act as the primary (split brain).";
 
@@ -115,29 +115,28 @@ const SYNC_EPOCHS: Given = &[("mode", "sync"), ("epochs", "on")];
 const WRITE_ALL: Given = &[("mode", "sync"), ("epochs", "on"), ("exclude", "off")];
 const ASYNC: Given = &[("mode", "async")];
 
-/// What holds when. Everything that is not here is a hope.
+/// The guarantees for each mode and timing model. Nothing else is guaranteed.
 ///
-/// - Epochs are unique and on disk, so whatever happens no two servers lead in the same one, and
-///   an entry is known by its index and epoch. That is all that epochs give: they make the old
-///   primary's writes recognisable, they do not keep it from acknowledging some.
-/// - In `sync` the primary waits for every backup that it does not take for dead. Where the
-///   failure detector never errs (a synchronous system) nothing acknowledged is lost and clients
-///   see one copy; without epochs only as long as nobody comes back.
-/// - In `sync` with `exclude off` it waits for every backup, dead or not. Then whoever takes over
-///   has everything, also in an asynchronous system; and one crash stops all writes. A quorum of
-///   all, as it were.
-/// - In `semi-sync` with K acks an acknowledged write survives in a synchronous system as long as
-///   at most K servers, the primary included, are down before it has been copied again. That is
-///   a count of failures and not of their kind, so it is not in this table.
-/// - In `async` nothing that was acknowledged is safe from the first crash.
+/// - Epochs are unique and kept on disk, so no two primaries share one, and an index and an epoch
+///   identify an entry. Epochs make an old primary's writes recognisable, but do not stop it from
+///   acknowledging them.
+/// - In `sync`, the primary waits for every backup that it believes is alive. With a perfect
+///   failure detector (a synchronous system), no acknowledged write is lost and the history is
+///   linearizable. Without epochs, that holds only if no server restarts.
+/// - In `sync` with `exclude off`, it waits for every backup, dead or alive. Any new primary then
+///   has every acknowledged write, even in an asynchronous system, but one crash blocks all writes.
+/// - In `semi-sync` with K acks, an acknowledged write survives in a synchronous system if at most
+///   K servers, including the primary, fail before it is copied again. This table cannot express a
+///   limit on the number of failures, so it omits that guarantee.
+/// - In `async`, a single crash can lose acknowledged writes.
 const PROMISES: &[Promise] = &[
     Invariant::Epochs.promised(EPOCHS, Asynchronous),
     Invariant::LogMatching.promised(EPOCHS, Asynchronous),
     Invariant::LogMatching.promised(&[], Synchronous).crash_stop(),
     Invariant::Monotonic.promised(&[], Asynchronous),
     Invariant::Assertions.promised(&[], Asynchronous),
-    // One that restarts while another is already taking over may take over as well: the epochs
-    // then decide, but for a moment there are two.
+    // A server that restarts during a failover may also take over. Epochs resolve the conflict, but
+    // for a moment there are two primaries.
     Invariant::OnePrimary.promised(&[], Synchronous).crash_stop(),
     Invariant::Survives.promised(SYNC, Synchronous).crash_stop(),
     Invariant::Survives.promised(SYNC_EPOCHS, Synchronous),

@@ -1,85 +1,85 @@
-//! What the servers of a primary-backup group send each other and what they write to disk.
+//! The messages of a primary-backup group, and the records that its servers write to disk.
 
 pub use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 
-/// The primary's log goes to a backup; without entries a heartbeat.
+/// Replicates log entries to a backup. Without entries, it is a heartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Append {
     /// The primary's epoch.
     pub epoch: u64,
     /// Index of the entry before the new ones.
     pub prev_index: u64,
-    /// Its epoch.
+    /// The epoch of the entry at `prev_index`.
     pub prev_epoch: u64,
     /// New entries.
     pub entries: Rc<[Entry]>,
-    /// Acknowledged up to here.
+    /// The primary's commit index: all entries up to it are acknowledged.
     pub commit: u64,
-    /// The backup has everything that was ever acknowledged, and nothing more is acknowledged
-    /// without it: it may take over.
+    /// Whether the backup may take over: it has every acknowledged entry, and the primary has not
+    /// excluded it.
     pub in_sync: bool,
 }
 
-/// What became of an Append.
+/// A backup's reply to an `Append`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Appended {
     /// The backup's epoch.
     pub epoch: u64,
-    /// What became of it.
+    /// Whether the backup accepted the entries.
     pub outcome: Outcome,
-    /// It answers a heartbeat.
+    /// Whether this is the reply to a heartbeat.
     pub heartbeat: bool,
 }
 
-/// What became of an Append.
+/// The result of an `Append`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// The backup's log equals the primary's up to this index, on disk.
     Stored(u64),
-    /// The entry before the new ones does not match; the backup's log may match from here.
+    /// The backup's log has no matching entry at `prev_index`.
     Refused {
         /// The `prev_index` that did not match.
         prev_index: u64,
-        /// Try this one next.
+        /// The index from which the primary should resend.
         try_index: u64,
     },
-    /// The sender's epoch is over.
+    /// The backup has seen a higher epoch than the sender's.
     Fenced,
 }
 
-/// What a server has, for one that looks for a new primary.
+/// A server's reply to a poll during a failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// Its epoch.
+    /// The server's epoch.
     pub epoch: u64,
     /// Epoch of its last entry.
     pub last_epoch: u64,
     /// Index of its last entry.
     pub last_index: u64,
-    /// It may take over.
+    /// Whether it is in sync, and so may take over.
     pub in_sync: bool,
-    /// It is the primary.
+    /// Whether it is the primary.
     pub primary: bool,
 }
 
-/// Everything that travels.
+/// A message between servers, or between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Primary to backup.
+    /// Log entries or a heartbeat from the primary.
     Append(Append),
-    /// Backup to primary.
+    /// A backup's reply to an `Append`.
     Appended(Appended),
-    /// What have you? From a server of this epoch that hears no primary.
+    /// A server whose primary has timed out asks for the receiver's status. It sends its own epoch.
     Poll(u64),
-    /// The answer.
+    /// The reply to a `Poll`.
     Status(Status),
-    /// Your log is the highest: take over from the primary of this epoch.
+    /// Tells the server with the most recent log to take over from the primary of this epoch.
     Appoint(u64),
-    /// A client asks.
+    /// A client's request.
     Request(RequestId, Command),
-    /// A server answers a client.
+    /// A server's reply to a client.
     Reply(RequestId, ClientReply<Answer>),
 }
 
@@ -141,7 +141,7 @@ impl Wire for Message {
         }
     }
 
-    /// Eight bytes for each number and for all flags together.
+    /// Counts eight bytes for each number, and eight for all flags together.
     fn bytes(&self) -> u32 {
         const HEADER: usize = 64;
         let body = match self {
@@ -157,13 +157,13 @@ impl Wire for Message {
     }
 }
 
-/// What is on disk.
+/// A record on a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// The highest epoch that it knows.
+    /// The highest epoch that the server has seen.
     Epoch(u64),
-    /// An entry at the end of the log.
+    /// An entry appended to the log.
     Entry(Entry),
-    /// The log ends before this index.
+    /// Removes the entry at this index and all later ones.
     Truncate(u64),
 }

@@ -1,7 +1,6 @@
-//! Primary-backup replication as a protocol of this crate: leader and followers without
-//! consensus. Its servers and clients behind one process, its parameters, its operations.
-//! The rules stand in `server`, what must hold in `check`, and which promise holds in which
-//! mode and under which assumptions in `declare`.
+//! Primary-backup replication: a leader and followers without consensus. The protocol is in
+//! `server` and its invariants are in `check`. `declare` lists which guarantees hold in each mode,
+//! and under which assumptions.
 
 mod check;
 mod declare;
@@ -28,7 +27,7 @@ use crate::kit::*;
 use crate::machine::{Answer, Command, KeyValue};
 use declare::State;
 
-/// The protocol.
+/// The primary-backup protocol.
 pub struct PrimaryBackup;
 
 /// The timers.
@@ -36,7 +35,7 @@ pub struct PrimaryBackup;
 pub enum Timer {
     /// A backup has not heard from the primary in time.
     Patience,
-    /// The others have had time to answer.
+    /// The time allowed for replies to a poll has passed.
     Answers,
     /// A primary's next heartbeat.
     Heartbeat,
@@ -92,7 +91,7 @@ impl Protocol for PrimaryBackup {
         label = picture::label,
     }
 
-    /// A primary asks no majority: whom it waits for is its mode's business.
+    /// A primary needs no majority. Its mode decides which backups it waits for.
     fn can_commit(_: &Node, _: u16, _: &[(NodeId, &Node)]) -> bool {
         true
     }
@@ -112,7 +111,7 @@ impl Protocol for PrimaryBackup {
         }
     }
 
-    /// No quorum suffices: one that was left behind does not know what it lacks.
+    /// Progress needs all servers, because one that fell behind cannot tell which writes it missed.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
     }
@@ -126,5 +125,5 @@ fn conclude(view: &WorldView<PrimaryBackup>, check: u8) -> Result<Judgement, Fin
     judge_survival(view, check, declare::Invariant::Survives, || view.checker().find_loss())
 }
 
-/// Servers take over in the order of their places: no two are alike.
+/// Servers are not symmetric: ties in a failover go to the lowest node ID.
 impl Explored for PrimaryBackup {}

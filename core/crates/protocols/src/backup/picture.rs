@@ -16,9 +16,9 @@ use alloc::format;
 
 /// When a server acted as the primary.
 const PRIMARY: &str = "primary";
-/// What a server is called while it is down, after the role that it last had.
+/// The title of a server that is down, based on its last role.
 const LAST_ROLE: &str = "last role";
-/// The entries that were lost on the way to a server. A label has the index as its colour.
+/// The entries that were lost on the way to a server. A label's colour field holds the index.
 const LOST: &str = "lost";
 
 type View<'a> = WorldView<'a, PrimaryBackup>;
@@ -142,7 +142,7 @@ fn server_part(view: &View, past: &Past, logs: &Logs, id: NodeId) -> Part {
     let Some(own) = server(view, id) else {
         return frame(past.state(LAST_ROLE, id).as_ref().map_or("Server", |role| &role.text));
     };
-    let excludes = |primary: &Server| primary.leads() && !primary.demands(id.index());
+    let excludes = |primary: &Server| primary.leads() && !primary.requires_ack_from(id.index());
     let is_excluded = || own.primary.and_then(|id| server(view, id)).is_some_and(excludes);
     let (title, state) = match own.role {
         Role::Primary(_) => ("Primary", mode(view.config())),

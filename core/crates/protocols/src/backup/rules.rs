@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who really made that mistake.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +8,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// The highest log among those who answer takes over.
+        /// Of the servers that reply to a poll, the one with the most recent log takes over.
         CompareLogs = bug(
             "promote-anyone",
             "Promote the most up-to-date backup",
@@ -22,14 +22,14 @@ rules! {
             "A server acknowledges a write before it is on disk, so a crash can lose it.",
             "The same bug in consensus: etcd #14370",
         ),
-        /// Where a log has another epoch than the primary's, it is cut there.
+        /// A backup truncates its log at the first entry whose epoch differs from the primary's.
         CompareEpochs = bug(
             "keep-divergent",
             "Truncate conflicting entries",
             "A former primary rejoins and keeps entries that conflict with the new primary's log.",
             "Kafka before KIP-101, scenario 2",
         ),
-        /// The epoch is on disk before anything is said in it.
+        /// A server syncs a new epoch to disk before it sends any message in that epoch.
         PersistEpoch = bug(
             "forget-epoch",
             "Keep the epoch on disk",
@@ -37,28 +37,28 @@ rules! {
              or reuse an epoch.",
             "The same bug in consensus: the Raft paper, figure 2",
         ),
-        /// Who knows a higher epoch refuses the appends of a lower one.
+        /// A server rejects appends from an epoch older than its own.
         Fence = bug(
             "no-fencing",
             "Reject older epochs",
             "Backups keep accepting entries from a deposed primary.",
             "GitHub's incident of October 2018, in which the old primary could not be fenced",
         ),
-        /// A primary that hears of a higher epoch is one no longer.
+        /// A primary steps down when it sees a higher epoch.
         StepDown = bug(
             "never-step-down",
             "Step down for a higher epoch",
             "A deposed primary keeps acknowledging writes after it has seen a higher epoch.",
             "Budhiraja, Marzullo, Schneider and Toueg 1993, property Pb1",
         ),
-        /// A read takes its place in the log and is answered as a write is.
+        /// Reads go through the log, like writes.
         ReadInLog = bug(
             "read-locally",
             "Read through the log",
             "The primary answers reads from its own state, which may be out of date.",
             "The same bug in consensus: the Raft paper, §8; etcd #741",
         ),
-        /// Nobody sees what is not acknowledged.
+        /// Reads never see unacknowledged writes.
         HideUnacknowledged = bug(
             "show-before-ack",
             "Hide unacknowledged writes",
@@ -72,8 +72,8 @@ rules! {
             "A command is applied again when the client retries it.",
             "The same bug in consensus: the Raft paper, §8",
         ),
-        /// Who was down takes over only when a primary has brought it up to date, or when all
-        /// servers have said what they have.
+        /// A restarted server may take over only after a primary has brought it up to date, or
+        /// after all servers have replied to a poll.
         RejoinFirst = bug(
             "lead-after-restart",
             "Catch up before taking over",

@@ -1,10 +1,10 @@
-//! A server of a primary-backup group: Budhiraja, Marzullo, Schneider and Toueg, "The
-//! Primary-Backup Approach" (1993). One primary puts the clients' commands in order and sends
-//! its log to the backups; when they hear nothing from it they take it for dead and one of them
-//! takes over. Nobody votes. So all rests on that belief being right: where it is wrong, two
-//! primaries work side by side. Here: the state, and the rules for all. How a primary
-//! replicates stands in `replication`, how one is replaced in `failover`.
-//! Each rule is a named bit of `Rules`. Never panics under any subset of them.
+//! A server of a primary-backup group (Budhiraja, Marzullo, Schneider and Toueg, "The
+//! Primary-Backup Approach", 1993). The primary orders the clients' commands and replicates its log
+//! to the backups. When they stop hearing from it, they assume that it is dead and one of them
+//! takes over. There is no vote, so a wrong assumption leaves two primaries running.
+//!
+//! This file has the state and the logic common to all roles. See `replication` and `failover` for
+//! the rest. A server must not panic, whichever of the `Rules` are switched off.
 
 mod actor;
 mod failover;
@@ -18,33 +18,33 @@ use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// What a server is at the moment.
+/// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Keeps what the primary sends.
+    /// Stores the entries that the primary sends.
     Backup,
-    /// Hears no primary and asks the others what they have: their answers by server.
+    /// Has timed out and is polling the other servers. Holds their replies, indexed by server.
     Asking(Vec<Option<Status>>),
-    /// Puts commands in order.
+    /// Orders commands and replicates them. Holds each server's progress.
     Primary(Vec<Progress>),
 }
 
-/// What a primary knows of one server.
+/// The primary's view of one server's replication progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
     /// The next entry to send it.
     pub next: u64,
-    /// Known to be on its disk up to here.
+    /// The highest index known to be on its disk.
     pub matched: u64,
-    /// Where its log agrees is not known yet: one message at a time until it says so.
+    /// The point where its log matches is unknown, so the primary sends one message at a time.
     pub probing: bool,
-    /// Local time of the last entries sent, µs.
+    /// The local time at which entries were last sent to it, in µs.
     pub sent_us: u64,
-    /// Local time of its last word, µs.
+    /// The local time of its last reply, in µs.
     pub heard_us: u64,
-    /// The primary counts on it: it is not taken for dead.
+    /// Whether the primary believes that it is alive, and so has not excluded it.
     pub counted: bool,
-    /// From here on nothing is acknowledged without it.
+    /// The index that it must reach to be in sync. It has not been excluded since that index.
     pub joined: u64,
 }
 
@@ -52,25 +52,25 @@ pub struct Progress {
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     pub(super) config: Rc<Config>,
-    // On disk.
+    // Persistent state.
     pub(super) epoch: u64,
     pub(super) log: Log,
-    // In memory.
+    // Volatile state.
     pub(super) role: Role,
-    /// It may take over: it has had everything since it was started.
+    /// Whether it has caught up since it started, and so may take over.
     pub(super) in_sync: bool,
-    /// Acknowledged up to here, as far as it knows.
+    /// The highest index that it knows to be acknowledged.
     pub(super) commit: u64,
     pub(super) replica: Replica,
-    /// Whom it takes for the primary.
+    /// The server that it believes is the primary.
     pub(super) primary: Option<NodeId>,
-    /// The write that holds the epoch.
+    /// The disk write of the current epoch.
     epoch_write: WriteId,
     pub(super) durable: WriteId,
 }
 
 impl Server {
-    /// Starts from what the disk holds.
+    /// Recovers the epoch and the log from disk, and starts as a backup.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -81,7 +81,7 @@ impl Server {
             epoch: 0,
             log: Log::default(),
             role: Role::Backup,
-            // While it was down the others may have gone on without it.
+            // It may have missed writes while it was down.
             in_sync: !config.rules.is_on(Rule::RejoinFirst),
             commit: 0,
             replica: Replica::default(),
@@ -94,7 +94,7 @@ impl Server {
             Record::Entry(entry) => server.log.push(entry.clone(), write),
             Record::Truncate(index) => server.log.truncate_from(*index),
         })?;
-        // A log can't be ahead of its epoch, unless the rule that stores it is off.
+        // The log can only be ahead of the stored epoch if `PersistEpoch` is off.
         server.epoch = server.epoch.max(server.log.last_epoch());
         server.reset_failover_timer(cx);
         Ok(server)
@@ -104,20 +104,20 @@ impl Server {
         self.config.rules.is_on(rule)
     }
 
-    // ---- Rules for all ----
+    // ---- All roles ----
 
-    /// Everything that arrives.
+    /// Adopts the message's epoch if it is higher, and then dispatches the message.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         let epoch = message.epoch();
         let stays = self.leads() && !self.is_on(Rule::StepDown);
         if epoch > self.epoch && !stays {
-            // The generation clock (Joshi, Patterns of Distributed Systems, 2023): whoever
-            // hears of a higher epoch is in it from then on.
+            // A generation clock (Joshi, Patterns of Distributed Systems, 2023): a server adopts
+            // any higher epoch that it sees.
             if self.leads() && matches!(message, Message::Append(_)) {
-                // Another took over: it may lack what that one has acknowledged since.
+                // The new primary may have acknowledged writes that this server lacks.
                 self.in_sync = !self.is_on(Rule::RejoinFirst);
             }
-            self.enter(epoch, cx);
+            self.enter_epoch(epoch, cx);
             self.become_backup(None, cx);
         }
         match message {
@@ -131,11 +131,11 @@ impl Server {
         }
     }
 
-    /// A timer runs out.
+    /// Handles a timer, unless it belongs to a role that the server has left.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (timer, &self.role) {
-            (Timer::Patience, Role::Backup) => self.ask_around(cx),
-            (Timer::Answers, Role::Asking(_)) => self.decide(cx),
+            (Timer::Patience, Role::Backup) => self.poll_peers(cx),
+            (Timer::Answers, Role::Asking(_)) => self.choose_primary(cx),
             (Timer::Heartbeat, Role::Primary(_)) => self.send_heartbeats(cx),
             _ => {}
         }
@@ -146,20 +146,20 @@ impl Server {
         matches!(self.role, Role::Primary(_))
     }
 
-    /// Whether it is the primary and the others may hear of it: its epoch is on disk.
+    /// Whether it is the primary and its epoch is on disk, so that it can announce that epoch.
     pub(super) fn is_announced(&self) -> bool {
         self.leads() && self.epoch_write <= self.durable
     }
 
-    /// Is in this epoch from now on, on disk before it says so.
-    fn enter(&mut self, epoch: u64, cx: &mut Context) {
+    /// Moves to a new epoch and writes it to disk. Later messages wait for that write.
+    fn enter_epoch(&mut self, epoch: u64, cx: &mut Context) {
         self.epoch = epoch;
         if self.is_on(Rule::PersistEpoch) {
             self.epoch_write = cx.write(Record::Epoch(epoch));
         }
     }
 
-    /// Of this primary, if it is known yet.
+    /// Becomes a backup of `primary`, which may not be known yet.
     fn become_backup(&mut self, primary: Option<NodeId>, cx: &mut Context) {
         if self.leads() {
             cx.event(Event::StepDown).epoch(self.epoch).emit();
@@ -173,13 +173,13 @@ impl Server {
         self.primary = primary;
     }
 
-    /// What an answer waits for: the write it depends on, or nothing with that rule off.
-    fn after(&self, write: WriteId) -> WriteId {
+    /// The disk write that a message must wait for: `write` or the epoch's, whichever is later.
+    fn required_write(&self, write: WriteId) -> WriteId {
         let sync = self.is_on(Rule::SyncBeforeAck);
         if sync { write.max(self.epoch_write) } else { WriteId::NONE }
     }
 
-    /// Records are synced: the primary's own entries may count now.
+    /// Handles a completed disk sync, which may allow the primary to commit more entries.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
         if self.leads() {
@@ -187,7 +187,7 @@ impl Server {
         }
     }
 
-    /// Applies what is acknowledged; the primary answers its clients.
+    /// Applies committed entries to the state machine. The primary also replies to their clients.
     fn apply_committed(&mut self, cx: &mut Context) {
         while self.replica.index < self.commit {
             let Some(entry) = self.log.get(self.replica.index + 1) else { return };
@@ -204,8 +204,8 @@ impl Server {
         }
     }
 
-    /// Removes entries. If some of them were applied (their acknowledgement was worth nothing)
-    /// the machine is rebuilt from what is left.
+    /// Removes the entries from `index` on. If some were already applied, an acknowledged write has
+    /// been lost, and the state machine is rebuilt from the remaining log.
     fn truncate_from(&mut self, index: u64, cx: &mut Context) {
         if index > self.log.last_index() {
             return;
@@ -220,7 +220,7 @@ impl Server {
         }
     }
 
-    /// The operation waits in the log to be acknowledged.
+    /// Whether the request is already in the log, waiting to be acknowledged.
     fn is_pending(&self, id: RequestId) -> bool {
         self.log.holds(id, self.replica.index + 1)
     }

@@ -1,4 +1,4 @@
-//! How things stand: who the primary is, and how much is acknowledged.
+//! Summarises the current state: who the primary is, and how many entries are acknowledged.
 
 use super::PrimaryBackup;
 use crate::common::explain::situation::{are, leaders, replicated_log};

@@ -18,7 +18,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     }
 }
 
-/// Servers that can act.
+/// The servers that are running.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
     view.servers().filter(|&id| view.is_running(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
@@ -67,7 +67,7 @@ fn no_primary(view: &View) -> Vec<Reason> {
         let what = "No backup has timed out yet";
         because = waiting::timers(view, ids, Timer::Patience, what, "");
     }
-    // Who was down knows nothing of what happened meanwhile.
+    // A restarted server cannot tell which writes it missed.
     if running(view).all(|(_, server)| !server.in_sync) {
         let down = view.servers().filter(|&id| !view.is_running(id));
         let down = view.list(down);
@@ -114,7 +114,7 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     asking.why(view, client)
 }
 
-/// An entry of the primary's log that may not be acknowledged yet.
+/// Explains why an entry in the primary's log has not been acknowledged yet.
 fn unacknowledged(view: &View, leads: NodeId, of: &Server, index: u64) -> Vec<Reason> {
     let Role::Primary(all) = &of.role else { return Vec::new() };
     let name = view.name(leads);
@@ -133,7 +133,7 @@ fn unacknowledged(view: &View, leads: NodeId, of: &Server, index: u64) -> Vec<Re
         let known: Option<&Progress> = all.get(other.index());
         *other != leads
             && of.config.mode != Mode::Async
-            && of.demands(other.index())
+            && of.requires_ack_from(other.index())
             && known.is_some_and(|progress| progress.matched < index)
     };
     let carries = |message: &Message| match message {

@@ -1,5 +1,5 @@
-//! What must hold of timestamps: against real time, which no server knows, and against all that
-//! was written. Looked at after every handler, for what it may have changed.
+//! Checks timestamps against real time, which no server knows, and reads against everything that
+//! was written. The checks run after every handler.
 
 use super::declare::Invariant;
 use super::message::{Answer, Found, Message, Record, stamp_text};
@@ -17,23 +17,23 @@ struct Version {
     value: Text,
     request: RequestId,
     at: NodeId,
-    /// Its record's place on the disk, from 1.
+    /// The position of its disk record, counted from 1.
     place: u64,
-    /// A client was told of it.
+    /// Whether it has been acknowledged or returned to a client.
     answered: bool,
 }
 
-/// What is known of a key.
+/// The checker's record of one key.
 #[derive(Clone, Debug, Default)]
 struct Truth {
-    /// The lowest timestamp first.
+    /// Sorted by timestamp.
     versions: Vec<Version>,
-    /// The highest timestamp at which it was read, and whose read that was.
+    /// The highest timestamp at which it was read, with the request that read it.
     read: Option<(u64, RequestId)>,
 }
 
 impl Truth {
-    /// The last version up to a timestamp.
+    /// The latest version at or before a timestamp.
     fn upto(&mut self, at: u64) -> Option<&mut Version> {
         let upto = self.versions.partition_point(|version| version.stamp <= at);
         self.versions[..upto].last_mut()
@@ -43,37 +43,38 @@ impl Truth {
 /// A transaction that a client has begun and that has not ended.
 #[derive(Clone, Debug)]
 struct Asked {
-    /// The highest timestamp of what had ended when it began, and whose.
+    /// The highest timestamp of any transaction that had finished when this one began, with its
+    /// request.
     floor: Option<(u64, RequestId)>,
-    /// What it writes.
+    /// The key that it writes, if it is a write.
     key: Option<Text>,
 }
 
-/// The checks.
+/// The checks' state.
 #[derive(Clone, Debug)]
 pub struct Invariants {
     servers: usize,
     keys: LiteMap<Text, Truth>,
-    /// By client, then number.
+    /// The open transactions, by client and request number.
     asked: LiteMap<(NodeId, u64), Asked>,
-    /// The highest timestamp of what has ended, and whose.
+    /// The highest timestamp of any finished transaction, with its request.
     floor: Option<(u64, RequestId)>,
     /// The highest timestamp on the disk of each server.
     highest: Vec<u64>,
     /// By client, then request number: how many versions the write has on the disks.
     applied: LiteMap<NodeId, Chunked<u32>>,
-    /// A clock has been found further off than it may be: the first counts.
+    /// Whether a clock has exceeded its bound. Only the first such violation is reported.
     off: bool,
     /// Acknowledged writes that a crash has erased.
     lost: Deferred,
     examined: Examined,
 }
 
-/// What a handler gives: a check, and what is wrong.
-type Wrong = Vec<Finding>;
+/// The violations found in one step.
+type Violations = Vec<Finding>;
 
-/// A finding about an operation. `after_handler` puts it at the right node.
-fn about(check: Invariant, request: RequestId, statement: String) -> Finding {
+/// A finding about an operation. `after_handler` attributes it to the right node.
+fn finding_for(check: Invariant, request: RequestId, statement: String) -> Finding {
     check.finding(request.client, statement).operation(request)
 }
 
@@ -81,7 +82,7 @@ fn key_of(request: RequestId) -> (NodeId, u64) {
     (request.client, request.number)
 }
 
-/// What is wrong if a node's interval does not contain the true time, which is virtual time.
+/// Reports a node whose uncertainty interval does not contain the true (simulated) time.
 fn clock_error(node: NodeId, config: &Config, kernel: &Kernel, now_us: u64) -> Option<Finding> {
     let of = kernel.node(node);
     let off_us = of.wall.read_us(of.clock.local_us(now_us)).abs_diff(now_us + WALL_START_US);
@@ -130,7 +131,7 @@ impl Invariants {
         })
     }
 
-    /// A transaction as people call it: clients stand behind the servers.
+    /// The name of a request's client, such as "c1". Clients' node IDs follow those of the servers.
     fn name(&self, request: RequestId) -> String {
         let client = (request.client.index() + 1).saturating_sub(self.servers);
         format!("c{client}")
@@ -140,8 +141,9 @@ impl Invariants {
         self.keys.entry(key.clone()).or_default()
     }
 
-    /// A transaction has a timestamp: it must lie above those of all that ended before it began.
-    fn follows(&mut self, request: RequestId, stamp: u64, wrong: &mut Wrong) {
+    /// Checks that a transaction's timestamp is higher than those of all that finished before it
+    /// began.
+    fn check_real_time(&mut self, request: RequestId, stamp: u64, violations: &mut Violations) {
         let Some(asked) = self.asked.get(&key_of(request)) else { return };
         self.examined.add(Invariant::RealTime.index(), asked.floor.is_some().into());
         if let Some((floor, by)) = asked.floor.filter(|(floor, _)| *floor >= stamp) {
@@ -150,28 +152,36 @@ impl Invariants {
             let statement = format!(
                 "{own} gets timestamp {stamp}, although {by} already finished with {floor}."
             );
-            wrong.push(about(Invariant::RealTime, request, statement).value(stamp));
+            violations.push(finding_for(Invariant::RealTime, request, statement).value(stamp));
         }
     }
 
-    /// A server gives a write its timestamp.
-    fn stamped(&mut self, at: NodeId, record: &Record, place: u64, wrong: &mut Wrong) {
+    /// Checks the timestamp that a server has assigned to a write, and records the new version.
+    fn check_write(
+        &mut self,
+        at: NodeId,
+        record: &Record,
+        position: u64,
+        violations: &mut Violations,
+    ) {
         let (request, stamp) = (record.request, record.stamp);
-        self.follows(request, stamp, wrong);
+        self.check_real_time(request, stamp, violations);
         let highest = core::mem::replace(&mut self.highest[at.index()], stamp);
         self.examined.add(Invariant::Monotonic.index(), (highest > 0).into());
         if stamp <= highest {
             let (now, before) = (stamp_text(stamp), stamp_text(highest));
             let statement =
                 format!("n{} issues timestamp {now} after it has issued {before}.", at.0 + 1);
-            wrong.push(about(Invariant::Monotonic, request, statement).value(now));
+            violations.push(finding_for(Invariant::Monotonic, request, statement).value(now));
         }
         self.highest[at.index()] = highest.max(stamp);
         self.examined.note(Invariant::Once.index());
         if self.count_versions(request, 1) > 1 {
             let (own, stamp) = (self.name(request), stamp_text(stamp));
             let statement = format!("{own}'s write is applied a second time, at {stamp}.");
-            wrong.push(about(Invariant::Once, request, statement).key(&record.key).value(stamp));
+            violations.push(
+                finding_for(Invariant::Once, request, statement).key(&record.key).value(stamp),
+            );
         }
         let read = self.truth(&record.key).read;
         if let Some((at, by)) = read.filter(|(at, _)| *at >= stamp) {
@@ -179,28 +189,35 @@ impl Invariants {
             let (key, stamp, at) = (&record.key, stamp_text(stamp), stamp_text(at));
             let statement =
                 format!("{own} writes {key} at {stamp}, but {by} has already read {key} at {at}.");
-            wrong.push(about(Invariant::Snapshot, request, statement).key(key).value(stamp));
+            violations
+                .push(finding_for(Invariant::Snapshot, request, statement).key(key).value(stamp));
         }
         let value = record.value.clone();
-        let version = Version { stamp, value, request, at, place, answered: false };
+        let version = Version { stamp, value, request, at, place: position, answered: false };
         let versions = &mut self.truth(&record.key).versions;
-        let place = versions.partition_point(|known| known.stamp <= stamp);
-        versions.insert(place, version);
+        let index = versions.partition_point(|known| known.stamp <= stamp);
+        versions.insert(index, version);
     }
 
-    /// A client asks or is answered. What it gives up may still be written.
-    fn client(&mut self, process: &Node, fresh: &[EffectOf<Node>], kernel: &Kernel) -> Wrong {
-        let mut wrong = Vec::new();
+    /// Checks a client's requests and results. A write that it gives up stays open, because it may
+    /// still be applied.
+    fn check_client(
+        &mut self,
+        process: &Node,
+        fresh: &[EffectOf<Node>],
+        kernel: &Kernel,
+    ) -> Violations {
+        let mut violations = Vec::new();
         for effect in fresh {
             match effect {
                 Effect::Send { message: Message::Write(id, key, _), .. } => {
-                    self.begun(*id, Some(key));
+                    self.note_start(*id, Some(key));
                 }
                 Effect::Send { message: Message::Read(id, _, at), .. } => {
-                    let is_new = self.begun(*id, None);
-                    // Who reads the past has asked for it.
+                    let is_new = self.note_start(*id, None);
+                    // A deliberately stale read need not follow earlier transactions.
                     if is_new && process.config().staleness_us == 0 {
-                        self.follows(*id, *at, &mut wrong);
+                        self.check_real_time(*id, *at, &mut violations);
                     }
                 }
                 Effect::Reply { request, response, .. } => {
@@ -208,49 +225,50 @@ impl Invariants {
                     match response {
                         Answer::Done(stamp) => {
                             let key = asked.and_then(|asked| asked.key);
-                            self.ended(*request, *stamp);
+                            self.note_finish(*request, *stamp);
                             if let Some(key) = key {
                                 self.examined.note(Invariant::Durability.index());
-                                self.told(*request, &key, *stamp, kernel, &mut wrong);
+                                self.check_durable(*request, &key, *stamp, kernel, &mut violations);
                             }
                         }
                         Answer::Values(at, found) => {
-                            self.ended(*request, *at);
+                            self.note_finish(*request, *at);
                             self.examined.note(Invariant::Snapshot.index());
-                            self.read(*request, *at, found, kernel, &mut wrong);
+                            self.check_read(*request, *at, found, kernel, &mut violations);
                         }
                     }
                 }
                 _ => {}
             }
         }
-        wrong
+        violations
     }
 
-    /// Whether this is the first that is heard of it.
-    fn begun(&mut self, request: RequestId, key: Option<&Text>) -> bool {
-        let place = key_of(request);
-        let is_new = !self.asked.contains_key(&place);
+    /// Notes the start of a transaction. Returns false for a retry.
+    fn note_start(&mut self, request: RequestId, key: Option<&Text>) -> bool {
+        let id = key_of(request);
+        let is_new = !self.asked.contains_key(&id);
         if is_new {
-            self.asked.insert(place, Asked { floor: self.floor, key: key.cloned() });
+            self.asked.insert(id, Asked { floor: self.floor, key: key.cloned() });
         }
         is_new
     }
 
-    fn ended(&mut self, request: RequestId, stamp: u64) {
+    fn note_finish(&mut self, request: RequestId, stamp: u64) {
         if self.floor.is_none_or(|(floor, _)| floor < stamp) {
             self.floor = Some((stamp, request));
         }
     }
 
-    /// A client is told of a version: it must be on the disk, and stay.
-    fn told(
+    /// Checks that a version reported to a client is on disk, and marks it so that a later loss is
+    /// noticed.
+    fn check_durable(
         &mut self,
         request: RequestId,
         key: &Text,
         stamp: u64,
         kernel: &Kernel,
-        wrong: &mut Wrong,
+        violations: &mut Violations,
     ) {
         let known = self.truth(key).upto(stamp).filter(|version| version.stamp == stamp);
         let holds = known.is_some_and(|version| {
@@ -262,18 +280,19 @@ impl Invariants {
             let at = owner(key, self.servers as u16).0 + 1;
             let statement =
                 format!("{own} gets a reply for {key} at {stamp}, which is not on n{at}'s disk.");
-            wrong.push(about(Invariant::Durability, request, statement).key(key).value(stamp));
+            violations
+                .push(finding_for(Invariant::Durability, request, statement).key(key).value(stamp));
         }
     }
 
-    /// A read has been answered: with the last version up to its timestamp, of each key.
-    fn read(
+    /// Checks that a read returned each key's latest version at or before its timestamp.
+    fn check_read(
         &mut self,
         request: RequestId,
         at: u64,
         found: &[Found],
         kernel: &Kernel,
-        wrong: &mut Wrong,
+        violations: &mut Violations,
     ) {
         for (key, version) in found {
             let truth = self.truth(key);
@@ -282,7 +301,7 @@ impl Invariants {
                 truth.read = Some((at, request));
             }
             if *version != expected {
-                let said = |version: &Option<(u64, Text)>| {
+                let describe = |version: &Option<(u64, Text)>| {
                     let of = |(stamp, value): &(u64, Text)| {
                         format!("{value} (from {})", stamp_text(*stamp))
                     };
@@ -292,18 +311,18 @@ impl Invariants {
                     "{} reads {key} at {} and gets {} instead of {}.",
                     self.name(request),
                     stamp_text(at),
-                    said(version),
-                    said(&expected),
+                    describe(version),
+                    describe(&expected),
                 );
-                wrong.push(
-                    about(Invariant::Snapshot, request, statement)
+                violations.push(
+                    finding_for(Invariant::Snapshot, request, statement)
                         .key(key)
-                        .value(said(version))
-                        .expected(said(&expected)),
+                        .value(describe(version))
+                        .expected(describe(&expected)),
                 );
             }
             if let Some((stamp, _)) = version {
-                self.told(request, key, *stamp, kernel, wrong);
+                self.check_durable(request, key, *stamp, kernel, violations);
             }
         }
     }
@@ -340,24 +359,24 @@ impl Checker<Node> for Invariants {
             self.off = true;
             found.push(error);
         }
-        let mut wrong = Vec::new();
+        let mut violations = Vec::new();
         match process {
-            Node::Client(_) => wrong.extend(self.client(process, fresh, kernel)),
+            Node::Client(_) => violations.extend(self.check_client(process, fresh, kernel)),
             Node::Server(_) => {
-                let mut place = kernel.node(node).disk.written;
+                let mut position = kernel.node(node).disk.written;
                 for effect in fresh {
                     if let Effect::Write(record) = effect {
-                        place += 1;
-                        self.stamped(node, record, place, &mut wrong);
+                        position += 1;
+                        self.check_write(node, record, position, &mut violations);
                     }
                 }
             }
         }
         let violation = |finding: Finding| finding.nodes([node]);
-        found.extend(wrong.into_iter().map(violation));
+        found.extend(violations.into_iter().map(violation));
     }
 
-    /// What is not on the disk any more was never written, unless somebody was told of it.
+    /// Forgets the versions that a crash has erased, and reports any that a client had seen.
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if node.index() >= self.servers {
             return;

@@ -1,5 +1,5 @@
-//! A client: it asks the servers that own the keys, again when nothing comes, and chooses the
-//! timestamps of its reads by its own clock.
+//! A client, which sends requests to the servers that own the keys and retries after a timeout. It
+//! chooses the timestamps of its reads from its own clock.
 
 use super::declare::{Event, State};
 use super::message::{Answer, Found, Message, Transaction, Wish, now, shown, since_start_us, span};
@@ -7,29 +7,29 @@ use super::{Config, Node, Record, Timer, owner};
 use crate::kit::*;
 use happens_before_primitives::order::CompactSort;
 
-/// A transaction on its way.
+/// A transaction in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Open {
     id: RequestId,
     pub(super) wish: Wish,
-    /// A read's timestamp, µs.
+    /// A read's timestamp, in µs.
     pub(super) at: u64,
-    /// What servers have answered to a read.
+    /// The results of a read that have arrived so far.
     found: Vec<Found>,
     tries: u32,
-    /// When it began, µs of the monotonic clock.
+    /// When it began, in µs on the monotonic clock.
     since_us: u64,
 }
 
-/// See the file's head. In memory only.
+/// A client's state, all of which is lost in a crash.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) config: Rc<Config>,
     pub(super) open: Option<Open>,
     queue: Vec<(RequestId, Transaction)>,
-    /// Timestamp of the last transaction that was answered, and how long that took, µs.
+    /// The timestamp and the duration of the last completed transaction, in µs.
     pub(super) last: Option<(u64, u64)>,
-    /// What it read last.
+    /// The result of its last read.
     pub(super) read: Vec<Found>,
 }
 
@@ -81,21 +81,21 @@ impl Actor<Node> for Client {
 }
 
 impl Client {
-    /// Nothing asked yet.
+    /// Creates an idle client.
     pub fn new(config: &Rc<Config>) -> Client {
         let config = config.clone();
         Client { config, open: None, queue: Vec::new(), last: None, read: Vec::new() }
     }
 
-    /// The workload asks; one transaction after the other.
+    /// Queues a transaction, and starts it if the client is idle.
     pub fn on_request(&mut self, id: RequestId, transaction: &Transaction, cx: &mut Context<Node>) {
         self.queue.push((id, transaction.clone()));
         if self.open.is_none() {
-            self.next(cx);
+            self.start_next(cx);
         }
     }
 
-    fn next(&mut self, cx: &mut Context<Node>) {
+    fn start_next(&mut self, cx: &mut Context<Node>) {
         cx.cancel_timer(Timer::Retry);
         self.open = None;
         if self.queue.is_empty() {
@@ -105,8 +105,8 @@ impl Client {
         let wish = transaction.wish;
         let mut at = 0;
         if matches!(wish, Wish::Read(_)) {
-            // No earlier than any write that ended before (Corbett et al. 2012, section 4.2.2),
-            // but as long ago as is wanted.
+            // Read at the latest possible time, which is after every finished write (Corbett et al.
+            // 2012, section 4.2.2), minus the configured staleness.
             at = now(cx.wall_us(), self.config.uncertainty_us).latest;
             at = at.saturating_sub(self.config.staleness_us);
             cx.event(Event::Choose).index(since_start_us(at)).emit();
@@ -116,7 +116,7 @@ impl Client {
         self.ask(cx);
     }
 
-    /// Asks those that own what is still missing.
+    /// Sends the request to the owners of the keys that have no result yet.
     fn ask(&mut self, cx: &mut Context<Node>) {
         let Some(open) = &mut self.open else { return };
         open.tries += 1;
@@ -140,11 +140,11 @@ impl Client {
         cx.set_timer(Timer::Retry, self.config.patience_us);
     }
 
-    /// A server answers.
+    /// Handles a server's reply. A read completes once all its keys have a result.
     pub fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let Some(open) = &mut self.open else { return };
         if message.request() != open.id {
-            return; // the answer to an earlier one
+            return; // A late reply to an earlier request.
         }
         let answer = match (message, &open.wish) {
             (Message::Done(_, stamp), Wish::Put(..)) => Answer::Done(*stamp),
@@ -157,9 +157,9 @@ impl Client {
                 if open.found.len() < keys.len() {
                     return;
                 }
-                // In the order in which they were asked for.
-                let place = |key: &Text| keys.iter().position(|of| of == key).unwrap_or(0) as u64;
-                open.found.order_by_key(|(key, _)| place(key));
+                // Return the keys in the order of the request.
+                let index = |key: &Text| keys.iter().position(|of| of == key).unwrap_or(0) as u64;
+                open.found.order_by_key(|(key, _)| index(key));
                 self.read = open.found.clone();
                 Answer::Values(open.at, open.found.clone())
             }
@@ -170,15 +170,15 @@ impl Client {
         };
         self.last = Some((stamp, cx.now_us().saturating_sub(open.since_us)));
         cx.reply(open.id, answer, WriteId::NONE);
-        self.next(cx);
+        self.start_next(cx);
     }
 
-    /// No answer in time.
+    /// Retries after a timeout, or gives up after the last attempt.
     pub fn on_retry(&mut self, cx: &mut Context<Node>) {
         let Some(open) = &self.open else { return };
         if open.tries >= self.config.tries {
             cx.give_up(open.id);
-            return self.next(cx);
+            return self.start_next(cx);
         }
         self.ask(cx);
     }

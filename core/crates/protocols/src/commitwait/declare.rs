@@ -69,8 +69,8 @@ checks! {
     }
 }
 
-/// What rests on the intervals holds while they hold the true time; what rests on the disk holds
-/// whatever the clocks do.
+/// The guarantees that depend on clocks hold only while every uncertainty interval contains the
+/// true time. Those that depend only on the disk hold whatever the clocks do.
 const PROMISES: &[Promise] = &[
     Invariant::RealTime.promised(&[], Synchronous),
     Invariant::Snapshot.promised(&[], Synchronous),

@@ -1,4 +1,4 @@
-//! What travels, what is stored, what clients ask and are told.
+//! The messages, the disk records, and the clients' transactions and results.
 
 use super::declare::Op;
 use crate::kit::*;
@@ -7,29 +7,29 @@ use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::clocks::Interval;
 
-/// A version of a key: its timestamp, µs of wall-clock time, and its value.
+/// A version of a key: its timestamp in µs of wall-clock time, and its value.
 pub type Version = (u64, Text);
 
-/// A key as it was at some timestamp; none: nothing had been written.
+/// A key and its version at some timestamp, or `None` if it had not been written yet.
 pub type Found = (Text, Option<Version>);
 
 messages! {
-    /// Between clients and servers. Timestamps are wall-clock time in µs.
+    /// A message between a client and a server. Timestamps are wall-clock time in µs.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        /// Write a value to a key.
+        /// Writes a value to a key.
         Write(RequestId, Text, Text) = message("write", Symbol::Request, "write"),
-        /// It is written, with this timestamp.
+        /// The write has committed with this timestamp.
         Done(RequestId, u64) = message("done", Symbol::Reply, "reply"),
-        /// Read these keys as they are at this timestamp.
+        /// Reads these keys as of this timestamp.
         Read(RequestId, Vec<Text>, u64) = message("read", Symbol::Ask, "read"),
-        /// What they were.
+        /// The result of a read.
         Values(RequestId, Vec<Found>) = message("values", Symbol::Reply, "reply"),
     }
 }
 
 impl Message {
-    /// The operation that it is about.
+    /// The request that this message belongs to.
     pub fn request(&self) -> RequestId {
         match self {
             Message::Write(id, ..)
@@ -49,13 +49,13 @@ impl Wire for Message {
     }
 }
 
-/// What a server puts on its disk: a write with its timestamp. The highest timestamp that it has
-/// given is that of the last record.
+/// A record on a server's disk: a write with its timestamp. The last record has the highest
+/// timestamp that the server has issued.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
-    /// Whose.
+    /// The ID of the request.
     pub request: RequestId,
-    /// Its timestamp, µs.
+    /// The write's timestamp, in µs.
     pub stamp: u64,
     /// The key.
     pub key: Text,
@@ -72,20 +72,20 @@ pub enum Wish {
     Read(Vec<Text>),
 }
 
-/// A transaction that a client is asked for.
+/// A transaction for a client to run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction {
-    /// What it does.
+    /// The write or read to perform.
     pub wish: Wish,
-    /// Tells it from all others.
+    /// A unique serial number.
     serial: Text,
 }
 
 impl Transaction {
-    /// One of the declared operations; `fresh` stands for a value left out.
+    /// Parses one of the declared operations. `fresh` is used if the value is omitted.
     pub fn parse(call: &OperationCall, fresh: u64) -> Option<Transaction> {
-        let argument = |place: usize| -> Option<Text> {
-            call.arguments.get(place).map(|text| text.as_str().into())
+        let argument = |index: usize| -> Option<Text> {
+            call.arguments.get(index).map(|text| text.as_str().into())
         };
         let serial: Text = fresh.to_string().as_str().into();
         let key = argument(0)?;
@@ -114,13 +114,13 @@ impl Display for Transaction {
     }
 }
 
-/// What a client hears. What must hold of it the room's own checks say, not a search for one
-/// order of all histories: to that search all answers are equal.
+/// The result of a transaction. This protocol's own checks judge the results, so all answers
+/// compare equal and the linearizability checker accepts any of them.
 #[derive(Clone, Debug)]
 pub enum Answer {
-    /// It is written, with this timestamp.
+    /// The write has committed with this timestamp.
     Done(u64),
-    /// What the keys were at this timestamp.
+    /// The keys' versions as of this timestamp.
     Values(u64, Vec<Found>),
 }
 
@@ -134,7 +134,7 @@ impl Eq for Answer {}
 
 impl Hash for Answer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The digest tells answers apart all the same.
+        // Although all answers compare equal, the digest must still distinguish them.
         match self {
             Answer::Done(stamp) => stamp.hash(state),
             Answer::Values(at, found) => (at, found).hash(state),
@@ -147,9 +147,9 @@ impl Display for Answer {
         match self {
             Answer::Done(stamp) => write!(f, "ok at {}", shown(*stamp)),
             Answer::Values(at, found) => {
-                for (place, (key, version)) in found.iter().enumerate() {
+                for (index, (key, version)) in found.iter().enumerate() {
                     let value = version.as_ref().map_or("nothing", |(_, value)| value);
-                    write!(f, "{}{key} = {value}", if place > 0 { ", " } else { "" })?;
+                    write!(f, "{}{key} = {value}", if index > 0 { ", " } else { "" })?;
                 }
                 write!(f, " at {}", shown(*at))
             }
@@ -157,7 +157,7 @@ impl Display for Answer {
     }
 }
 
-/// A machine that answers anything: every transaction is a history of its own.
+/// A specification that accepts any answer. Each transaction is checked as a separate history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Anything;
 
@@ -172,17 +172,17 @@ impl Machine for Anything {
     }
 }
 
-/// A timestamp as µs since ten o'clock, when every run begins: true time is then virtual time.
+/// Converts a timestamp to µs since the start of the run, which is the scale of simulated time.
 pub fn since_start_us(stamp: u64) -> u64 {
     stamp.saturating_sub(WALL_START_US)
 }
 
-/// A span as people read it: "12.200ms".
+/// Formats a duration, such as "12.200ms".
 pub fn span(us: u64) -> String {
     alloc::format!("{}.{:03}ms", us / 1_000, us % 1_000)
 }
 
-/// A timestamp as people read it, counted from when the run begins: "12.200ms".
+/// Formats a timestamp relative to the start of the run, such as "12.200ms".
 pub fn shown(stamp: u64) -> String {
     let minus = if stamp < WALL_START_US { "-" } else { "" };
     minus.to_string() + &span(stamp.abs_diff(WALL_START_US))
@@ -193,7 +193,7 @@ pub(super) fn stamp_text(stamp: u64) -> String {
     alloc::format!("{} ms", (stamp as i64 - WALL_START_US as i64) as f64 / 1_000.0)
 }
 
-/// What a node knows of the time: `TT.now()` (Corbett et al. 2012, table 1).
+/// The interval that should contain the true time: `TT.now()` (Corbett et al. 2012, table 1).
 pub fn now(wall_us: u64, uncertainty_us: u64) -> Interval {
     Interval::around(wall_us, uncertainty_us)
 }

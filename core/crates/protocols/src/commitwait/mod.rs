@@ -1,12 +1,11 @@
-//! Commit wait: writes at several servers, each with a clock of its own, get timestamps that
-//! nobody's real time contradicts, because clocks say how far off they may be and servers wait
-//! that out (Corbett et al., "Spanner: Google's Globally-Distributed Database", 2012). Reads of
-//! several servers at one timestamp see one state, and lock nothing.
+//! Commit wait (Corbett et al., "Spanner: Google's Globally-Distributed Database", 2012). Servers
+//! with independent clocks assign timestamps that respect real-time order, because each clock has a
+//! known error bound and a server waits out that uncertainty before it replies. Reads at one
+//! timestamp see a consistent snapshot across servers, without locks.
 //!
-//! What is here of Spanner: TrueTime (section 3) as a wall clock and a declared bound; timestamps
-//! of single-server writes and their commit wait (4.1.2, 4.2.1); reads at a timestamp (4.1.3,
-//! 4.2.2). Replication by Paxos, two-phase commit and locks are not. What must hold stands in
-//! `check`.
+//! This models TrueTime (section 3) as a wall clock with a declared bound, single-server writes
+//! with commit wait (4.1.2, 4.2.1), and reads at a timestamp (4.1.3, 4.2.2). It omits Paxos
+//! replication, two-phase commit and locks. The invariants are in `check`.
 
 mod check;
 mod client;
@@ -35,15 +34,15 @@ use crate::common::checks::deferred::judge_so_far;
 use crate::common::checks::remains::as_concluded;
 use crate::kit::*;
 
-/// The protocol.
+/// The commit-wait protocol.
 pub struct CommitWait;
 
-/// Timers.
+/// The protocol's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client asks again.
+    /// A client's retry timeout.
     Retry,
-    /// A timestamp that a server waits for should have passed.
+    /// A timestamp that a server is waiting for should have passed by now.
     Passed,
 }
 
@@ -64,8 +63,8 @@ nodes! {
     }
 }
 
-/// The server that owns a key: its letters, added up, modulo the servers. With three servers x is
-/// n1's, y is n2's and z is n3's.
+/// The server that owns a key: the sum of its bytes modulo the number of servers. With three
+/// servers, n1 owns x, n2 owns y and n3 owns z.
 pub fn owner(key: &Text, servers: u16) -> NodeId {
     let sum: u64 = key.bytes().map(u64::from).sum();
     NodeId((sum % u64::from(servers.max(1))) as u16)
@@ -102,7 +101,7 @@ impl Protocol for CommitWait {
         observe = picture::observe,
     }
 
-    /// Nobody can stand in for the owner of a key.
+    /// Progress needs all servers, because keys are not replicated.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
     }

@@ -13,8 +13,9 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     ..RandomRuns::DEFAULT
 };
 
-/// Intervals from far narrower than a flight to far wider. In two thirds of the runs every clock
-/// wanders within its interval; in the others nothing is said of time, and they wander beyond.
+/// The uncertainty ranges from far below the message latency to far above it. In two thirds of the
+/// runs, every clock stays within the bound. The others are asynchronous, and their clocks may
+/// exceed it.
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut rng = Rng::new(seed, Purpose::Generate, 25);
     let uncertainty_us = (pace.latency.high * *rng.pick(&[5, 30, 100, 300, 1_000]) / 100).max(500);
@@ -26,7 +27,7 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     if is_wild {
         kinds.push(Kind::Timing(Timing::Asynchronous));
     }
-    // Changes of rate are rounded by a µs or two each: they need a little room.
+    // Each change of rate adds a µs or two of rounding error, so leave a margin.
     let most_us = if is_wild { 4 * uncertainty_us } else { uncertainty_us - 100 } as i64;
     let whom = (1..=pace.nodes).map(server).chain([Name { prefix: 'c', number: 1 }]);
     for name in whom {
@@ -35,8 +36,8 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     }
 }
 
-/// A clock is moved now and then, at once, slowly, or by its rate, and never further off than
-/// `most_us`; `pause_us` is about the time between two moves.
+/// Moves a clock repeatedly by steps, slews and drift, keeping its error within `most_us`.
+/// `pause_us` is the approximate time between two moves.
 fn wander(rng: &mut Rng, name: Name, most_us: i64, pause_us: u64, kinds: &mut Vec<Kind>) {
     use crate::scenario::ast::Action;
     let mut at = |time_us: u64, action| kinds.push(Kind::At { time_us, action });
@@ -56,7 +57,7 @@ fn wander(rng: &mut Rng, name: Name, most_us: i64, pause_us: u64, kinds: &mut Ve
                 time_us += by_us.unsigned_abs() * 1_000_000 / ppm + 1;
             }
             _ => {
-                // At this rate it is there when the rate is set right again.
+                // Drift for just long enough to reach the target offset.
                 let ppm = rng.between(100_000, 500_000) as i32;
                 at(time_us, Action::Drift(who(), if by_us < 0 { -ppm } else { ppm }));
                 time_us += by_us.unsigned_abs() * 1_000_000 / ppm as u64;

@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and what becomes of timestamps without them.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -15,7 +15,8 @@ rules! {
             "A server acknowledges a write while its timestamp may still be in the future.",
             "Corbett and others, Spanner, 2012, section 4.1.2",
         ),
-        /// Whether it has passed is asked of the whole interval, not of the clock's own reading.
+        /// The wait lasts until the whole uncertainty interval is past the timestamp, not just its
+        /// midpoint.
         WaitOutUncertainty = bug(
             "wait-by-midpoint",
             "Wait out the whole uncertainty",
@@ -23,7 +24,7 @@ rules! {
              as it should.",
             "Corbett and others, Spanner, 2012, section 4.1.2",
         ),
-        /// A timestamp is no earlier than the latest that true time may be.
+        /// A write's timestamp is at least the upper end of the uncertainty interval.
         StampLatest = bug(
             "stamp-earliest",
             "Use the latest possible time",
@@ -31,35 +32,35 @@ rules! {
              finished write.",
             "Corbett and others, Spanner, 2012, section 4.1.2",
         ),
-        /// A read at a timestamp waits until no write can get that one or an earlier one.
+        /// A read waits until no new write can get its timestamp or an earlier one.
         SafeTime = bug(
             "read-before-safe",
             "Wait until the timestamp is safe",
             "A server answers a read while new writes can still get earlier timestamps.",
             "Corbett and others, Spanner, 2012, section 4.1.3",
         ),
-        /// A read at a timestamp returns what was written up to it, not what is newest.
+        /// A read returns the version as of its timestamp, not the newest one.
         ReadAtTimestamp = bug(
             "read-newest",
             "Read as of the timestamp",
             "A server returns its newest value, whichever timestamp the read asks for.",
             "Corbett and others, Spanner, 2012, section 4.1.3",
         ),
-        /// The highest timestamp given is known after a restart.
+        /// A server recovers its highest timestamp after a restart.
         RememberHighest = bug(
             "forget-timestamp",
             "Recover the highest timestamp",
             "After a restart, a server can issue a lower timestamp than before.",
             "Corbett and others, Spanner, 2012, section 4.1.2",
         ),
-        /// What is answered is on the disk.
+        /// A server replies only once the write is on disk.
         SyncBeforeAnswer = bug(
             "answer-before-sync",
             "Sync before replying",
             "A server acknowledges a write before it is on disk, so a power failure can lose it.",
             "Corbett and others, Spanner, 2012, section 4.2.1: commit records are logged",
         ),
-        /// A write that is asked for again keeps its timestamp and is not done again.
+        /// A retried write keeps its timestamp and is not applied again.
         Once = bug(
             "write-again",
             "Deduplicate retries",

@@ -1,6 +1,6 @@
-//! A server: it owns some keys and keeps every version of them. A write gets a timestamp, is put
-//! on the disk, and is answered when that timestamp has certainly passed; a read at a timestamp
-//! is answered when no write can get that one or an earlier one any more.
+//! A server, which owns some keys and keeps every version of them. It timestamps a write, stores it
+//! on disk, and replies once the timestamp has certainly passed. It answers a read once no new
+//! write can get the read's timestamp or an earlier one.
 
 use super::declare::{Event, State};
 use super::message::{Found, Message, Record, now, shown, since_start_us, span};
@@ -15,23 +15,23 @@ type Context<'a> = crate::kit::Context<'a, Node>;
 /// A version of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
-    /// Its timestamp, µs.
+    /// Its timestamp, in µs.
     pub stamp: u64,
     /// Its value.
     pub value: Text,
-    /// The record that holds it.
+    /// The disk write that stores it.
     pub write: WriteId,
 }
 
-/// A write that has its timestamp and is not answered yet.
+/// A write that has its timestamp and is in commit wait.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Commit {
-    /// Whose.
+    /// The ID of the request.
     pub request: RequestId,
-    /// Its timestamp, µs.
+    /// The write's timestamp, in µs.
     pub stamp: u64,
     write: WriteId,
-    /// When it began to wait, µs of the monotonic clock.
+    /// When it began to wait, in µs on the monotonic clock.
     since_us: u64,
 }
 
@@ -40,27 +40,28 @@ pub struct Commit {
 pub struct Reader {
     request: RequestId,
     keys: Vec<Text>,
-    /// Its timestamp, µs.
+    /// The read's timestamp, in µs.
     at: u64,
     since_us: u64,
 }
 
-/// All that a server knows.
+/// A server's state.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     pub(super) config: Rc<Config>,
-    /// By key, the lowest timestamp first.
+    /// The versions of each key, sorted by timestamp.
     pub(super) versions: LiteMap<Text, Vec<Version>>,
-    /// The highest timestamp that it has given, µs.
+    /// The highest timestamp that it has issued, in µs.
     pub(super) highest: u64,
-    /// The last write of each client: its number, timestamp and record.
+    /// The request number, timestamp and disk write of each client's last write, which deduplicate
+    /// retries.
     taken: LiteMap<NodeId, (u64, u64, WriteId)>,
     /// Writes that wait for their timestamps to pass.
     pub(super) commits: Vec<Commit>,
-    /// Reads that wait for theirs to be safe.
+    /// Reads that wait for their timestamps to be safe.
     pub(super) readers: Vec<Reader>,
     pub(super) durable: WriteId,
-    /// How long the last write waited that was answered, µs.
+    /// The commit wait of the last completed write, in µs.
     pub(super) waited_us: Option<u64>,
 }
 
@@ -144,7 +145,8 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// Starts from what the disk holds. Nobody is owed an answer: who still waits asks again.
+    /// Recovers the versions from disk. Waiting requests are not recovered, because clients retry
+    /// them.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -164,22 +166,22 @@ impl Server {
             if config.rules.is_on(Rule::RememberHighest) {
                 server.highest = server.highest.max(record.stamp);
             }
-            server.keep(record, write);
+            server.add_version(record, write);
         })?;
         Ok(server)
     }
 
-    fn keep(&mut self, record: &Record, write: WriteId) {
+    fn add_version(&mut self, record: &Record, write: WriteId) {
         let taken = (record.request.number, record.stamp, write);
         self.taken.insert(record.request.client, taken);
         let versions = self.versions.entry(record.key.clone()).or_default();
-        let place = versions.partition_point(|version| version.stamp <= record.stamp);
+        let index = versions.partition_point(|version| version.stamp <= record.stamp);
         let value = record.value.clone();
-        versions.insert(place, Version { stamp: record.stamp, value, write });
+        versions.insert(index, Version { stamp: record.stamp, value, write });
     }
 
     /// Whether a client's read waits here for its timestamp to be safe.
-    pub(super) fn reads_for(&self, request: RequestId) -> bool {
+    pub(super) fn has_waiting_read(&self, request: RequestId) -> bool {
         self.readers.iter().any(|reader| reader.request == request)
     }
 
@@ -196,7 +198,7 @@ impl Server {
         now(cx.wall_us(), self.config.uncertainty_us)
     }
 
-    /// Everything that arrives.
+    /// Handles a write or a read, and then answers any requests that are ready.
     pub fn on_message(&mut self, message: &Message, cx: &mut Context) {
         match message {
             Message::Write(id, key, value) => self.write(*id, key, value, cx),
@@ -206,14 +208,14 @@ impl Server {
         self.settle(cx);
     }
 
-    /// A write gets its timestamp: no earlier than the latest that true time may be, and above
-    /// all that this server has given (Corbett et al. 2012, section 4.2.1).
+    /// Assigns a write its timestamp: at least the latest possible true time, and higher than any
+    /// that this server has issued (Corbett et al. 2012, section 4.2.1).
     fn write(&mut self, request: RequestId, key: &Text, value: &Text, cx: &mut Context) {
         let rules = self.config.rules;
         let since_us = cx.now_us();
         let known = self.taken.get(&request.client).filter(|_| rules.is_on(Rule::Once));
         match known.copied() {
-            // Its client has gone on to another one.
+            // The client has already moved on to a later request.
             Some((number, ..)) if number > request.number => {}
             Some((number, stamp, write)) if number == request.number => {
                 let waits = |commit: &Commit| commit.request == request;
@@ -230,7 +232,7 @@ impl Server {
                 let (key, value) = (key.clone(), value.clone());
                 let record = Record { request, stamp, key, value };
                 let write = cx.write(record.clone());
-                self.keep(&record, write);
+                self.add_version(&record, write);
                 cx.event(Event::Stamp).peer(request.client).index(since_start_us(stamp)).emit();
                 self.commits.push(Commit { request, stamp, write, since_us });
             }
@@ -248,8 +250,8 @@ impl Server {
         self.readers.push(Reader { request, keys, at, since_us: cx.now_us() });
     }
 
-    /// Whether no write can get this timestamp or an earlier one any more: it has passed, and
-    /// what is written from now on gets one that has not.
+    /// Whether it is safe to read at this timestamp. Once it has certainly passed, every new write
+    /// gets a later one.
     fn is_safe(&self, at: u64, cx: &Context) -> bool {
         !self.config.rules.is_on(Rule::SafeTime) || self.interval(cx).is_after(at)
     }
@@ -266,8 +268,8 @@ impl Server {
         self.interval(cx).is_after(stamp)
     }
 
-    /// Time has passed, or something has come: answers what has waited for long enough, and
-    /// sets the timer for the rest. A clock may have been moved meanwhile, so it is read again.
+    /// Answers the writes and reads whose timestamps have passed, and sets the timer for the rest.
+    /// It reads the clock again, because the clock may have been adjusted since the timer was set.
     pub fn settle(&mut self, cx: &mut Context) {
         let commits = core::mem::take(&mut self.commits).into_iter();
         let (passed, ahead): (Vec<Commit>, Vec<Commit>) =
@@ -282,7 +284,7 @@ impl Server {
                 .epoch(waited_us)
                 .index(since_start_us(commit.stamp))
                 .emit();
-            let after = self.synced(commit.write);
+            let after = self.required_write(commit.write);
             cx.send(client, Message::Done(commit.request, commit.stamp), after);
         }
         let readers = core::mem::take(&mut self.readers).into_iter();
@@ -298,13 +300,13 @@ impl Server {
         let commits = self.commits.iter().map(|commit| commit.stamp + commit_us);
         let readers = self.readers.iter().map(|reader| reader.at + uncertainty_us);
         if let Some(due_us) = commits.chain(readers).min() {
-            // Passed is what lies before the earliest that it may be now.
+            // A timestamp has passed once it is strictly before the earliest possible time.
             let delay_us = (due_us + 1).saturating_sub(cx.wall_us());
             cx.set_timer(Timer::Passed, delay_us.max(1));
         }
     }
 
-    fn synced(&self, write: WriteId) -> WriteId {
+    fn required_write(&self, write: WriteId) -> WriteId {
         let sync = self.config.rules.is_on(Rule::SyncBeforeAnswer);
         if sync { write } else { WriteId::NONE }
     }
@@ -329,6 +331,6 @@ impl Server {
             .epoch(waited_us)
             .index(since_start_us(reader.at))
             .emit();
-        cx.send(client, Message::Values(reader.request, found), self.synced(after));
+        cx.send(client, Message::Values(reader.request, found), self.required_write(after));
     }
 }

@@ -1,4 +1,5 @@
-//! How things stand: how many transactions are answered, and who is in commit wait.
+//! Summarises the current state: how many transactions are answered, and which servers are in
+//! commit wait.
 
 use super::{CommitWait, Node};
 use crate::common::explain::situation::{answered, nodes_that, nodes_where};

@@ -1,4 +1,4 @@
-//! Why a transaction has no answer: until when its timestamp is not certain to have passed.
+//! Explains why a transaction has no answer: which server is waiting for its timestamp to pass.
 
 use super::{CommitWait, Node, Timer};
 use crate::world::{Question, Reason, WorldView};
@@ -23,7 +23,7 @@ pub(super) fn why_not(view: &WorldView<CommitWait>, question: Question) -> Vec<R
             );
             because.push(Reason::new(sentence, SOURCE));
         }
-        if of.reads_for(id) {
+        if of.has_waiting_read(id) {
             let sentence = format!(
                 "{name} is waiting until no write can get the read's timestamp or an earlier \
                  one. It checks again {due}."

@@ -1,7 +1,8 @@
-//! What must hold of the Dynamo register, checked after every handler for the node that it
-//! touched. What is on disks is read from the disks; what clients know, from what they are told.
-//! Here: the checks' state and who is asked when. What clients were promised stands in `clients`,
-//! what servers owe each other in `servers`.
+//! The Dynamo register's invariants, checked after every handler for the node that ran it. The
+//! checker reads the servers' disks and the replies that clients receive.
+//!
+//! This file has the checker's state and hooks. The guarantees to clients are checked in `clients`,
+//! and the invariants between servers in `servers`.
 
 mod clients;
 pub(super) mod comparisons;
@@ -21,24 +22,26 @@ use disks::{Known, Rounds};
 pub(super) use judgement::examine_loss;
 use litemap::LiteMap;
 
-/// A write that no acknowledged one has replaced.
+/// A write that no acknowledged write has superseded yet.
 #[derive(Clone, Debug)]
 struct Write {
     key: Text,
     version: Version,
     is_acknowledged: bool,
-    /// It is nowhere any more, and that has been said.
+    /// Whether its loss has already been reported.
     is_lost: bool,
-    /// What had been acknowledged when its client began it.
+    /// The versions that had been acknowledged when its client started it.
     before: Vec<Version>,
-    /// On whose disk it is, or what replaces it, and by which record.
+    /// The servers that have written it or a version that supersedes it, with the record's
+    /// position.
     disks: Vec<(NodeId, u64)>,
 }
 
 impl Write {
-    /// Whether that one may stand in its place: it knew of it; or, where the last write wins,
-    /// it is later by the clock and had not been acknowledged when this one began.
-    fn may_yield_to(&self, other: &Version, last_write_wins: bool) -> bool {
+    /// Whether `other` may supersede this write. With siblings, its writer must have seen this one.
+    /// With last-write-wins, it must have a later timestamp, and must not have been acknowledged
+    /// before this write began.
+    fn may_be_superseded_by(&self, other: &Version, last_write_wins: bool) -> bool {
         let earlier = self.before.iter().any(|known| known.is(other));
         other.replaces(&self.version, last_write_wins) && !(last_write_wins && earlier)
     }
@@ -49,18 +52,19 @@ impl Write {
 pub struct Invariants {
     servers: Vec<Known>,
     writes: Vec<Write>,
-    /// Writes that no server has any more, although their acknowledgement may be on its way.
+    /// Writes that no server has any more, although their acknowledgement may still be in flight.
     erased: Vec<Write>,
-    /// Operations under way: what had been acknowledged when they began.
+    /// For each operation in progress, the versions that had been acknowledged when it began.
     begun: LiteMap<RequestId, Vec<Version>>,
-    /// By key, coordinator and the dot's count: whose write has that dot.
+    /// The request that each dot belongs to, by key, coordinator and counter.
     dots: LiteMap<(Text, NodeId), Chunked<Option<RequestId>>>,
     /// The keys whose replicas have different versions.
     pub(super) differing: BTreeSet<Text>,
     rounds: Rounds,
-    /// A process has ended: what it lost may have been the last copy.
+    /// Whether a process has stopped since the last check, and may have lost the last copy of a
+    /// write.
     is_less: bool,
-    /// Keys of which a write has been acknowledged.
+    /// The keys that have an acknowledged write.
     keys: Vec<Text>,
     pub(super) comparisons: Comparisons,
     examined: Examined,
@@ -104,21 +108,21 @@ impl Checker<Node> for Invariants {
         kernel: &Kernel,
         _found: &mut Findings,
     ) {
-        self.follow(node, records);
+        self.read_disk(node, records);
         if let Some(known) = self.servers.get_mut(node.index()) {
             known.forget_old(|record| kernel.node(node).disk.holds(record));
         }
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
-        self.follow(node, records);
+        self.read_disk(node, records);
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         let had: Vec<Text> = known.objects.iter().map(|(key, _)| key.clone()).collect();
-        known.read_again(records);
+        known.reload(records);
         if let Some(config) = known.config.clone() {
             had.iter().for_each(|key| self.compare_replicas(key, &config));
         }
-        // What nobody keeps and nobody has heard of was never written: its dot is free.
+        // A dot that no server remembers may be used again, as if its write had never happened.
         let knows = |key: &Text, dot: &Dot| {
             let mut objects = self.servers.iter().filter_map(|known| known.objects.get(key));
             objects.any(|object| object.knows(dot))
@@ -149,8 +153,8 @@ impl Checker<Node> for Invariants {
         let begun = |(_, before): (&RequestId, &Vec<Version>)| {
             size_of::<(RequestId, Vec<Version>)>() + before.iter().map(version).sum::<usize>()
         };
-        let dots = |(place, writers): (&(Text, NodeId), &Chunked<Option<RequestId>>)| {
-            writers.weight(later.and_then(|later| later.dots.get(place)), |_| 0)
+        let dots = |(key, writers): (&(Text, NodeId), &Chunked<Option<RequestId>>)| {
+            writers.weight(later.and_then(|later| later.dots.get(key)), |_| 0)
         };
         self.servers.iter().map(Known::weight).sum::<usize>()
             + self.writes.iter().map(write).sum::<usize>()
@@ -160,27 +164,28 @@ impl Checker<Node> for Invariants {
             + self.comparisons.weight()
     }
 
-    /// How many registers hold what has been acknowledged.
+    /// The number of keys that have an acknowledged write.
     fn committed(&self) -> u64 {
         self.keys.len() as u64
     }
 }
 
 impl Invariants {
-    /// The servers that keep a key.
+    /// The N replicas of a key.
     fn homes(&self, key: &Text, config: &Config) -> Vec<NodeId> {
         let servers = self.servers.len() as u16;
         config.ring(key, servers).take(usize::from(config.n(servers))).collect()
     }
 
-    /// Every acknowledged write is somewhere, or what may stand in its place is.
-    fn check_kept(&mut self, node: NodeId, last: bool, found: &mut Findings) {
+    /// Checks that some server has each acknowledged write, or a version that may supersede it.
+    fn check_survival(&mut self, node: NodeId, last_write_wins: bool, found: &mut Findings) {
         let servers = &self.servers;
         for write in self.writes.iter_mut().filter(|w| w.is_acknowledged && !w.is_lost) {
-            let stands =
-                |version: &Version| version.is(&write.version) || write.may_yield_to(version, last);
+            let covers = |version: &Version| {
+                version.is(&write.version) || write.may_be_superseded_by(version, last_write_wins)
+            };
             let here = |known: &Known| {
-                known.objects.get(&write.key).is_some_and(|object| object.versions().any(stands))
+                known.objects.get(&write.key).is_some_and(|object| object.versions().any(covers))
             };
             if !servers.iter().any(here) {
                 let text = &write.version.text;
@@ -198,8 +203,8 @@ impl Invariants {
         }
     }
 
-    /// Reads what is new on a disk, or forgets what is gone.
-    fn follow(&mut self, node: NodeId, records: &Chunked<Record>) {
+    /// Reads new disk records, and forgets any that the disk has lost.
+    fn read_disk(&mut self, node: NodeId, records: &Chunked<Record>) {
         let Some(known) = self.servers.get_mut(node.index()) else { return };
         let len = records.len() as u64;
         if (*known.records as u64) > len {
@@ -209,13 +214,13 @@ impl Invariants {
             known.forget_beyond(len);
         }
         let from = *known.records;
-        for (place, record) in (from as u64 + 1..).zip(records.iter_from(from)) {
-            known.take(place, record);
+        for (position, record) in (from as u64 + 1..).zip(records.iter_from(from)) {
+            known.read_record(position, record);
             let Record::Object(key, object) = record else { continue };
             for write in self.writes.iter_mut().filter(|write| write.key == *key) {
                 let has = object.knows(&write.version.dot());
                 if has && write.disks.iter().all(|(server, _)| *server != node) {
-                    write.disks.push((node, place));
+                    write.disks.push((node, position));
                 }
             }
         }

@@ -1,6 +1,6 @@
-//! A client: one operation at a time, at a server that coordinates it. It remembers what it has
-//! seen of each key, and says so when it writes (§4.3: the context). By default it asks once: who
-//! asks another coordinator again may write twice.
+//! A client, which sends one operation at a time to a coordinator. It remembers the versions that
+//! it has seen of each key, and sends them as the context of its next write (§4.3). By default it
+//! does not retry, because a retry at another coordinator may write twice.
 
 use super::declare::State;
 use super::message::{Message, Record};
@@ -12,18 +12,18 @@ use litemap::LiteMap;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// All that a client knows; a crash takes it.
+/// A client's state, all of which is lost in a crash.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) config: Rc<Config>,
-    /// The server it speaks to.
+    /// The coordinator that it currently uses.
     pub(super) target: NodeId,
-    /// What it has seen, by key.
+    /// The context for its next write of each key.
     pub(super) seen: LiteMap<Text, Seen>,
     pub(super) open: Option<(RequestId, Command)>,
-    /// What it was told last: which write its own has become, and what there was.
+    /// The last reply: the write's dot if it was a write, and the object that was returned.
     pub(super) told: Option<(Option<Dot>, Object)>,
-    /// What it answered last to whoever asked it; none while it waits.
+    /// The result of its last operation, or `None` while one is in progress.
     answer: Option<Answer>,
     tries: u32,
     queue: Vec<(RequestId, Command)>,
@@ -66,22 +66,22 @@ impl Actor<Node> for Client {
 }
 
 impl Client {
-    /// Speaks to `target`.
+    /// Creates a client that uses `target` as its coordinator.
     pub fn new(config: &Rc<Config>, target: NodeId) -> Client {
         let config = config.clone();
         let (seen, queue) = (LiteMap::new(), Vec::new());
         Client { config, target, seen, open: None, told: None, answer: None, tries: 0, queue }
     }
 
-    /// The workload asks; one operation after the other.
+    /// Queues an operation, and starts it if the client is idle.
     pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         self.queue.push((id, command.clone()));
         if self.open.is_none() {
-            self.next(cx);
+            self.start_next(cx);
         }
     }
 
-    /// Everything that arrives.
+    /// Completes the current operation when the coordinator's reply arrives.
     pub fn on_message(&mut self, message: &Message, cx: &mut Context) {
         let (id, dot, object) = match message {
             Message::Written(id, dot, object) => (id, Some(*dot), object),
@@ -89,7 +89,7 @@ impl Client {
             _ => return,
         };
         let Some((_, command)) = self.open.take_if(|(open, _)| open == id) else { return };
-        self.see(command.key(), object);
+        self.update_context(command.key(), object);
         self.told = Some((dot, object.clone()));
         let answer = match (&command, message) {
             (Command::Get(_), Message::Found(..)) => Answer::Value(object.answer()),
@@ -98,32 +98,32 @@ impl Client {
         self.answer = Some(answer.clone());
         cx.reply(*id, answer, WriteId::NONE);
         cx.cancel_timer(Timer::Retry);
-        self.next(cx);
+        self.start_next(cx);
     }
 
-    /// Whatever is there now its next write of this key replaces.
-    fn see(&mut self, key: &Text, object: &Object) {
+    /// Adds the object's versions to the key's context, so that the next write supersedes them.
+    fn update_context(&mut self, key: &Text, object: &Object) {
         match self.seen.get_mut(key) {
             Some(seen) => seen.merge(&object.context()),
             None => drop(self.seen.insert(key.clone(), object.context())),
         }
     }
 
-    /// No answer in time: it asks another, or gives up and knows nothing of the outcome. Whoever was
-    /// silent may be down, so that its next operation goes to another, too.
+    /// Retries at the next server, or gives up with an unknown outcome. Either way the client
+    /// switches coordinator, because the silent one may be down.
     pub fn on_retry(&mut self, cx: &mut Context) {
         let Some((id, _)) = &self.open else { return };
         self.target = NodeId((self.target.0 + 1) % cx.servers().max(1));
         if self.tries >= self.config.tries {
             cx.give_up(*id);
             self.open = None;
-            self.next(cx);
+            self.start_next(cx);
             return;
         }
         self.ask(cx);
     }
 
-    fn next(&mut self, cx: &mut Context) {
+    fn start_next(&mut self, cx: &mut Context) {
         if self.queue.is_empty() {
             return;
         }

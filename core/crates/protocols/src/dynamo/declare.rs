@@ -14,7 +14,7 @@ choices! {
     pub enum Quorum {
         /// Only the key's N replicas count, and R is raised until R + W > N.
         Strict = "strict",
-        /// Only those replicas count, and R and W stay as set even if reads can miss writes.
+        /// Only the key's N replicas count, and R and W stay as set even if reads can miss writes.
         AsSet = "as-set",
         /// The first N servers that reply count (§4.6).
         Sloppy = "sloppy",
@@ -24,9 +24,9 @@ choices! {
 choices! {
     /// How replicas compare their data in the background.
     pub enum AntiEntropy {
-        /// They send each other all keys that both store.
+        /// Two replicas exchange all keys that both of them store.
         AllKeys = "on",
-        /// They do not.
+        /// Anti-entropy is off.
         Off = "off",
         /// They compare Merkle trees, and send only the leaves that differ (§4.7).
         Merkle = "merkle",

@@ -100,10 +100,10 @@ fn wrong_read(prior: PriorEvents, client: NodeId, check: Invariant) -> Option<Ca
 fn read_during_unfinished_write(prior: PriorEvents<'_>) -> Option<(&TraceEvent, &TraceEvent)> {
     let (read, before) = prior.split(|event| Event::of(event) == Some(Event::Read))?;
     let mut finished: Vec<NodeId> = Vec::new();
-    for (place, event) in prior.events.iter().enumerate().rev() {
+    for (index, event) in prior.events.iter().enumerate().rev() {
         match Event::of(event) {
             Some(Event::Written) if !finished.contains(&event.peer) => finished.push(event.peer),
-            Some(Event::Put) if place < before.events.len() && !finished.contains(&event.peer) => {
+            Some(Event::Put) if index < before.events.len() && !finished.contains(&event.peer) => {
                 return Some((event, read));
             }
             _ => {}

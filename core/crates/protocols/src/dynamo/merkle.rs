@@ -49,7 +49,7 @@ impl Trees {
         shared.map(|range| Place { range, index: 0 }).collect()
     }
 
-    /// The node on this level that covers a key.
+    /// The tree node on this level that covers a key.
     pub fn place_of(&self, key: &Text, level: u8) -> Place {
         let first = self.config.ring(key, self.servers).next().map_or(0, |server| server.0);
         let mut hasher = StableHasher::default();

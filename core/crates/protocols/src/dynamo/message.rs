@@ -1,24 +1,25 @@
-//! What travels and what is written to disk: two types that never mix with volatile state.
+//! The register's messages, and the records that servers write to disk.
 
 use super::object::{Dot, Object, Seen, servers};
 use super::wire;
 use crate::kit::*;
 
-/// A coordinator's operation: a drawn number, so that no answer to an earlier one counts.
+/// Identifies a coordinator's operation. It is random, so that replies to earlier operations, even
+/// from before a restart, do not match it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Op(pub u64);
 
-/// Keys with what is kept of them.
+/// A list of keys and their objects.
 pub type Objects = Vec<(Text, Object)>;
 
-/// What every message takes on the wire in addition to its content.
+/// The size of a message's header on the wire.
 pub const HEADER_BYTES: usize = 64;
 
 pub fn objects_bytes(objects: &Objects) -> usize {
     objects.iter().map(|(key, object)| key.len() + object.bytes()).sum()
 }
 
-/// Between clients and coordinators, and between servers.
+/// A message between a client and a coordinator, or between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A client's write, with the versions it has seen (§4.3: `put(key, context, object)`).
@@ -37,20 +38,20 @@ pub enum Message {
     Fetch(Op, Text),
     /// The replica's object.
     Have(Op, Object),
-    /// A random number for the round, and the objects of all keys that both store (§4.7).
+    /// Starts anti-entropy with a random round ID and the objects of all shared keys (§4.7).
     Compare(u64, Objects),
-    /// The objects of which the sender has a different version.
+    /// The reply in anti-entropy: the objects of which the sender has a different version.
     Differ(u64, Objects),
 }
 
-/// What must survive a crash.
+/// A record on a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// All that is kept of a key.
+    /// The complete new state of a key.
     Object(Text, Object),
-    /// It is kept on behalf of this server.
+    /// The key is stored on behalf of this server.
     Hint(NodeId, Text),
-    /// That server has it.
+    /// The hinted key has been delivered to this server.
     Delivered(NodeId, Text),
 }
 

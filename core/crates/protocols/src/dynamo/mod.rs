@@ -1,7 +1,7 @@
-//! A register in the manner of Dynamo (DeCandia et al., "Dynamo: Amazon's Highly Available
-//! Key-value Store", 2007): N replicas of a key on a ring, R and W of them for a read and a write,
-//! versions that stay beside each other or of which the last wins. Always writable, and not one
-//! copy: what holds of it stands in `check`.
+//! A Dynamo-style register (DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store",
+//! 2007). Each key has N replicas on a ring. A read waits for R of them, and a write for W.
+//! Concurrent versions are kept as siblings or resolved by last-write-wins. The register favours
+//! availability and is not linearizable; its invariants are in `check`.
 
 mod check;
 mod client;
@@ -37,7 +37,7 @@ use crate::quorum::fewest_that_meet;
 /// The value that `delete` writes.
 const TOMBSTONE: &str = "deleted";
 
-/// The protocol.
+/// The Dynamo protocol.
 pub struct Dynamo;
 
 /// Parameters and rules of a run.
@@ -45,45 +45,45 @@ pub struct Dynamo;
 pub struct Config {
     /// Which rules are on.
     pub rules: Rules,
-    /// N, R and W as they are set; 0 for a majority of N, for N for three.
+    /// N, R and W as configured. An R or W of 0 means a majority of N.
     pub replication: (u16, u16, u16),
-    /// Whose answers make a quorum.
+    /// Which servers' replies count towards a quorum.
     pub quorum: Quorum,
-    /// Of several versions the one with the latest timestamp stays.
+    /// Whether conflicts are resolved by keeping only the version with the latest timestamp.
     pub last_write_wins: bool,
-    /// Whether a read repairs what it finds stale.
+    /// Whether a read updates the stale replicas that it finds.
     pub read_repair: bool,
-    /// Whether replicas compare what they have.
+    /// Whether anti-entropy is on.
     pub compares: bool,
-    /// How long a coordinator waits for a replica, µs.
+    /// How long a coordinator waits for a replica, in µs.
     pub silence_us: u64,
-    /// Between two tries to hand hints over, µs.
+    /// The interval between attempts at hinted handoff, in µs.
     pub handoff_us: u64,
-    /// Between two comparisons, µs.
+    /// The interval between rounds of anti-entropy, in µs.
     pub compare_us: u64,
-    /// How long a client waits for one attempt, µs.
+    /// How long a client waits for one attempt, in µs.
     pub retry_us: u64,
-    /// A client's tries.
+    /// How many attempts a client makes.
     pub tries: u32,
-    /// How fine timestamps are, µs.
+    /// The resolution of timestamps, in µs.
     pub resolution_us: u64,
-    /// For each client the server it speaks to.
+    /// The server that each client contacts first.
     pub first_servers: FirstServers,
 }
 
 impl Config {
-    /// How many of so many servers keep a key.
+    /// The number of replicas of each key, given the number of servers.
     pub fn n(&self, servers: u16) -> u16 {
         self.replication.0.clamp(1, servers.max(1))
     }
 
-    /// How many must store a write.
+    /// The number of replicas that must store a write.
     pub fn w(&self, servers: u16) -> u16 {
         let n = self.n(servers);
         if self.replication.2 == 0 { majority(n) } else { self.replication.2.min(n) }
     }
 
-    /// How many must answer a read.
+    /// The number of replicas that must answer a read.
     pub fn r(&self, servers: u16) -> u16 {
         let n = self.n(servers);
         let set = if self.replication.1 == 0 { majority(n) } else { self.replication.1.min(n) };
@@ -93,8 +93,9 @@ impl Config {
         }
     }
 
-    /// All servers, from a key's place on the ring on. A place is the sum of the key's bytes: in
-    /// place of a hash, so that a person can work it out. That of x is n1's among two to six.
+    /// All servers in ring order, starting at the key's position. The position is the sum of the
+    /// key's bytes rather than a hash, so that a reader can work it out. With two to six servers,
+    /// the key x starts at n1.
     pub fn ring(&self, key: &Text, servers: u16) -> impl Iterator<Item = NodeId> + use<> {
         let sum: u64 = key.bytes().map(u64::from).sum();
         let (first, servers) = ((sum % u64::from(servers.max(1))) as u16, servers);
@@ -102,14 +103,14 @@ impl Config {
     }
 }
 
-/// Its timers.
+/// The protocol's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// A replica has not answered the coordinator in time.
     Patience,
-    /// Hints are handed over.
+    /// The next attempt at hinted handoff.
     Handoff,
-    /// Replicas compare what they have.
+    /// The next round of anti-entropy.
     Compare,
     /// A client's retry timeout.
     Retry,
@@ -189,7 +190,7 @@ impl Protocol for Dynamo {
         (!is_valid).then_some("can only load from 1 to 2000 keys")
     }
 
-    /// So that of each key enough of its servers are up; with a sloppy quorum, of any.
+    /// Whether every key has a quorum of its replicas up. A sloppy quorum can use any servers.
     fn suffices(config: &FullConfig, servers: u16, up: &[NodeId]) -> bool {
         let (n, up) = (config.n(servers), up.len() as u16);
         let left = match config.quorum {

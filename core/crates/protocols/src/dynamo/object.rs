@@ -1,7 +1,6 @@
-//! What a replica keeps of one key. Either versions of which none has replaced another, with
-//! version vectors that say what replaces what ("Dynamo", 2007, §4.4; with dots, so that two
-//! clients of one coordinator do not hide each other's: Preguiça et al. 2010), or the version with
-//! the latest timestamp. Plain data.
+//! A replica's state for one key: either concurrent siblings with version vectors (Dynamo, §4.4),
+//! or only the version with the latest timestamp. Versions carry dots, so that two clients of one
+//! coordinator do not overwrite each other's writes (Preguiça et al. 2010).
 
 use crate::machine::Text;
 use crate::process::{NodeId, RequestId};
@@ -10,43 +9,43 @@ use alloc::vec::Vec;
 use happens_before_primitives::clocks::{DottedVersion, Siblings, VersionVector};
 use happens_before_primitives::order::CompactSort;
 
-/// How many writes of each server are known: the first so many (§4.4: "a list of (node, counter)
-/// pairs").
+/// A version vector: how many of each coordinator's writes have been seen (§4.4: "a list of (node,
+/// counter) pairs").
 pub type Seen = VersionVector<NodeId>;
 
-/// One write: the `count`-th of its key that this server has coordinated.
+/// Identifies a write by its coordinator and that server's counter for the key.
 pub type Dot = happens_before_primitives::clocks::Dot<NodeId>;
 
-/// A value with all that says where it stands among others.
+/// A value with the metadata that orders it against other versions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
-    /// The write that made it, and what its writer had seen: that is what it replaces.
+    /// The write's dot, and the versions that its writer had seen and therefore supersedes.
     pub clock: DottedVersion<NodeId>,
-    /// The coordinator's wall clock, µs: what last-write-wins goes by.
+    /// The coordinator's wall-clock time in µs, which last-write-wins compares.
     pub stamp_us: u64,
-    /// Whose write it is.
+    /// The request that wrote it.
     pub request: RequestId,
     /// The value.
     pub text: Text,
 }
 
 impl Version {
-    /// The write that made it.
+    /// The dot of the write that created this version.
     pub fn dot(&self) -> Dot {
         self.clock.dot
     }
 
-    /// Later by the clock; of equal times the one of the higher dot, so that all agree.
+    /// The sort key for last-write-wins. The dot breaks ties, so that all replicas agree.
     pub fn stamp(&self) -> (u64, Dot) {
         (self.stamp_us, self.dot())
     }
 
-    /// Whether it is that very one.
+    /// Whether both versions come from the same write.
     pub fn is(&self, other: &Version) -> bool {
         (self.dot(), self.request) == (other.dot(), other.request)
     }
 
-    /// Whether it takes the other's place.
+    /// Whether this version supersedes `other`.
     pub fn replaces(&self, other: &Version, last_write_wins: bool) -> bool {
         if last_write_wins {
             self.stamp() > other.stamp()
@@ -60,27 +59,27 @@ impl Version {
     }
 }
 
-/// How many servers a vector speaks of.
+/// The number of servers in a version vector.
 pub fn servers(seen: &Seen) -> usize {
     seen.iter().count()
 }
 
-/// All that is kept of a key.
+/// The stored state of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Object {
-    /// What no writer has seen stays.
+    /// All versions that no later write has superseded.
     Siblings(Siblings<NodeId, Version>),
-    /// The last write wins.
+    /// Only the version with the latest timestamp.
     Last {
-        /// All writes that are known, dropped ones, too.
+        /// All writes seen so far, including discarded ones.
         known: Seen,
-        /// The one that has won.
+        /// The winning version.
         version: Option<Version>,
     },
 }
 
 impl Object {
-    /// Never written.
+    /// The object of a key that has never been written.
     pub fn new(last_write_wins: bool) -> Object {
         match last_write_wins {
             true => Object::Last { known: Seen::new(), version: None },
@@ -88,7 +87,7 @@ impl Object {
         }
     }
 
-    /// What a client has seen that is told this.
+    /// The context that a client gets by reading this object.
     pub fn context(&self) -> Seen {
         match self {
             Object::Siblings(siblings) => siblings.context(),
@@ -96,7 +95,7 @@ impl Object {
         }
     }
 
-    /// Whether it knows this write, replaced or not.
+    /// Whether the object has seen this write, even if it has since been superseded.
     pub fn knows(&self, dot: &Dot) -> bool {
         match self {
             Object::Siblings(siblings) => siblings.knows(dot),
@@ -104,7 +103,7 @@ impl Object {
         }
     }
 
-    /// What is kept, in the order of dots.
+    /// The current versions, ordered by dot.
     pub fn versions(&self) -> impl Iterator<Item = &Version> {
         let (siblings, last) = match self {
             Object::Siblings(siblings) => (Some(siblings.values()), None),
@@ -113,18 +112,19 @@ impl Object {
         siblings.into_iter().flatten().chain(last)
     }
 
-    /// How many versions stand side by side.
+    /// The number of current versions.
     pub fn count(&self) -> u64 {
         self.versions().count() as u64
     }
 
-    /// The next write that this server coordinates, by a client that has seen `seen`.
+    /// The dot for the next write that `server` coordinates, given the client's context `seen`.
     pub fn next_dot(&self, server: NodeId, seen: &Seen) -> Dot {
         Dot { replica: server, count: self.context().get(&server).max(seen.get(&server)) + 1 }
     }
 
-    /// A new version, with the dot that comes next: what its writer had seen goes, all else stays
-    /// beside it. `blindly`: all goes, seen or not. Where the last write wins it may lose at once.
+    /// Adds a version, which must have the next dot. It supersedes the versions that its writer had
+    /// seen, or all versions if `blindly` is set. With last-write-wins, it is discarded at once if
+    /// its timestamp is older.
     pub fn add(&mut self, version: Version, blindly: bool, total_order: bool) {
         let (dot, mut seen) = (version.dot(), version.clock.past.clone());
         match self {
@@ -141,9 +141,9 @@ impl Object {
         }
     }
 
-    /// What another replica keeps comes in. A sibling goes if the other knows it and keeps it no
-    /// more. Where the last write wins the one with the latest timestamp stays; without a total
-    /// order one of the same time does not take its place.
+    /// Merges another replica's object into this one. A sibling is dropped if the other replica has
+    /// seen it and superseded it. With last-write-wins, the later timestamp wins; on a tie, the
+    /// existing version stays unless `total_order` is set.
     pub fn merge(&mut self, other: &Object, total_order: bool) {
         match (self, other) {
             (Object::Siblings(own), Object::Siblings(theirs)) => own.merge(theirs),
@@ -160,12 +160,12 @@ impl Object {
                 }
                 known.merge(theirs);
             }
-            // Nothing was written there; and all of a run's objects are of one kind.
+            // The other object is empty. The two kinds are never mixed in a run.
             _ => {}
         }
     }
 
-    /// What a client is told: the value, or all of them, in order.
+    /// The result of a read: all distinct values, sorted and joined by " | ".
     pub fn answer(&self) -> Option<Text> {
         let mut texts: Vec<&str> = self.versions().map(|version| &*version.text).collect();
         texts.order();
@@ -173,12 +173,12 @@ impl Object {
         (!texts.is_empty()).then(|| texts.join(" | ").into())
     }
 
-    /// The same for people.
+    /// The result of a read for display, with "nothing" for an empty object.
     pub fn short(&self) -> String {
         self.answer().map_or("nothing".to_string(), |text| text.to_string())
     }
 
-    /// About how many bytes it takes on the wire.
+    /// The approximate size on the wire, in bytes.
     pub fn bytes(&self) -> usize {
         16 * servers(&self.context()) + self.versions().map(Version::bytes).sum::<usize>()
     }

@@ -16,7 +16,7 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     ..RandomRuns::DEFAULT
 };
 
-/// N, R and W of any size, in every mode.
+/// Chooses N, R, W and the other settings at random.
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut rng = Rng::new(seed, Purpose::Generate, 24);
     kinds.push(count("n", rng.between(1, pace.nodes.min(5))));
@@ -33,7 +33,7 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     kinds.push(word("quorum", quorum));
     if rng.percent(35) {
         kinds.push(word("conflicts", "last-write-wins"));
-        // From clocks as fine as this world's to those of a file system: times may be equal.
+        // Resolutions range from 1 µs to 2 s, so that timestamps can be equal.
         let step_us = *rng.pick(&[1, 1, 1_000, 100_000, 2_000_000]);
         kinds.push(set("resolution", exactly(step_us)));
     }

@@ -1,5 +1,6 @@
-//! The safety rules that can be switched off one by one, and who made that mistake. Sections
-//! are those of DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (2007).
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
+//! Section numbers refer to DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store"
+//! (2007).
 
 use crate::kit::{self, bug, rules};
 
@@ -9,15 +10,15 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A replica acknowledges what is on its disk.
+        /// A replica acknowledges a write only once it is on disk.
         SyncBeforeAck = bug(
             "ack-before-sync",
             "Sync before acknowledging",
             "A replica acknowledges a write before it is on disk, so a crash can lose it.",
             "Dynamo paper, §6.1, where write buffers trade durability for speed",
         ),
-        /// A coordinator has a version on disk before anybody else hears of it: it must not give
-        /// the same dot to another.
+        /// A coordinator syncs a version to disk before sending it, so that a crash cannot make it
+        /// reuse the dot.
         SyncBeforeSend = bug(
             "reuse-dot",
             "Sync a version before sending it",
@@ -32,7 +33,7 @@ rules! {
             "A write replaces versions that its client has never seen.",
             "Dynamo paper, §4.4",
         ),
-        /// A hint is kept until its server has it (§4.6).
+        /// A hint is kept until the intended replica has the write (§4.6).
         KeepHints = bug(
             "forget-hint",
             "Keep a hint until it is delivered",
@@ -40,21 +41,21 @@ rules! {
              arrives.",
             "Dynamo paper, §4.6; hints dropped before delivery: scylladb issue 6877",
         ),
-        /// What comes in is merged with what is there (§4.4).
+        /// An incoming object is merged with the stored one (§4.4).
         Merge = bug(
             "overwrite",
             "Merge incoming versions",
             "A delayed message overwrites newer versions.",
             "Dynamo paper, §4.4",
         ),
-        /// A replica counts once.
+        /// Each replica counts only once towards a quorum.
         ASet = bug(
             "count-twice",
             "Count each replica once",
             "An acknowledgement that the network duplicates counts twice towards the quorum.",
             "The same bug in Raft: xraft #27",
         ),
-        /// Last-write-wins orders all versions, those of equal times, too.
+        /// Last-write-wins breaks ties between equal timestamps.
         TotalOrder = bug(
             "equal-stamps",
             "Break ties between equal timestamps",
@@ -76,7 +77,7 @@ rules! {
             "A server builds its Merkle trees once, and does not update them when keys change.",
             "",
         ),
-        /// A deleted key counts like any other.
+        /// A leaf's hash also covers deleted keys.
         HashTombstones = bug(
             "tombstones-not-hashed",
             "Hash deleted keys too",

@@ -1,7 +1,9 @@
-//! A Dynamo server: it keeps objects, on its own behalf or another's. Any of them coordinates
-//! requests (§4.5). Here: its state, its disk, and what a replica does; coordination, what
-//! becomes of the silent, and how replicas find together again, stand in `coordinate`,
-//! `stand_in` and `repair`.
+//! A Dynamo server, which stores objects for itself or on behalf of other replicas. Any server can
+//! coordinate a request (§4.5).
+//!
+//! This file has the state, recovery and the replica's side of the protocol. See `coordinate` for
+//! the coordinator's side, `stand_in` for sloppy quorums, and `repair` for hinted handoff and
+//! anti-entropy.
 
 mod coordinate;
 mod descent;
@@ -23,31 +25,30 @@ pub use repair::Hint;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// An object and the record that holds it.
+/// A stored object and the position of its disk record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Kept {
     /// The object.
     pub object: Object,
-    /// Position of the record; 0 for one that was there at the start.
+    /// The position of the record, or 0 if the object was recovered at boot.
     pub write: u64,
 }
 
-/// All that a server knows.
+/// A server's state.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     pub(super) config: Rc<Config>,
-    /// By key.
     pub(super) store: LiteMap<Text, Kept>,
-    /// What it keeps on behalf of others.
+    /// The keys that it stores on behalf of other replicas.
     pub(super) hints: Vec<Hint>,
-    /// What it coordinates.
+    /// The requests that it is coordinating.
     pub(super) pending: Vec<Pending>,
-    /// Who did not answer in time, and has not been heard of since.
+    /// The servers that timed out and have not been heard from since.
     silent: Vec<NodeId>,
-    /// The last write of each client that it coordinated, and which that has become: who asks again,
-    /// or whom the network doubles, does not write again.
+    /// The request number and dot of each client's last write here, which deduplicate retries and
+    /// duplicated messages.
     written: LiteMap<NodeId, (u64, Dot)>,
-    /// Rounds of comparison that it has begun.
+    /// The number of anti-entropy rounds that it has started.
     round: u64,
     pub(super) durable: WriteId,
     /// Whether its own rounds compare Merkle trees. It answers other servers' hashes either way.
@@ -131,7 +132,7 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// Starts from what the disk holds.
+    /// Recovers the objects and hints from disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -176,7 +177,7 @@ impl Server {
         Ok(server)
     }
 
-    /// Everything that arrives.
+    /// Dispatches a message, and stops suspecting its sender.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.silent.retain(|node| *node != from);
         match message {
@@ -188,7 +189,7 @@ impl Server {
             Message::Taken(op) => self.on_taken(from, *op, cx),
             Message::Fetch(op, key) => {
                 let object = self.object(key);
-                cx.send(from, Message::Have(*op, object).into(), self.settled(key));
+                cx.send(from, Message::Have(*op, object).into(), self.required_write(key));
             }
             Message::Have(op, object) => self.on_have(from, *op, object, cx),
             Message::Compare(round, objects) => self.on_compare(from, *round, objects, cx),
@@ -197,7 +198,7 @@ impl Server {
         }
     }
 
-    /// A timer runs out.
+    /// Dispatches a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Patience => self.on_replica_timeout(cx),
@@ -207,32 +208,32 @@ impl Server {
         }
     }
 
-    /// Records are synced: what it says to itself counts now.
+    /// Handles a completed disk sync, after which the coordinator may count itself towards quorums.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
-        self.count_own(cx);
+        self.count_own_replies(cx);
     }
 
-    // ---- what a replica does ----
+    // ---- The replica's side ----
 
     pub(super) fn object(&self, key: &Text) -> Object {
         let new = || Object::new(self.config.last_write_wins);
         self.store.get(key).map_or_else(new, |kept| kept.object.clone())
     }
 
-    /// The record that must be on disk before anybody hears of what it keeps of a key: who has
-    /// seen a dot takes it for that write for ever, and so it must not be given again.
-    fn settled(&self, key: &Text) -> WriteId {
+    /// The disk write that must be synced before a key's versions are sent. Otherwise a crash could
+    /// make this server reuse a dot that another node has already seen.
+    fn required_write(&self, key: &Text) -> WriteId {
         let sync = self.config.rules.is_on(Rule::SyncBeforeSend);
-        if sync { self.stored(key) } else { WriteId::NONE }
+        if sync { self.object_write(key) } else { WriteId::NONE }
     }
 
-    /// The record that holds an object.
-    fn stored(&self, key: &Text) -> WriteId {
+    /// The disk write of a key's current object.
+    fn object_write(&self, key: &Text) -> WriteId {
         WriteId(self.store.get(key).map_or(0, |kept| kept.write))
     }
 
-    /// Merges what comes in, and answers when it is on disk.
+    /// Merges an incoming object, and acknowledges it once it is on disk.
     fn on_store(
         &mut self,
         from: NodeId,
@@ -242,16 +243,16 @@ impl Server {
         on_behalf: Option<NodeId>,
         cx: &mut Context,
     ) {
-        let mut write = self.take(key, object, cx);
+        let mut write = self.merge_object(key, object, cx);
         if let Some(home) = on_behalf {
-            write = write.max(self.hint(home, key, cx));
+            write = write.max(self.record_hint(home, key, cx));
         }
         let sync = self.config.rules.is_on(Rule::SyncBeforeAck);
         cx.send(from, Message::Taken(op).into(), if sync { write } else { WriteId::NONE });
     }
 
-    /// Merges an object into its own; the record that holds the result.
-    fn take(&mut self, key: &Text, object: &Object, cx: &mut Context) -> WriteId {
+    /// Merges an object into the stored one, and returns the disk write of the result.
+    fn merge_object(&mut self, key: &Text, object: &Object, cx: &mut Context) -> WriteId {
         let mut merged = self.object(key);
         if self.config.rules.is_on(Rule::Merge) {
             merged.merge(object, self.config.rules.is_on(Rule::TotalOrder));
@@ -266,20 +267,20 @@ impl Server {
         if merged.count() > 1 {
             cx.event(Event::Siblings).index(merged.count()).emit();
         }
-        self.keep(key, merged, cx)
+        self.write_object(key, merged, cx)
     }
 
-    /// Writes an object.
-    fn keep(&mut self, key: &Text, object: Object, cx: &mut Context) -> WriteId {
+    /// Writes an object to disk and to the in-memory store.
+    fn write_object(&mut self, key: &Text, object: Object, cx: &mut Context) -> WriteId {
         let write = cx.write(Record::Object(key.clone(), object.clone()));
         self.store.insert(key.clone(), Kept { object, write: write.0 });
         self.trees.invalidate(key);
         write
     }
 
-    /// Keeps an object on behalf of another; the record that says so. §4.6: "the replica sent to
-    /// D will have a hint in its metadata that suggests which node was the intended recipient".
-    fn hint(&mut self, home: NodeId, key: &Text, cx: &mut Context) -> WriteId {
+    /// Records a hint for `home` and returns its disk write. §4.6: "the replica sent to D will have
+    /// a hint in its metadata that suggests which node was the intended recipient".
+    fn record_hint(&mut self, home: NodeId, key: &Text, cx: &mut Context) -> WriteId {
         let same = |hint: &&Hint| (hint.home, &hint.key) == (home, key);
         if let Some(known) = self.hints.iter().find(same) {
             return WriteId(known.write);

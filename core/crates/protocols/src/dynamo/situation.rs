@@ -1,4 +1,5 @@
-//! How things stand: whether the replicas agree, and whether there are siblings or hints.
+//! Summarises the current state: whether the replicas agree, and whether there are siblings or
+//! hints.
 
 use super::{Dynamo, Node};
 use crate::common::explain::situation::{have, processes, quoted};

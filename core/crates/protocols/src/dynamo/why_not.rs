@@ -14,7 +14,7 @@ pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reaso
     if !view.has_started(id) || view.servers().any(|server| answers(view, server, id)) {
         return view.unanswered(id);
     }
-    // The one that it asked last, if several coordinate it.
+    // If several servers coordinate the request, prefer the one that the client contacted last.
     let target = match view.process(id.client) {
         Some(Node::Client(client)) => client.target,
         _ => return view.unanswered(id),
@@ -32,7 +32,7 @@ pub(super) fn why_not(view: &WorldView<Dynamo>, question: Question) -> Vec<Reaso
     }
 }
 
-/// Whether the answer will arrive.
+/// Whether a reply is on its way from this server to the client.
 fn answers(view: &WorldView<Dynamo>, server: NodeId, id: RequestId) -> bool {
     view.in_transit(server, id.client, &[Kind::Written.index(), Kind::Found.index()]).is_some()
 }
@@ -52,7 +52,7 @@ fn coordinated(
     let is_silent = |node: &NodeId| *node != me && !pending.from.contains(node);
     let silent: Vec<NodeId> = asked.iter().copied().filter(is_silent).collect();
     let is_sloppy = of.config.quorum == Quorum::Sloppy;
-    // Who can still answer in the place of the silent ones, itself among them.
+    // The servers that could still stand in for silent replicas, including the coordinator.
     let spare = view.servers().filter(|other| {
         is_sloppy && !asked.contains(other) && view.why_unreachable(me, *other).is_none()
     });

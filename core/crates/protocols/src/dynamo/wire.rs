@@ -1,4 +1,4 @@
-//! Everything that travels: the register's own messages, and those that compare Merkle trees.
+//! All messages on the wire: the register's own, and those that compare Merkle trees.
 
 use super::merkle::Place;
 use super::message::{self as register, HEADER_BYTES, Objects, objects_bytes};
@@ -40,7 +40,7 @@ pub enum Message {
     Leaves(Leaves),
 }
 
-/// Some hashes of one level of the sender's trees, in the order of their places.
+/// Some hashes from one level of the sender's trees, sorted by position.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Hashes {
     pub(super) round: u64,

@@ -14,7 +14,7 @@ use crate::common::explain::situation::answered;
 use crate::kit::*;
 use declare::{Event, Rule, State};
 
-/// The protocol.
+/// The echo protocol.
 pub struct Echo;
 
 /// The client's only timer.

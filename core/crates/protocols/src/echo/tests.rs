@@ -7,7 +7,7 @@ use happens_before::run::Run;
 const SERVERS: u16 = 3;
 const ME: NodeId = NodeId(SERVERS);
 
-/// A client at a bench: the test is the network, the clock and the workload.
+/// A test bench for one client, on which the test acts as the network, the clock and the workload.
 struct Bench {
     client: Client<Node>,
     timer_us: Option<u64>,
@@ -19,8 +19,11 @@ impl Bench {
         Bench { client: Client::new(NodeId(0), policy), timer_us: None }
     }
 
-    /// What it does, in words: "ask n1 1", "reply 1", "give up 1".
-    fn does(&mut self, act: impl FnOnce(&mut Client<Node>, &mut Context<'_, Node>)) -> Vec<String> {
+    /// Runs `act` and describes the client's effects, such as "ask n1 1", "reply 1" or "give up 1".
+    fn effects_of(
+        &mut self,
+        act: impl FnOnce(&mut Client<Node>, &mut Context<'_, Node>),
+    ) -> Vec<String> {
         let mut effects = Vec::new();
         let mut host = Host::new(ME, SERVERS, 1);
         let mut cx = Context::new(&mut host, &mut effects);
@@ -44,16 +47,16 @@ impl Bench {
     }
 
     fn request(&mut self, number: u64) -> Vec<String> {
-        self.does(|client, cx| client.on_request(id(number), &shout(), cx))
+        self.effects_of(|client, cx| client.on_request(id(number), &shout(), cx))
     }
 
-    fn said(&mut self, from: u16, number: u64, said: ClientReply<Shout>) -> Vec<String> {
-        self.does(|client, cx| client.on_reply(NodeId(from - 1), id(number), &said, cx))
+    fn receives(&mut self, from: u16, number: u64, said: ClientReply<Shout>) -> Vec<String> {
+        self.effects_of(|client, cx| client.on_reply(NodeId(from - 1), id(number), &said, cx))
     }
 
     fn times_out(&mut self) -> Vec<String> {
         assert!(self.timer_us.take().is_some(), "it waits for nothing");
-        self.does(|client, cx| client.on_retry(cx))
+        self.effects_of(|client, cx| client.on_retry(cx))
     }
 }
 
@@ -66,21 +69,21 @@ fn shout() -> Shout {
 }
 
 #[test]
-fn one_operation_after_the_other() {
+fn operations_run_one_at_a_time() {
     let mut bench = Bench::new(5);
     assert_eq!(bench.request(1), ["ask n1 1"]);
     assert!(bench.request(2).is_empty(), "the second waits for the first");
-    assert_eq!(bench.said(1, 1, ClientReply::Result(shout())), ["reply 1", "ask n1 2"]);
+    assert_eq!(bench.receives(1, 1, ClientReply::Result(shout())), ["reply 1", "ask n1 2"]);
     assert!(
-        bench.said(1, 1, ClientReply::Result(shout())).is_empty(),
+        bench.receives(1, 1, ClientReply::Result(shout())).is_empty(),
         "the answer to an earlier try"
     );
-    assert_eq!(bench.said(1, 2, ClientReply::Result(shout())), ["reply 2"]);
+    assert_eq!(bench.receives(1, 2, ClientReply::Result(shout())), ["reply 2"]);
     assert_eq!(bench.timer_us, None);
 }
 
 #[test]
-fn a_retry_goes_round_the_servers_and_ends() {
+fn retries_rotate_through_the_servers_and_then_give_up() {
     let mut bench = Bench::new(4);
     assert_eq!(bench.request(1), ["ask n1 1"]);
     assert_eq!(bench.timer_us, Some(100));
@@ -95,40 +98,40 @@ fn a_retry_goes_round_the_servers_and_ends() {
 fn a_hint_is_followed_and_remembered() {
     let mut bench = Bench::new(9);
     bench.request(1);
-    assert_eq!(bench.said(1, 1, ClientReply::Elsewhere(Some(NodeId(2)))), ["ask n3 1"]);
+    assert_eq!(bench.receives(1, 1, ClientReply::Elsewhere(Some(NodeId(2)))), ["ask n3 1"]);
     assert!(
-        bench.said(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))).is_empty(),
+        bench.receives(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))).is_empty(),
         "no longer asked"
     );
-    assert_eq!(bench.said(3, 1, ClientReply::Result(shout())), ["reply 1"]);
+    assert_eq!(bench.receives(3, 1, ClientReply::Result(shout())), ["reply 1"]);
     assert_eq!(bench.request(2), ["ask n3 2"]);
 }
 
 #[test]
-fn hints_that_never_end_take_its_tries() {
+fn endless_redirects_use_up_the_attempts() {
     let mut bench = Bench::new(3);
     assert_eq!(bench.request(1), ["ask n1 1"]);
-    assert_eq!(bench.said(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))), ["ask n2 1"]);
-    assert_eq!(bench.said(2, 1, ClientReply::Elsewhere(Some(NodeId(0)))), ["ask n1 1"]);
-    assert!(bench.said(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))).is_empty());
+    assert_eq!(bench.receives(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))), ["ask n2 1"]);
+    assert_eq!(bench.receives(2, 1, ClientReply::Elsewhere(Some(NodeId(0)))), ["ask n1 1"]);
+    assert!(bench.receives(1, 1, ClientReply::Elsewhere(Some(NodeId(1)))).is_empty());
     assert_eq!(bench.times_out(), ["give up 1"]);
 }
 
 #[test]
 fn hints_to_a_silent_server_do_not_lead_in_a_circle() {
-    // n1 leads on the wrong side of a cut, and n2 is with it.
+    // n1 is the leader but cannot be reached, and n2 keeps redirecting to it.
     let mut bench = Bench::new(9);
     bench.request(1);
     assert_eq!(bench.times_out(), ["ask n2 1"]);
-    assert_eq!(bench.said(2, 1, ClientReply::Elsewhere(Some(NodeId(0)))), ["ask n1 1"]);
+    assert_eq!(bench.receives(2, 1, ClientReply::Elsewhere(Some(NodeId(0)))), ["ask n1 1"]);
     assert_eq!(bench.times_out(), ["ask n3 1"], "not n2 again");
 }
 
 #[test]
-fn when_nobody_knows_it_pauses_and_asks_the_next() {
+fn a_redirect_without_a_hint_makes_it_pause_and_try_the_next_server() {
     let mut bench = Bench::new(9);
     bench.request(1);
-    assert!(bench.said(1, 1, ClientReply::Elsewhere(None)).is_empty());
+    assert!(bench.receives(1, 1, ClientReply::Elsewhere(None)).is_empty());
     assert_eq!(bench.timer_us, Some(25));
     assert_eq!(bench.times_out(), ["ask n2 1"]);
 }

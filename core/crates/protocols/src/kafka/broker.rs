@@ -1,6 +1,6 @@
 //! A broker's replica of the partition (Kafka's documentation, "Replication"; KIP-101, KIP-279).
-//! Here: its state, what it learns from the controller, and what its log does to the machine.
-//! The leader's side stands in `leader`, the follower's in `follower`.
+//! This file has its state, handles metadata from the controller, and applies the log to the state
+//! machine. See `leader` and `follower` for the two roles.
 
 mod actor;
 mod follower;
@@ -16,16 +16,16 @@ pub use leader::Leading;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// What a broker is at the moment.
+/// A broker's current role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Nobody has told it who leads.
+    /// Does not know of a leader.
     Waiting,
-    /// Asks the leader where its log has to end: the epoch that it asks for.
+    /// Is asking the leader where this epoch ends, in order to truncate its own log.
     Truncating(u64),
     /// Fetches from the leader.
     Following,
-    /// Takes what clients send.
+    /// Accepts the clients' requests.
     Leader(Leading),
 }
 
@@ -33,13 +33,13 @@ pub enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Broker {
     pub(super) config: Rc<Config>,
-    // On disk.
+    // Persistent state.
     pub(super) log: Log,
-    // In memory, now and then on disk.
-    /// The high-water mark: known to be on all in-sync replicas up to here.
+    // Kept in memory, and checkpointed to disk periodically.
+    /// The high-water mark: the highest index known to be on all in-sync replicas.
     pub(super) mark: u64,
     checkpoint: u64,
-    // In memory.
+    // Volatile state.
     pub(super) role: Role,
     pub(super) partition: Partition,
     pub(super) replica: Replica,
@@ -49,7 +49,7 @@ pub struct Broker {
 }
 
 impl Broker {
-    /// Starts from what the disk holds.
+    /// Recovers the log and the checkpointed high-water mark, and registers with the controller.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -91,7 +91,7 @@ impl Broker {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// Everything that arrives.
+    /// Dispatches a message. Metadata for an earlier session is ignored.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
             Message::Metadata(session, partition) if *session == self.session => {
@@ -106,17 +106,17 @@ impl Broker {
         }
     }
 
-    /// A timer runs out.
+    /// Dispatches a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match timer {
             Timer::Tick => {
                 cx.set_timer(Timer::Tick, self.config.heartbeat_us);
                 cx.send(CONTROLLER, Message::Alive(self.session), WriteId::NONE);
-                self.lead_on(cx);
+                self.leader_tick(cx);
             }
             Timer::Fetch => self.ask_leader(cx),
             Timer::Checkpoint => {
-                // "replica.high.watermark.checkpoint.interval.ms": now and then.
+                // Kafka calls this interval `replica.high.watermark.checkpoint.interval.ms`.
                 cx.set_timer(Timer::Checkpoint, self.config.checkpoint_us);
                 if self.mark > self.checkpoint {
                     self.checkpoint = self.mark;
@@ -127,13 +127,13 @@ impl Broker {
         }
     }
 
-    /// Records are synced: the leader's own may count now.
+    /// Handles a completed disk sync, which may allow the leader to advance the high-water mark.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
         self.advance_mark(cx);
     }
 
-    /// The controller has decided (LeaderAndIsr).
+    /// Adopts the leader and in-sync replicas that the controller has chosen (LeaderAndIsr).
     fn on_metadata(&mut self, partition: Partition, cx: &mut Context) {
         if partition.version <= self.partition.version && self.partition.version > 0 {
             return;
@@ -165,8 +165,8 @@ impl Broker {
         }
     }
 
-    /// The end of its log as far as it may count: what is on disk, or with `flush async` what
-    /// is in memory, as Kafka has it.
+    /// The last index that counts as stored here: the last synced one, or with `flush async` the
+    /// last one in memory, as in Kafka.
     pub(super) fn own_end(&self) -> u64 {
         let synced = self.log.durable_index(self.durable);
         if self.config.flush { synced } else { self.log.last_index() }
@@ -177,12 +177,12 @@ impl Broker {
         self.config.acks_all && self.partition.isr.count() < self.config.min_insync
     }
 
-    /// What an answer waits for.
+    /// The disk write that a message must wait for. With `flush async`, there is none.
     pub(super) fn after(&self, write: WriteId) -> WriteId {
         if self.config.flush { write } else { WriteId::NONE }
     }
 
-    /// Applies what lies below the high-water mark; a leader answers its clients.
+    /// Applies the records up to the high-water mark. The leader also replies to their clients.
     fn apply(&mut self, cx: &mut Context) {
         while self.replica.index < self.mark {
             let Some(entry) = self.log.get(self.replica.index + 1) else { return };
@@ -193,20 +193,20 @@ impl Broker {
             let once = self.is_on(Rule::Deduplicate);
             let Some(answer) = self.replica.apply(id, &command, once) else { continue };
             if self.leads() {
-                // NotEnoughReplicasAfterAppend: it is in the log, and on fewer replicas than the
-                // producer asks for. It asks again, and hears when they are back.
-                let said = if self.lacks_replicas() {
+                // NotEnoughReplicasAfterAppend: the record is in the log, but on too few replicas.
+                // The producer retries, and succeeds once enough are back in sync.
+                let reply = if self.lacks_replicas() {
                     ClientReply::Elsewhere(None)
                 } else {
                     ClientReply::Result(answer)
                 };
-                cx.send(id.client, Message::Reply(id, said), WriteId::NONE);
+                cx.send(id.client, Message::Reply(id, reply), WriteId::NONE);
             }
         }
     }
 
-    /// Removes all records behind `end`. What lay below the high-water mark was committed: with
-    /// the rules on and clean elections none of that is ever removed.
+    /// Removes all records after `end`. Without bugs or unclean elections, this never removes a
+    /// committed record.
     fn truncate_to(&mut self, end: u64, cx: &mut Context) {
         if end >= self.log.last_index() {
             return;
@@ -225,12 +225,12 @@ impl Broker {
         }
     }
 
-    /// A client asks; only the leader answers.
+    /// Handles a client's request. A broker that cannot serve it redirects the client.
     fn on_client(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         if !self.leads() || (self.lacks_replicas() && !matches!(command, Command::Get(_))) {
             let hint = self.partition.leader.filter(|leader| *leader != cx.id());
-            let said = ClientReply::Elsewhere(hint);
-            cx.send(id.client, Message::Reply(id, said), WriteId::NONE);
+            let reply = ClientReply::Elsewhere(hint);
+            cx.send(id.client, Message::Reply(id, reply), WriteId::NONE);
         } else if matches!(command, Command::Get(_)) {
             self.on_read(id, command, cx);
         } else {

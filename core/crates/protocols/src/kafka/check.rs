@@ -13,7 +13,7 @@ use crate::common::parts::epoch_log::{Change, Entry};
 use crate::kit::*;
 use alloc::format;
 
-/// What is known of one broker.
+/// The checker's record of one broker.
 #[derive(Clone, Debug, Default)]
 struct Known {
     epoch: u64,
@@ -114,8 +114,8 @@ impl Checker<Node> for Invariants {
 }
 
 impl Broker {
-    /// The last record that a producer may have been told of: with `acks all` the one at the
-    /// high-water mark, and otherwise the leader's last.
+    /// The last index that may have been acknowledged to a producer: the high-water mark with
+    /// `acks all`, and otherwise the end of the leader's log.
     pub(super) fn acknowledged(&self) -> u64 {
         match (&self.role, self.config.acks_all) {
             (Role::Leader(_), true) => self.mark,
@@ -170,7 +170,7 @@ impl Invariants {
         }
         let known = &mut self.brokers[node.index()];
         let was_leading = known.leading && known.epoch == broker.partition.epoch;
-        let (mark, told) = (known.mark, known.acknowledged);
+        let (mark, acked) = (known.mark, known.acknowledged);
         (known.epoch, known.leading) = (broker.partition.epoch, broker.leads());
         (known.mark, known.acknowledged) = (broker.mark, broker.acknowledged());
         self.examined.add(Invariant::Monotonic.index(), (broker.mark != mark).into());
@@ -190,7 +190,7 @@ impl Invariants {
         for index in mark + 1..=broker.mark {
             self.check_committed(node, index, broker, kernel, found);
         }
-        for index in told + 1..=broker.acknowledged() {
+        for index in acked + 1..=broker.acknowledged() {
             self.check_acknowledged(node, index, broker.partition.epoch, found);
         }
     }
@@ -226,7 +226,7 @@ impl Invariants {
         )
     }
 
-    /// An epoch has one leader, and it has everything that was acknowledged.
+    /// Checks that an epoch has only one leader, which has every acknowledged record.
     fn check_leader(&mut self, node: NodeId, epoch: u64, found: &mut Findings) {
         self.examined.note(Invariant::Epochs.index());
         if let Some(first) = self.history.note_leader(epoch, node) {
@@ -243,16 +243,16 @@ impl Invariants {
         self.check_has_all(node, epoch, found);
     }
 
-    /// Checks that a leader has what was acknowledged in earlier epochs. One that learns late of
-    /// its own epoch may lack what a later leader has acknowledged.
+    /// Checks that a leader has the records acknowledged in earlier epochs. Later epochs are
+    /// excluded, because a broker may learn of its election after it has already been replaced.
     fn check_has_all(&self, node: NodeId, epoch: u64, found: &mut Findings) {
         let log = &self.brokers[node.index()].log;
-        let told = |position: usize| self.acknowledged.get(position);
-        let later = (0..self.acknowledged.len()).rev().map_while(told);
+        let acked = |position: usize| self.acknowledged.get(position);
+        let later = (0..self.acknowledged.len()).rev().map_while(acked);
         let later = later.take_while(|(_, by)| *by >= epoch).count();
         let last = self.acknowledged.len() - later;
         let has =
-            |position: usize| log.hash_at(position as u64 + 1) == told(position).map(|it| it.0);
+            |position: usize| log.hash_at(position as u64 + 1) == acked(position).map(|it| it.0);
         if last == 0 || has(last - 1) {
             return;
         }
@@ -332,7 +332,7 @@ impl Invariants {
             let known = self.brokers.get(who.index());
             known.is_some_and(|known| known.log.is_durable(index, hash, who, kernel))
         };
-        if let Some(without) = broker.demanded().iter().find(|who| !stored(*who)) {
+        if let Some(without) = broker.required_replicas().iter().find(|who| !stored(*who)) {
             let statement = format!(
                 "{} committed record {index}, which is not on {}'s disk.",
                 server_name(node),

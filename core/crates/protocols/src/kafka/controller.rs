@@ -1,6 +1,6 @@
-//! The controller: who leads the partition and which replicas are in sync. In Kafka its
-//! decisions stand in ZooKeeper or in KRaft's own replicated log; here it is one node, n1, with
-//! a disk. That is a simplification: while it is down nothing is decided, and nothing is lost.
+//! The controller, which chooses the partition's leader and in-sync replicas. Kafka keeps these
+//! decisions in ZooKeeper or in KRaft's replicated log. Here the controller is a single node, n1,
+//! with a disk: while it is down no decisions are made, but none are lost.
 
 use super::declare::{Event, State};
 use super::message::{Brokers, Message, Partition, Record};
@@ -9,7 +9,7 @@ use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// What the controller knows of a broker: its session, and when it was last heard of, µs.
+/// A broker's session at the controller, with the time of its last heartbeat in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Session {
     id: Option<u64>,
@@ -21,7 +21,7 @@ struct Session {
 #[derive(Clone, Debug, Hash)]
 pub struct Controller {
     config: Rc<Config>,
-    /// On disk.
+    /// The partition's metadata, which is kept on disk.
     pub(super) partition: Partition,
     sessions: Vec<Session>,
     write: WriteId,
@@ -56,7 +56,7 @@ impl Actor<Node> for Controller {
 }
 
 impl Controller {
-    /// Starts from what the disk holds; every broker is taken for alive until it is not heard.
+    /// Recovers the partition's metadata. Every broker counts as alive until its session times out.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -65,7 +65,7 @@ impl Controller {
         Controller::boot_preferring(NodeId(1), config, disk, cx)
     }
 
-    /// The same for a partition in which another broker is first in line to lead.
+    /// Like `boot`, but with `preferred` first in line to lead.
     pub(super) fn boot_preferring(
         preferred: NodeId,
         config: &Rc<Config>,
@@ -85,38 +85,38 @@ impl Controller {
         let mut controller =
             Controller { config: config.clone(), partition, sessions, write, preferred };
         cx.set_timer(Timer::Tick, config.heartbeat_us);
-        // In an epoch of its own: while it was down the leader may have restarted.
+        // Start a new epoch, because the leader may have restarted while the controller was down.
         match controller.partition.leader {
             None => controller.elect(None, cx),
             Some(_) => {
                 let epoch = controller.partition.epoch + 1;
-                controller.decide(Partition { epoch, ..controller.partition }, cx);
+                controller.publish(Partition { epoch, ..controller.partition }, cx);
             }
         }
         Ok(controller)
     }
 
-    /// Everything that arrives.
+    /// Handles heartbeats and ISR changes, and redirects clients to the leader.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
             Message::Alive(session) => self.on_alive(from, *session, cx),
             Message::AlterIsr(wanted) => self.on_alter_isr(from, *wanted, cx),
             Message::Request(id, _) => {
-                let said = ClientReply::Elsewhere(self.partition.leader);
-                cx.send(id.client, Message::Reply(*id, said), WriteId::NONE);
+                let reply = ClientReply::Elsewhere(self.partition.leader);
+                cx.send(id.client, Message::Reply(*id, reply), WriteId::NONE);
             }
             _ => {}
         }
     }
 
-    /// Brokers that have not been heard for a session are gone.
+    /// Declares brokers dead when their sessions time out.
     pub fn on_tick(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Tick, self.config.heartbeat_us);
-        for place in 1..self.sessions.len() {
-            let session = &mut self.sessions[place];
+        for index in 1..self.sessions.len() {
+            let session = &mut self.sessions[index];
             if session.alive && cx.now_us() - session.heard_us > self.config.session_us {
                 session.alive = false;
-                self.on_gone(NodeId(place as u16), cx);
+                self.on_gone(NodeId(index as u16), cx);
             }
         }
     }
@@ -133,7 +133,7 @@ impl Controller {
         if self.partition.leader.is_none() {
             self.elect(None, cx);
         }
-        self.tell(from, cx);
+        self.send_metadata(from, cx);
     }
 
     /// A restarted broker is treated as one that failed and came back (KIP-380): it loses its
@@ -150,7 +150,7 @@ impl Controller {
             self.elect(Some(broker), cx);
         } else if leaves || may_rejoin {
             // A new epoch makes the leader forget, and from now on ignore, the old process's fetches.
-            self.decide(Partition { epoch: self.partition.epoch + 1, ..self.partition }, cx);
+            self.publish(Partition { epoch: self.partition.epoch + 1, ..self.partition }, cx);
         }
     }
 
@@ -159,15 +159,15 @@ impl Controller {
         if self.partition.leader == Some(broker) {
             self.elect(Some(broker), cx);
         } else if self.partition.isr.has(broker) && self.partition.isr.count() > 1 {
-            self.decide(
+            self.publish(
                 Partition { isr: self.partition.isr.without(broker), ..self.partition },
                 cx,
             );
         }
     }
 
-    /// A leader from the in-sync replicas that live, the first in line; an unclean one when there
-    /// is none and that is allowed. `without`: not this one if there is another.
+    /// Elects the first live in-sync replica in order of preference, choosing `without` only if
+    /// there is no other. If there is none, it holds an unclean election if that is allowed.
     fn elect(&mut self, without: Option<NodeId>, cx: &mut Context) {
         let Partition { epoch, leader, isr, .. } = self.partition;
         let alive = |node: &NodeId| self.sessions[node.index()].alive;
@@ -179,7 +179,7 @@ impl Controller {
         let elected = other.or(same);
         let unclean = brokers.filter(|_| self.config.unclean).find(alive);
         let next = match (elected, unclean) {
-            // Who is gone leaves the in-sync replicas, but for the last one.
+            // A dead leader leaves the in-sync replicas once it has a successor.
             (Some(node), _) => {
                 let gone = without.filter(|gone| *gone != node && !alive(gone));
                 let isr = gone.map_or(isr, |gone| isr.without(gone));
@@ -193,33 +193,35 @@ impl Controller {
             (None, None) => Partition { leader: None, ..self.partition },
         };
         if next.leader.is_some() || leader.is_some() {
-            self.decide(Partition { epoch: epoch + 1, ..next }, cx);
+            self.publish(Partition { epoch: epoch + 1, ..next }, cx);
         }
     }
 
-    /// A leader wants to change the in-sync replicas; only the current one may, and only on
-    /// what it knows (KIP-497). A broker that asks for its own removal is reporting a restart.
+    /// Applies a leader's request to change the in-sync replicas, if it comes from the current
+    /// leader and is based on the current version (KIP-497). A broker that asks for its own removal
+    /// is reporting a restart.
     fn on_alter_isr(&mut self, from: NodeId, wanted: Partition, cx: &mut Context) {
         let known = &self.partition;
         let current = wanted.epoch == known.epoch && known.leader == Some(from);
         if current && wanted.version == known.version && wanted.isr.has(from) {
-            self.decide(Partition { isr: wanted.isr, ..self.partition }, cx);
+            self.publish(Partition { isr: wanted.isr, ..self.partition }, cx);
         } else if wanted.version == known.version && !wanted.isr.has(from) {
             self.on_restart(from, true, cx);
         }
-        self.tell(from, cx);
+        self.send_metadata(from, cx);
     }
 
-    fn decide(&mut self, next: Partition, cx: &mut Context) {
+    fn publish(&mut self, next: Partition, cx: &mut Context) {
         self.partition = Partition { version: self.partition.version + 1, ..next };
         self.write = cx.write(Record::Partition(self.partition));
         for broker in cx.peers() {
-            self.tell(broker, cx);
+            self.send_metadata(broker, cx);
         }
     }
 
-    /// To the process that registered, not to one before it (KIP-380).
-    fn tell(&self, broker: NodeId, cx: &mut Context) {
+    /// Sends the metadata to a broker's current session, so that no other incarnation accepts it
+    /// (KIP-380).
+    fn send_metadata(&self, broker: NodeId, cx: &mut Context) {
         if let Some(Session { id: Some(id), .. }) = self.sessions.get(broker.index()) {
             cx.send(broker, Message::Metadata(*id, self.partition), self.write);
         }

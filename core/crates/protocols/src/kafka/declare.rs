@@ -182,13 +182,13 @@ checks! {
     pub enum Invariant {
         /// No epoch has two leaders.
         Epochs = invariant("One leader per epoch", "Unique epochs"),
-        /// Logs agree where index and epoch do.
+        /// Two logs with a record of the same index and epoch are identical up to that record.
         LogMatching = invariant("Same index, same epoch: same log", "Log matching"),
         /// Replicas agree below the high-water mark.
         Consistency = invariant("Replicas agree on committed records", "Replica consistency"),
-        /// What was acknowledged is in every later leader's log.
+        /// Every acknowledged record is in the log of every later leader.
         Survives = invariant("Acknowledged writes are not lost", "Acknowledged survives"),
-        /// Committed is on the in-sync replicas.
+        /// Every committed record is on the disks of the in-sync replicas.
         Durability = invariant("In-sync replicas have every commit", "Durability"),
         /// The high-water mark of a broker never goes back.
         Monotonic = invariant("The high-water mark never decreases", "Monotonic state"),
@@ -215,18 +215,18 @@ const CLEAN_FIXED_SIZE: Given = &[("unclean", "off"), ("flush", "sync"), ("resiz
 const ALL_FIXED_SIZE: Given =
     &[("acks", "all"), ("unclean", "off"), ("flush", "sync"), ("resizable", "off")];
 
-/// What holds when. As the controller never forgets and there is only one, none of it but the
-/// last line needs time: a broker wrongly taken for dead is fenced by its epoch, since the
-/// high-water mark moves only with the in-sync replicas that the controller knows.
+/// The guarantees for each configuration. Only linearizability depends on timing, because there is
+/// a single controller that never loses its state. A broker that is wrongly declared dead is fenced
+/// by its epoch, since the high-water mark needs all in-sync replicas that the controller knows of.
 ///
-/// - After an unclean election replicas in sync remove what a deposed leader, once it runs again,
-///   still counts as theirs: there a high-water mark says nothing of disks.
-/// - With `acks all`, clean elections and records on disk, what was acknowledged stays. With
-///   `flush async`, as Kafka is run, it stays while the machines keep power.
-/// - Clients see one copy only in a synchronous system: a leader that does not know yet that it
-///   is deposed answers reads from what it has. Kafka does not promise more.
-/// - Producers and consumers rely on committed records staying committed. Adding a partition
-///   moves keys, but not their records.
+/// - After an unclean election, replicas truncate records that the deposed leader may still count
+///   on when it resumes. Its high-water mark then says nothing about their disks.
+/// - With `acks all`, clean elections and `flush sync`, acknowledged records are never lost. With
+///   `flush async`, as Kafka normally runs, that holds only while the machines keep power.
+/// - Reads are linearizable only in a synchronous system, because a deposed leader serves reads
+///   from its own log until it learns of its successor. Kafka promises no more.
+/// - Producers and consumers rely on committed records staying committed. Adding a partition moves
+///   keys, but not their records.
 const PROMISES: &[Promise] = &[
     Invariant::Epochs.promised(&[], Asynchronous),
     Invariant::LogMatching.promised(&[], Asynchronous),
@@ -244,7 +244,7 @@ const PROMISES: &[Promise] = &[
     Invariant::Linearizable.promised(ALL_FIXED_SIZE, Synchronous),
 ];
 
-/// A broker that is taken for dead goes on answering.
+/// Why timing faults can violate linearizability.
 const STALE: &str =
     "A leader that is wrongly declared dead serves stale reads until it learns of its successor.";
 

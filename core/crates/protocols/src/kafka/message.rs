@@ -1,123 +1,123 @@
-//! What brokers, the controller and clients send each other and what they write to disk.
+//! The messages between brokers, the controller and clients, and the records written to disk.
 
 pub use crate::common::parts::epoch_log::Entry;
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 
-/// A set of brokers, a bit for each node.
+/// A set of brokers, with one bit for each node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Brokers(pub u64);
 
 impl Brokers {
-    /// Whether it holds this one.
+    /// Whether the set contains `node`.
     pub fn has(self, node: NodeId) -> bool {
         self.0 >> node.0.min(63) & 1 == 1
     }
-    /// With this one.
+    /// The set with `node` added.
     pub fn with(self, node: NodeId) -> Brokers {
         Brokers(self.0 | 1 << node.0.min(63))
     }
-    /// Without this one.
+    /// The set with `node` removed.
     pub fn without(self, node: NodeId) -> Brokers {
         Brokers(self.0 & !(1 << node.0.min(63)))
     }
-    /// Those in either.
+    /// The union of both sets.
     pub fn or(self, other: Brokers) -> Brokers {
         Brokers(self.0 | other.0)
     }
-    /// How many.
+    /// The number of brokers in the set.
     pub fn count(self) -> u32 {
         self.0.count_ones()
     }
-    /// All of them, by id.
+    /// The brokers in order of their IDs.
     pub fn iter(self) -> impl Iterator<Item = NodeId> {
         (0..64).map(NodeId).filter(move |node| self.has(*node))
     }
 }
 
-/// What the controller says of the partition.
+/// The partition's metadata, as decided by the controller.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Partition {
-    /// The leader epoch: rises with every change of leader.
+    /// The leader epoch, which increases with every change of leader.
     pub epoch: u64,
     /// The leader, if there is one.
     pub leader: Option<NodeId>,
     /// The in-sync replicas.
     pub isr: Brokers,
-    /// Rises with every change.
+    /// The version of this metadata, which increases with every change.
     pub version: u64,
 }
 
-/// A follower asks for records (the replica fetcher).
+/// A follower's request for records (the replica fetcher).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fetch {
-    /// Leader epoch that the follower knows (KIP-320).
+    /// The leader epoch that the follower knows (KIP-320).
     pub epoch: u64,
-    /// Its log end.
+    /// The last index of the follower's log.
     pub end: u64,
 }
 
-/// What it gets.
+/// The leader's reply to a `Fetch`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fetched {
     /// The leader's epoch.
     pub epoch: u64,
-    /// The log end that was asked with.
+    /// The `end` of the request that this answers.
     pub end: u64,
-    /// Records behind it.
+    /// The records after `end`.
     pub entries: Rc<[Entry]>,
     /// The leader's high-water mark.
     pub mark: u64,
-    /// The leader's log ends here, before what was asked for.
+    /// The leader's last index, if the follower's log extends beyond it.
     pub out_of_range: Option<u64>,
 }
 
-/// OffsetsForLeaderEpoch (KIP-101): where does this epoch end?
+/// An OffsetsForLeaderEpoch request (KIP-101), which asks the leader where an epoch ends.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct EpochRequest {
-    /// Leader epoch that the follower knows.
+    /// The leader epoch that the follower knows.
     pub epoch: u64,
-    /// The session of the broker that asks.
+    /// The follower's session.
     pub session: u64,
-    /// The epoch that it asks for: that of its last entry.
+    /// The epoch in question, which is that of the follower's last entry.
     pub asked: u64,
 }
 
-/// OffsetsForLeaderEpoch, the answer (KIP-101, with the epoch since KIP-279).
+/// An OffsetsForLeaderEpoch response (KIP-101). KIP-279 added the epoch that was found.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct EpochEnd {
     /// The leader's epoch.
     pub epoch: u64,
-    /// The session of the broker that asked: an answer to one before it may be out of date.
+    /// The session of the request, so that a restarted follower can ignore stale responses.
     pub session: u64,
-    /// The epoch that was asked for.
+    /// The epoch that the follower asked about.
     pub asked: u64,
-    /// The largest epoch of the leader's log that is no larger.
+    /// The largest epoch in the leader's log that does not exceed `asked`.
     pub found: u64,
-    /// Where that ends: index of its last entry.
+    /// The index of the last entry of epoch `found`.
     pub end: u64,
 }
 
-/// Everything that travels.
+/// A message between brokers, the controller and clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A broker lives; its session.
+    /// A broker's heartbeat, with its session.
     Alive(u64),
-    /// The controller tells a broker of this session about the partition.
+    /// The controller sends the partition's metadata to the broker with this session.
     Metadata(u64, Partition),
     /// A leader asks the controller to change the in-sync replicas (KIP-497).
     AlterIsr(Partition),
     /// OffsetsForLeaderEpoch (KIP-101).
     EpochRequest(EpochRequest),
-    /// Its answer.
+    /// The response to an `EpochRequest`.
     EpochEnd(EpochEnd),
     /// A follower asks for records.
     Fetch(Fetch),
-    /// It gets them.
+    /// The leader's reply to a `Fetch`.
     Fetched(Fetched),
-    /// A client asks.
+    /// A client's request.
     Request(RequestId, Command),
-    /// A broker answers a client.
+    /// A reply to a client.
     Reply(RequestId, ClientReply<Answer>),
 }
 
@@ -205,15 +205,15 @@ impl Wire for Message {
     }
 }
 
-/// What is on disk.
+/// A record on a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// A record of the partition's log. Their epochs are the leader epoch sequence (KIP-101).
+    /// A log entry. The entries' epochs form the leader epoch sequence (KIP-101).
     Entry(Entry),
-    /// The log ends before this index.
+    /// Removes the entry at this index and all later ones.
     Truncate(u64),
     /// A checkpoint of the high-water mark.
     Mark(u64),
-    /// At the controller: what it has decided.
+    /// The controller's latest metadata for the partition.
     Partition(Partition),
 }

@@ -1,6 +1,7 @@
-//! Kafka. This module replicates one partition: a controller names the leader and the in-sync
-//! replicas, followers fetch, the high-water mark says what is committed, and leader epochs say
-//! where logs diverge (KIP-101, KIP-279). n1 is the controller, and the other servers are brokers.
+//! Kafka. This module replicates one partition. A controller chooses the leader and the in-sync
+//! replicas (ISR), and followers fetch from the leader. The high-water mark shows what is
+//! committed, and leader epochs show where logs diverge (KIP-101, KIP-279). n1 is the controller,
+//! and the other servers are brokers.
 //!
 //! `cluster` runs that replication once for each partition, and adds idempotent producers and a
 //! consumer group. Its nodes are the ones that the simulator runs.
@@ -42,26 +43,27 @@ pub struct Kafka;
 pub struct Config {
     /// Which rules are on.
     pub rules: Rules,
-    /// Between a broker's signs of life, and how long a fetch waits for records, µs.
+    /// The interval between a broker's heartbeats, and the longest that a fetch waits for records,
+    /// in µs.
     pub heartbeat_us: u64,
-    /// How long the controller takes a silent broker for alive, µs.
+    /// How long the controller waits before it declares a silent broker dead, in µs.
     pub session_us: u64,
-    /// How long a follower may lag, µs.
+    /// How long a follower may lag before it leaves the in-sync replicas, in µs.
     pub lag_us: u64,
-    /// Between checkpoints of the high-water mark, µs.
+    /// The interval between checkpoints of the high-water mark, in µs.
     pub checkpoint_us: u64,
     /// Whether a producer waits for all in-sync replicas.
     pub acks_all: bool,
-    /// With fewer in-sync replicas a producer that waits for all is told nothing, and nothing new is
-    /// taken from it.
+    /// With fewer in-sync replicas than this, writes with `acks=all` are neither accepted nor
+    /// acknowledged.
     pub min_insync: u32,
-    /// Whether one that is not in sync may lead when no other can.
+    /// Whether an out-of-sync replica may become the leader when no in-sync replica can.
     pub unclean: bool,
-    /// Whether records count when they are on disk; Kafka has them count in memory.
+    /// Whether a record must be on disk to count as replicated. In Kafka, memory is enough.
     pub flush: bool,
     /// The clients' retry policy.
     pub patience: RetryPolicy,
-    /// For each client the node it speaks to first.
+    /// The node that each client contacts first.
     pub first_servers: Vec<Option<NodeId>>,
 }
 
@@ -71,7 +73,7 @@ impl Config {
         // The last replica always stays. With `flush sync` a restart loses nothing, so the
         // last two stay, and the partition keeps a replica to fail over to.
         let fewest = if self.flush { 2 } else { 1 };
-        // Kafka before leader epochs had no broker epochs either, and missed a quick restart.
+        // Before leader epochs, Kafka had no broker epochs either, so it missed quick restarts.
         self.rules.is_on(Rule::LeaderEpoch) && isr.has(broker) && isr.count() > fewest
     }
 }
@@ -79,11 +81,11 @@ impl Config {
 /// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A sign of life, and a look at others'.
+    /// The periodic tick for sending heartbeats and checking for timeouts.
     Tick,
-    /// A follower asks again.
+    /// A follower retries its request to the leader.
     Fetch,
-    /// The high-water mark goes to disk.
+    /// The next checkpoint of the high-water mark.
     Checkpoint,
     /// A client's retry timeout.
     Retry,
@@ -93,9 +95,9 @@ nodes! {
     /// The controller, a broker or a client.
     #[derive(Clone, Debug, Hash)]
     pub enum Node {
-        /// n1.
+        /// The controller, which is n1.
         Controller(Controller),
-        /// n2, n3, ...
+        /// A broker. Every server other than n1 is one.
         Broker(Broker),
         Client(Client<Node>),
     }

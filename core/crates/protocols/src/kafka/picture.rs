@@ -15,14 +15,14 @@ use alloc::format;
 
 type View<'a> = WorldView<'a, Kafka>;
 
-/// The controller's latest decisions. They are noted because they outlast its crash.
+/// The controller's latest decisions, recorded so that they can be shown while it is down.
 const LEADER: &str = "leader";
 const IN_SYNC: &str = "in sync";
 /// Has the text `RESTART` from a broker's crash until it leads or follows again.
 const RECOVERY: &str = "recovery";
 /// The text of `RECOVERY` when a broker's log last got shorter.
 const CAUSE: &str = "cause";
-/// The last index of a broker's log, as the colour of a chip.
+/// The last index of a broker's log, stored in a chip's colour field.
 const LENGTH: &str = "length";
 const RESTART: &str = "restart";
 

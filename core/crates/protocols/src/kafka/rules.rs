@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who really made that mistake.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +8,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A follower asks the leader where its last epoch ends, and cuts its log there.
+        /// A follower asks the leader where its last epoch ends, and truncates its log there.
         LeaderEpoch = bug(
             "truncate-to-high-water-mark",
             "Truncate by leader epoch",
@@ -16,7 +16,7 @@ rules! {
              leader's and says nothing about where the logs diverge.",
             "Kafka before 0.11; KIP-101, scenarios 1 and 2",
         ),
-        /// It goes back epoch by epoch until it finds one that both have.
+        /// A follower goes back epoch by epoch until it finds one that the leader also has.
         EpochLineage = bug(
             "one-epoch-lookup",
             "Search back for a shared epoch",
@@ -24,7 +24,7 @@ rules! {
              leader never had.",
             "Kafka before 2.0; KIP-279, KAFKA-6361",
         ),
-        /// The in-sync replicas change when the controller has said so, not before.
+        /// A replica leaves the in-sync replicas only once the controller has confirmed that.
         ConfirmIsr = bug(
             "shrink-unconfirmed",
             "Wait for the controller",
@@ -32,7 +32,8 @@ rules! {
              the in-sync replicas, so that replica can still be elected.",
             "KIP-497, ISR shrink",
         ),
-        /// A new leader answers reads once its high-water mark has reached the log it began with.
+        /// A new leader serves reads only once its high-water mark covers the log that it
+        /// inherited.
         ReadAfterMark = bug(
             "read-before-mark",
             "Let the high-water mark catch up first",

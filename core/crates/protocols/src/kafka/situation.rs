@@ -1,4 +1,4 @@
-//! How things stand: who leads, how much is committed, and how far the consumers have come.
+//! Summarises the current state: the leader, the committed records and the consumers' progress.
 
 use super::Kafka;
 use crate::common::explain::situation::{are, leaders, number_of, replicated_log};

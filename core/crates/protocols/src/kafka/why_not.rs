@@ -1,5 +1,5 @@
-//! Why the partition has no leader, and why a record or a read has no answer: whom the controller
-//! takes for alive, and which in-sync replicas have not fetched the record.
+//! Explains why the partition has no leader, or why a request has no answer: which brokers the
+//! controller believes are alive, and which in-sync replicas have not fetched the record.
 
 use super::cluster::{self, LogId};
 use super::message::{Kind, Message};
@@ -13,10 +13,10 @@ use alloc::vec::Vec;
 
 type View<'a> = WorldView<'a, Kafka>;
 
-/// Where the rules of the in-sync replicas stand.
+/// The source to cite for the rules about in-sync replicas.
 const REPLICATION: &str = "Kafka documentation, Replication";
 
-/// A log's leader in the latest epoch that can act.
+/// The running leader of a log that has the highest epoch.
 pub(super) fn leader<'a>(view: &'a View, log: LogId) -> Option<(NodeId, &'a Broker)> {
     let running = view.servers().filter(|&id| view.is_running(id));
     let brokers = running.filter_map(|id| Some((id, view.process(id)?.broker(log)?)));
@@ -89,7 +89,7 @@ pub(super) fn no_answer(
     if let Some(index) = (of.mark + 1..=of.log.last_index()).find(has) {
         return uncommitted(view, log, leads, of, index);
     }
-    if of.reads_for(id) {
+    if of.has_waiting_read(id) {
         let sentence = format!(
             "{name} is a new leader, and delays the read until its high-water mark covers all the \
              records that it had when it was elected."
@@ -118,7 +118,7 @@ pub(super) fn no_answer(
     because
 }
 
-/// A record above the high-water mark.
+/// Explains why a record is still above the high-water mark.
 pub(super) fn uncommitted(
     view: &View,
     log: LogId,
@@ -127,10 +127,10 @@ pub(super) fn uncommitted(
     index: u64,
 ) -> Vec<Reason> {
     let name = view.name(leads);
-    let demanded: Vec<NodeId> = of.demanded().iter().collect();
+    let required_replicas: Vec<NodeId> = of.required_replicas().iter().collect();
     let lacks = |node: &NodeId| of.end_of(*node, leads) < index;
-    let missing: Vec<NodeId> = demanded.iter().copied().filter(lacks).collect();
-    let (have, need) = (demanded.len() - missing.len(), demanded.len());
+    let missing: Vec<NodeId> = required_replicas.iter().copied().filter(lacks).collect();
+    let (have, need) = (required_replicas.len() - missing.len(), required_replicas.len());
     let sentence = format!(
         "{name} has appended record {index}, but only {have} of the {need} in-sync replicas have \
          confirmed it."

@@ -1,5 +1,4 @@
-//! What must hold of writes: against the order in which they really were made, and in which
-//! clients came to see them.
+//! Checks the order of writes against real time, and against what their clients had seen.
 
 use super::declare::Invariant;
 use super::message::{Answer, Message, Record, Taken};
@@ -11,17 +10,17 @@ use alloc::format;
 use happens_before_primitives::clocks::Hlc;
 use litemap::LiteMap;
 
-/// What decides between two writes.
+/// The order in which writes win: by timestamp, and then by replica.
 type Rank = (Hlc, NodeId);
 
-/// What is known of a key.
+/// The checker's record of one key.
 #[derive(Clone, Debug, Default)]
 struct Truth {
-    /// For each replica, by the numbers of its writes: the highest rank up to there.
+    /// For each replica and each of its writes, the highest rank up to and including that write.
     ranks: Vec<Chunked<Rank>>,
-    /// The highest of those that were acknowledged, and whose.
+    /// The highest rank of any acknowledged write, with its request.
     done: Option<(Rank, RequestId)>,
-    /// What each replica has.
+    /// Each replica's current state of the key.
     states: Vec<Option<Register>>,
 }
 
@@ -29,18 +28,18 @@ struct Truth {
 #[derive(Clone, Debug)]
 struct Asked {
     key: Text,
-    /// What had been acknowledged before.
+    /// The highest-ranked write that had been acknowledged when this one began.
     done: Option<(Rank, RequestId)>,
-    /// Its rank, once a replica has taken it.
+    /// Its rank, once a replica has accepted it.
     rank: Option<Rank>,
 }
 
-/// The checks.
+/// The checks' state.
 #[derive(Clone, Debug)]
 pub struct Invariants {
     replicas: usize,
     keys: LiteMap<Text, Truth>,
-    /// By client, then number; those that have not been answered.
+    /// The writes that have not been answered, by client and request number.
     asked: LiteMap<(NodeId, u64), Asked>,
     /// For each replica, the registers on its disk when it last stopped or started.
     disks: Vec<Folded<LiteMap<Text, Register>>>,
@@ -74,7 +73,8 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    /// A write as people call it: clients stand behind the replicas.
+    /// The name of a request's client, such as "c1". Clients' node IDs follow those of the
+    /// replicas.
     fn name(&self, request: RequestId) -> String {
         let client = request.client.index() + 1 - self.replicas.min(request.client.index());
         format!("c{client}")
@@ -87,8 +87,8 @@ impl Invariants {
         self.keys.entry(key.clone()).or_insert(new)
     }
 
-    /// A client asks or has its answer.
-    fn client(&mut self, effect: &EffectOf<Node>) {
+    /// Tracks the start and the end of a client's write.
+    fn note_client_effect(&mut self, effect: &EffectOf<Node>) {
         match effect {
             Effect::Send { message: Message::Put(id, key, ..), .. }
                 if !self.asked.contains_key(&key_of(*id)) =>
@@ -104,7 +104,7 @@ impl Invariants {
                     truth.done = Some((rank, *request));
                 }
             }
-            // A write that no replica has accepted yet may still arrive, and is judged then.
+            // A write that no replica has accepted yet may still arrive, and is checked then.
             Effect::GiveUp(request)
                 if self.asked.get(&key_of(*request)).is_some_and(|it| it.rank.is_some()) =>
             {
@@ -114,8 +114,8 @@ impl Invariants {
         }
     }
 
-    /// A replica has taken a write.
-    fn taken(
+    /// Checks the timestamp of a write that a replica has accepted.
+    fn check_write(
         &mut self,
         at: NodeId,
         key: &Text,
@@ -123,7 +123,7 @@ impl Invariants {
         kind: Kind,
     ) -> Vec<(Invariant, String)> {
         let rank = (taken.time, at);
-        let mut wrong = Vec::new();
+        let mut violations = Vec::new();
         let own = self.name(taken.request);
         let truth = self.truth(key);
         let upto = |replica: &NodeId, count: u64| {
@@ -133,14 +133,14 @@ impl Invariants {
         let seen = taken.seen.iter().filter_map(|(replica, count)| upto(replica, count)).max();
         let orders = kind != Kind::Vector;
         if orders && seen.is_some_and(|seen| seen > rank) {
-            let said = "has a lower timestamp than a write that it had seen";
-            wrong.push((Invariant::Causal, format!("{own}'s write {said}.")));
+            let problem = "has a lower timestamp than a write that it had seen";
+            violations.push((Invariant::Causal, format!("{own}'s write {problem}.")));
         }
         let ranks = &mut truth.ranks[at.index()];
         ranks.truncate(taken.count.saturating_sub(1) as usize);
         ranks.push(ranks.last().map_or(rank, |last| (*last).max(rank)));
         self.examined.add(Invariant::Causal.index(), (orders && seen.is_some()).into());
-        let Some(asked) = self.asked.get_mut(&key_of(taken.request)) else { return wrong };
+        let Some(asked) = self.asked.get_mut(&key_of(taken.request)) else { return violations };
         asked.rank = Some(rank);
         self.examined.add(Invariant::RealTime.index(), (orders && asked.done.is_some()).into());
         if let Some((_, by)) = asked.done.filter(|(done, _)| orders && *done > rank) {
@@ -148,16 +148,16 @@ impl Invariants {
                 "{own}'s write has a lower timestamp than an earlier, finished write by {}.",
                 self.name(by)
             );
-            wrong.push((Invariant::RealTime, statement));
+            violations.push((Invariant::RealTime, statement));
         }
-        wrong
+        violations
     }
 
-    /// A replica has a new state of a key.
-    fn state(&mut self, at: NodeId, record: &Record, kind: Kind) -> Vec<(Invariant, String)> {
+    /// Checks a replica's new state of a key for lost updates and for divergence.
+    fn check_state(&mut self, at: NodeId, record: &Record, kind: Kind) -> Vec<(Invariant, String)> {
         let (mut replaced, mut overwrites, mut comparisons) = (None, 0, 0);
         let truth = self.truth(&record.key);
-        let mut wrong = Vec::new();
+        let mut violations = Vec::new();
         let known = record.register.context();
         let text = record.register.text();
         if kind == Kind::Vector
@@ -174,8 +174,8 @@ impl Invariants {
                 replaced = Some((taken.request, write.request));
             }
         }
-        for (place, other) in truth.states.iter().enumerate() {
-            let Some(other) = other.as_ref().filter(|_| place != at.index()) else { continue };
+        for (index, other) in truth.states.iter().enumerate() {
+            let Some(other) = other.as_ref().filter(|_| index != at.index()) else { continue };
             if other.context() != known {
                 continue;
             }
@@ -184,11 +184,11 @@ impl Invariants {
                 let statement = format!(
                     "n{} and n{} have seen the same writes to {}, but store {text} and {}.",
                     at.0 + 1,
-                    place + 1,
+                    index + 1,
                     record.key,
                     other.text(),
                 );
-                wrong.push((Invariant::Convergence, statement));
+                violations.push((Invariant::Convergence, statement));
                 break;
             }
         }
@@ -198,9 +198,9 @@ impl Invariants {
         if let Some((by, old)) = replaced {
             let (by, old) = (self.name(by), self.name(old));
             let statement = format!("{by} overwrites a value from {old} that it had not seen.");
-            wrong.push((Invariant::NoLostUpdate, statement));
+            violations.push((Invariant::NoLostUpdate, statement));
         }
-        wrong
+        violations
     }
 }
 
@@ -245,20 +245,20 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         let Node::Replica(replica) = process else {
-            return fresh.iter().for_each(|effect| self.client(effect));
+            return fresh.iter().for_each(|effect| self.note_client_effect(effect));
         };
         let kind = replica.config.kind;
         for effect in fresh {
             let Effect::Write(record) = effect else { continue };
-            let mut wrong = Vec::new();
+            let mut violations = Vec::new();
             if let Some(taken) = &record.taken {
-                wrong = self.taken(node, &record.key, taken, kind);
+                violations = self.check_write(node, &record.key, taken, kind);
             }
-            wrong.extend(self.state(node, record, kind));
+            violations.extend(self.check_state(node, record, kind));
             let violation = |(check, statement): (Invariant, _)| {
                 check.finding(node, statement).key(&record.key)
             };
-            found.extend(wrong.into_iter().map(violation));
+            found.extend(violations.into_iter().map(violation));
         }
     }
 }

@@ -1,5 +1,5 @@
-//! A client: it stays with one replica, asks again when nothing comes, and remembers what it has
-//! seen of each key: that goes along with its next write.
+//! A client, which always uses the same replica and retries after a timeout. It remembers the
+//! versions that it has seen of each key, and sends them with its next write.
 
 use super::declare::State;
 use super::message::{Answer, Message, Record};
@@ -8,7 +8,7 @@ use crate::kit::*;
 use crate::machine::Command;
 use happens_before_primitives::clocks::Hlc;
 
-/// See the file's head. In memory only.
+/// A client's state, all of which is lost in a crash.
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) home: NodeId,
@@ -17,7 +17,7 @@ pub struct Client {
     tries: u32,
     queue: Vec<(RequestId, Command)>,
     pub(super) seen: Vec<(Text, super::register::Context)>,
-    /// The latest time that it has heard.
+    /// The latest timestamp that it has received.
     time: Hlc,
 }
 
@@ -52,7 +52,7 @@ impl Actor<Node> for Client {
 }
 
 impl Client {
-    /// Speaks to this replica.
+    /// Creates a client that uses the replica `home`.
     pub fn new(home: NodeId, retry: RetryPolicy) -> Client {
         Client {
             home,
@@ -65,15 +65,15 @@ impl Client {
         }
     }
 
-    /// The workload asks; one operation after the other.
+    /// Queues an operation, and starts it if the client is idle.
     pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context<Node>) {
         self.queue.push((id, command.clone()));
         if self.open.is_none() {
-            self.next(cx);
+            self.start_next(cx);
         }
     }
 
-    fn next(&mut self, cx: &mut Context<Node>) {
+    fn start_next(&mut self, cx: &mut Context<Node>) {
         cx.cancel_timer(Timer::Retry);
         self.open = (!self.queue.is_empty()).then(|| self.queue.remove(0));
         self.tries = 0;
@@ -95,11 +95,11 @@ impl Client {
         cx.set_timer(Timer::Retry, self.retry.retry_us);
     }
 
-    /// The replica answers.
+    /// Completes the current operation, and remembers the versions and the timestamp in the reply.
     pub fn on_message(&mut self, message: &Message, cx: &mut Context<Node>) {
         let Some((open, _)) = &self.open else { return };
         if message.request() != Some(*open) {
-            return; // the answer to an earlier try
+            return; // A late reply to an earlier request.
         }
         let open = *open;
         let (key, seen, time, answer) = match message {
@@ -115,15 +115,15 @@ impl Client {
         }
         self.time = self.time.max(*time);
         cx.reply(open, answer, WriteId::NONE);
-        self.next(cx);
+        self.start_next(cx);
     }
 
-    /// No answer in time.
+    /// Retries after a timeout, or gives up after the last attempt.
     pub fn on_retry(&mut self, cx: &mut Context<Node>) {
         let Some((open, _)) = &self.open else { return };
         if self.tries >= self.retry.tries {
             cx.give_up(*open);
-            return self.next(cx);
+            return self.start_next(cx);
         }
         self.ask(cx);
     }

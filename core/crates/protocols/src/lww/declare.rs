@@ -56,9 +56,9 @@ checks! {
     }
 }
 
-/// Times of logical clocks follow what clients have seen, not what happened first: of two writes
-/// that do not know of each other the earlier may win. Only siblings lose neither: there times
-/// decide nothing, and are not judged.
+/// Logical clocks respect causality but not real time, so of two concurrent writes the earlier one
+/// may win. Only siblings keep both. They use no timestamps, so the checks on timestamp order do
+/// not apply to them.
 const PROMISES: &[Promise] = &[
     Invariant::Causal.promised(&[("stamps", "lamport")], Asynchronous),
     Invariant::Causal.promised(&[("stamps", "hlc")], Asynchronous),

@@ -1,4 +1,4 @@
-//! What travels, what is stored, what clients ask and hear.
+//! The messages, the disk records and the results of operations.
 
 use super::register::{Context, Register};
 use crate::kit::*;
@@ -8,24 +8,25 @@ use core::hash::{Hash, Hasher};
 use happens_before_primitives::clocks::Hlc;
 
 messages! {
-    /// Between clients and replicas, and between replicas. Each carries its sender's time.
+    /// A message between a client and a replica, or between replicas. Each carries its sender's
+    /// clock.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
-        /// Write a value; the client has seen this of the key.
+        /// Writes a value to a key, with the versions of that key that the client has seen.
         Put(RequestId, Text, Text, Context, Hlc) = message("put", Symbol::Request, "write"),
-        /// Read a key.
+        /// Reads a key.
         Get(RequestId, Text, Hlc) = message("get", Symbol::Ask, "read"),
-        /// It is written; this is known of the key now.
+        /// Acknowledges a write, with the key's new context.
         Done(RequestId, Text, Context, Hlc) = message("done", Symbol::Reply, "reply"),
-        /// A key's values, and what they stand for.
+        /// The reply to a read: the key's values and their context.
         Value(RequestId, Text, Option<Text>, Context, Hlc) = message("value", Symbol::Reply, "reply"),
-        /// What a replica stores under a key.
+        /// A replica's state of a key, sent to another replica.
         State(Text, Register, Hlc) = message("state", Symbol::Carry, "replication"),
     }
 }
 
 impl Message {
-    /// The operation that it is about.
+    /// The request that this message belongs to, if any.
     pub fn request(&self) -> Option<RequestId> {
         match self {
             Message::Put(id, ..)
@@ -46,38 +47,37 @@ impl Wire for Message {
     }
 }
 
-/// What a replica puts on its disk: a key's new state, and the write that made it, if it took it
-/// itself: with what its client had seen.
+/// A record on a replica's disk: a key's new state, and the client's write that caused it, if any.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Record {
     /// The key.
     pub key: Text,
-    /// All that is stored under it.
+    /// The key's complete new state.
     pub register: Register,
-    /// The write.
+    /// The client's write, or `None` if the state came from a merge.
     pub taken: Option<Taken>,
 }
 
-/// A write that a replica has taken.
+/// A write that a replica has accepted from a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Taken {
-    /// Whose.
+    /// The ID of the request.
     pub request: RequestId,
-    /// Its time.
+    /// The write's timestamp.
     pub time: Hlc,
-    /// Its number at this replica.
+    /// The replica's counter for this write to the key.
     pub count: u64,
-    /// What its client had seen.
+    /// The versions that the client had seen.
     pub seen: Context,
 }
 
-/// What a client hears. Such registers do not promise to look like one copy, so whoever searches
-/// for one order must not find fault with any answer: all are equal.
+/// The result of an operation. These registers are not meant to be linearizable, so all answers
+/// compare equal and the linearizability checker accepts any of them.
 #[derive(Clone, Debug)]
 pub enum Answer {
-    /// It is written.
+    /// The write is complete.
     Done,
-    /// The values, or none.
+    /// The values that were read, or `None` if the key has never been written.
     Value(Option<Text>),
 }
 
@@ -91,7 +91,7 @@ impl Eq for Answer {}
 
 impl Hash for Answer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        // The digest tells answers apart all the same.
+        // Although all answers compare equal, the digest must still distinguish them.
         match self {
             Answer::Done => 0u8.hash(state),
             Answer::Value(value) => value.hash(state),
@@ -109,7 +109,7 @@ impl fmt::Display for Answer {
     }
 }
 
-/// A machine that answers anything.
+/// A specification that accepts any answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Anything;
 

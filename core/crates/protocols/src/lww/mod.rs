@@ -1,8 +1,9 @@
-//! A replicated register in which the last write wins, after Cassandra and DDIA chapter 8
-//! (figure 8-3), and what it takes instead. Every replica takes writes, stamps them, stores them
-//! and tells the others; of two writes the one with the later time stays. Which clock gives the
-//! times is a choice: a wall clock, a Lamport clock, a hybrid clock; or none, and writes that do
-//! not know of each other stay side by side (dotted version vectors, as in Riak).
+//! A replicated last-write-wins register, modelled on Cassandra and on figure 8-3 of "Designing
+//! Data-Intensive Applications". Every replica accepts writes, timestamps and stores them, and
+//! sends them to the others. The write with the later timestamp wins.
+//!
+//! Timestamps come from a wall clock, a Lamport clock or a hybrid logical clock. Alternatively,
+//! dotted version vectors keep concurrent writes as siblings, as in Riak.
 
 mod check;
 mod client;
@@ -29,26 +30,26 @@ use declare::{Event, Op, State};
 use happens_before_primitives::clocks::Hlc;
 use litemap::LiteMap;
 
-/// The protocol.
+/// The last-write-wins protocol.
 pub struct LastWriteWins;
 
-/// Timers.
+/// The protocol's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client asks again.
+    /// A client's retry timeout.
     Retry,
-    /// A replica tells another all that it has.
+    /// A replica sends all its keys to a random peer.
     AntiEntropy,
 }
 
-/// A replica.
+/// A replica's state.
 #[derive(Clone, Debug)]
 pub struct Replica {
     config: Rc<Config>,
     id: NodeId,
     clock: Hlc,
     registers: LiteMap<Text, Register>,
-    /// The last write of each client that it took: one that is asked again is not done again.
+    /// The request number of each client's last write here, which deduplicates retries.
     taken: LiteMap<NodeId, u64>,
 }
 
@@ -91,7 +92,7 @@ impl Actor<Node> for Replica {
             taken: LiteMap::new(),
         };
         let replica = cx.recover(disk, empty, |replica, record| {
-            // No time that it gave is later than one that it stored.
+            // Restore the clock from the records, which include every timestamp that it issued.
             for write in record.register.writes() {
                 replica.clock = replica.clock.max(write.time);
             }
@@ -101,7 +102,7 @@ impl Actor<Node> for Replica {
             }
             replica.registers.insert(record.key.clone(), record.register.clone());
         })?;
-        replica.rest(cx);
+        replica.schedule_anti_entropy(cx);
         Ok(replica)
     }
 
@@ -130,7 +131,7 @@ impl Actor<Node> for Replica {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Cx<Node>) {
         if timer == Timer::AntiEntropy {
-            self.tell_all(cx);
+            self.run_anti_entropy(cx);
         }
     }
 
@@ -168,13 +169,13 @@ impl Actor<Node> for Replica {
 }
 
 impl Replica {
-    fn rest(&self, cx: &mut Cx<Node>) {
+    fn schedule_anti_entropy(&self, cx: &mut Cx<Node>) {
         if self.config.anti_entropy_us > 0 && cx.servers() > 1 {
             cx.set_timer(Timer::AntiEntropy, self.config.anti_entropy_us);
         }
     }
 
-    /// The time of a new write.
+    /// Advances the clock and returns the timestamp for a new write.
     fn stamp(&mut self, cx: &Cx<Node>) -> Hlc {
         match self.config.kind {
             Kind::Wall => self.clock = Hlc::at(cx.wall_us(), 0),
@@ -187,7 +188,8 @@ impl Replica {
         self.clock
     }
 
-    /// A message brings a time from elsewhere (Lamport's IR2; figure 5 of Kulkarni et al.).
+    /// Advances a logical clock with a received timestamp (Lamport's IR2; figure 5 of Kulkarni et
+    /// al.).
     fn observe(&mut self, time: Hlc, cx: &Cx<Node>) {
         if !self.config.rules.is_on(Rule::Observe) {
             return;
@@ -205,7 +207,7 @@ impl Replica {
         self.registers.get(key).cloned().unwrap_or_else(|| Register::new(self.config.kind))
     }
 
-    /// A client writes: the write has its time, is stored, and goes to all others.
+    /// Timestamps a client's write, stores it, and sends it to all other replicas.
     fn put(&mut self, id: RequestId, key: &Text, value: &Text, seen: &Context, cx: &mut Cx<Node>) {
         let mut register = self.register(key);
         if self.taken.get(&id.client).is_none_or(|last| id.number > *last) {
@@ -231,7 +233,7 @@ impl Replica {
         cx.send(id.client, done, cx.written());
     }
 
-    /// What another replica stores comes in.
+    /// Merges another replica's state of a key into this one's.
     fn merge(&mut self, from: NodeId, key: &Text, theirs: &Register, cx: &mut Cx<Node>) {
         let mut register = self.register(key);
         let before = register.clone();
@@ -249,16 +251,16 @@ impl Replica {
         cx.write(Record { key: key.clone(), register, taken: None });
     }
 
-    /// Tells one other, drawn, all that it has: what was lost on the way comes after all.
-    fn tell_all(&mut self, cx: &mut Cx<Node>) {
+    /// Anti-entropy: sends every key to a random peer, which makes up for lost messages.
+    fn run_anti_entropy(&mut self, cx: &mut Cx<Node>) {
         let others = u64::from(cx.servers()) - 1;
-        let place = cx.random(0, others.saturating_sub(1)) as u16;
-        let peer = NodeId(if place >= self.id.0 { place + 1 } else { place });
+        let index = cx.random(0, others.saturating_sub(1)) as u16;
+        let peer = NodeId(if index >= self.id.0 { index + 1 } else { index });
         for (key, register) in &self.registers {
             let state = Message::State(key.clone(), register.clone(), self.clock);
             cx.send(peer, state, cx.written());
         }
-        self.rest(cx);
+        self.schedule_anti_entropy(cx);
     }
 
     fn time_text(&self, time: Hlc) -> String {

@@ -1,4 +1,4 @@
-//! What a replica stores under a key, and how two replicas' states of it become one.
+//! A replica's state for one key, and how two such states are merged.
 
 use super::rules::{Rule, Rules};
 use crate::kit::choices;
@@ -9,39 +9,40 @@ use alloc::vec::Vec;
 use happens_before_primitives::clocks::{Hlc, Siblings, VersionVector};
 
 choices! {
-    /// What stamps writes, and hence what becomes of two of them.
+    /// How writes are timestamped, and therefore how conflicts are resolved.
     pub enum Kind {
-        /// The wall clock of the replica that takes the write. The later time wins.
+        /// The wall clock of the replica that accepts the write. The later time wins.
         Wall = "wall",
-        /// Its Lamport clock. The greater number wins.
+        /// The replica's Lamport clock. The greater number wins.
         Lamport = "lamport",
-        /// Its hybrid clock. The greater stamp wins.
+        /// The replica's hybrid logical clock. The greater timestamp wins.
         Hlc = "hlc",
-        /// Nothing: a write replaces what its client has seen, and stands beside all else.
+        /// Version vectors: a write supersedes what its client has seen, and other values stay as
+        /// siblings.
         Vector = "vector",
     }
 }
 
-/// What is known of a key: for each replica how many of its writes.
+/// A version vector: how many of each replica's writes to a key have been seen.
 pub type Context = VersionVector<NodeId>;
 
-/// A write.
+/// A written value with its metadata.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    /// Its value.
+    /// The value written.
     pub value: Text,
-    /// Its time: µs and a count, or only a number.
+    /// The timestamp. A Lamport clock keeps its number in the physical part.
     pub time: Hlc,
-    /// The replica that took it, which breaks ties.
+    /// The replica that accepted the write. It breaks ties between timestamps.
     pub at: NodeId,
-    /// Which of that replica's writes to the key it is, from 1.
+    /// That replica's counter for this write to the key, starting at 1.
     pub count: u64,
-    /// Whose.
+    /// The ID of the request.
     pub request: RequestId,
 }
 
 impl Write {
-    /// The last write wins: by time, then by replica.
+    /// Whether this write wins over `other`, by timestamp and then by replica.
     pub fn is_later(&self, other: &Write, rules: Rules) -> bool {
         if rules.is_on(Rule::TiesByReplica) {
             (self.time, self.at) > (other.time, other.at)
@@ -51,36 +52,36 @@ impl Write {
     }
 }
 
-/// A key's values. Where the last write wins, `known` counts the writes that the one value is
-/// the outcome of: nobody decides by it, but checks and clients can tell what was lost.
+/// A key's values. With last-write-wins, `known` plays no part in choosing the winner, but lets the
+/// checks and the clients tell which writes were lost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Register {
-    /// The last write wins.
+    /// Only the write with the latest timestamp.
     Last {
-        /// All writes that have come here.
+        /// All writes seen so far, including discarded ones.
         known: Context,
-        /// The one that has won.
+        /// The winning write.
         write: Option<Write>,
     },
     /// A dotted version vector set.
     Siblings(Siblings<NodeId, Write>),
 }
 
-/// What became of a write or of what another replica sent.
+/// The result of applying a write, or of merging another replica's state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// Nothing in it is new.
+    /// It contained nothing new.
     Known,
-    /// It is what is stored now.
+    /// It is now the stored value.
     Taken,
-    /// What is stored has a later time: it is dropped.
+    /// It was dropped, because the stored value has a later timestamp.
     Dropped,
-    /// It stands beside what was stored.
+    /// It was kept as a sibling of the stored values.
     Beside,
 }
 
 impl Register {
-    /// Never written.
+    /// The register of a key that has never been written.
     pub fn new(kind: Kind) -> Register {
         match kind {
             Kind::Vector => Register::Siblings(Siblings::new()),
@@ -88,7 +89,7 @@ impl Register {
         }
     }
 
-    /// All writes that are known here.
+    /// The version vector of all writes that this register has seen.
     pub fn context(&self) -> Context {
         match self {
             Register::Last { known, .. } => known.clone(),
@@ -96,7 +97,7 @@ impl Register {
         }
     }
 
-    /// What is stored.
+    /// The stored writes. There are several only if there are siblings.
     pub fn writes(&self) -> Vec<&Write> {
         match self {
             Register::Last { write, .. } => write.iter().collect(),
@@ -104,7 +105,7 @@ impl Register {
         }
     }
 
-    /// Takes a write whose client has seen `seen`; sets its number.
+    /// Applies a write whose client has seen `seen`. Returns the write's counter and the outcome.
     pub fn write(&mut self, seen: &Context, mut new: Write, rules: Rules) -> (u64, Outcome) {
         match self {
             Register::Last { known, write } => {
@@ -130,7 +131,7 @@ impl Register {
         }
     }
 
-    /// What another replica stores comes in.
+    /// Merges another replica's state into this one.
     pub fn merge(&mut self, other: &Register, rules: Rules) -> Outcome {
         if self.context().descends(&other.context()) {
             return Outcome::Known;
@@ -159,7 +160,7 @@ impl Register {
         }
     }
 
-    /// "1 | 2".
+    /// The values as text, such as "1 | 2".
     pub fn text(&self) -> String {
         let values: Vec<String> =
             self.writes().iter().map(|write| write.value.to_string()).collect();

@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who makes that mistake.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,14 +8,14 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// Equal times are ordered by the replicas that gave them.
+        /// Ties between equal timestamps are broken by replica ID.
         TiesByReplica = bug(
             "tie-by-arrival",
             "Break ties by replica ID",
             "When two timestamps are equal, each replica keeps the write that it received first.",
             "Shapiro and others 2011, specification 8: timestamps are unique",
         ),
-        /// A logical clock takes over what a client brings from elsewhere.
+        /// A logical clock advances past every timestamp that it receives.
         Observe = bug(
             "ignore-carried-time",
             "Advance past incoming timestamps",

@@ -1,4 +1,4 @@
-//! How things stand: whether the replicas have converged.
+//! Summarises the current state: whether the replicas have converged.
 
 use super::{LastWriteWins, Node};
 use crate::common::explain::situation::{processes, replicas};

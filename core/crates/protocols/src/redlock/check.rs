@@ -1,5 +1,5 @@
-//! What should hold: one holder, no update lost. What clients rely on is read from their own
-//! state and their own clocks.
+//! Checks that a lock has at most one holder and that no update is lost. Whether a client holds a
+//! lock is judged by its own state and its own clock.
 
 use super::Node;
 use super::declare::{Event, Invariant};
@@ -22,7 +22,7 @@ pub struct Invariants {
     relies_on: LiteMap<NodeId, (Text, Lease)>,
     store: Watch,
     synced: Synced,
-    /// What a crash of the store has erased.
+    /// The updates that a crash of the store has erased.
     lost: Deferred,
     examined: Examined,
 }
@@ -94,7 +94,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    /// What the store has written.
+    /// The number of writes that the store has accepted.
     fn committed(&self) -> u64 {
         self.store.count()
     }

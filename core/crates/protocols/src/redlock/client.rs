@@ -1,5 +1,5 @@
-//! A client of Redlock, step by step as the Redis documentation has it, and then the file: read,
-//! change, look at the time, write.
+//! A Redlock client. It acquires the lock by the steps in the Redis documentation. It then reads
+//! the file, edits it, checks that the lock is still valid, and writes the file.
 
 use super::declare::Event;
 use super::message::{Message, Mine};
@@ -15,20 +15,20 @@ use alloc::vec::Vec;
 
 type Context<'a> = crate::process::Context<'a, Node>;
 
-/// How far an operation is.
+/// The phase of a client's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It asks all instances.
+    /// Requesting the lock from all instances.
     Locking,
-    /// It reads in order to write.
+    /// Holding the lock, and reading the file to edit.
     Fetching,
-    /// It works on what it has read.
+    /// Editing the file.
     Working,
-    /// It writes.
+    /// Writing the edited file.
     Writing,
-    /// It waits before it starts over.
+    /// Backing off before the next attempt.
     Resting,
-    /// It only reads.
+    /// Reading a file without taking the lock.
     Reading,
 }
 
@@ -41,7 +41,7 @@ struct Open {
     phase: Phase,
     /// Step 1: "it gets the current time".
     start_us: u64,
-    /// What each instance has said.
+    /// Each instance's reply, if it has replied.
     said: PerNode<Option<bool>>,
     validity: Option<Lease>,
     read: Rc<[File]>,
@@ -56,44 +56,44 @@ pub struct Client {
 }
 
 impl Client {
-    /// Idle.
+    /// Creates an idle client.
     pub fn new(config: &Rc<Config>) -> Client {
         Client { config: config.clone(), queue: Vec::new(), open: None }
     }
 
-    /// How far its operation is.
+    /// The phase of the current operation, if there is one.
     pub fn phase(&self) -> Option<Phase> {
         self.open.as_ref().map(|open| open.phase)
     }
 
-    /// The lock that it relies on, and until when by its own clock.
+    /// The lock that the client believes it holds, and its lease by the client's own clock.
     pub fn relies_on(&self) -> Option<(Text, Lease)> {
         let open = self.open.as_ref()?;
         let Command::Edit(file, _) = &open.command else { return None };
         open.validity.map(|validity| (file.clone(), validity))
     }
 
-    /// While it asks for a lock: which, with which value, what each instance has said, and how
-    /// many must say yes.
+    /// The lock request in progress: the lock's name, the value, each instance's reply, and the
+    /// number of grants needed.
     pub(super) fn asks_for(&self) -> Option<(Text, Mine, &[Option<bool>], usize)> {
         let open = self.open.as_ref().filter(|open| open.phase == Phase::Locking)?;
         let (lock, mine) = open.key()?;
-        Some((lock, mine, &open.said.0, self.need(open.said.0.len())))
+        Some((lock, mine, &open.said.0, self.grants_needed(open.said.0.len())))
     }
 
     /// The instances' replies in its latest attempt, and how many must say yes.
     pub(super) fn replies(&self) -> Option<(&[Option<bool>], usize)> {
         let open = self.open.as_ref().filter(|open| open.attempt > 0)?;
-        Some((&open.said.0, self.need(open.said.0.len())))
+        Some((&open.said.0, self.grants_needed(open.said.0.len())))
     }
 
-    /// How many of so many instances must say yes.
-    fn need(&self, of: usize) -> usize {
+    /// How many of `of` instances must grant the lock.
+    fn grants_needed(&self, of: usize) -> usize {
         let majority = self.config.rules.is_on(Rule::Majority);
         if majority { of / 2 + 1 } else { of.div_ceil(2).saturating_sub(1).max(1) }
     }
 
-    /// The workload asks; one operation after the other.
+    /// Starts an operation, or queues it if another is in progress.
     pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         if self.open.is_some() {
             self.queue.push((id, command.clone()));
@@ -118,7 +118,8 @@ impl Client {
         if reads { self.ask_store(Phase::Reading, cx) } else { self.lock(cx) }
     }
 
-    /// Steps 1 and 2: the time, and then all instances "using the same key name and random value".
+    /// Steps 1 and 2: notes the time, and asks all instances for the lock "using the same key name
+    /// and random value".
     fn lock(&mut self, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         open.attempt += 1;
@@ -132,7 +133,8 @@ impl Client {
         cx.set_timer(Timer::Retry, self.config.retry_us);
     }
 
-    /// An instance answers.
+    /// Counts an instance's reply, and ends the attempt once a majority is reached or is
+    /// impossible.
     pub fn on_said(&mut self, from: NodeId, mine: Mine, yes: bool, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         if open.phase != Phase::Locking || open.key().is_none_or(|(_, own)| own != mine) {
@@ -141,7 +143,7 @@ impl Client {
         let Some(said) = open.said.get_mut(from.index()) else { return };
         *said = Some(yes);
         let of = open.said.len();
-        let need = self.need(of);
+        let need = self.grants_needed(of);
         let Some(open) = &self.open else { return };
         let count = |wanted: Option<bool>| open.said.iter().filter(|said| **said == wanted).count();
         if count(Some(true)) >= need {
@@ -183,7 +185,7 @@ impl Client {
         let Some(open) = &mut self.open else { return };
         if open.attempt >= u64::from(self.config.tries) {
             cx.give_up(open.id);
-            self.next(cx);
+            self.start_next(cx);
             return;
         }
         open.phase = Phase::Resting;
@@ -212,7 +214,7 @@ impl Client {
         cx.set_timer(Timer::Retry, self.config.retry_us);
     }
 
-    /// The store speaks.
+    /// Handles a reply from the store.
     pub fn on_stored(&mut self, told: &files::Told, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         match told {
@@ -228,28 +230,28 @@ impl Client {
             files::Told::Written { id, files } if *id == open.id => {
                 cx.reply(*id, Answer::Files(files.to_vec()), WriteId::NONE);
                 self.unlock(cx);
-                self.next(cx);
+                self.start_next(cx);
             }
             files::Told::Conflict { id, attempt } if (*id, *attempt) == (open.id, open.attempt) => {
                 self.start_over(cx);
             }
             files::Told::Content { id, file } if *id == open.id => {
                 cx.reply(*id, Answer::Files(alloc::vec![file.clone()]), WriteId::NONE);
-                self.next(cx);
+                self.start_next(cx);
             }
             _ => {}
         }
     }
 
-    /// It has worked on the file, and writes.
+    /// Writes the file once the edit is finished.
     pub fn on_worked(&mut self, cx: &mut Context) {
         if self.phase() == Some(Phase::Working) {
             self.write(cx);
         }
     }
 
-    /// It looks at the time that is left, and writes: each time, for who has no answer does not know
-    /// whether the store has heard of it.
+    /// Writes the file if the lock is still valid. Every retry checks again, because the earlier
+    /// attempt may never have reached the store.
     fn write(&mut self, cx: &mut Context) {
         let now_us = cx.now_us();
         let validity = self.open.as_ref().and_then(|open| open.validity);
@@ -262,7 +264,7 @@ impl Client {
         self.ask_store(Phase::Writing, cx);
     }
 
-    /// No answer in time, or a rest is over.
+    /// Handles a timeout, or the end of a backoff.
     pub fn on_retry(&mut self, cx: &mut Context) {
         let Some(open) = &self.open else { return };
         match open.phase {
@@ -274,12 +276,12 @@ impl Client {
             _ => {
                 cx.give_up(open.id);
                 self.unlock(cx);
-                self.next(cx);
+                self.start_next(cx);
             }
         }
     }
 
-    fn next(&mut self, cx: &mut Context) {
+    fn start_next(&mut self, cx: &mut Context) {
         cx.cancel_timer(Timer::Retry);
         cx.cancel_timer(Timer::Work);
         self.open = None;

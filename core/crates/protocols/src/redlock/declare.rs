@@ -87,10 +87,10 @@ checks! {
     }
 }
 
-/// At most one client relies on a lock while the clocks behave: their rates keep within the
-/// bound, no wall clock is set, no machine is suspended. That no update is lost is not promised
-/// even then: a client may stand still between its look at the time and its write. Only a
-/// store that compares keeps that.
+/// At most one client holds a lock if the clocks behave: drift stays within the bound, no wall
+/// clock is adjusted, and no machine is suspended. Even then an update can be lost, because a
+/// client may pause between checking its lease and writing. Only compare-and-set at the store
+/// prevents that.
 const PROMISES: &[Promise] = &[
     Invariant::OneHolder.promised(&[], Synchronous),
     Invariant::NoLostUpdate.promised(&[("store", "versions")], Asynchronous),

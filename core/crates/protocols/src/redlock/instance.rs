@@ -1,4 +1,5 @@
-//! An instance: a lock is a key with a random value and a time to live. It knows no other.
+//! A Redis instance. A lock is a key with a unique value and a time to live. Instances never
+//! communicate with each other.
 
 use super::declare::Event;
 use super::message::{Message, Mine, Record};
@@ -12,7 +13,7 @@ type Context<'a> = crate::process::Context<'a, Node>;
 #[derive(Clone, Debug, Hash)]
 pub struct Instance {
     config: Rc<Config>,
-    /// Place of the first client.
+    /// The node ID of the first client.
     clients_from: u16,
     locks: Locks,
 }
@@ -29,7 +30,7 @@ fn redo(locks: &mut Locks, record: &Record) {
 }
 
 impl Instance {
-    /// From what is on disk.
+    /// Recovers the locks from disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -40,7 +41,7 @@ impl Instance {
         Ok(Instance::with_locks(config, locks, cx))
     }
 
-    /// The same, but it reads only the records that are new since the last start.
+    /// Like `boot`, but reads only the records that are new since the last start.
     pub(super) fn restart(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -58,37 +59,38 @@ impl Instance {
         Instance { config: config.clone(), clients_from, locks }
     }
 
-    /// Redis counted by the time of day (Kleppmann 2016).
+    /// The clock that expires keys. Redis uses the wall clock (Kleppmann 2016).
     fn clock_us(&self, cx: &Context) -> u64 {
         if self.config.monotonic { cx.now_us() } else { cx.wall_us() }
     }
 
-    /// Whether some lock is set, whether or not its time is over.
+    /// Whether any key is set, even one that has expired.
     pub fn is_locked(&self) -> bool {
         !self.locks.is_empty()
     }
 
-    /// By name, for people: whose.
+    /// The name and the holder of each lock, for display.
     pub fn fields(&self) -> Vec<(String, String)> {
         let of = |(name, (mine, _)): (&Text, &(Mine, u64))| {
-            let place = mine.client.0.saturating_sub(self.clients_from) + 1;
-            (name.to_string(), alloc::format!("c{place}"))
+            let number = mine.client.0.saturating_sub(self.clients_from) + 1;
+            (name.to_string(), alloc::format!("c{number}"))
         };
         self.locks.iter().map(of).collect()
     }
 
-    /// Who has a lock, until when by its clock, µs, and whether that is the monotonic one.
+    /// A lock's holder, its expiry time in µs, and whether that time is on the monotonic clock.
     pub(super) fn held(&self, name: &Text) -> Option<(NodeId, u64, bool)> {
         let (mine, until_us) = self.locks.get(name)?;
         Some((mine.client, *until_us, self.config.monotonic))
     }
 
-    /// SET name value NX PX ttl.
+    /// Handles `SET name value NX PX ttl`: sets the key unless another value is set and has not
+    /// expired.
     pub fn on_set(&mut self, from: NodeId, name: &Text, mine: Mine, cx: &mut Context) {
         let now_us = self.clock_us(cx);
         if let Some((held, until_us)) = self.locks.get(name).copied() {
             if held == mine {
-                // Delivered twice: as if once.
+                // A duplicate request gets the same reply as the original.
                 cx.send(from, Message::Yes(mine), cx.written());
                 return;
             }

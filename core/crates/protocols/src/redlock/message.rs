@@ -5,31 +5,31 @@ use crate::common::files;
 use crate::machine::Text;
 use crate::process::{NodeId, Wire};
 
-/// The random value that a client sets: nobody else's is the same.
+/// The unique value that a client stores in a lock's key. Redis clients use a random value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Mine {
-    /// Whose.
+    /// The client that requests the lock.
     pub client: NodeId,
-    /// Number of its operation.
+    /// The number of the client's operation.
     pub operation: u64,
-    /// Which try of that.
+    /// The number of the attempt within that operation.
     pub attempt: u64,
 }
 
-/// Everything that travels.
+/// A message between a client and an instance or the store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// SET lock value NX PX time.
+    /// Requests a lock: `SET lock value NX PX ttl`.
     Set(Text, Mine),
-    /// It is set.
+    /// The instance has set the key.
     Yes(Mine),
-    /// Somebody else's value stands there.
+    /// The key already holds another value.
     No(Mine),
     /// Deletes the lock, if it holds this value.
     Delete(Text, Mine),
-    /// To the store.
+    /// A request to the store.
     ToStore(files::Ask),
-    /// From it.
+    /// A reply from the store.
     Stored(files::Told),
 }
 
@@ -54,13 +54,13 @@ impl Wire for Message {
     }
 }
 
-/// What is on disk.
+/// A record on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// A lock holds this value until that time of the clock, µs.
+    /// A lock's key was set to this value, and expires at this time in µs.
     Set(Text, Mine, u64),
-    /// It holds none.
+    /// A lock's key was deleted.
     Deleted(Text),
-    /// Of the store.
+    /// A record of the file store.
     File(files::Record),
 }

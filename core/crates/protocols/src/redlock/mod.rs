@@ -1,6 +1,7 @@
-//! Redlock (Redis documentation, "Distributed Locks with Redis"): a lock on a majority of
-//! independent instances, each of which lets it run out by its own clock. And the argument about
-//! it (Kleppmann 2016): what clocks, pauses and a store that asks nothing do to it.
+//! Redlock (Redis documentation, "Distributed Locks with Redis"): a lock held on a majority of
+//! independent instances, each of which expires it by its own clock. It also models Kleppmann's
+//! 2016 critique: the effects of clock jumps, process pauses and storage that does not check
+//! writes.
 
 mod check;
 mod client;
@@ -29,7 +30,7 @@ use crate::common::files::{Answer, Command, Files, Storage};
 use crate::kit::*;
 use declare::State;
 
-/// The protocol.
+/// The Redlock protocol.
 pub struct Redlock;
 
 /// A client's timers.
@@ -37,7 +38,7 @@ pub struct Redlock;
 pub enum Timer {
     /// A client's retry timeout.
     Retry,
-    /// It has worked long enough.
+    /// The client has finished editing the file.
     Work,
 }
 

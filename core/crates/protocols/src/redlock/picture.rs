@@ -11,8 +11,8 @@ use crate::kit::*;
 use alloc::format;
 use happens_before_primitives::order::CompactSort;
 
-/// The client whose key a majority of the instances has. Keys expire without an event, so in place
-/// of a colour each note has the time at which the majority will end.
+/// The client whose key is on a majority of the instances. Keys expire without an event, so each
+/// note's colour field holds the time at which that majority will end.
 const MAJORITY: &str = "majority";
 
 type View<'a> = WorldView<'a, Redlock>;
@@ -175,7 +175,7 @@ fn has_key(view: &View, instance: NodeId, client: NodeId, lock: &str) -> bool {
     key(view, instance, lock).is_some_and(|(holder, left_us)| holder == client && left_us > 0)
 }
 
-/// Explains two holders at the instance that both count, if there is one.
+/// A note on two clients that both hold the lock, naming an instance that both count, if any.
 fn rivals_note(view: &View, rivals: &[NodeId]) -> Option<Note> {
     let counts = |instance: &NodeId| {
         rivals.iter().all(|&id| granted(view, id).is_some_and(|(it, _)| it.contains(instance)))

@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one.
+//! The safety rules that a scenario can switch off, each with the resulting bug and its source.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +8,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A majority of the instances (step 3).
+        /// A client needs the lock on a majority of the instances (step 3).
         Majority = bug(
             "two-suffice",
             "Require a majority",
@@ -16,7 +16,7 @@ rules! {
              the lock at once.",
             "Distributed Locks with Redis, step 3",
         ),
-        /// The time that it took is taken off what is left (steps 3 and 4).
+        /// A client subtracts the time spent acquiring the lock from its validity (steps 3 and 4).
         Elapsed = bug(
             "ignore-elapsed",
             "Subtract the elapsed time",
@@ -24,7 +24,7 @@ rules! {
              already expired.",
             "Distributed Locks with Redis, steps 3 and 4; Kleppmann 2016",
         ),
-        /// A lock is deleted only by whose value it holds.
+        /// An instance deletes a key only if it holds the requester's value.
         OwnValue = bug(
             "delete-anyone",
             "Check the value before deleting",

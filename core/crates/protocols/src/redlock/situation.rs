@@ -1,4 +1,4 @@
-//! How things stand: who holds a lock, and whether a client can reach a majority.
+//! Summarises the current state: who holds a lock, and whether a client can reach a majority.
 
 use super::{Node, Redlock, Rule};
 use crate::common::explain::situation::{no_quorum, nodes_that, nodes_where, number_of};

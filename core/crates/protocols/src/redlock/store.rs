@@ -5,7 +5,7 @@ use super::{Config, Message, Node, Record, Timer};
 use crate::common::files::{self, Guard, Storage, Told};
 use crate::kit::*;
 
-/// The store takes no notice of tokens: there are none.
+/// The store does not check fencing tokens, because Redlock has none.
 fn guard(config: &Config) -> Guard {
     Guard {
         tokens: false,

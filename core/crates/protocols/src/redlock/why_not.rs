@@ -1,5 +1,5 @@
-//! Why an operation has no answer: how far its client is, and which instances refuse it the lock,
-//! for whose sake and for how long.
+//! Explains why an operation has no answer: its client's phase, which instances refuse the lock,
+//! who holds it there, and for how long.
 
 use super::client::Phase;
 use super::message::{Message, Mine};
@@ -48,11 +48,11 @@ pub(super) fn why_not(view: &WorldView<Redlock>, question: Question) -> Vec<Reas
     because
 }
 
-/// Which instances have not given it the lock.
+/// Explains which instances have not granted the lock, and why.
 fn locking(view: &WorldView<Redlock>, me: NodeId, client: &super::Client) -> Vec<Reason> {
-    let Some((lock, mine, said, need)) = client.asks_for() else { return Vec::new() };
+    let Some((lock, mine, replies, need)) = client.asks_for() else { return Vec::new() };
     let with = |wanted: Option<bool>| {
-        let is = |server: &NodeId| said.get(server.index()) == Some(&wanted);
+        let is = |server: &NodeId| replies.get(server.index()) == Some(&wanted);
         view.servers().filter(is).collect::<Vec<NodeId>>()
     };
     let of_this = |known: &Mine| *known == mine;

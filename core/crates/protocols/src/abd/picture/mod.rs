@@ -8,7 +8,7 @@ mod sides;
 pub(super) use progress::observe;
 
 use super::message::{Message, Tag};
-use super::{Abd, Node, said};
+use super::{Abd, Node, content_text};
 use crate::common::pictures::operations::latest_key;
 use crate::kit::figure::{Part, Side};
 use crate::kit::*;
@@ -26,7 +26,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
         Message::Value(_, _, None) => Chip::outlined("none"),
         Message::Value(_, tag, Some(value)) => Chip::held(value).colour(tag.number),
         Message::Update(_, key, tag, content) => {
-            Chip::outlined(format!("{key} = {}", said(content))).colour(tag.number)
+            Chip::outlined(format!("{key} = {}", content_text(content))).colour(tag.number)
         }
         Message::Ack(_, _, tag) => Chip::outlined("ack").colour(tag.number),
     })
@@ -39,7 +39,7 @@ fn replica(view: &View, id: NodeId) -> Part {
     let key = latest_key(view).unwrap_or_else(|| "".into());
     match replica.registers.get(&key).filter(|register| register.tag != Tag::NONE) {
         Some(register) => {
-            let value = Chip::held(format!("{key} = {}", said(&register.content)));
+            let value = Chip::held(format!("{key} = {}", content_text(&register.content)));
             node(value.colour(register.tag.number)).subtitle(format!("tag {}", register.tag.number))
         }
         None => node(Chip::outlined("empty")).subtitle("no tag"),

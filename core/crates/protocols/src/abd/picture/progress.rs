@@ -1,20 +1,20 @@
-//! How far each client's latest operation has come. A client forgets a phase in the step that
-//! completes its quorum, so the replies are noted as they arrive.
+//! The progress of each client's latest operation. A client forgets a phase in the step that
+//! completes its quorum, so the replies are recorded as they arrive.
 
 use super::super::declare::Event;
 use super::super::message::{Kind, Phase};
-use super::super::{Node, said};
+use super::super::{Node, content_text};
 use super::View;
 use crate::common::pictures::operations;
 use crate::kit::*;
 use crate::world::Operation;
 
-/// The number of a client's latest operation that has begun.
+/// The number of the latest operation that a client has started.
 const OPERATION: &str = "operation";
 /// The value that it writes or writes back, once it is in its second phase.
 const UPDATE: &str = "update";
-/// The replies that it has counted. A label has the replica as its colour, and a note without one
-/// starts a new operation.
+/// The replies that it has counted. A label's colour identifies the replica, and a point without
+/// labels starts a new operation.
 const VALUES: &str = "values";
 const ACKS: &str = "acks";
 /// The moments at which a client completed an operation, coloured by the operation's tag.
@@ -51,11 +51,11 @@ pub(in super::super) fn observe(
             history.point(track, id, Chip::default(), []);
         }
     }
-    let value = || Chip::held(said(&open.content)).colour(open.tag.number);
+    let value = || Chip::held(content_text(&open.content)).colour(open.tag.number);
     history.state(UPDATE, id, (open.phase == Phase::Update).then(value));
 }
 
-/// A client's latest operation that has begun.
+/// The latest operation that a client has started.
 pub(super) struct Progress<'a> {
     pub operation: &'a Operation,
     /// What each replica has replied to the query.
@@ -64,10 +64,10 @@ pub(super) struct Progress<'a> {
     pub update: Option<Chip>,
     /// Whether each replica has acknowledged that value.
     pub acks: Vec<bool>,
-    /// The number of the tag with which it has completed, or else 0.
+    /// The tag number of the completed operation, or 0 if it has not completed.
     pub colour: u64,
     pub is_read: bool,
-    /// The client is still working on it.
+    /// Whether the client is still working on it.
     pub is_open: bool,
 }
 

@@ -10,7 +10,7 @@ use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// What one replica has to do with an operation.
+/// The cell that shows one replica's part in an operation.
 fn cell(progress: &Progress, replica: usize) -> Part {
     let (value, has_acked) = (progress.values[replica].clone(), progress.acks[replica]);
     let (chip, words) = match (value, progress.update.clone()) {
@@ -86,7 +86,7 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
         let result = progress.as_ref().map_or(Part::column(), |it| result(view, it));
         grid = grid.lane(head, cells.chain([result.named(format!("{client}-result"))]));
     }
-    // The cells say what the messages carry, and arrows would cross them.
+    // The cells already show the messages' contents, and arrows would cross them.
     let kinds = [Kind::Query, Kind::Value, Kind::Update, Kind::Ack];
     Figure::new("quorums", grid).notes(note(view)).quiet(kinds.map(Kind::index))
 }

@@ -57,7 +57,7 @@ pub(super) fn figure(view: &View, past: &Past) -> Figure {
             .with(Part::row().with_all(side.servers.iter().map(|&id| replica(view, id))))
             .with(Part::row().with_all(side.clients.iter().map(|&id| client(view, past, id))))
     };
-    // The tallies say who has replied, and the lost messages would hide the partition.
+    // The tallies already show who has replied, and lost messages would hide the partition.
     let quiet = [Kind::Query, Kind::Update].into_iter().filter(|_| sides.len() > 1);
     let lead = Part::flow().with_all((1..).zip(&sides).map(area));
     Figure::new("sides", lead).quiet(quiet.map(Kind::index)).linger(0)

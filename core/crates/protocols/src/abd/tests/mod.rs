@@ -1,5 +1,4 @@
-//! Tests of the ABD register: the papers' rules step by step, and mistakes with the damage that
-//! they do.
+//! Tests of the ABD register: the rules from the papers, and the effect of each bug.
 
 mod bugs;
 mod paper;

@@ -1,4 +1,4 @@
-//! What the papers say, step by step.
+//! Tests of the behaviour that the papers describe.
 
 use super::{play, violated};
 use crate::world::jobs::Operations;
@@ -20,7 +20,7 @@ fn every_operation_is_two_round_trips() {
         "protocol abd\nnodes 5\n{CALM}client c1\nat 10ms c1 put x 1\nat 100ms c1 get x\n\
          at 200ms c1 get y\nend 300ms"
     ));
-    // Four flights; a writer's own disk and the replicas' disks, one after the other.
+    // Four message delays, plus one sync at the writer and then one at the replicas.
     assert_eq!(got[0], (42_000, "ok".into()));
     assert_eq!(got[1], (40_000, "1".into()), "what is written back is on the disks already");
     assert_eq!(got[2], (20_000, "nothing".into()), "there is nothing to write back");
@@ -40,7 +40,7 @@ fn fewer_than_half_may_fail() {
 
 #[test]
 fn a_write_that_reached_one_replica_is_seen_by_both_readers_or_by_none() {
-    // DDIA figure 9-6 with the write-back: case Q1.
+    // Figure 9-6 of "Designing Data-Intensive Applications", with a write-back (case Q1).
     let text = |first: &str| {
         alloc::format!(
             "protocol abd\nnodes 3\n{CALM}client c1\nclient c2\nclient c3\n\
@@ -58,8 +58,8 @@ fn a_write_that_reached_one_replica_is_seen_by_both_readers_or_by_none() {
 }
 
 #[test]
-fn a_write_of_which_nobody_knows_may_still_be_read() {
-    // Case Q4: one acknowledgement, then the writer fails. Its result is unknown, not “failed”.
+fn a_write_with_an_unknown_outcome_may_still_be_read() {
+    // Case Q4: the writer fails after one acknowledgement. The outcome is unknown, not failed.
     let text = alloc::format!(
         "protocol abd\nnodes 3\n{CALM}client c1\nclient c2\n\
          drop c1->n2 update #1\ndrop c1->n3 update #1\nat 10ms c1 put x 1\n\

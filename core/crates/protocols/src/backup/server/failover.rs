@@ -1,6 +1,5 @@
-//! How a primary is replaced: a timeout expires, the server asks the others what they have,
-//! and after a while the highest log among those who answered takes over. Nobody promises
-//! anything by answering: it is a question, not a vote.
+//! Failover. A backup that times out polls the other servers, and the one with the most recent log
+//! among those that reply takes over. A poll is not a vote: a server promises nothing by replying.
 
 use super::{Context, Progress, Role, Server};
 use crate::backup::declare::Event;
@@ -9,8 +8,8 @@ use crate::backup::{Rule, Timer};
 use crate::kit::*;
 
 impl Server {
-    /// A silent primary is taken for dead after a timeout that is drawn each time. This is the
-    /// failure detector: it cannot tell a dead primary from a slow or a distant one.
+    /// Restarts the failure detector with a new random timeout. It cannot tell a dead primary from
+    /// one that is slow or unreachable.
     pub(super) fn reset_failover_timer(&mut self, cx: &mut Context) {
         let (low_us, high_us) = self.config.patience_us;
         let delay_us = cx.random(low_us, high_us);
@@ -27,52 +26,53 @@ impl Server {
         }
     }
 
-    /// It hears no primary: what do the others have?
-    pub(super) fn ask_around(&mut self, cx: &mut Context) {
+    /// Starts a failover by polling the other servers for the state of their logs.
+    pub(super) fn poll_peers(&mut self, cx: &mut Context) {
         self.primary = None;
         cx.event(Event::Election).epoch(self.epoch).index(self.log.last_index()).emit();
         let mut answers = alloc::vec![None; usize::from(cx.servers())];
         answers[cx.id().index()] = Some(self.status());
         self.role = Role::Asking(answers);
         cx.set_timer(Timer::Answers, self.config.answers_us);
-        let after = self.after(WriteId::NONE);
+        let after = self.required_write(WriteId::NONE);
         for peer in cx.peers() {
             cx.send(peer, Message::Poll(self.epoch), after);
         }
-        self.decide_if_complete(cx);
+        self.choose_if_all_replied(cx);
     }
 
-    /// Another server looks for a primary.
+    /// Replies to a poll with the state of this server's log.
     pub(super) fn on_poll(&mut self, from: NodeId, cx: &mut Context) {
-        cx.send(from, Message::Status(self.status()), self.after(WriteId::NONE));
+        cx.send(from, Message::Status(self.status()), self.required_write(WriteId::NONE));
     }
 
-    /// An answer.
+    /// Records a reply to this server's poll.
     pub(super) fn on_status(&mut self, from: NodeId, status: Status, cx: &mut Context) {
         let Role::Asking(answers) = &mut self.role else { return };
         if status.primary && status.epoch >= self.epoch {
-            // There is one after all; its next heartbeat will come.
+            // The primary is alive after all, so wait for its next heartbeat.
             self.become_backup(Some(from), cx);
             return;
         }
         if let Some(answer) = answers.get_mut(from.index()) {
             *answer = Some(status);
         }
-        self.decide_if_complete(cx);
+        self.choose_if_all_replied(cx);
     }
 
-    fn decide_if_complete(&mut self, cx: &mut Context) {
+    fn choose_if_all_replied(&mut self, cx: &mut Context) {
         let Role::Asking(answers) = &self.role else { return };
         if answers.iter().all(Option::is_some) {
-            self.decide(cx);
+            self.choose_primary(cx);
         }
     }
 
-    /// Who takes over: of those who answered and are in sync the one with the highest log, the
-    /// first of equals. Who was down knows nothing of what happened meanwhile; so where nobody
-    /// is in sync, all servers must have answered: one of them was the last to work (Skeen
-    /// 1985), and it has everything.
-    pub(super) fn decide(&mut self, cx: &mut Context) {
+    /// Chooses the new primary: the in-sync server with the most recent log among those that
+    /// replied. Ties go to the lowest node ID.
+    ///
+    /// A restarted server cannot tell which writes it missed. If no server is in sync, all of them
+    /// must therefore reply, so that the last one to fail is among them (Skeen 1985).
+    pub(super) fn choose_primary(&mut self, cx: &mut Context) {
         let Role::Asking(answers) = &self.role else { return };
         let complete = answers.iter().all(Option::is_some);
         let answered =
@@ -93,24 +93,23 @@ impl Server {
         if best == cx.id() {
             self.take_over(cx);
         } else {
-            cx.send(best, Message::Appoint(self.epoch), self.after(WriteId::NONE));
+            cx.send(best, Message::Appoint(self.epoch), self.required_write(WriteId::NONE));
             self.become_backup(None, cx);
         }
     }
 
-    /// Another server found this one's log the highest. If it has heard of a later epoch
-    /// since, that is over.
+    /// Takes over at another server's request, unless a later epoch has begun since it was sent.
     pub(super) fn on_appoint(&mut self, epoch: u64, cx: &mut Context) {
         if !self.leads() && epoch == self.epoch {
             self.take_over(cx);
         }
     }
 
-    /// It is the primary from now on, in an epoch of its own.
+    /// Becomes the primary in a new epoch.
     fn take_over(&mut self, cx: &mut Context) {
         if self.config.epochs {
             let epoch = self.next_epoch(cx);
-            self.enter(epoch, cx);
+            self.enter_epoch(epoch, cx);
         }
         let last_index = self.log.last_index();
         let unknown = Progress {
@@ -132,8 +131,8 @@ impl Server {
         self.advance_commit(cx);
     }
 
-    /// Nobody agrees on an epoch here, so that two servers must not choose the same one: each
-    /// has every n-th for itself.
+    /// The next epoch that this server may use. Servers do not agree on epochs, so each of the n
+    /// servers owns every n-th epoch to keep them unique.
     fn next_epoch(&self, cx: &Context) -> u64 {
         let next = self.epoch + 1;
         if !self.is_on(Rule::UniqueEpochs) {

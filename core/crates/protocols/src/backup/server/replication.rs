@@ -1,6 +1,6 @@
-//! How the log gets to the backups, and when a client is answered: in the mode `sync` when all
-//! backups that count have it on disk, in `semi-sync` when so many have, in `async` when the
-//! primary alone has.
+//! Log replication. A client is answered once its entry is on the primary's disk and on those of
+//! all backups that are not excluded (`sync`), of `acks` backups (`semi-sync`), or of none
+//! (`async`).
 
 use super::{Append, Context, Role, Server};
 use crate::backup::declare::Event;
@@ -9,23 +9,23 @@ use crate::backup::{Mode, Rule, Timer};
 use crate::kit::*;
 use crate::machine::Command;
 
-/// At most so many entries in one Append.
+/// The maximum number of entries in one `Append`.
 const ENTRIES_MAX: usize = 64;
 
 impl Server {
     // ---- The primary ----
 
-    /// So that the backups know that it lives.
+    /// Sends each backup a heartbeat, or resends entries that it has not acknowledged in time.
     pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
-        self.exclude_the_silent(cx);
+        self.exclude_silent_backups(cx);
         let (now_us, resend_us) = (cx.now_us(), 2 * self.config.heartbeat_us);
         for peer in cx.peers() {
             let Role::Primary(all) = &mut self.role else { return };
             let progress = &mut all[peer.index()];
             let waits = progress.next > progress.matched + 1;
             if waits && !progress.probing && now_us - progress.sent_us >= resend_us {
-                // Entries or their acknowledgement are lost: once more.
+                // The entries or their acknowledgement were probably lost, so resend them.
                 progress.next = progress.matched + 1;
             }
             if progress.probing || (waits && progress.next == progress.matched + 1) {
@@ -37,9 +37,10 @@ impl Server {
         }
     }
 
-    /// A backup that has not answered for as long as a backup waits for a primary is taken for
-    /// dead: nothing waits for it any more. If it is not dead, that is the end of the promise.
-    fn exclude_the_silent(&mut self, cx: &mut Context) {
+    /// Stops waiting for backups that have been silent for the longest election timeout. If such a
+    /// backup is still alive, it can take over without the writes that are acknowledged from now
+    /// on.
+    fn exclude_silent_backups(&mut self, cx: &mut Context) {
         let (now_us, timeout_us) = (cx.now_us(), self.config.patience_us.1);
         if !self.config.exclude {
             return;
@@ -88,14 +89,15 @@ impl Server {
             commit: self.commit,
             in_sync: progress.counted && progress.matched >= progress.joined,
         };
-        cx.send(peer, Message::Append(append), self.after(WriteId::NONE));
+        cx.send(peer, Message::Append(append), self.required_write(WriteId::NONE));
     }
 
-    /// "Clients send requests only to the primary"; it puts them in order.
+    /// Appends a client's command to the log and replicates it. A backup redirects the client.
     pub(super) fn on_client(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         if !self.leads() {
-            let said = ClientReply::Elsewhere(self.primary.filter(|&primary| primary != cx.id()));
-            cx.send(id.client, Message::Reply(id, said), WriteId::NONE);
+            let redirect =
+                ClientReply::Elsewhere(self.primary.filter(|&primary| primary != cx.id()));
+            cx.send(id.client, Message::Reply(id, redirect), WriteId::NONE);
             return;
         }
         if self.is_on(Rule::Deduplicate) {
@@ -110,7 +112,7 @@ impl Server {
                 return;
             }
         }
-        if matches!(command, Command::Get(_)) && self.reads_by_itself(id, command, cx) {
+        if matches!(command, Command::Get(_)) && self.try_local_read(id, command, cx) {
             return;
         }
         let entry = Entry { epoch: self.epoch, command: Some((id, command.clone())) };
@@ -126,8 +128,8 @@ impl Server {
         self.advance_commit(cx);
     }
 
-    /// With a rule off a read is answered from memory, without asking anyone.
-    fn reads_by_itself(&self, id: RequestId, command: &Command, cx: &mut Context) -> bool {
+    /// Answers a read from local state if a bug allows that, and returns whether it did.
+    fn try_local_read(&self, id: RequestId, command: &Command, cx: &mut Context) -> bool {
         let hide = self.is_on(Rule::HideUnacknowledged);
         if hide && self.is_on(Rule::ReadInLog) {
             return false;
@@ -144,10 +146,10 @@ impl Server {
         true
     }
 
-    /// The primary hears what became of an Append.
+    /// Updates a backup's progress from its reply, and sends more entries or commits if possible.
     pub(super) fn on_appended(&mut self, from: NodeId, appended: &Appended, cx: &mut Context) {
         if appended.epoch != self.epoch {
-            return; // of an earlier epoch; a higher one has made it a backup
+            return; // A stale reply. A higher epoch would already have made it step down.
         }
         let (last_index, now_us, joined) = (self.log.last_index(), cx.now_us(), self.commit);
         let Role::Primary(all) = &mut self.role else { return };
@@ -162,8 +164,8 @@ impl Server {
                     progress.next = progress.matched + 1;
                 }
                 if !progress.counted {
-                    // It lives: from now on nothing is acknowledged without it, and once it has
-                    // what was, it may take over again.
+                    // The backup is alive, so include it again. It may take over once it has caught
+                    // up with the current commit index.
                     progress.counted = true;
                     progress.joined = progress.joined.max(joined);
                     cx.event(Event::Admit)
@@ -192,21 +194,22 @@ impl Server {
         }
     }
 
-    /// The highest index that may be acknowledged, by mode; never without the own disk.
+    /// Commits up to the highest index that the mode allows, but never beyond the primary's own
+    /// disk.
     pub(super) fn advance_commit(&mut self, cx: &mut Context) {
         let Role::Primary(all) = &self.role else { return };
         let me = cx.id().index();
         let sync = self.is_on(Rule::SyncBeforeAck);
         let synced = self.log.durable_index(self.durable);
         let own = if sync { synced } else { self.log.last_index() };
-        let others = || all.iter().enumerate().filter(|(place, _)| *place != me).map(|(_, p)| p);
+        let others = || all.iter().enumerate().filter(|(index, _)| *index != me).map(|(_, p)| p);
         let counted = || others().filter(|p| p.counted || !self.config.exclude);
         let index = match self.config.mode {
             Mode::Sync => counted().map(|p| p.matched).min().unwrap_or(own),
             Mode::SemiSync => {
                 let mut matched: alloc::vec::Vec<u64> = counted().map(|p| p.matched).collect();
                 matched.sort_unstable();
-                // With fewer of them left it asks fewer, as MySQL's does after its timeout.
+                // Wait for fewer backups if fewer are left, as MySQL does after its timeout.
                 let needed = usize::from(self.config.acks).min(matched.len());
                 matched
                     .len()
@@ -225,26 +228,25 @@ impl Server {
         }
     }
 
-    /// On how many backups' disks an entry must be before it is acknowledged, and on whose in
-    /// particular: what the check of durability asks.
-    pub(in crate::backup) fn demands(&self, peer: usize) -> bool {
+    /// Whether the primary counts this backup when it waits for acknowledgements.
+    pub(in crate::backup) fn requires_ack_from(&self, peer: usize) -> bool {
         let Role::Primary(all) = &self.role else { return false };
         all.get(peer).is_some_and(|p| p.counted || !self.config.exclude)
     }
 
     // ---- A backup ----
 
-    /// The primary's log arrives.
+    /// Stores the primary's entries if its epoch is current and the preceding entry matches.
     pub(super) fn on_append(&mut self, from: NodeId, append: &Append, cx: &mut Context) {
         let heartbeat = append.entries.is_empty();
         if append.epoch < self.epoch && self.is_on(Rule::Fence) {
             cx.event(Event::Fence).peer(from).epoch(self.epoch).index(append.epoch).emit();
             let appended = Appended { epoch: self.epoch, outcome: Outcome::Fenced, heartbeat };
-            cx.send(from, Message::Appended(appended), self.after(WriteId::NONE));
+            cx.send(from, Message::Appended(appended), self.required_write(WriteId::NONE));
             return;
         }
         if self.leads() {
-            return; // two primaries, and without epochs nothing says which of them is one
+            return; // Two primaries. Without epochs, neither knows that it should step down.
         }
         self.become_backup(Some(from), cx);
         self.reset_failover_timer(cx);
@@ -268,17 +270,17 @@ impl Server {
             _ => WriteId::NONE,
         };
         let appended = Appended { epoch: append.epoch, outcome, heartbeat };
-        cx.send(from, Message::Appended(appended), self.after(after));
+        cx.send(from, Message::Appended(appended), self.required_write(after));
     }
 
-    /// Whether a log differs from the primary's at an index. Without epochs an entry that is
-    /// there is taken for the right one: so two logs part for good, and nobody notices.
+    /// Whether the entry at `index` conflicts with the primary's. Without epochs, any existing
+    /// entry is assumed to match, so logs can diverge permanently without anyone noticing.
     fn differs(&self, index: u64, epoch: u64) -> bool {
         let known = self.log.epoch_at(index);
         self.is_on(Rule::CompareEpochs) && known.is_some_and(|known| known != epoch)
     }
 
-    /// What speaks against the entry before the new ones, if anything does.
+    /// The refusal to send if the entry before the new ones is missing or has a different epoch.
     fn conflict_before(&self, append: &Append) -> Option<Outcome> {
         let prev_index = append.prev_index;
         if prev_index > self.log.last_index() {
@@ -292,7 +294,7 @@ impl Server {
         None
     }
 
-    /// Keeps the new entries, cutting the log where it differs.
+    /// Appends the new entries, after truncating the log at the first conflict.
     fn store(&mut self, append: &Append, cx: &mut Context) {
         let mut index = append.prev_index;
         for entry in append.entries.iter() {

@@ -22,7 +22,7 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
 }
 
 #[test]
-fn an_epoch_that_goes_back_is_seen() {
+fn a_decreasing_epoch_is_detected() {
     let mut world =
         testing::world::<PrimaryBackup>("protocol primary-backup\nnodes 3\nat 1s crash n1");
     let n2 = NodeId(1);

@@ -1,5 +1,5 @@
-//! Primary-backup as its clients and its checks see it: what each mode promises is tried under
-//! random faults where it holds, and broken on purpose where it does not.
+//! Tests of primary-backup replication. Each mode's guarantees are tested under random faults, and
+//! are shown to fail outside their assumptions.
 
 mod bugs;
 mod promises;
@@ -32,7 +32,7 @@ expect committed 15"
 }
 
 #[test]
-fn who_was_down_comes_back_up_to_date() {
+fn a_restarted_server_catches_up() {
     passes(
         "protocol primary-backup
 nodes 3
@@ -52,8 +52,8 @@ expect answered 15",
 }
 
 #[test]
-fn after_a_total_failure_the_last_to_work_leads() {
-    // n2 and n3 go first, n1 works alone, then all are down; n2 and n3 come back before n1.
+fn after_a_total_failure_the_last_server_to_fail_leads() {
+    // n2 and n3 crash first, and n1 works alone until it crashes too. n1 is the last to restart.
     passes(
         "protocol primary-backup
 nodes 3

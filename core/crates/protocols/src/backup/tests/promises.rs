@@ -12,7 +12,7 @@ fn trial(lines: &str, system: System, seeds: Range<u64>, nodes: (u64, u64)) -> T
 
 #[test]
 #[ignore = "long"]
-fn sync_keeps_everything_where_the_failure_detector_never_errs() {
+fn sync_keeps_every_guarantee_with_a_perfect_failure_detector() {
     let tried = trial("set mode sync", System::Calm, seeds(), (1, 5));
     assert_eq!(tried.names(), [""; 0], "all of it is promised");
     assert!(tried.answered > 20 * RUNS);
@@ -29,7 +29,7 @@ fn waiting_for_all_backups_loses_nothing_whatever_the_network_does() {
 
 #[test]
 #[ignore = "long"]
-fn sync_loses_writes_where_the_slow_are_taken_for_dead() {
+fn sync_loses_writes_when_slow_servers_are_declared_dead() {
     let tried = trial("set mode sync", System::Wild, seeds(), (2, 3));
     for check in ["Pb1", "Acknowledged survives", "Linearizable"] {
         assert!(tried.names().contains(&check), "{check}: {:?}", tried.broken);
@@ -38,7 +38,7 @@ fn sync_loses_writes_where_the_slow_are_taken_for_dead() {
 
 #[test]
 #[ignore = "long"]
-fn async_loses_writes_in_the_mildest_system() {
+fn async_loses_writes_even_in_a_synchronous_system() {
     let tried = trial("set mode async", System::Calm, seeds(), (2, 5));
     assert!(tried.names().contains(&"Acknowledged survives"), "{:?}", tried.broken);
     assert!(!tried.names().contains(&"Pb1"), "{:?}", tried.broken);
@@ -46,7 +46,7 @@ fn async_loses_writes_in_the_mildest_system() {
 
 #[test]
 #[ignore = "long"]
-fn every_mode_keeps_what_epochs_give() {
+fn the_guarantees_of_epochs_hold_in_every_mode() {
     for lines in ["set mode async", "set mode semi-sync", "set mode semi-sync\nset acks 2"] {
         trial(lines, System::Wild, random_seeds(0..60), (2, 5));
     }

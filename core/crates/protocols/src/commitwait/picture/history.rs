@@ -14,7 +14,7 @@ use happens_before_primitives::order::CompactSort;
 pub(super) const WAIT: &str = "wait";
 /// How much of the commit wait was left when a server committed a write too early.
 pub(super) const SKIPPED: &str = "skipped";
-/// A server has received a request.
+/// Marks a server that has received a request.
 pub(super) const ASKED: &str = "asked";
 /// When a server's writes got their timestamps.
 pub(super) const WRITES: &str = "writes";

@@ -1,5 +1,5 @@
 //! The picture: who waits for how long, each clock's uncertainty interval as it slides past the
-//! timestamps, and the transactions in timestamp order. Colour tells writes from reads.
+//! timestamps, and the transactions in timestamp order. Colour distinguishes writes from reads.
 
 mod history;
 #[cfg(test)]
@@ -34,21 +34,21 @@ fn error_us(view: &View, id: NodeId) -> i64 {
 }
 
 /// A write is named like `x=1`, unless that name is taken, and a client's read like `c3-read`.
-fn card_name(view: &View, stamped: &[Stamped], place: usize) -> String {
-    let Stamped { node, values, .. } = &stamped[place];
+fn card_name(view: &View, stamped: &[Stamped], index: usize) -> String {
+    let Stamped { node, values, .. } = &stamped[index];
     match values.colour {
         READ => format!("{}-read", view.name(*node)),
-        _ if stamped[..place].iter().all(|it| it.values.text != values.text) => values.text.clone(),
-        _ => format!("{}-{place}", values.text),
+        _ if stamped[..index].iter().all(|it| it.values.text != values.text) => values.text.clone(),
+        _ => format!("{}-{index}", values.text),
     }
 }
 
 fn order(view: &View, stamped: &[Stamped]) -> Part {
-    let card = |(place, it): (usize, &Stamped)| {
+    let card = |(index, it): (usize, &Stamped)| {
         let verb = if it.values.colour == WRITE { "stores" } else { "reads" };
         let title = format!("{} {verb}", view.name(it.node));
         let cell = Part::cell(it.values.clone()).title(title).subtitle(stamp_text(it.stamp));
-        cell.named(card_name(view, stamped, place)).small()
+        cell.named(card_name(view, stamped, index)).small()
     };
     let strip = Part::strip().named("order").title("In timestamp order").slots(3);
     strip.chip(Chip::plain("nothing yet")).with_all(stamped.iter().enumerate().map(card))
@@ -56,12 +56,12 @@ fn order(view: &View, stamped: &[Stamped]) -> Part {
 
 /// Says whether the latest write's server can be sure that its timestamp has passed.
 fn certainty(view: &View, stamped: &[Stamped]) -> Option<Note> {
-    let place = stamped.iter().rposition(|it| it.values.colour == WRITE)?;
-    let Stamped { node, stamp, .. } = stamped[place];
+    let index = stamped.iter().rposition(|it| it.values.colour == WRITE)?;
+    let Stamped { node, stamp, .. } = stamped[index];
     let interval = now(view.clocks_us(node).1, view.config().uncertainty_us);
     let verdict =
         if interval.earliest > stamp { "has certainly passed" } else { "may still be ahead" };
-    Some(Note::new(card_name(view, stamped, place), format!("{} {verdict}", stamp_text(stamp)), ""))
+    Some(Note::new(card_name(view, stamped, index), format!("{} {verdict}", stamp_text(stamp)), ""))
 }
 
 /// The latest violation, which is usually the consequence of any earlier one.

@@ -46,7 +46,7 @@ fn waits(view: &View, past: &Past, id: NodeId) -> Lane {
     let timed = |mut span: Span| {
         if let Some(to_us) = span.to_us {
             let length = milliseconds((to_us - span.from_us) as i64);
-            // Waits that overlap make one bar.
+            // Overlapping waits are drawn as one bar.
             let begun = writes.iter().filter(|it| (span.from_us..to_us).contains(&it.time_us));
             span.chip.text = match begun.count() {
                 count @ 2.. => format!("{count} in {length}"),
@@ -64,9 +64,9 @@ fn waits(view: &View, past: &Past, id: NodeId) -> Lane {
 /// The waits that a server has skipped. Each is cut short where the lane's next bar begins.
 fn skipped_waits(past: &Past, id: NodeId, waits: &[Span]) -> Vec<Span> {
     let skips = past.samples(SKIPPED, id);
-    let bar = |(place, &(from_us, left_us)): (usize, &(u64, i64))| {
+    let bar = |(index, &(from_us, left_us)): (usize, &(u64, i64))| {
         let unfinished = waits.iter().filter(|it| it.to_us.is_none_or(|to_us| to_us > from_us));
-        let starts = unfinished.map(|it| it.from_us).chain(skips.get(place + 1).map(|it| it.0));
+        let starts = unfinished.map(|it| it.from_us).chain(skips.get(index + 1).map(|it| it.0));
         let to_us = starts.fold(from_us + left_us as u64, u64::min);
         let chip = Chip::faulty("skipped wait").colour(WRITE);
         (to_us > from_us).then(|| Span::new(from_us, Some(to_us), chip))

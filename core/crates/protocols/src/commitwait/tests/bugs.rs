@@ -16,12 +16,12 @@ const CAUGHT_BY: &[(&str, &str)] = &[
     ("write-again", "At most once"),
 ];
 
-/// Random runs that a hunt may take. Among the first of them each mistake shows itself.
+/// The seeds to search. Each bug is found within this range.
 const SEEDS: core::ops::Range<u64> = 100..500;
 
 #[test]
 #[ignore = "long"]
-fn random_runs_find_each_mistake() {
+fn random_runs_find_each_bug() {
     let checks =
         happens_before::protocols::find("commit-wait").expect("registered").declaration.checks;
     assert_eq!(CAUGHT_BY.len(), Rule::TABLE.len());
@@ -30,7 +30,7 @@ fn random_runs_find_each_mistake() {
         let caught = SEEDS.into_iter().any(|seed| {
             let text = random_text_of("commit-wait", seed, &bugs);
             let report = judge_run(&text, CrossChecks::default()).expect("parses");
-            let formal = |place: u8| checks[usize::from(place)].formal;
+            let formal = |index: u8| checks[usize::from(index)].formal;
             report.violations.iter().any(|violation| formal(violation.check) == *check)
         });
         assert!(caught, "{bug}: {check} holds in all runs of {SEEDS:?}");

@@ -1,5 +1,5 @@
-//! What is promised of clocks: within the bound no order is wrong, however they stand; beyond it
-//! the bound itself is found broken, and what rests on the disk alone still holds.
+//! Tests of the clock bound. Within it, the order is always right. Beyond it, the check on the
+//! bound fails, but the guarantees that depend only on the disk still hold.
 
 use super::{calm, violated};
 use crate::draw::Purpose;
@@ -7,13 +7,13 @@ use crate::rng::Rng;
 use alloc::format;
 use alloc::string::String;
 
-/// Three writers, one after the other, at servers whose clocks are off by so much.
+/// Three writers run in sequence, at servers whose clocks have these offsets.
 fn relay(off_us: [i64; 3]) -> happens_before::run::Run {
     let mut lines = String::from("nodes 3\nclient c1\nclient c2\nclient c3\nclient c4\n");
-    for (place, off_us) in (1..).zip(off_us).filter(|(_, off_us)| *off_us != 0) {
-        lines += &format!("at 0us step n{place} by {off_us}us\n");
+    for (index, off_us) in (1..).zip(off_us).filter(|(_, off_us)| *off_us != 0) {
+        lines += &format!("at 0us step n{index} by {off_us}us\n");
     }
-    // Each begins 1 µs after the one before it has ended: flights and the wait take 9001 µs.
+    // Each begins 1 µs after the previous one ends. Messages and commit wait take 9001 µs.
     lines += "at 1ms c1 put x 1\nat 10002us c2 put y 2\nat 19004us c3 put z 3\n\
               at 28006us c4 snapshot x z\nend 60ms\nexpect answered 4";
     calm(&lines)
@@ -32,14 +32,15 @@ fn within_the_bound_every_order_is_right() {
 }
 
 #[test]
-fn a_microsecond_beyond_the_bound_is_seen() {
+fn a_microsecond_beyond_the_bound_is_detected() {
     assert_eq!(violated(&relay([4_001, 0, 0])), ["Clock uncertainty"]);
     assert_eq!(violated(&relay([0, -4_001, 0])), ["Clock uncertainty"]);
 }
 
 #[test]
-fn when_the_uncertainty_is_told_too_small_the_order_breaks() {
-    // The first 20 ms ahead: its timestamp is not over when the second begins.
+fn an_understated_uncertainty_breaks_external_consistency() {
+    // n1's clock is 20 ms ahead, so the first timestamp has not passed when the second write
+    // begins.
     let run = relay([20_000, 0, 0]);
     assert_eq!(violated(&run), ["Clock uncertainty", "External consistency"]);
 }

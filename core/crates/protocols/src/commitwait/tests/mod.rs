@@ -1,5 +1,4 @@
-//! Tests of commit wait: the paper's rules step by step, mistakes with the damage that they do,
-//! random runs.
+//! Tests of commit wait: the rules from the paper, the effect of each bug, and random runs.
 
 mod bugs;
 mod clocks;
@@ -12,14 +11,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// A calm network, with uncertainty of 4 ms.
-fn calm(story: &str) -> Run {
+/// Plays these lines on a fault-free network, with an uncertainty of 4 ms.
+fn calm(lines: &str) -> Run {
     play(&alloc::format!(
-        "protocol commit-wait\nlatency 500us\ndisk 100us\nset client-timeout 60s\n{story}"
+        "protocol commit-wait\nlatency 500us\ndisk 100us\nset client-timeout 60s\n{lines}"
     ))
 }
 
-/// How long each answered operation took, µs, and its answer.
+/// The duration in µs and the result of each completed operation.
 fn answers(run: &Run) -> Vec<(u64, String)> {
     let history = run.world().members.history().iter();
     let of = |op: &crate::world::Operation| {

@@ -1,11 +1,12 @@
-//! What the paper says, step by step: how timestamps are chosen, what waits and for how long.
+//! Tests of the behaviour that the paper describes: how timestamps are chosen, and how long
+//! requests wait.
 
 use super::{answers, calm, violated};
 use crate::commitwait::owner;
 
 #[test]
 fn a_write_waits_for_twice_the_uncertainty_and_not_for_the_disk_as_well() {
-    // A slow disk is waited for at the same time, not afterwards.
+    // The disk sync overlaps with the commit wait instead of following it.
     for (uncertainty_us, disk_us) in
         [(0, 100), (1_000, 100), (4_000, 100), (4_000, 6_000), (1_000, 6_000)]
     {
@@ -18,8 +19,8 @@ fn a_write_waits_for_twice_the_uncertainty_and_not_for_the_disk_as_well() {
 }
 
 #[test]
-fn a_timestamp_lies_above_all_that_the_server_has_given() {
-    // All keys are n1's; its clock goes back by 7 ms between the first two writes.
+fn a_servers_timestamps_increase_when_its_clock_goes_back() {
+    // n1 owns all keys, and its clock goes back by 7 ms between the first two writes.
     let run = calm(
         "nodes 1\nclient c1\nclient c2\nclient c3\nat 0us step n1 by 4ms\nat 1ms c1 put x 1\n\
          at 2ms step n1 by -7ms\nat 3ms c2 put y 2\nat 15ms c3 put z 3\nend 60ms\n\
@@ -41,7 +42,7 @@ fn the_highest_timestamp_survives_a_restart() {
 }
 
 #[test]
-fn a_write_that_is_asked_for_again_after_a_restart_keeps_its_timestamp_and_its_wait() {
+fn a_write_retried_after_a_restart_keeps_its_timestamp_and_its_wait() {
     let run = super::play(
         "protocol commit-wait\nnodes 1\nlatency 500us\ndisk 100us\nset client-timeout 5ms\n\
          client c1\nat 1ms c1 put x 1\nat 2ms kill n1\nat 3ms restart n1\nend 60ms\n\
@@ -68,7 +69,7 @@ fn a_read_of_the_present_waits_and_one_of_the_past_does_not() {
 
 #[test]
 fn a_snapshot_sees_every_write_that_was_done_and_none_after_its_timestamp() {
-    // c1's first write is done before c3 begins, its second gets 16.5 ms, after c3's 16 ms.
+    // c1's first write finishes before c3 begins. Its second gets 16.5 ms, after c3's 16 ms.
     let run = calm(
         "nodes 3\nclient c1\nclient c2\nclient c3\nat 1ms c1 put x 1\nat 11ms c2 put y 1\n\
          at 12ms c3 snapshot x y\nat 12ms c1 put x 2\nend 60ms\nexpect c1 stamp 16.500ms\n\
@@ -78,7 +79,7 @@ fn a_snapshot_sees_every_write_that_was_done_and_none_after_its_timestamp() {
 }
 
 #[test]
-fn what_is_read_is_on_the_disk() {
+fn a_read_waits_until_its_result_is_on_disk() {
     // The read's timestamp is safe at 13.501 ms; what it returns is synced at 30.5 ms.
     let run = super::play(
         "protocol commit-wait\nnodes 1\nlatency 500us\ndisk 29ms\nset client-timeout 60s\n\

@@ -1,4 +1,4 @@
-//! Random runs: what is promised holds, in those that say nothing of time what needs none.
+//! Random runs keep every guarantee. Asynchronous runs keep those that do not depend on clocks.
 
 use crate::test_seeds::random_seeds;
 use happens_before::explore::{CrossChecks, Tally, judge_run, random_text_of, survey};
@@ -20,12 +20,12 @@ fn sweep(seeds: core::ops::Range<u64>) -> (Tally, usize) {
 
 #[test]
 #[ignore = "long"]
-fn what_is_promised_in_a_system_is_kept_there() {
+fn each_guarantee_holds_in_the_systems_that_promise_it() {
     for row in survey("commit-wait", "", 0..3).expect("no settings") {
         for kept in &row.kept {
             assert!(!kept.promised || kept.broken == 0, "{}: {kept:?}", row.promise);
         }
-        // What rests on clocks is promised where time is, and what rests on disks everywhere.
+        // The guarantees that depend on clocks are promised only in synchronous systems.
         let promised = row.kept.iter().filter(|kept| kept.promised).count();
         let by_clocks = ["Timestamps follow real time", "A snapshot is exact"];
         if by_clocks.contains(&row.promise.as_str()) {
@@ -36,7 +36,7 @@ fn what_is_promised_in_a_system_is_kept_there() {
 
 #[test]
 #[ignore = "long"]
-fn what_is_promised_holds_on_many_seeds_and_nothing_is_left_out() {
+fn random_runs_keep_the_guarantees_and_cover_everything() {
     let (all, beyond) = sweep(random_seeds(0..1_000));
     assert!(beyond > 50, "clocks beyond their bound break something in {beyond} runs");
     assert!(all.missing().is_empty(), "{:?}", all.missing());

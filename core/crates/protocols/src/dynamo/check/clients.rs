@@ -1,5 +1,5 @@
-//! What clients were promised: what they were told is stored is on enough disks and stays, and
-//! reads show it.
+//! Checks the guarantees to clients: an acknowledged write is on enough disks, is never lost, and
+//! is seen by later reads.
 
 use super::super::declare::Invariant;
 use super::super::message::Message;
@@ -18,18 +18,18 @@ impl Invariants {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        // An answer comes before the next question.
+        // Effects are in order, so one operation's reply precedes the next one's request.
         for effect in fresh {
             match effect {
                 Effect::Reply { request, .. } => {
-                    self.is_told(node, *request, client, kernel, found);
+                    self.check_reply(node, *request, client, kernel, found);
                 }
                 Effect::GiveUp(request) => drop(self.begun.remove(request)),
                 Effect::Send { message, .. } => {
                     if let Some(Message::Put(id, key, ..) | Message::Get(id, key)) =
                         message.register()
                     {
-                        self.begins(*id, key);
+                        self.note_start(*id, key);
                     }
                 }
                 _ => {}
@@ -37,17 +37,17 @@ impl Invariants {
         }
     }
 
-    fn begins(&mut self, id: RequestId, key: &Text) {
+    fn note_start(&mut self, id: RequestId, key: &Text) {
         if self.begun.contains_key(&id) {
-            return; // it asks again
+            return; // A retry.
         }
         let known = self.writes.iter().filter(|write| write.is_acknowledged && write.key == *key);
         let before = known.map(|write| write.version.clone()).collect();
         self.begun.insert(id, before);
     }
 
-    /// A client has its answer.
-    fn is_told(
+    /// Checks the reply that a client has just received.
+    fn check_reply(
         &mut self,
         node: NodeId,
         id: RequestId,
@@ -58,50 +58,50 @@ impl Invariants {
         let before = self.begun.remove(&id).unwrap_or_default();
         let config = &client.config;
         match &client.told {
-            // Who asked twice has made two versions: this one is acknowledged.
+            // A retry can create a second version, so use the dot to find the acknowledged one.
             Some((Some(dot), _)) => {
                 let is = |v: &Version| v.request == id && v.dot() == *dot;
                 if self.writes.iter().all(|write| !is(&write.version)) {
                     self.writes.extend(self.erased.extract_if(.., |it| is(&it.version)).take(1));
                 }
-                if let Some(place) = self.writes.iter().position(|write| is(&write.version)) {
+                if let Some(index) = self.writes.iter().position(|write| is(&write.version)) {
                     // The coordinator's settings decide how many disks a write needs.
                     let coordinator = self.servers[dot.replica.index()].config.clone();
                     let config = coordinator.as_ref().unwrap_or(config);
-                    self.is_acknowledged(node, place, config, kernel, found);
+                    self.check_acknowledged(node, index, config, kernel, found);
                 }
             }
             Some((None, object)) => {
                 self.examined.add(Invariant::Regular.index(), (!before.is_empty()).into());
-                check_shown(node, object, &before, config.last_write_wins, found);
+                check_read(node, object, &before, config.last_write_wins, found);
             }
             None => {}
         }
     }
 
-    /// A write is acknowledged: W disks have it, of those that count, and it is not lost.
-    fn is_acknowledged(
+    /// Checks that a newly acknowledged write is on W eligible disks and has not been lost.
+    fn check_acknowledged(
         &mut self,
         node: NodeId,
-        place: usize,
+        index: usize,
         config: &Config,
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        let (key, last) = (self.writes[place].key.clone(), config.last_write_wins);
+        let (key, last_write_wins) = (self.writes[index].key.clone(), config.last_write_wins);
         self.examined.note(Invariant::Durability.index());
         self.examined.note(Invariant::Survives.index());
         if !self.keys.contains(&key) {
             self.keys.push(key.clone());
         }
         let homes = self.homes(&key, config);
-        // Who is none of its servers counts if it knows for whom it keeps it.
+        // A server that is not one of the key's replicas counts only if it has a hint on disk.
         let counts = |server: NodeId| {
             let on_disk = |record| kernel.node(server).disk.holds(record);
             let stands_in = || self.servers[server.index()].has_hint(&key, on_disk);
             homes.contains(&server) || config.quorum == Quorum::Sloppy && stands_in()
         };
-        let write = &self.writes[place];
+        let write = &self.writes[index];
         let holds = |(server, record): &&(NodeId, u64)| {
             counts(*server) && kernel.node(*server).disk.holds(*record)
         };
@@ -119,41 +119,45 @@ impl Invariants {
                     .operation(write.version.request),
             );
         }
-        self.writes[place].is_acknowledged = true;
-        self.check_kept(node, last, found);
-        self.forget_replaced(&key, self.writes[place].version.clone(), last);
+        self.writes[index].is_acknowledged = true;
+        self.check_survival(node, last_write_wins, found);
+        self.forget_replaced(&key, self.writes[index].version.clone(), last_write_wins);
     }
 
-    /// Of acknowledged writes those count that none of them has replaced.
-    fn forget_replaced(&mut self, key: &Text, new: Version, last: bool) {
+    /// Stops tracking the writes that an acknowledged write has superseded.
+    fn forget_replaced(&mut self, key: &Text, new: Version, last_write_wins: bool) {
         let of_key = |write: &&Write| write.key == *key;
         let own = self.writes.iter().find(|write| of_key(write) && write.version.is(&new));
-        let yields = |own: &Write| {
+        let is_superseded = |own: &Write| {
             let mut others = self.writes.iter().filter(|w| of_key(w) && w.is_acknowledged);
-            others.any(|other| own.may_yield_to(&other.version, last))
+            others.any(|other| own.may_be_superseded_by(&other.version, last_write_wins))
         };
-        let is_replaced = own.is_some_and(yields);
+        let is_replaced = own.is_some_and(is_superseded);
         self.writes.retain(|write| {
             if write.key != *key {
                 return true;
             }
-            if write.version.is(&new) { !is_replaced } else { !write.may_yield_to(&new, last) }
+            if write.version.is(&new) {
+                !is_replaced
+            } else {
+                !write.may_be_superseded_by(&new, last_write_wins)
+            }
         });
     }
 }
 
-/// A read shows all that was acknowledged before it began, or what has replaced it.
-fn check_shown(
+/// Checks that a read returns or supersedes every write that was acknowledged before it began.
+fn check_read(
     node: NodeId,
     object: &Object,
     before: &[Version],
-    last: bool,
+    last_write_wins: bool,
     found: &mut Findings,
 ) {
     let shows = |write: &Version| {
         let dot: Dot = write.dot();
         let is = |v: &Version| (v.dot(), v.request) == (dot, write.request);
-        object.versions().any(|v| is(v) || v.replaces(write, last))
+        object.versions().any(|v| is(v) || v.replaces(write, last_write_wins))
     };
     if let Some(missed) = before.iter().find(|write| !shows(write)) {
         let text = &missed.text;

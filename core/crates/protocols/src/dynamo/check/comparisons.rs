@@ -1,6 +1,6 @@
 //! Follows each round of anti-entropy from message to message, for the checks on Merkle trees and
 //! for the picture. Whether data really differs is decided by fingerprints of the stored objects,
-//! which owe nothing to the servers' trees.
+//! which are independent of the servers' trees.
 
 use super::super::declare::{Event, Invariant};
 use super::super::merkle::Place;
@@ -16,9 +16,10 @@ use alloc::format;
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::merkle::Digest;
 
-/// Beyond so many rounds, those that are over are forgotten.
+/// Once this many rounds are tracked, finished ones are forgotten.
 const ROUNDS_KEPT: usize = 32;
-/// A round whose message is lost never ends. Beyond so many, the oldest is taken for one of those.
+/// A round never ends if one of its messages is lost. With this many open rounds, the oldest is
+/// assumed to be lost.
 const OPEN_ROUNDS_MAX: usize = 256;
 
 /// One level of a descent.
@@ -55,9 +56,9 @@ pub struct Comparisons {
     shown: u64,
     pub has_loaded_keys: bool,
     pub key_cache: KeyCache,
-    /// The rounds that were taken for lost.
+    /// The rounds that were assumed to be lost.
     dropped: BTreeSet<u64>,
-    /// One of them went on after all, so its decisions were not checked.
+    /// Whether a dropped round continued after all, so that its decisions were not checked.
     has_missed_a_round: bool,
     examined: Examined,
 }
@@ -92,8 +93,8 @@ impl Comparisons {
         self.rounds.iter().find(|it| it.round == self.shown)
     }
 
-    /// Looks at one step of a server. A message that waits for the disk is among the effects of two
-    /// steps, but only the step that made it also has an event.
+    /// Follows one step of a server. A message that waits for the disk appears in the effects of
+    /// two steps, but only the step that created it also has an event.
     pub fn follow(
         &mut self,
         node: NodeId,
@@ -207,7 +208,7 @@ impl Comparisons {
             return;
         }
         match self.rounds.iter().position(|it| it.is_over) {
-            Some(place) => drop(self.rounds.remove(place)),
+            Some(index) => drop(self.rounds.remove(index)),
             None if self.rounds.len() >= OPEN_ROUNDS_MAX => {
                 self.dropped.insert(self.rounds.remove(0).round);
             }

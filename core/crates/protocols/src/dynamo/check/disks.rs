@@ -1,4 +1,4 @@
-//! What servers keep, as the checks read it, and who has compared with whom.
+//! The checker's record of each server's disk, and of which servers have completed anti-entropy.
 
 use super::super::Config;
 use super::super::message::Record;
@@ -11,28 +11,28 @@ use alloc::rc::Rc;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
-/// What is known of one server.
+/// The checker's record of one server.
 #[derive(Clone, Debug, Default)]
 pub struct Known {
     /// Its own settings, once it has run.
     pub config: Option<Rc<Config>>,
-    /// What it keeps, by key: as it wrote it last.
+    /// The object that it last wrote for each key.
     pub objects: LiteMap<Text, Object>,
-    /// Records of its disk that have been read.
+    /// How many of its disk records the checker has read.
     pub records: Beside<usize>,
-    /// What records say it knows of a key, the newest last: what is synced of them is known to
-    /// whoever boots from that disk.
+    /// For each key, the context and position of each record, oldest first. The synced ones survive
+    /// a crash.
     contexts: LiteMap<Text, Vec<(Seen, u64)>>,
-    /// For whom it has kept which key, and by which record.
+    /// The intended replica, key and record position of each hint that it has written.
     hints: Vec<(NodeId, Text, u64)>,
 }
 
 impl Known {
-    /// One more record, at this position.
-    pub fn take(&mut self, place: u64, record: &Record) {
+    /// Reads the record at this position.
+    pub fn read_record(&mut self, position: u64, record: &Record) {
         match record {
             Record::Object(key, object) => {
-                let context = (object.context(), place);
+                let context = (object.context(), position);
                 match self.contexts.get_mut(key) {
                     Some(contexts) => contexts.push(context),
                     None => drop(self.contexts.insert(key.clone(), alloc::vec![context])),
@@ -41,24 +41,24 @@ impl Known {
             Record::Hint(whose, key) => {
                 let same = |(home, of, _): &(NodeId, Text, u64)| (home, of) == (whose, key);
                 if !self.hints.iter().any(same) {
-                    self.hints.push((*whose, key.clone(), place));
+                    self.hints.push((*whose, key.clone(), position));
                 }
             }
-            // Its disk goes on holding the object.
+            // The object stays on disk after delivery, so the hint still counts.
             Record::Delivered(..) => {}
         }
     }
 
-    /// The disk ends there now.
+    /// Forgets the records after position `len`, which the disk has lost.
     pub fn forget_beyond(&mut self, len: u64) {
         for (_, contexts) in self.contexts.iter_mut() {
-            contexts.retain(|(_, place)| *place <= len);
+            contexts.retain(|(_, position)| *position <= len);
         }
-        self.hints.retain(|(_, _, place)| *place <= len);
+        self.hints.retain(|(_, _, position)| *position <= len);
         *self.records = len as usize;
     }
 
-    /// Of synced records of a key the last says it all.
+    /// Forgets each key's records before the last synced one, which supersedes them.
     pub fn forget_old(&mut self, on_disk: impl Fn(u64) -> bool) {
         for (_, contexts) in self.contexts.iter_mut().filter(|(_, it)| it.len() > 1) {
             let last_synced = contexts.iter().rposition(|(_, record)| on_disk(*record));
@@ -66,20 +66,20 @@ impl Known {
         }
     }
 
-    /// Whether its disk knows all that.
+    /// Whether a synced record of the key covers all writes in `seen`.
     pub fn has_all(&self, key: &Text, seen: &Seen, on_disk: impl Fn(u64) -> bool) -> bool {
         let knows = |(context, record): &(Seen, u64)| context.descends(seen) && on_disk(*record);
         self.contexts.get(key).is_some_and(|contexts| contexts.iter().any(knows))
     }
 
-    /// Whether its disk says that it keeps a key for another, or has kept it until delivered.
+    /// Whether a hint for the key is on disk, even one that has since been delivered.
     pub fn has_hint(&self, key: &Text, on_disk: impl Fn(u64) -> bool) -> bool {
         self.hints.iter().any(|(_, of, record)| of == key && on_disk(*record))
     }
 
-    /// Sets the objects to what the disk has, after its process has stopped. What a killed process has
-    /// written is there, and synced only when it boots again: older records count until then.
-    pub fn read_again(&mut self, records: &Chunked<Record>) {
+    /// Reloads the objects from disk after the process has stopped. A killed process's writes are
+    /// still there, but are not synced until it boots again, so older records are kept too.
+    pub fn reload(&mut self, records: &Chunked<Record>) {
         let last =
             |contexts: &Vec<(Seen, u64)>| match records.get(contexts.last()?.1 as usize - 1)? {
                 Record::Object(key, object) => Some((key.clone(), object.clone())),
@@ -89,19 +89,19 @@ impl Known {
             self.objects = objects;
             return;
         }
-        // A key has lost all the records that are remembered, so older ones may count again.
+        // A key has lost all its tracked records, so read the whole disk for older ones.
         self.objects = LiteMap::new();
         self.contexts.clear();
         self.hints.clear();
-        for (place, record) in (1..).zip(records.iter()) {
-            self.take(place, record);
+        for (position, record) in (1..).zip(records.iter()) {
+            self.read_record(position, record);
             if let Record::Object(key, object) = record {
                 self.objects.insert(key.clone(), object.clone());
             }
         }
     }
 
-    /// About how many bytes it owns on the heap.
+    /// The approximate heap size in bytes.
     pub fn weight(&self) -> usize {
         let of = |(_, object): (&Text, &Object)| size_of::<(Text, Object)>() + 2 * object.bytes();
         self.objects.iter().map(of).sum::<usize>()
@@ -129,13 +129,13 @@ pub struct Rounds {
 }
 
 impl Rounds {
-    /// Earlier rounds say nothing about this key any more.
+    /// Notes that a key has changed, so earlier rounds no longer count for it.
     pub fn change(&mut self, key: &Text) {
         self.changes += 1;
         self.changed.insert(key.clone(), self.changes);
     }
 
-    /// The same for all keys.
+    /// Notes that a server went down, so earlier rounds no longer count for any key.
     pub fn restart(&mut self) {
         self.changes += 1;
         self.restarted = self.changes;
@@ -151,14 +151,14 @@ impl Rounds {
         self.open.is_empty()
     }
 
-    /// One begins.
+    /// Notes the start of a round.
     pub fn starts(&mut self, node: NodeId, peer: Option<NodeId>, round: u64) {
         if let Some(peer) = peer {
             self.open.insert((node, peer), (round, self.changes));
         }
     }
 
-    /// One ends: both have what either had when it began.
+    /// Notes the end of a round. Both servers now have everything that either had at its start.
     pub fn ends(&mut self, node: NodeId, peer: Option<NodeId>, round: u64) {
         let Some(peer) = peer else { return };
         // A comparison of Merkle trees can end at either of the two.
@@ -176,7 +176,7 @@ impl Rounds {
         nodes.iter().all(|&a| nodes.iter().all(|&b| a >= b || pair(a, b)))
     }
 
-    /// About how many bytes it owns on the heap.
+    /// The approximate heap size in bytes.
     pub fn weight(&self) -> usize {
         self.changed.len() * size_of::<(Text, u64)>()
             + (self.open.len() + self.done.len()) * size_of::<((NodeId, NodeId), (u64, u64))>()

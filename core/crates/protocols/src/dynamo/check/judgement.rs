@@ -31,7 +31,8 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    /// What a crash has lost is noticed in the next step of any server, and there may be none.
+    /// Checks for lost writes once more, because no server may have taken a step since the last
+    /// crash.
     pub(in crate::dynamo) fn final_judgement(
         &self,
         view: &WorldView<Dynamo>,
@@ -39,12 +40,12 @@ impl Invariants {
     ) -> Result<Judgement, Finding> {
         let mut found = Findings::default();
         if check == Invariant::Survives.index() && self.is_less {
-            self.clone().check_kept(NodeId(0), view.config().last_write_wins, &mut found);
+            self.clone().check_survival(NodeId(0), view.config().last_write_wins, &mut found);
         }
         found.into_iter().next().map_or_else(|| Ok(self.judgement(view, check)), Err)
     }
 
-    /// A server that is down counts with what is on its disk.
+    /// A server that is down is judged by the contents of its disk.
     fn judge_convergence(&self, view: &WorldView<Dynamo>) -> Judgement {
         let config = view.config();
         if config.n(view.kernel().servers) == 1 {
@@ -64,7 +65,8 @@ impl Invariants {
     }
 }
 
-/// Each acknowledged write is safe on W intact disks, and survives on one that readers will ask.
+/// Checks that each acknowledged write is on W intact disks, and survives on one that readers will
+/// ask.
 pub(in crate::dynamo) fn examine_loss(view: &WorldView<Dynamo>, check: u8) -> Remains {
     let (checker, config) = (view.checker(), view.config());
     let needed = match Invariant::at(check) {
@@ -73,21 +75,22 @@ pub(in crate::dynamo) fn examine_loss(view: &WorldView<Dynamo>, check: u8) -> Re
         _ => return Remains::Intact,
     };
     let mut found = Findings::default();
-    checker.clone().check_kept(NodeId(0), config.last_write_wins, &mut found);
+    checker.clone().check_survival(NodeId(0), config.last_write_wins, &mut found);
     let remains = match found.into_iter().next() {
         Some(loss) if loss.check == check => Remains::Lost(loss),
         loss => lost(view, check, loss),
     };
     checker.writes.iter().filter(|it| it.is_acknowledged).fold(remains, |remains, write| {
         let homes = checker.homes(&write.key, config);
-        let stands =
-            |it: &Version| it.is(&write.version) || write.may_yield_to(it, config.last_write_wins);
+        let covers = |it: &Version| {
+            it.is(&write.version) || write.may_be_superseded_by(it, config.last_write_wins)
+        };
         let has_it = |id: &NodeId| {
             let known = &checker.servers[id.index()];
             let is_asked = homes.contains(id) || known.has_hint(&write.key, |_| true);
             let object =
                 known.objects.get(&write.key).filter(|_| is_asked && !view.is_damaged(*id));
-            object.is_some_and(|object| object.versions().any(stands))
+            object.is_some_and(|object| object.versions().any(covers))
         };
         let copies = view.servers().filter(has_it).count();
         remains.then(|| on_disks(copies, needed, || format!("the value {}", write.version.text)))

@@ -1,5 +1,5 @@
-//! What servers owe each other: a dot for each write, nothing forgotten, hints kept until they
-//! are delivered, and agreement once all have compared.
+//! Checks the invariants between servers: dots are unique, no write is forgotten, hints are kept
+//! until delivered, and replicas converge after anti-entropy.
 
 use super::super::declare::{Event, Invariant};
 use super::super::message::Record;
@@ -32,7 +32,7 @@ impl Invariants {
                     } else {
                         self.note_versions(node, key, object, fresh, found);
                     }
-                    is_less |= self.is_kept_now(node, key, object, config, found);
+                    is_less |= self.note_object(node, key, object, config, found);
                     self.compare_replicas(key, config);
                 }
                 Effect::Write(Record::Delivered(home, key)) => {
@@ -54,11 +54,11 @@ impl Invariants {
             }
         }
         if is_less {
-            self.check_kept(node, config.last_write_wins, found);
+            self.check_survival(node, config.last_write_wins, found);
         }
     }
 
-    /// New versions: each has a dot of its own.
+    /// Tracks new versions, and checks that no two writes share a dot.
     fn note_versions(
         &mut self,
         node: NodeId,
@@ -87,7 +87,7 @@ impl Invariants {
                 None => self.issue(key, version.clone()),
             }
         }
-        // One that lost at once, by its timestamp, is in no object.
+        // A write that immediately lost under last-write-wins never appears in an object.
         for effect in fresh {
             let Effect::Placed { number, writer, request } = effect else { continue };
             let replica = NodeId((*writer >> 48) as u16);
@@ -129,8 +129,9 @@ impl Invariants {
         });
     }
 
-    /// What a server knew it knows; whether a version has gone.
-    fn is_kept_now(
+    /// Checks that a server's new object covers every write that it had seen. Returns whether a
+    /// version was dropped.
+    fn note_object(
         &mut self,
         node: NodeId,
         key: &Text,
@@ -164,7 +165,7 @@ impl Invariants {
         !before.versions().all(stays)
     }
 
-    /// Who keeps something on behalf of another forgets that when the other has it on disk.
+    /// Checks that a hint is deleted only after the intended replica has the write on disk.
     fn check_delivered(
         &mut self,
         node: NodeId,
@@ -211,7 +212,7 @@ impl Invariants {
         self.homes(key, config).into_iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 
-    /// A key's replicas must agree once each has compared with each other since its last change.
+    /// Checks that a key's replicas agree once every pair has compared since the key last changed.
     fn check_agreement(&self, node: NodeId, config: &Config, found: &mut Findings) {
         let is_compared = |key: &&Text| self.rounds.all_among(&self.homes(key, config), key);
         if let Some(key) = self.differing.iter().find(is_compared) {

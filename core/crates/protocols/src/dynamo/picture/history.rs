@@ -14,14 +14,14 @@ use alloc::format;
 /// A client's track of replies. The dot's colour is the number of the operation, and it is settled
 /// once there is a quorum. Each label is a reply, and its colour is the index of the server.
 const REPLIES: &str = "replies";
-/// What was last noted in that track, so that nothing is noted twice.
+/// The last state recorded in `REPLIES`, which prevents duplicates.
 const PROGRESS: &str = "progress";
 /// A server's track of versions. The dot is the key, and the labels are values and version vectors
 /// in turn.
 const VERSIONS: &str = "versions";
 const LATEST_VERSIONS: &str = "latest versions";
 
-/// What a coordinator has heard about one operation, up to the moment when it had a quorum.
+/// The replies that a coordinator received for one operation until it had a quorum.
 #[derive(Default)]
 pub(super) struct Replies {
     /// The servers that were asked, each with its value if it has replied.
@@ -46,7 +46,8 @@ pub(super) fn replies(past: &Past, id: RequestId) -> Replies {
 /// A value and its version vector.
 pub(super) type Held = (String, String);
 
-/// What a server holds of a key, even while it is down, and what its latest change has replaced.
+/// A server's current versions of a key, even while it is down, and those that its latest change
+/// replaced.
 pub(super) fn versions(view: &View, past: &Past, id: NodeId, key: &Text) -> [Vec<Held>; 2] {
     let held = |point: &Point| -> Vec<Held> {
         point.labels.chunks(2).map(|it| (it[0].text.clone(), it[1].text.clone())).collect()
@@ -134,7 +135,7 @@ fn observe_coordinator(
         let replies = pending.from.iter().map(|&from| reply(from, read(from)));
         (asked.chain(replies).collect(), pending.is_answered)
     } else {
-        // A coordinator forgets a request in the step in which the last replica replies.
+        // A coordinator drops a request in the same step in which the last replica replies.
         let is_quorum = |event: &TraceEvent| {
             event.peer == client && matches!(Event::of(event), Some(Event::Written | Event::Read))
         };

@@ -8,7 +8,7 @@ use core::cell::RefCell;
 use core::ops::RangeInclusive;
 use happens_before_primitives::order::CompactSort;
 
-/// Without a tree, all keys are drawn as about so many squares.
+/// Without a tree, the keys are drawn as roughly this many squares.
 const BLOCK_MAX: usize = 100;
 
 #[derive(Clone, Debug)]
@@ -113,7 +113,8 @@ type Source = ([Option<NodeId>; 2], u8);
 #[derive(Debug, Default)]
 pub struct KeyCache(RefCell<Option<(Source, Rc<Keys>)>>);
 
-// The released checker is unwind safe, and a panic cannot leave half an entry in the cache.
+// The checker is publicly `RefUnwindSafe`. That still holds, because a panic cannot leave half an
+// entry in the cache.
 impl core::panic::RefUnwindSafe for KeyCache {}
 
 impl KeyCache {

@@ -14,7 +14,7 @@ use core::ops::RangeInclusive;
 pub(super) const DIFFERS: u64 = 2;
 /// More keys than this are counted instead of drawn as squares.
 const SQUARES_MAX: usize = 16;
-/// A leaf lists so many keys.
+/// The maximum number of keys listed for a leaf.
 const LISTED_MAX: usize = 4;
 
 impl Keys {
@@ -31,7 +31,7 @@ impl Keys {
         }
     }
 
-    /// All of a replica's keys as a block of squares, each of which may stand for several.
+    /// All of a replica's keys as a block of squares, each of which may represent several keys.
     pub(super) fn block(&self, side: usize) -> Part {
         let squares = self.replicas[side].block.iter().copied().map(square);
         let legend = Part::text(format!("each square is {}", counted(self.keys_per_square, "key")));

@@ -28,7 +28,7 @@ pub(super) fn is_wrong(view: &View, operation: &Operation) -> bool {
     is_read(operation) && operations::is_wrong(view, operation)
 }
 
-/// The answer, or that there is none.
+/// The chip for an operation's result, which may still be pending or have timed out.
 pub(super) fn result(view: &View, operation: &Operation) -> Chip {
     match operation.returned_us {
         Some(_) => Chip::settled(brief(&operation.answer))

@@ -12,13 +12,13 @@ use alloc::format;
 
 pub(super) const COLUMNS_MAX: usize = 5;
 const CLIENTS_MAX: usize = 5;
-/// With fewer clients than this, the operation before their latest ones has a row too.
+/// With fewer clients than this, one earlier operation also gets a row.
 const ROWS_WANTED: usize = 3;
 
 struct Line<'a> {
     operation: &'a Operation,
     replies: Replies,
-    /// It is its client's latest, so its heading stands for the client.
+    /// Whether this is the client's latest operation, whose heading then represents the client.
     is_latest: bool,
 }
 

@@ -41,7 +41,7 @@ impl Holder {
             let chip = if value.is_empty() { Chip::outlined("") } else { chip(&value) };
             return Part::node(self.id, chip).marked_if(self.is_home);
         }
-        // Version vectors matter where the values are more than numbers to tell writes apart.
+        // Show version vectors only for siblings and for longer values, not for plain counters.
         let is_short = |value: &str| key.len() + value.len() <= 4;
         let cell = |(value, vector): &Held| match is_short(value) && self.held.len() == 1 {
             true => Part::cell(Chip::held(format!("{key} = {value}")).colour(colour_of(value))),
@@ -82,8 +82,8 @@ fn client(view: &View, id: NodeId) -> Part {
 /// The clients before and after the ring, so that each is near the server that it starts with.
 fn client_sides(view: &View) -> [Vec<NodeId>; 2] {
     let (servers, mut sides) = (view.kernel().servers, [Vec::new(), Vec::new()]);
-    for (place, id) in view.clients().enumerate() {
-        let first = view.config().first_servers.get(place).copied().flatten();
+    for (index, id) in view.clients().enumerate() {
+        let first = view.config().first_servers.get(index).copied().flatten();
         let is_after = first.is_some_and(|it| (1..=servers / 2).contains(&it.0));
         sides[usize::from(is_after)].push(id);
     }
@@ -110,7 +110,7 @@ fn ring(view: &View, holders: &[Holder], key: &Text) -> Part {
     Part::flow().spaced_for("put x 1").with_all(before).with(servers).with_all(after)
 }
 
-/// During a partition the ring falls apart: each side has its servers, and its clients behind them.
+/// The layout during a partition: each side has its servers, with its clients on the outside.
 fn sides(view: &View, holders: &[Holder], key: &Text) -> Part {
     let group_of = |id: NodeId| view.kernel().links.groups.get(id.index()).copied().unwrap_or(0);
     let mut groups = Vec::new();
@@ -119,12 +119,12 @@ fn sides(view: &View, holders: &[Holder], key: &Text) -> Part {
             groups.push(group);
         }
     }
-    let side = |(place, &group): (usize, &_)| {
+    let side = |(index, &group): (usize, &_)| {
         let own = holders.iter().filter(|it| group_of(it.id) == group);
         let servers = Part::across().with_all(own.map(|it| it.part(view, key)));
         let ids = view.clients().filter(|&id| group_of(id) == group).collect();
         let mut parts = [clients(view, ids), Some(servers)];
-        parts.rotate_left(place.min(1));
+        parts.rotate_left(index.min(1));
         Part::flow().spaced_for("put x 1").with_all(parts.into_iter().flatten())
     };
     Part::flow().spaced_for("store 1").with_all(groups.iter().enumerate().map(side))

@@ -17,9 +17,9 @@ use core::ops::RangeInclusive;
 
 /// A tree of at most this depth is drawn in full.
 const FULL_DEPTH_MAX: u8 = 3;
-/// Of a deeper tree, so many levels below the root are drawn, and then the end of the descent.
+/// For a deeper tree, this many levels below the root are drawn, and then the end of the descent.
 const TOP_DEPTH: u8 = 2;
-/// So many of a round's latest messages with hashes are drawn between the trees.
+/// How many of a round's latest hash messages are drawn between the trees.
 const EXCHANGES_MAX: usize = 4;
 
 pub(super) fn hashes_text(hashes: &Hashes) -> String {
@@ -29,8 +29,8 @@ pub(super) fn hashes_text(hashes: &Hashes) -> String {
     }
 }
 
-/// A blank at a replica's inner edge, where an arrow of the round starts or ends. A phone has no
-/// room for these, and shows only the latest message.
+/// The name of an invisible anchor at a replica's inner edge, where an arrow starts or ends. A
+/// phone has no room for these, and shows only the latest message.
 fn port_name(side: usize, at: usize) -> String {
     format!("port-{side}-{at}")
 }
@@ -68,7 +68,7 @@ impl Round<'_> {
         Some(Outcome { digits, differs: own.map(|own| own != sent), is_wrong: known.is_wrong })
     }
 
-    /// The node on a level that is above the listed leaf.
+    /// The ancestor of the listed leaf on this level.
     fn above_leaf(&self, level: u8) -> u16 {
         self.leaf.index >> (self.depth - level)
     }
@@ -230,8 +230,8 @@ impl Round<'_> {
     }
 }
 
-/// The first leaf below the first node that differs on the deepest level where any does, unless
-/// the key that the figure is about is below that node too.
+/// The leaf to list. On the deepest level with differing nodes, this is the subject key's leaf if
+/// it is below one of them, and otherwise the first leaf below the first of them.
 fn followed_leaf(comparison: Option<&Comparison>, keys: &Keys, depth: u8) -> Place {
     let subject = keys.subject.as_ref().map(|it| it.place);
     let levels = comparison.into_iter().flat_map(|it| it.levels.iter().rev());
@@ -255,7 +255,7 @@ pub(super) fn diagram(view: &View) -> Diagram {
     let round =
         Round { view, comparison, leaf: followed_leaf(comparison, &keys, depth), keys, depth };
     let replicas = (0..if a == b { 1 } else { 2 }).map(|side| round.replica(side));
-    // Once the replicas compare their data, a client that waits for nothing only takes room.
+    // Hide idle clients during anti-entropy to save space.
     let is_idle =
         |id: &NodeId| comparison.is_some() && client(view, *id).is_some_and(|it| it.open.is_none());
     let clients = view.clients().filter(|id| !is_idle(id));

@@ -1,6 +1,6 @@
-//! What a coordinator does (§4.5): it asks all N replicas of a key, and answers when W have
-//! stored, or R have said what they have. What becomes of those that stay silent stands in
-//! `stand_in`.
+//! The coordinator (§4.5). It sends a request to all N replicas of the key, and answers the client
+//! once W have stored a write or R have replied to a read. `stand_in` handles replicas that time
+//! out.
 
 use super::super::declare::Event;
 use super::super::message::{Message, Op};
@@ -10,41 +10,41 @@ use super::{Context, Server};
 use crate::kit::*;
 use happens_before_primitives::clocks::DottedVersion;
 
-/// What is coordinated.
+/// The kind of request being coordinated.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Kind {
-    /// A write: which it is, and the object as it was right after it.
+    /// A write, with its dot and the object as it was right after the write.
     Put(Dot, Object),
-    /// A read: what replicas have said.
+    /// A read, with the replies so far.
     Get(Vec<(NodeId, Object)>),
 }
 
-/// A client's request at its coordinator. All of it is lost in a crash: the client then knows
-/// nothing of its outcome.
+/// A request that a coordinator is working on. It is lost in a crash, which leaves the client
+/// without a known outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pending {
     pub(in crate::dynamo) op: Op,
     pub(in crate::dynamo) id: RequestId,
     pub(in crate::dynamo) key: Text,
     pub(in crate::dynamo) kind: Kind,
-    /// Its own answer, which waits for the disk.
+    /// The coordinator's own reply, and the disk write that it is waiting for.
     pub(in crate::dynamo) own: Option<(WriteId, Object)>,
-    /// Who has answered; itself among them.
+    /// The servers that have replied, including the coordinator.
     pub(in crate::dynamo) from: Vec<NodeId>,
-    /// How many of them count.
+    /// The number of replies that count towards the quorum.
     pub(in crate::dynamo) count: u16,
-    /// For whom others stand in, and who.
+    /// Pairs of a silent replica and the server that was asked to stand in for it.
     pub(in crate::dynamo) asked: Vec<(NodeId, NodeId)>,
-    /// The client has been told.
+    /// Whether the reply has been sent to the client.
     pub(in crate::dynamo) is_answered: bool,
-    /// Whoever is silent until then is stood in for, local µs.
+    /// The local time at which replicas that have not replied are suspected, in µs.
     pub(super) silent_us: u64,
-    /// It is forgotten then, local µs.
+    /// The local time at which the request is dropped, in µs.
     pub(super) over_us: u64,
 }
 
 impl Server {
-    /// What it coordinates for this request and has not answered.
+    /// The pending request with this ID, if the client has not been answered yet.
     pub(in crate::dynamo) fn coordinates(&self, id: RequestId) -> Option<&Pending> {
         self.pending.iter().find(|pending| pending.id == id && !pending.is_answered)
     }
@@ -61,9 +61,9 @@ impl Server {
         cx: &mut Context,
     ) {
         match self.written.get(&id.client).copied() {
-            // Its client has gone on to another one.
+            // The client has already moved on to a later request.
             Some((last, _)) if last > id.number => return,
-            Some((last, dot)) if last == id.number => return self.go_on(id, key, dot, cx),
+            Some((last, dot)) if last == id.number => return self.retry_write(id, key, dot, cx),
             _ => {}
         }
         let rules = self.config.rules;
@@ -84,33 +84,34 @@ impl Server {
         if object.count() > 1 {
             cx.event(Event::Siblings).index(object.count()).emit();
         }
-        self.keep(key, object, cx);
+        self.write_object(key, object, cx);
         self.written.insert(id.client, (id.number, dot));
         cx.event(Event::Put).peer(id.client).index(dot.count).emit();
-        self.have_stored(id, key, dot, cx);
+        self.replicate_write(id, key, dot, cx);
     }
 
-    /// A client asks again for a write that too few had stored, or whose answer was lost: it keeps
-    /// its version, and the replicas are asked once more.
-    fn go_on(&mut self, id: RequestId, key: &Text, dot: Dot, cx: &mut Context) {
+    /// Handles a retry of a write that missed its quorum or whose reply was lost. The write keeps
+    /// its version, and is sent to the replicas again.
+    fn retry_write(&mut self, id: RequestId, key: &Text, dot: Dot, cx: &mut Context) {
         if self.pending.iter().all(|pending| pending.id != id) {
-            self.have_stored(id, key, dot, cx);
+            self.replicate_write(id, key, dot, cx);
         }
     }
 
-    /// The N replicas are to store what it keeps of the key, this write among it.
-    fn have_stored(&mut self, id: RequestId, key: &Text, dot: Dot, cx: &mut Context) {
-        let (object, write, after) = (self.object(key), self.stored(key), self.settled(key));
+    /// Sends the key's object, which includes this write, to its N replicas.
+    fn replicate_write(&mut self, id: RequestId, key: &Text, dot: Dot, cx: &mut Context) {
+        let (object, write, after) =
+            (self.object(key), self.object_write(key), self.required_write(key));
         let op = self.begin(id, key, Kind::Put(dot, object.clone()), cx);
         for home in self.homes(key, cx) {
             if home == cx.id() {
-                self.answer_itself(op, write, object.clone());
+                self.queue_own_reply(op, write, object.clone());
             } else {
                 cx.send(home, Message::Store(op, key.clone(), object.clone(), None).into(), after);
             }
         }
         self.stand_in(op, cx);
-        self.count_own(cx);
+        self.count_own_replies(cx);
     }
 
     /// §4.5: "for a get() request, the coordinator requests all existing versions of data for
@@ -123,17 +124,17 @@ impl Server {
         let homes = self.homes(key, cx);
         for home in homes {
             if home == cx.id() {
-                self.answer_itself(op, self.settled(key), self.object(key));
+                self.queue_own_reply(op, self.required_write(key), self.object(key));
             } else {
                 cx.send(home, Message::Fetch(op, key.clone()).into(), WriteId::NONE);
             }
         }
         self.stand_in(op, cx);
-        self.count_own(cx);
+        self.count_own_replies(cx);
     }
 
-    /// What it says to itself needs no network, but the disk like any other answer.
-    pub(super) fn answer_itself(&mut self, op: Op, write: WriteId, object: Object) {
+    /// Queues the coordinator's own reply, which skips the network but still waits for the disk.
+    pub(super) fn queue_own_reply(&mut self, op: Op, write: WriteId, object: Object) {
         if let Some(pending) = self.pending.iter_mut().find(|pending| pending.op == op) {
             pending.own = Some((write, object));
         }
@@ -155,17 +156,17 @@ impl Server {
             silent_us: now_us + self.config.silence_us,
             over_us: now_us + 4 * self.config.silence_us,
         });
-        self.wait(cx);
+        self.reset_deadline_timer(cx);
         op
     }
 
-    /// The servers that keep a key: N of them, from its place on the ring on (§4.2).
+    /// The key's replicas: the first N servers from its position on the ring (§4.2).
     pub(in crate::dynamo) fn homes(&self, key: &Text, cx: &Context) -> Vec<NodeId> {
         self.config.ring(key, cx.servers()).take(usize::from(self.config.n(cx.servers()))).collect()
     }
 
-    /// Its own answers count when what they speak of is on disk.
-    pub(super) fn count_own(&mut self, cx: &mut Context) {
+    /// Counts the coordinator's own replies whose disk writes have been synced.
+    pub(super) fn count_own_replies(&mut self, cx: &mut Context) {
         let rules = self.config.rules;
         let mut ready = Vec::new();
         for pending in &mut self.pending {
@@ -188,7 +189,7 @@ impl Server {
         }
     }
 
-    /// A replica has stored.
+    /// Counts a replica's acknowledgement, and answers the client once W replicas have the write.
     pub(super) fn on_taken(&mut self, from: NodeId, op: Op, cx: &mut Context) {
         let rules = self.config.rules;
         let Some(pending) = self.pending.iter_mut().find(|pending| pending.op == op) else {
@@ -208,10 +209,10 @@ impl Server {
             cx.event(Event::Written).peer(pending.id.client).index(u64::from(pending.count)).emit();
             cx.send(pending.id.client, answer.into(), WriteId::NONE);
         }
-        self.forget_complete(cx);
+        self.remove_complete(cx);
     }
 
-    /// A replica has said what it has.
+    /// Records a replica's reply to a read, and answers the client with the merge of R replies.
     pub(super) fn on_have(&mut self, from: NodeId, op: Op, object: &Object, cx: &mut Context) {
         let (r, last) = (self.config.r(cx.servers()), self.config.last_write_wins);
         let Some(pending) = self.pending.iter_mut().find(|pending| pending.op == op) else {
@@ -235,21 +236,21 @@ impl Server {
             cx.event(Event::Read).peer(id.client).index(merged.count()).emit();
             cx.send(id.client, Message::Found(id, merged).into(), WriteId::NONE);
         }
-        self.forget_complete(cx);
+        self.remove_complete(cx);
     }
 
-    /// All replicas have answered: what a read found stale is repaired, and it is done with.
-    fn forget_complete(&mut self, cx: &mut Context) {
+    /// Drops the requests to which all replicas have replied, and performs read repair.
+    fn remove_complete(&mut self, cx: &mut Context) {
         let n = self.config.n(cx.servers());
         let done = |pending: &Pending| pending.is_answered && pending.from.len() >= usize::from(n);
-        while let Some(place) = self.pending.iter().position(done) {
-            let pending = self.pending.remove(place);
+        while let Some(index) = self.pending.iter().position(done) {
+            let pending = self.pending.remove(index);
             self.repair_stale(&pending, cx);
         }
     }
 
-    /// §5: "if stale versions were returned in any of the responses, the coordinator updates
-    /// those nodes with the latest version": read repair.
+    /// Read repair. §5: "if stale versions were returned in any of the responses, the coordinator
+    /// updates those nodes with the latest version".
     pub(super) fn repair_stale(&mut self, pending: &Pending, cx: &mut Context) {
         let Kind::Get(answers) = &pending.kind else { return };
         if !self.config.read_repair {
@@ -259,7 +260,7 @@ impl Server {
         for (from, _) in answers.iter().filter(|(_, object)| *object != merged) {
             cx.event(Event::Repair).peer(*from).index(merged.count()).emit();
             if *from == cx.id() {
-                self.take(&pending.key, &merged, cx);
+                self.merge_object(&pending.key, &merged, cx);
             } else {
                 let store = Message::Store(pending.op, pending.key.clone(), merged.clone(), None);
                 cx.send(*from, store.into(), WriteId::NONE);
@@ -268,7 +269,7 @@ impl Server {
     }
 
     /// Sets the timer for the earliest deadline.
-    pub(super) fn wait(&mut self, cx: &mut Context) {
+    pub(super) fn reset_deadline_timer(&mut self, cx: &mut Context) {
         let due = |pending: &Pending| pending.silent_us.min(pending.over_us);
         match self.pending.iter().map(due).min() {
             Some(due_us) => {
@@ -280,7 +281,7 @@ impl Server {
     }
 }
 
-/// What the answers come to: §4.4, "syntactic reconciliation".
+/// Merges the replies to a read ("syntactic reconciliation", §4.4).
 fn merged(answers: &[(NodeId, Object)], last_write_wins: bool) -> Object {
     let mut merged = Object::new(last_write_wins);
     for (_, object) in answers {
@@ -289,7 +290,7 @@ fn merged(answers: &[(NodeId, Object)], last_write_wins: bool) -> Object {
     merged
 }
 
-/// A version's place among all of its key, where the last write wins: time, then dot.
+/// A version's position in the last-write-wins order: its timestamp, and then its dot.
 fn tag(version: &Version) -> (u64, u64) {
     let dot = version.dot();
     (version.stamp_us.max(1), u64::from(dot.replica.0) << 48 | dot.count)

@@ -23,7 +23,7 @@ impl Server {
     /// Compares one level, and then stops, descends, or sends the leaves that differ.
     pub(super) fn on_hashes(&mut self, from: NodeId, hashes: &Hashes, cx: &mut Context) {
         let Hashes { round, depth, level, ref nodes } = *hashes;
-        // Every duplicate that was answered would start a descent of its own.
+        // Ignore duplicates, because each would start a descent of its own.
         if self.answered.contains(&(round, level)) {
             return;
         }
@@ -71,7 +71,7 @@ impl Server {
     /// Merges the other replica's keys, and answers with those of the same leaves that it lacks.
     pub(super) fn on_leaves(&mut self, from: NodeId, leaves: &Leaves, cx: &mut Context) {
         for (key, object) in &leaves.objects {
-            self.take(key, object, cx);
+            self.merge_object(key, object, cx);
         }
         let mut mine = self.objects_in(&leaves.places);
         drop_known(&mut mine, &leaves.objects);

@@ -17,8 +17,8 @@ pub fn is_loaded(key: &str) -> bool {
 }
 
 impl Server {
-    /// Stores those of the first `count` keys that it is a replica of. All servers make the same
-    /// version of a key, as if they had restored the same backup.
+    /// Stores the keys among the first `count` that this server is a replica of. All servers create
+    /// the same version of a key, as if they had restored the same backup.
     pub(super) fn load(&mut self, count: u64, cx: &mut Context) {
         for number in 1..=count {
             let key: Text = format!("#{number:04}").into();
@@ -32,12 +32,12 @@ impl Server {
                 };
                 let mut object = Object::new(self.config.last_write_wins);
                 object.add(version, false, true);
-                self.take(&key, &object, cx);
+                self.merge_object(&key, &object, cx);
             }
         }
     }
 
-    /// What it stores, without the loaded keys.
+    /// The stored keys, except those that `load` created.
     pub(in crate::dynamo) fn client_keys(&self) -> impl Iterator<Item = (&Text, &Kept)> {
         self.store.iter().filter(|(key, _)| !is_loaded(key))
     }

@@ -1,6 +1,5 @@
-//! How replicas find together again: hints are handed to whom they are for (§4.6), and replicas
-//! compare what they have (§4.7). Here they send whole objects; `descent` compares Merkle trees
-//! first.
+//! How replicas converge: hinted handoff (§4.6) and anti-entropy (§4.7). Here anti-entropy sends
+//! whole objects; `descent` compares Merkle trees first.
 
 use super::super::declare::Event;
 use super::super::message::{Message, Objects, Op, Record};
@@ -9,30 +8,34 @@ use super::super::{Rule, Timer, wire};
 use super::{Context, Server};
 use crate::kit::*;
 
-/// That an object is kept on behalf of another server.
+/// A note that an object is stored on behalf of another server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Hint {
-    /// Whose it is.
+    /// The replica that the object is intended for.
     pub home: NodeId,
-    /// Which.
+    /// The object's key.
     pub key: Text,
-    /// Position of the record that says so; 0 for one that was there at the start.
+    /// The position of the hint's disk record, or 0 if it was recovered at boot.
     pub write: u64,
-    /// What was sent there last.
+    /// The operation and object of the last delivery attempt.
     pub sent: Option<(Op, Object)>,
 }
 
 impl Server {
-    /// §4.6: "upon detecting that A has recovered, D will attempt to deliver the replica to A":
-    /// here it tries again and again.
+    /// Tries to deliver every hint. In §4.6, D delivers "upon detecting that A has recovered"; here
+    /// it simply retries periodically.
     pub(super) fn hand_off(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Handoff, self.config.handoff_us);
-        for place in 0..self.hints.len() {
-            let (home, key) = (self.hints[place].home, self.hints[place].key.clone());
+        for index in 0..self.hints.len() {
+            let (home, key) = (self.hints[index].home, self.hints[index].key.clone());
             let (op, object) = (Op(cx.random(1, u64::MAX >> 1)), self.object(&key));
             cx.event(Event::HandOff).peer(home).index(object.count()).emit();
-            self.hints[place].sent = Some((op, object.clone()));
-            cx.send(home, Message::Store(op, key.clone(), object, None).into(), self.settled(&key));
+            self.hints[index].sent = Some((op, object.clone()));
+            cx.send(
+                home,
+                Message::Store(op, key.clone(), object, None).into(),
+                self.required_write(&key),
+            );
             if !self.config.rules.is_on(Rule::KeepHints) {
                 cx.write(Record::Delivered(home, key));
             }
@@ -42,24 +45,24 @@ impl Server {
         }
     }
 
-    /// "Once the transfer succeeds, D may delete the object" (§4.6). It deletes the hint; the
-    /// object stays, or a later write here might be given the dot of an earlier one.
+    /// Deletes a delivered hint. §4.6 also lets D delete the object, but here it stays, because
+    /// otherwise a later write at this server might reuse a dot.
     pub(super) fn on_delivered(&mut self, from: NodeId, op: Op, cx: &mut Context) {
         let sent = |hint: &super::Hint| {
             hint.home == from && hint.sent.as_ref().is_some_and(|(known, _)| *known == op)
         };
-        let Some(place) = self.hints.iter().position(sent) else { return };
-        let key = self.hints[place].key.clone();
+        let Some(index) = self.hints.iter().position(sent) else { return };
+        let key = self.hints[index].key.clone();
         let now = self.object(&key);
-        // What has come since has not been delivered.
-        if self.hints[place].sent.as_ref().is_some_and(|(_, object)| *object == now) {
-            self.hints.remove(place);
+        // Keep the hint if the object has changed since it was sent.
+        if self.hints[index].sent.as_ref().is_some_and(|(_, object)| *object == now) {
+            self.hints.remove(index);
             cx.write(Record::Delivered(from, key));
             cx.event(Event::Delivered).peer(from).index(now.count()).emit();
         }
     }
 
-    /// Its objects of keys that both keep.
+    /// This server's objects for the keys that both servers replicate.
     fn shared(&self, with: NodeId, cx: &Context) -> Objects {
         let both = |key: &Text| {
             let homes = self.homes(key, cx);
@@ -69,7 +72,7 @@ impl Server {
         store.map(|(key, kept)| (key.clone(), kept.object.clone())).collect()
     }
 
-    /// Sends a message of anti-entropy, once all versions that it may reveal are on disk.
+    /// Sends an anti-entropy message once all versions that it may reveal are on disk.
     pub(super) fn send_for_repair(
         &mut self,
         peer: NodeId,
@@ -81,7 +84,7 @@ impl Server {
         cx.send(peer, message, if sync { cx.written() } else { WriteId::NONE });
     }
 
-    /// One peer after the other.
+    /// Starts a round of anti-entropy with the next peer in rotation.
     pub(super) fn compare(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Compare, self.config.compare_us);
         if cx.servers() < 2 {
@@ -90,7 +93,7 @@ impl Server {
         self.round += 1;
         let steps = (self.round % u64::from(cx.servers() - 1)) as u16;
         let peer = NodeId((cx.id().0 + 1 + steps) % cx.servers());
-        // No answer to an earlier one, from before a restart, is taken for an answer to this.
+        // A random ID keeps replies from before a restart from matching this round.
         let round = cx.random(1, u64::MAX >> 1);
         cx.event(Event::Compare).peer(peer).index(round).emit();
         if self.uses_trees {
@@ -104,7 +107,7 @@ impl Server {
         self.send_for_repair(peer, Message::Compare(round, self.shared(peer, cx)).into(), cx);
     }
 
-    /// Takes what is new, and answers with what the other does not have.
+    /// Merges the peer's objects, and replies with those that it lacks or has in another version.
     pub(super) fn on_compare(
         &mut self,
         from: NodeId,
@@ -113,14 +116,14 @@ impl Server {
         cx: &mut Context,
     ) {
         for (key, object) in objects {
-            self.take(key, object, cx);
+            self.merge_object(key, object, cx);
         }
         let mut mine = self.shared(from, cx);
         drop_known(&mut mine, objects);
         self.send_for_repair(from, Message::Differ(round, mine).into(), cx);
     }
 
-    /// Takes what the other had more.
+    /// Merges the objects in the peer's reply, which ends the round.
     pub(super) fn on_differ(
         &mut self,
         from: NodeId,
@@ -129,16 +132,16 @@ impl Server {
         cx: &mut Context,
     ) {
         for (key, object) in objects {
-            self.take(key, object, cx);
+            self.merge_object(key, object, cx);
         }
         cx.event(Event::Compared).peer(from).index(round).emit();
     }
 }
 
-/// Leaves out the objects that the other server has sent, which are in the order of their keys.
+/// Removes the objects that the peer already has. `theirs` must be sorted by key.
 pub(super) fn drop_known(mine: &mut Objects, theirs: &Objects) {
     mine.retain(|(key, object)| {
-        let place = theirs.binary_search_by(|(known, _)| known.cmp(key));
-        !place.is_ok_and(|place| theirs[place].1 == *object)
+        let index = theirs.binary_search_by(|(known, _)| known.cmp(key));
+        !index.is_ok_and(|index| theirs[index].1 == *object)
     });
 }

@@ -1,5 +1,5 @@
-//! What a coordinator does about silence (§4.6, §4.8.3): who has not answered in time is taken for
-//! silent until it is heard of, and where the quorum is sloppy the next on the ring stand in.
+//! Failure detection and sloppy quorums (§4.6, §4.8.3). A server that times out is suspected until
+//! it is heard from again. With a sloppy quorum, the next servers on the ring stand in for it.
 
 use super::super::Quorum;
 use super::super::declare::Event;
@@ -9,7 +9,7 @@ use super::{Context, Server};
 use crate::kit::*;
 
 impl Server {
-    /// Somebody has been silent for too long.
+    /// Suspects the replicas that have timed out, asks for stand-ins, and drops expired requests.
     pub(super) fn on_replica_timeout(&mut self, cx: &mut Context) {
         let now_us = cx.now_us();
         let is_late = |pending: &&Pending| pending.silent_us <= now_us;
@@ -19,8 +19,8 @@ impl Server {
             self.stand_in(op, cx);
         }
         let over = |pending: &Pending| pending.over_us <= now_us;
-        while let Some(place) = self.pending.iter().position(over) {
-            let pending = self.pending.remove(place);
+        while let Some(index) = self.pending.iter().position(over) {
+            let pending = self.pending.remove(index);
             if !pending.is_answered {
                 cx.event(Event::TooFew)
                     .peer(pending.id.client)
@@ -29,17 +29,17 @@ impl Server {
             }
             self.repair_stale(&pending, cx);
         }
-        self.count_own(cx);
-        self.wait(cx);
+        self.count_own_replies(cx);
+        self.reset_deadline_timer(cx);
     }
 
-    /// §4.8.3: "node A may consider node B failed if node B does not respond to node A's
-    /// messages": a purely local notion.
+    /// Suspects the servers that have not replied. The decision is purely local (§4.8.3): "node A
+    /// may consider node B failed if node B does not respond to node A's messages".
     fn notice_silence(&mut self, op: super::Op, cx: &Context) {
-        let Some(place) = self.pending.iter().position(|pending| pending.op == op) else { return };
-        let mut asked = self.homes(&self.pending[place].key, cx);
-        let pending = &mut self.pending[place];
-        // Until somebody else is asked there is nothing to wait for but answers.
+        let Some(index) = self.pending.iter().position(|pending| pending.op == op) else { return };
+        let mut asked = self.homes(&self.pending[index].key, cx);
+        let pending = &mut self.pending[index];
+        // There is no further timeout until a stand-in is asked.
         pending.silent_us = u64::MAX;
         asked.extend(pending.asked.iter().map(|(_, other)| *other));
         asked.retain(|node| *node != cx.id() && !pending.from.contains(node));
@@ -53,31 +53,34 @@ impl Server {
     /// §4.6: "all read and write operations are performed on the first N healthy nodes from the
     /// preference list": the next on the ring stand in for those that are silent.
     pub(super) fn stand_in(&mut self, op: super::Op, cx: &mut Context) {
-        let Some(place) = self.pending.iter().position(|pending| pending.op == op) else { return };
+        let Some(index) = self.pending.iter().position(|pending| pending.op == op) else { return };
         if self.config.quorum != Quorum::Sloppy {
             return;
         }
-        let key = self.pending[place].key.clone();
+        let key = self.pending[index].key.clone();
         for home in self.homes(&key, cx) {
-            let pending = &self.pending[place];
-            let works = |node: &NodeId| pending.from.contains(node) || !self.silent.contains(node);
-            let has_one = pending.asked.iter().any(|(whose, other)| *whose == home && works(other));
-            if works(&home) || has_one {
+            let pending = &self.pending[index];
+            let is_responsive =
+                |node: &NodeId| pending.from.contains(node) || !self.silent.contains(node);
+            let has_stand_in =
+                pending.asked.iter().any(|(whose, other)| *whose == home && is_responsive(other));
+            if is_responsive(&home) || has_stand_in {
                 continue;
             }
             let Some(other) = self.next_on_ring(pending, cx) else { break };
             let (now_us, silence_us) = (cx.now_us(), self.config.silence_us);
-            let pending = &mut self.pending[place];
+            let pending = &mut self.pending[index];
             pending.asked.push((home, other));
             pending.silent_us = now_us + silence_us;
             pending.over_us = pending.over_us.max(now_us + 2 * silence_us);
             let kind = pending.kind.clone();
             self.ask_to_stand_in(op, &key, kind, home, other, cx);
         }
-        self.wait(cx);
+        self.reset_deadline_timer(cx);
     }
 
-    /// The first that has not been asked: of those that are not silent, or else of all.
+    /// The next server on the ring that has not been asked, preferring those that are not
+    /// suspected.
     fn next_on_ring(&self, pending: &Pending, cx: &Context) -> Option<NodeId> {
         let n = usize::from(self.config.n(cx.servers()));
         let others = || self.config.ring(&pending.key, cx.servers()).skip(n);
@@ -97,16 +100,16 @@ impl Server {
     ) {
         match kind {
             Kind::Put(_, object) if other == cx.id() => {
-                // It counts when both are on disk, the object and the hint.
-                let write = self.hint(home, key, cx).max(self.stored(key));
-                self.answer_itself(op, write, object);
+                // The coordinator counts itself once both the object and the hint are on disk.
+                let write = self.record_hint(home, key, cx).max(self.object_write(key));
+                self.queue_own_reply(op, write, object);
             }
             Kind::Put(_, object) => {
                 let store = Message::Store(op, key.clone(), object, Some(home));
-                cx.send(other, store.into(), self.settled(key));
+                cx.send(other, store.into(), self.required_write(key));
             }
             Kind::Get(_) if other == cx.id() => {
-                self.answer_itself(op, self.settled(key), self.object(key));
+                self.queue_own_reply(op, self.required_write(key), self.object(key));
             }
             Kind::Get(_) => cx.send(other, Message::Fetch(op, key.clone()).into(), WriteId::NONE),
         }

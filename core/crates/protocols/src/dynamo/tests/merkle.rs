@@ -28,7 +28,7 @@ fn one_leaf_of_1024_is_found_with_21_hashes() {
     let diagram = run.diagram();
     let Panel::Gauge(gauge) = &diagram.panels[0] else { panic!("{diagram:?}") };
     assert!(gauge.subtitle.starts_with("21 hashes"), "{gauge:?}");
-    // Eleven messages with 74 bytes of header, and 36 bytes for each hash and its place.
+    // Eleven messages with 74 bytes of header, and 36 bytes for each hash and its position.
     assert_eq!(gauge.parts[0].0, 11 * 74 + 21 * 36);
     assert_eq!(gauge.parts[0].0 + gauge.parts[1].0, bytes_sent(&run));
     assert!(25 * bytes_sent(&run) < gauge.total);

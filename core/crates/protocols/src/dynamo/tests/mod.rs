@@ -1,5 +1,5 @@
-//! Tests of the Dynamo register: the paper's rules step by step, what it does not promise, and
-//! mistakes with the damage that they do.
+//! Tests of the Dynamo register: the rules from the paper, the limits of its guarantees, and the
+//! effect of each bug.
 
 mod bugs;
 mod convergence;

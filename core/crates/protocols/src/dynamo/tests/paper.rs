@@ -1,4 +1,4 @@
-//! What the paper says, step by step; and what R + W > N does not give.
+//! Tests of the behaviour that the paper describes, and of what R + W > N does not guarantee.
 
 use super::super::object::{Dot, Object, Seen, Version};
 use super::{play, violated};
@@ -28,7 +28,7 @@ fn version(server: u16, count: u64, seen: &Seen, text: &str) -> Version {
 
 #[test]
 fn the_shopping_cart_of_ddia_figure_5_13() {
-    // Case C4: one server, two clients; each write gives back what there is now.
+    // Case C4: one server and two clients. Each write returns the current siblings.
     let (mut cart, mut one, mut two) = (Object::new(false), Seen::default(), Seen::default());
     let mut write = |seen: &mut Seen, text: &str| {
         let dot = cart.next_dot(NodeId(0), seen);
@@ -43,7 +43,7 @@ fn the_shopping_cart_of_ddia_figure_5_13() {
     assert_eq!(write(&mut one, "milk,flour,eggs,bacon"), "eggs,milk,ham | milk,flour,eggs,bacon");
 }
 
-/// Some history of three replicas: writes by clients that have seen some replica, and merges.
+/// Three replicas after a random sequence of writes and merges.
 fn random_replicas(seed: u64) -> Vec<Object> {
     let pick = |k: u64, high: u64| {
         use crate::draw::{Purpose, between, draw};
@@ -55,7 +55,8 @@ fn random_replicas(seed: u64) -> Vec<Object> {
         if pick(10 * step + 2, 1) == 0 {
             let seen =
                 if pick(10 * step + 3, 2) == 0 { Seen::default() } else { replicas[b].context() };
-            // A client's context is of one replica at a time; the coordinator has all its own.
+            // The context is empty or comes from one replica. The coordinator knows all its own
+            // dots.
             let dot = replicas[a].next_dot(NodeId(a as u16), &seen);
             replicas[a].add(version(a as u16, dot.count, &seen, "v"), false, true);
         } else {
@@ -79,7 +80,7 @@ fn merging_is_commutative_associative_and_idempotent() {
         assert_eq!(merged(a, b), merged(b, a), "seed {seed}");
         assert_eq!(merged(&merged(a, b), c), merged(a, &merged(b, c)), "seed {seed}");
         assert_eq!(merged(a, a), *a, "seed {seed}");
-        // By definition: a version stays unless one of the merged has seen its dot replaced.
+        // No version may survive a merge if another surviving version supersedes it.
         let all = merged(&merged(a, b), c);
         for one in all.versions() {
             let newer = all.versions().any(|other| other.clock.knows(&one.clock.dot));
@@ -102,8 +103,8 @@ at 100ms c1 put x 1\nat 200ms c2 get x\nat 300ms cut n3--n1\nat 301ms c3 get x\n
 }
 
 #[test]
-fn an_acknowledgement_too_few_is_neither_success_nor_failure() {
-    // Case Q4: W = 2 of 3, one stores it, then the coordinator fails.
+fn a_write_short_of_its_quorum_has_an_unknown_outcome() {
+    // Case Q4: W = 2 of 3. One other replica stores the write, and then the coordinator fails.
     let run = play(&alloc::format!(
         "protocol dynamo\nnodes 3\n{CALM}client c1 at n1\nclient c2 at n2\nset anti-entropy off\n\
          drop n1->n2 store #1\nat 10ms c1 put x 1\nat 35ms crash n1\nat 50ms c2 get x\n\
@@ -125,10 +126,10 @@ fn a_client_outlives_its_coordinator() {
     assert_eq!(answers(&run), ["ok"], "the second");
 }
 
-/// Each of the three takes the write while it reaches no other, and gives it up. Once they reach each
-/// other again whoever is asked next has it stored.
+/// Each server accepts the write while it is isolated, and fails to reach a quorum. After the
+/// partition heals, the next retry succeeds.
 #[test]
-fn who_asks_again_is_answered_when_enough_are_back() {
+fn a_retried_write_succeeds_once_a_quorum_is_reachable() {
     let run = play(&alloc::format!(
         "protocol dynamo\nnodes 3\n{CALM}client c1 at n1\nset client-tries 20\n\
          at 1ms partition n1 | n2 | n3\nat 10ms c1 put x 1\nat 4s heal\nend 6s\n\
@@ -158,9 +159,9 @@ fn a_sloppy_quorum_writes_where_a_strict_one_cannot_and_hands_over_later() {
 }
 
 #[test]
-fn who_stands_in_is_the_next_that_answers() {
-    // x belongs to n1 and n2 of five; n2, and n3, which would stand in for it, are down. The next
-    // write remembers that, and waits for nobody.
+fn the_stand_in_is_the_next_responsive_server_on_the_ring() {
+    // The replicas of x are n1 and n2. Both n2 and its first stand-in, n3, are down. The
+    // coordinator remembers that, so the second write does not wait for them.
     let run = play(&alloc::format!(
         "protocol dynamo\nnodes 5\n{CALM}set n 2\nset quorum sloppy\nset client-timeout 5s\n\
          client c1 at n1\nat 1ms crash n2 n3\nat 10ms c1 put x 1\nat 500ms c1 put x 2\n\
@@ -168,15 +169,15 @@ fn who_stands_in_is_the_next_that_answers() {
          expect n4 hints x for n2 at 800ms\nexpect n4 hints none\nexpect n2 x 2"
     ));
     assert!(run.verdicts().iter().all(|verdict| !verdict.fails), "{:?}", run.verdicts());
-    let took = |place: usize| {
+    let took = |index: usize| {
         let history = run.world().members.history();
-        history.get(place).map(|op| op.returned_us.unwrap_or(u64::MAX) - op.invoked_us)
+        history.get(index).map(|op| op.returned_us.unwrap_or(u64::MAX) - op.invoked_us)
     };
     assert!(took(0) > Some(200_000) && took(1) < Some(50_000), "{:?} {:?}", took(0), took(1));
 }
 
 #[test]
-fn a_read_repairs_what_it_finds_stale() {
+fn a_read_repairs_stale_replicas() {
     let run = play(&alloc::format!(
         "protocol dynamo\nnodes 3\n{CALM}client c1 at n1\nset anti-entropy off\n\
          drop n1->n3 store #1\nat 10ms c1 put x 1\nat 100ms c1 get x\nend 300ms\n\
@@ -185,18 +186,18 @@ fn a_read_repairs_what_it_finds_stale() {
     assert!(run.verdicts().iter().all(|verdict| !verdict.fails), "{:?}", run.verdicts());
 }
 
-/// What decides the run of a text: no captions, nothing that is expected.
+/// The lines of a scenario that affect the run, without captions and expectations.
 fn what_happens(text: &str) -> Vec<&str> {
-    let told = ["scenario", "when", "expect"];
+    let annotations = ["scenario", "when", "expect"];
     let decides = |line: &&str| {
-        let says = line.contains(" say ") || told.iter().any(|word| line.starts_with(word));
+        let says = line.contains(" say ") || annotations.iter().any(|word| line.starts_with(word));
         !line.is_empty() && !line.starts_with('#') && !says
     };
     text.lines().filter(decides).collect()
 }
 
 #[test]
-fn one_word_is_the_switch_between_consistent_and_available() {
+fn the_two_cap_scenarios_differ_only_in_the_quorum_setting() {
     let text = |name| happens_before::catalogue::find(name).expect("in the catalogue").text;
     let (waits, answers) = (what_happens(text("cap-wait")), what_happens(text("cap-answer")));
     assert_eq!(waits.len(), answers.len());

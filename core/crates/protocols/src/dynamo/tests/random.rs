@@ -5,7 +5,7 @@ use happens_before::explore::{CrossChecks, Tally, judge_run, random_text_of};
 
 #[test]
 #[ignore = "long"]
-fn what_is_promised_holds_on_many_seeds_and_nothing_is_left_out() {
+fn random_runs_keep_the_guarantees_and_cover_everything() {
     let mut all = Tally::default();
     for seed in random_seeds(0..1_000) {
         let text = random_text_of("dynamo", seed, &[]);

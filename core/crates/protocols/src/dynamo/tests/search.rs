@@ -1,5 +1,5 @@
-//! What nobody has scripted: a search over seeds finds that overlapping quorums are not one copy,
-//! and that replicas whose faults are over become the same.
+//! Searches over seeds show that overlapping quorums are not linearizable, and that replicas
+//! converge once the faults stop.
 
 use super::{play, violated};
 use crate::dynamo::declare::Invariant;
@@ -13,8 +13,9 @@ use happens_before::run::Run;
 
 const ONE_COPY: &str = "clients see one copy";
 
-/// One writer and two readers near their servers, a slow network between these, no faults.
-fn a_plain_day(protocol: &str, seed: u64) -> String {
+/// One writer and two readers, each close to its own server, with slow links between the servers
+/// and no faults.
+fn fault_free_scenario(protocol: &str, seed: u64) -> String {
     let near = |client: u16| {
         alloc::format!("latency c{client}->n{client} 1ms\nlatency n{client}->c{client} 1ms\n")
     };
@@ -28,9 +29,8 @@ fn a_plain_day(protocol: &str, seed: u64) -> String {
     )
 }
 
-/// Clients did not see one copy, though each answer is one value, every read saw what had been
-/// acknowledged before it began, and all else held.
-fn is_found(run: &Run) -> bool {
+/// Whether the run violates only linearizability, and without any read returning siblings.
+fn violates_only_linearizability(run: &Run) -> bool {
     let mut answers = run.world().members.history().iter().map(|operation| &operation.answer);
     violated(run) == [Invariant::Linearizable.row().formal]
         && !answers.any(|answer| answer.contains('|'))
@@ -38,10 +38,12 @@ fn is_found(run: &Run) -> bool {
 
 #[test]
 fn a_search_over_seeds_finds_that_overlap_is_not_enough() {
-    // R = W = 2 of N = 3, and nothing goes wrong but that messages take their time.
+    // R = W = 2 and N = 3, with message delays but no faults.
     for repair in ["on", "off"] {
         let text = |protocol| alloc::format!("{protocol}\nset read-repair {repair}");
-        let found = |seed: &u64| is_found(&play(&a_plain_day(&text("dynamo"), *seed)));
+        let found = |seed: &u64| {
+            violates_only_linearizability(&play(&fault_free_scenario(&text("dynamo"), *seed)))
+        };
         let seeds: Vec<u64> = (0..40).filter(found).collect();
         assert!(!seeds.is_empty(), "read repair {repair}: nothing found");
     }
@@ -49,9 +51,12 @@ fn a_search_over_seeds_finds_that_overlap_is_not_enough() {
 
 #[test]
 #[ignore = "long"]
-fn what_was_found_becomes_small_and_needs_no_fault() {
-    let seed = (0..40).find(|&seed| is_found(&play(&a_plain_day("dynamo", seed)))).expect("one");
-    let mut shrink = Shrink::new(&a_plain_day("dynamo", seed), Some(ONE_COPY)).expect("violated");
+fn the_violation_shrinks_to_a_few_requests_without_faults() {
+    let seed = (0..40)
+        .find(|&seed| violates_only_linearizability(&play(&fault_free_scenario("dynamo", seed))))
+        .expect("one");
+    let mut shrink =
+        Shrink::new(&fault_free_scenario("dynamo", seed), Some(ONE_COPY)).expect("violated");
     while shrink.step() {}
     let text = shrink.text();
     let scenario = parse(&text, happens_before::protocols::DECLARATIONS).expect("a text");
@@ -62,31 +67,31 @@ fn what_was_found_becomes_small_and_needs_no_fault() {
     let actions: Vec<Action> = scenario.lines().filter_map(|(_, kind)| does(kind)).collect();
     let asks = |action: &Action| matches!(action, Action::Request(..));
     assert!(actions.iter().all(asks) && (3..=4).contains(&actions.len()), "{text}");
-    assert!(is_found(&play(&text)), "{text}");
+    assert!(violates_only_linearizability(&play(&text)), "{text}");
 }
 
 #[test]
 #[ignore = "long"]
-fn random_runs_find_it_too() {
-    // Strict quorums, whatever faults and clocks: all else holds, and it is not one copy.
+fn random_runs_violate_linearizability_with_strict_quorums() {
+    // Even with strict quorums, some random run violates linearizability and nothing else.
     let found = |seed: &u64| {
         let text = random_text_of("dynamo", *seed, &[]);
-        text.contains("set quorum strict") && is_found(&play(&text))
+        text.contains("set quorum strict") && violates_only_linearizability(&play(&text))
     };
     assert!((0..300).any(|seed| found(&seed)));
 }
 
 #[test]
 #[cfg(protocol = "abd")]
-fn the_same_days_are_linearizable_where_readers_write() {
+fn the_same_scenarios_are_linearizable_with_abd() {
     for seed in random_seeds(0..40) {
-        let run = play(&a_plain_day("abd", seed));
+        let run = play(&fault_free_scenario("abd", seed));
         assert!(violated(&run).is_empty(), "seed {seed}: {:?}", run.violations());
     }
 }
 
-/// Two seconds of faults and writes; then all is well, and nobody asks any more.
-fn faults_end(seed: u64, conflicts: &str) -> String {
+/// Two seconds of faults and requests, followed by two quiet seconds.
+fn faults_then_quiet(seed: u64, conflicts: &str) -> String {
     let mut text = alloc::format!(
         "protocol dynamo\nnodes {}\nseed {seed}\nlatency 5ms..30ms\ndisk 1ms..3ms\n\
          set quorum {}\nset conflicts {conflicts}\nset compare 100ms\n\
@@ -104,14 +109,13 @@ fn faults_end(seed: u64, conflicts: &str) -> String {
 }
 
 #[test]
-fn when_the_faults_are_over_all_replicas_become_the_same() {
-    // Within a bound: what is under way ends within four times a coordinator's timeout, hints
-    // are handed over every 200 ms, and each server has compared with each other after four times
-    // 100 ms. Two seconds are more than enough.
+fn replicas_converge_once_the_faults_stop() {
+    // Two seconds are ample: pending requests end within four coordinator timeouts, hints are
+    // delivered every 200 ms, and every pair of servers has compared after four rounds of 100 ms.
     let (seeds, mut kept) = (crate::test_seeds::test_seeds(120), 0);
     for seed in seeds.clone() {
         let conflicts = ["siblings", "last-write-wins"][(seed % 2) as usize];
-        let run = play(&faults_end(seed, conflicts));
+        let run = play(&faults_then_quiet(seed, conflicts));
         for key in ["x", "y"] {
             let servers = 3 + seed % 3;
             let first = key.bytes().map(u64::from).sum::<u64>() % servers;
@@ -129,7 +133,7 @@ fn when_the_faults_are_over_all_replicas_become_the_same() {
 
 #[test]
 #[ignore = "long"]
-fn random_runs_find_each_mistake() {
+fn random_runs_find_each_bug() {
     for bug in crate::dynamo::Rule::TABLE {
         let fails = |seed: &u64| {
             let text = random_text_of("dynamo", *seed, &[bug.name.into()]);

@@ -1,4 +1,4 @@
-//! The follower's side: where its log has to end, and fetching from there.
+//! The follower: it truncates its log to match the leader's, and then fetches from there.
 
 use super::{Broker, Context, Role};
 use crate::kafka::message::{EpochEnd, EpochRequest, Fetch, Fetched, Message, Record};
@@ -6,9 +6,9 @@ use crate::kafka::{Rule, Timer};
 use crate::process::WriteId;
 
 impl Broker {
-    /// "Initialising partitions request leader epochs and then truncate their logs
-    /// appropriately" (KIP-101). Before that a follower cut its log at its own high-water mark,
-    /// which may lie behind what is committed, and may lie behind where two logs part.
+    /// "Initialising partitions request leader epochs and then truncate their logs appropriately"
+    /// (KIP-101). Before KIP-101, a follower truncated to its own high-water mark, which could
+    /// discard committed records or keep records that diverge from the leader's.
     pub(super) fn become_follower(&mut self, cx: &mut Context) {
         if self.is_on(Rule::LeaderEpoch) && self.log.last_index() > 0 {
             self.role = Role::Truncating(self.log.last_epoch());
@@ -21,7 +21,8 @@ impl Broker {
         self.ask_leader(cx);
     }
 
-    /// Asks once more from time to time: an answer may be lost.
+    /// Sends the leader an epoch request or a fetch, and sets a timer to retry if the reply is
+    /// lost.
     pub(super) fn ask_leader(&mut self, cx: &mut Context) {
         let Some(leader) = self.partition.leader.filter(|leader| *leader != cx.id()) else {
             return;
@@ -54,16 +55,16 @@ impl Broker {
             return;
         }
         if !self.is_on(Rule::EpochLineage) {
-            // KIP-101: one question, one answer.
+            // KIP-101 alone makes only one request, and trusts its answer.
             self.truncate_to(answer.end, cx);
             self.role = Role::Following;
             self.ask_leader(cx);
             return;
         }
-        let (first, behind) = self.log.range_of(answer.found);
-        let known = first < behind || answer.found == 0;
+        let (first, past_end) = self.log.range_of(answer.found);
+        let known = first < past_end || answer.found == 0;
         if known {
-            self.truncate_to(answer.end.min(behind - 1), cx);
+            self.truncate_to(answer.end.min(past_end - 1), cx);
             self.role = Role::Following;
         } else {
             self.truncate_to(first - 1, cx);
@@ -74,12 +75,12 @@ impl Broker {
         self.ask_leader(cx);
     }
 
-    /// Records arrive, and the leader's high-water mark as of then: so a follower's mark is
-    /// always a round trip behind.
+    /// Appends the fetched records and adopts the leader's high-water mark. That mark comes with
+    /// the reply, so a follower's is always a round trip behind.
     pub(super) fn on_fetched(&mut self, fetched: &Fetched, cx: &mut Context) {
         let current = fetched.epoch == self.partition.epoch && self.role == Role::Following;
         if !current || fetched.end != self.log.last_index() {
-            return; // of another time
+            return; // A stale response.
         }
         if let Some(end) = fetched.out_of_range {
             self.truncate_to(end, cx);

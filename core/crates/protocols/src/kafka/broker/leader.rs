@@ -1,5 +1,5 @@
-//! The leader's side: records from clients, fetches from followers, the high-water mark, and
-//! who is in sync.
+//! The leader: it appends the clients' records, serves the followers' fetches, and tracks the
+//! high-water mark and the in-sync replicas.
 
 use super::{Broker, CONTROLLER, Context, Role};
 use crate::kafka::Rule;
@@ -10,38 +10,38 @@ use crate::kafka::message::{
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 
-/// At most so many records in one answer.
+/// The maximum number of records in one fetch response.
 const ENTRIES_MAX: usize = 64;
 
-/// What a leader knows of a follower.
+/// The leader's view of one follower.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Follower {
-    /// Its log end, as its last fetch said.
+    /// The end of its log, according to its last fetch.
     end: u64,
-    /// The leader's log end when it was answered last.
+    /// The end of the leader's log at the time of the last response to it.
     seen: u64,
-    /// When it had all that it had been told of, local time, µs.
+    /// The local time at which it was last caught up, in µs.
     caught_us: u64,
-    /// A fetch of it waits for news.
+    /// Whether its fetch is waiting for new records or a new high-water mark.
     parked: bool,
-    /// The high-water mark that it was told.
+    /// The last high-water mark sent to it.
     told: u64,
     /// It has fetched in this epoch, and since it last left the in-sync replicas. Until then `end`
     /// says nothing about whether it is alive.
     has_fetched: bool,
 }
 
-/// What a leader knows.
+/// The state that a broker has only while it is the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
     followers: Vec<Follower>,
-    /// In-sync replicas that it has asked the controller for last, and all that it has asked
-    /// for since the controller's last word: any of that may have been granted.
+    /// `wanted` is the ISR last requested from the controller. `asked` is the union of all requests
+    /// since the controller's last update, because any of them may have been granted.
     wanted: Option<Brokers>,
     asked: Brokers,
-    /// Where its log ended when it became one.
+    /// The end of its log when it became the leader.
     start: u64,
-    /// Reads that wait until the high-water mark has reached that.
+    /// The reads that are waiting for the high-water mark to reach `start`.
     reads: Vec<(RequestId, Command)>,
 }
 
@@ -68,10 +68,11 @@ impl Broker {
 
     // ---- Clients ----
 
-    /// A record is appended at once. With `acks all` the client hears when the high-water mark
-    /// has passed it, with `acks leader` when this broker has it.
+    /// Appends a client's record, unless it is a duplicate. The client is answered once the
+    /// high-water mark passes the record (`acks all`), or once this broker has stored it
+    /// (`acks leader`).
     pub(super) fn on_produce(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
-        let alone = !self.config.acks_all && !matches!(command, Command::Cas { .. });
+        let acks_early = !self.config.acks_all && !matches!(command, Command::Cas { .. });
         if self.is_on(Rule::Deduplicate) {
             let pending = self.log.holds(id, self.replica.index + 1);
             match self.replica.answered(id) {
@@ -79,7 +80,7 @@ impl Broker {
                     let reply = Message::Reply(id, ClientReply::Result(answer.clone()));
                     cx.send(id.client, reply, WriteId::NONE);
                 }
-                None if pending && alone => {
+                None if pending && acks_early => {
                     let after = self.after(self.log.write_of(self.log.last_index()));
                     cx.send(
                         id.client,
@@ -87,20 +88,20 @@ impl Broker {
                         after,
                     );
                 }
-                None if !pending => self.append(id, command, alone, cx),
+                None if !pending => self.append(id, command, acks_early, cx),
                 _ => {}
             }
         } else {
-            self.append(id, command, alone, cx);
+            self.append(id, command, acks_early, cx);
         }
     }
 
-    /// Appends an entry to the leader's log. With `alone`, its client is answered at once.
+    /// Appends an entry to the leader's log. With `alone`, the reply does not wait for followers.
     pub(in crate::kafka) fn append(
         &mut self,
         id: RequestId,
         command: &Command,
-        alone: bool,
+        acks_early: bool,
         cx: &mut Context,
     ) {
         // "Leader epochs are stamped on messages as they enter the leader" (KIP-101).
@@ -108,7 +109,7 @@ impl Broker {
         let write = cx.write(Record::Entry(entry.clone()));
         self.log.push(entry, write);
         cx.event(Event::Append).epoch(self.partition.epoch).index(self.log.last_index()).emit();
-        if alone {
+        if acks_early {
             let reply = Message::Reply(id, ClientReply::Result(Answer::Done));
             cx.send(id.client, reply, self.after(write));
         }
@@ -116,8 +117,8 @@ impl Broker {
         self.answer_parked(false, cx);
     }
 
-    /// Consumers read up to the high-water mark. A new leader's may lie behind what an old one
-    /// has said; so it waits until it has caught up with its own log (KIP-207).
+    /// Serves a read as of the high-water mark. A new leader's mark may be lower than one that its
+    /// predecessor exposed, so reads wait until it covers the inherited log (KIP-207).
     pub(super) fn on_read(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         let wait = self.is_on(Rule::ReadAfterMark);
         let Role::Leader(leading) = &mut self.role else { return };
@@ -133,25 +134,25 @@ impl Broker {
 
     // ---- Followers ----
 
-    /// A follower asks for records and says by that what it has.
+    /// Handles a fetch, which also acknowledges all records up to `fetch.end`.
     pub(super) fn on_fetch(&mut self, from: NodeId, fetch: &Fetch, cx: &mut Context) {
         let (now_us, epoch) = (cx.now_us(), self.partition.epoch);
         let Role::Leader(leading) = &mut self.role else { return };
         if fetch.epoch != epoch {
-            return; // it follows another leader, or another time of this one (KIP-320)
+            return; // The fetch is for a different leader epoch (KIP-320).
         }
         let Some(follower) = leading.followers.get_mut(from.index()) else { return };
         follower.end = fetch.end;
         (follower.parked, follower.has_fetched) = (true, true);
         if fetch.end >= follower.seen {
-            follower.caught_us = now_us; // it has all that there was when it was answered last
+            follower.caught_us = now_us; // It has caught up with the last response.
         }
         self.change_isr(false, cx);
         self.answer_parked(false, cx);
     }
 
-    /// Fetches that wait are answered when there are records or a new high-water mark, or, with
-    /// `all`, because they have waited long enough.
+    /// Answers the waiting fetches for which there are new records or a new high-water mark. With
+    /// `all`, it answers every waiting fetch.
     pub(super) fn answer_parked(&mut self, all: bool, cx: &mut Context) {
         let last = self.log.last_index();
         for peer in cx.peers() {
@@ -174,8 +175,8 @@ impl Broker {
         }
     }
 
-    /// Where does this epoch end? "The leader responds with the largest epoch less than or equal
-    /// to the requested epoch and the end offset of this epoch" (KIP-279).
+    /// Tells a follower where an epoch ends. "The leader responds with the largest epoch less than
+    /// or equal to the requested epoch and the end offset of this epoch" (KIP-279).
     pub(super) fn on_epoch_request(
         &mut self,
         from: NodeId,
@@ -186,8 +187,8 @@ impl Broker {
         if !self.leads() || epoch != self.partition.epoch {
             return;
         }
-        let (_, behind) = self.log.range_of(asked);
-        let end = behind - 1;
+        let (_, past_end) = self.log.range_of(asked);
+        let end = past_end - 1;
         let found = self.log.epoch_at(end).unwrap_or(0);
         let answer = EpochEnd { epoch, session, asked, found, end };
         cx.send(from, Message::EpochEnd(answer), WriteId::NONE);
@@ -195,18 +196,18 @@ impl Broker {
 
     // ---- In-sync replicas and the high-water mark ----
 
-    /// Each tick: empty answers for those who wait, and a look at who lags.
-    pub(super) fn lead_on(&mut self, cx: &mut Context) {
+    /// On each tick, the leader checks for lagging followers and answers all waiting fetches.
+    pub(super) fn leader_tick(&mut self, cx: &mut Context) {
         if self.leads() {
             self.change_isr(true, cx);
             self.answer_parked(true, cx);
         }
     }
 
-    /// Who has not caught up for `replica-lag` leaves the in-sync replicas, who has reached the
-    /// high-water mark and the start of this epoch comes back. The controller decides; with
-    /// `again` it is asked once more.
-    fn change_isr(&mut self, again: bool, cx: &mut Context) {
+    /// Asks the controller to update the in-sync replicas. A follower is removed if it has lagged
+    /// for `replica-lag`, and added once it reaches both the high-water mark and the start of this
+    /// epoch. With `again`, an unanswered request is repeated.
+    fn change_isr(&mut self, resend: bool, cx: &mut Context) {
         let (now_us, me, mark) = (cx.now_us(), cx.id(), self.mark);
         let Role::Leader(leading) = &mut self.role else { return };
         let mut isr = self.partition.isr;
@@ -221,7 +222,7 @@ impl Broker {
             }
         }
         let open = isr != self.partition.isr || leading.asked != Brokers::default();
-        if open && (again || leading.wanted != Some(isr)) {
+        if open && (resend || leading.wanted != Some(isr)) {
             leading.wanted = Some(isr);
             leading.asked = leading.asked.or(isr);
             let wanted = Partition { isr, ..self.partition };
@@ -246,9 +247,10 @@ impl Broker {
         }
     }
 
-    /// Those who must have a record before it counts: "always assume the most conservative
-    /// current ISR when advancing the high watermark given a pending update" (KIP-497).
-    pub(in crate::kafka) fn demanded(&self) -> Brokers {
+    /// The replicas that must have a record before it is committed: "always assume the most
+    /// conservative current ISR when advancing the high watermark given a pending update"
+    /// (KIP-497).
+    pub(in crate::kafka) fn required_replicas(&self) -> Brokers {
         let Role::Leader(leading) = &self.role else { return self.partition.isr };
         match leading.wanted {
             Some(wanted) if !self.is_on(Rule::ConfirmIsr) => wanted,
@@ -264,17 +266,18 @@ impl Broker {
     }
 
     /// Whether a client's read waits for the high-water mark.
-    pub(in crate::kafka) fn reads_for(&self, id: RequestId) -> bool {
+    pub(in crate::kafka) fn has_waiting_read(&self, id: RequestId) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
         leading.reads.iter().any(|(known, _)| *known == id)
     }
 
-    /// The high-water mark is the lowest log end of those who must have it. It never goes back.
+    /// Advances the high-water mark to the lowest log end among the required replicas. It never
+    /// moves back.
     pub(super) fn advance_mark(&mut self, cx: &mut Context) {
         if !self.leads() {
             return;
         }
-        let ends = self.demanded().iter().map(|node| self.end_of(node, cx.id()));
+        let ends = self.required_replicas().iter().map(|node| self.end_of(node, cx.id()));
         let lowest = ends.min().unwrap_or(0);
         let lowest = lowest.min(self.log.last_index());
         if lowest <= self.mark {

@@ -26,19 +26,19 @@ pub struct Invariants {
     pub(in crate::kafka) deliveries: Chunked<(NodeId, LogId, u64)>,
     /// For each server that waits for joins: its leader epoch, the generation, and since when.
     rebalances: Vec<Option<(u64, u64, u64)>>,
-    /// The record that each check first objected to.
+    /// The first record that violated each check.
     pub(super) culprits: Vec<(Invariant, LogId, u64)>,
     examined: Examined,
 }
 
-/// What is known of one log.
+/// The checker's record of one log.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
     pub log: LogId,
     replication: kafka::Invariants,
     /// The committed records, each with the number of records committed before it in any partition.
     pub records: Chunked<(Entry, u64)>,
-    /// The greatest stamp of each producer among them.
+    /// Each producer's greatest stamp among the committed records.
     newest: Vec<Stamp>,
     /// One more than the highest offset that any consumer has processed.
     pub processed: u64,
@@ -212,7 +212,7 @@ impl Invariants {
 
     fn ledger(&mut self, log: LogId) -> &mut Ledger {
         let found = self.ledgers.binary_search_by_key(&log, |ledger| ledger.log);
-        let (Ok(place) | Err(place)) = found;
+        let (Ok(index) | Err(index)) = found;
         if found.is_err() {
             let ledger = Ledger {
                 log,
@@ -223,9 +223,9 @@ impl Invariants {
                 group_offset: 0,
                 owners: Chunked::default(),
             };
-            self.ledgers.insert(place, ledger);
+            self.ledgers.insert(index, ledger);
         }
-        &mut self.ledgers[place]
+        &mut self.ledgers[index]
     }
 
     fn blame(&mut self, check: Invariant, log: LogId, offset: u64) {
@@ -454,8 +454,8 @@ impl Invariants {
     }
 }
 
-/// Any broker may be elected, so each one that has lost records must have caught up. A controller
-/// that has lost its own may elect one that was not in sync.
+/// Checks that every broker that lost records has caught up, because any of them may be elected. A
+/// controller that has lost its metadata may elect one that was not in sync.
 pub(in crate::kafka) fn examine_loss(view: &WorldView<Kafka>, check: u8) -> Remains {
     let checker = view.checker();
     let is_on = |ledger: &Ledger| ledger.replication.examined.count(check) > 0;

@@ -14,7 +14,7 @@ use crate::kit::*;
 pub struct Consumer {
     pub(super) config: Rc<Config>,
     routes: Routes,
-    /// It wants to be in the group. The commands `join` and `leave` change that.
+    /// Whether it wants to be in the group. The commands `join` and `leave` change that.
     pub(super) is_subscribed: bool,
     pub(super) phase: Phase,
     /// Its latest assignment, which it remembers during a rebalance for the sticky assignor.
@@ -177,7 +177,7 @@ impl Consumer {
             Some(&(log, _))
                 if !was_paused && cx.now_us() - self.polled_us > rebalance_timeout_us =>
             {
-                // What it has fetched from other partitions never reached the application.
+                // The records fetched from other partitions never reached the application.
                 self.backlog.retain(|(other, _)| *other == log);
                 self.phase = Phase::Stalled;
                 self.routes.send(LogId::OFFSETS, Api::Leave, cx);
@@ -343,7 +343,8 @@ impl Consumer {
         self.backlog.extend(records.iter().map(|record| (log, record.clone())));
     }
 
-    /// Only after the last record of a poll does it commit, and poll that partition again.
+    /// Finishes processing a record. After the last record of a poll, it commits and polls that
+    /// partition again.
     fn on_processed(&mut self, cx: &mut Context) {
         let log = self.backlog.first().map(|(log, _)| *log);
         let Some(cursor) = self.cursors.iter_mut().find(|cursor| Some(cursor.log) == log) else {

@@ -42,7 +42,7 @@ pub enum Phase {
 pub struct Member {
     pub subscription: Subscription,
     heard_us: u64,
-    /// It has sent its request for the current round of the rebalance.
+    /// Whether it has sent its request for the current round of the rebalance.
     pub is_waiting: bool,
 }
 
@@ -103,7 +103,7 @@ impl Coordinator {
         }
     }
 
-    fn place_of(&self, consumer: NodeId) -> Result<usize, usize> {
+    fn index_of(&self, consumer: NodeId) -> Result<usize, usize> {
         self.members.binary_search_by_key(&consumer, |member| member.subscription.consumer)
     }
 
@@ -112,14 +112,14 @@ impl Coordinator {
     }
 
     fn on_join(&mut self, subscription: &Subscription, cx: &mut Context) {
-        let found = self.place_of(subscription.consumer);
-        if let Ok(place) = found
+        let found = self.index_of(subscription.consumer);
+        if let Ok(index) = found
             && !self.is_joining()
             && subscription.generation < self.generation
         {
-            // The member has missed the response, or has restarted. Nothing needs to move.
-            self.members[place].heard_us = cx.now_us();
-            return self.send_joined(place, cx);
+            // The member missed the response or has restarted, so no rebalance is needed.
+            self.members[index].heard_us = cx.now_us();
+            return self.send_joined(index, cx);
         }
         self.start_rebalance(cx);
         // A member is ahead of the log only if an unclean election has lost records.
@@ -127,8 +127,8 @@ impl Coordinator {
         let member =
             Member { subscription: subscription.clone(), heard_us: cx.now_us(), is_waiting: true };
         match found {
-            Ok(place) => self.members[place] = member,
-            Err(place) => self.members.insert(place, member),
+            Ok(index) => self.members[index] = member,
+            Err(index) => self.members.insert(index, member),
         }
     }
 
@@ -172,7 +172,7 @@ impl Coordinator {
             self.generation += 1;
             self.enter(Phase::Syncing);
             cx.event(Event::Generation).epoch(self.generation).emit();
-            (0..self.members.len()).for_each(|place| self.send_joined(place, cx));
+            (0..self.members.len()).for_each(|index| self.send_joined(index, cx));
             if self.members.is_empty() {
                 self.save_generation(&[]);
             }
@@ -180,30 +180,30 @@ impl Coordinator {
     }
 
     fn on_leave(&mut self, consumer: NodeId, cx: &mut Context) {
-        if let Ok(place) = self.place_of(consumer) {
+        if let Ok(index) = self.index_of(consumer) {
             self.start_rebalance(cx);
-            self.members.remove(place);
+            self.members.remove(index);
         }
     }
 
-    fn send_joined(&self, place: usize, cx: &mut Context) {
-        let shown = self.members.iter().filter(|_| place == 0);
+    fn send_joined(&self, index: usize, cx: &mut Context) {
+        let shown = self.members.iter().filter(|_| index == 0);
         let members = shown.map(|member| member.subscription.clone()).collect();
         let joined = Api::Joined { generation: self.generation, members };
-        cx.send(self.members[place].subscription.consumer, Message::Api(joined), WriteId::NONE);
+        cx.send(self.members[index].subscription.consumer, Message::Api(joined), WriteId::NONE);
     }
 
-    /// The place of a member of the current generation. Any other consumer is told to rejoin.
+    /// The index of a member of the current generation. Any other consumer is told to rejoin.
     fn admit(&mut self, from: NodeId, generation: u64, cx: &mut Context) -> Option<usize> {
-        let place = self.place_of(from).ok().filter(|_| generation == self.generation);
-        match place {
-            Some(place) => self.members[place].heard_us = cx.now_us(),
+        let index = self.index_of(from).ok().filter(|_| generation == self.generation);
+        match index {
+            Some(index) => self.members[index].heard_us = cx.now_us(),
             None => {
                 let rejoin = Api::Rejoin { generation, is_fenced: true };
                 cx.send(from, Message::Api(rejoin), WriteId::NONE);
             }
         }
-        place
+        index
     }
 
     fn on_heartbeat(&mut self, from: NodeId, generation: u64, cx: &mut Context) {
@@ -217,21 +217,21 @@ impl Coordinator {
         if self.is_joining() {
             return self.on_heartbeat(from, generation, cx);
         }
-        let Some(place) = self.admit(from, generation, cx) else { return };
-        self.members[place].is_waiting = true;
+        let Some(index) = self.admit(from, generation, cx) else { return };
+        self.members[index].is_waiting = true;
         if self.phase == Phase::Syncing {
-            if place > 0 {
+            if index > 0 {
                 return;
             }
             // An earlier coordinator may have formed this generation too, with other members.
-            if proposed.is_empty() || proposed.iter().any(|it| self.place_of(it.1).is_err()) {
+            if proposed.is_empty() || proposed.iter().any(|it| self.index_of(it.1).is_err()) {
                 return self.start_rebalance(cx);
             }
             self.save_generation(proposed);
         }
-        for place in 0..self.members.len() {
-            if core::mem::take(&mut self.members[place].is_waiting) {
-                self.send_assignment(self.members[place].subscription.consumer);
+        for index in 0..self.members.len() {
+            if core::mem::take(&mut self.members[index].is_waiting) {
+                self.send_assignment(self.members[index].subscription.consumer);
             }
         }
     }
@@ -276,8 +276,8 @@ impl Coordinator {
 
     fn set_offset(&mut self, offset: Offset) {
         match self.offsets.binary_search_by_key(&offset.log, |known| known.log) {
-            Ok(place) => self.offsets[place] = offset,
-            Err(place) => self.offsets.insert(place, offset),
+            Ok(index) => self.offsets[index] = offset,
+            Err(index) => self.offsets.insert(index, offset),
         }
     }
 }

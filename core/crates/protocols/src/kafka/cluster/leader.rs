@@ -10,7 +10,7 @@ use crate::kafka::declare::Event;
 use crate::kit::*;
 use crate::machine::Command;
 
-/// A poll returns at most so many records, like Kafka's `max.poll.records`.
+/// The maximum number of records that a poll returns, like Kafka's `max.poll.records`.
 const POLL_RECORDS_MAX: u64 = 3;
 
 #[derive(Clone, Debug)]
@@ -74,7 +74,7 @@ impl Leader {
         false
     }
 
-    /// The batch is now the last entry of the log.
+    /// Remembers and acknowledges a batch that has just been appended to the log.
     pub fn appended(&mut self, stamp: Stamp, broker: &Broker, cx: &mut Context) {
         self.sequences.remember(stamp, broker.log.last_index());
         self.acknowledge(stamp, broker.log.last_index(), broker, cx);
@@ -90,7 +90,7 @@ impl Leader {
         }
     }
 
-    /// A retried request does not add a second copy of its response.
+    /// Queues a response until `index` is committed. A retried request does not add a second copy.
     fn respond_at(&mut self, index: u64, to: NodeId, response: Api) {
         if !self.responses.iter().any(|(_, known, same)| (*known, same) == (to, &response)) {
             self.responses.push((index, to, response));

@@ -32,7 +32,7 @@ impl LogId {
         LogId { topic, partition: (hash % u32::from(partitions)) as u8 }
     }
 
-    /// The broker that is first in line to lead this log. They take turns, to spread the load.
+    /// The preferred leader of this log. The brokers take turns, to spread the load.
     pub(super) fn preferred_leader(self, servers: u16) -> NodeId {
         let brokers = servers - 1;
         let turn = u16::from(self.topic) + u16::from(self.partition);
@@ -153,5 +153,5 @@ impl GroupRecord {
     }
 }
 
-/// The author of the records that no consumer has asked for.
+/// The placeholder client ID of records that no consumer requested.
 const NO_CONSUMER: NodeId = NodeId(u16::MAX);

@@ -24,7 +24,7 @@ pub enum Message {
 pub enum Api {
     /// Asks a server which partitions exist and who leads them.
     Lookup,
-    /// The answer to that, and to any request that reaches a server that is not the leader.
+    /// The response to a `Lookup`, or to any request that reaches a server that is not the leader.
     Leaders(Vec<Route>),
     /// A batch of one record, which is a `Put` of its key and value.
     Produce {
@@ -65,8 +65,8 @@ pub enum Api {
         generation: u64,
         assignment: Assignment,
     },
-    /// A member's partitions with their committed offsets, and the size of the topics that the
-    /// assignment was made for.
+    /// A member's partitions with their committed offsets, and the number of partitions per topic
+    /// that the assignment was made for.
     Assigned {
         generation: u64,
         offsets: Vec<(LogId, u64)>,
@@ -75,7 +75,8 @@ pub enum Api {
     Heartbeat {
         generation: u64,
     },
-    /// The group is rebalancing. A fenced consumer is too late to commit anything first.
+    /// The group is rebalancing, so the consumer must join again. A fenced consumer can no longer
+    /// commit its offsets before it does so.
     Rejoin {
         generation: u64,
         is_fenced: bool,
@@ -110,7 +111,7 @@ pub struct Subscription {
 }
 
 impl Message {
-    /// What this message carries for the replication of a log.
+    /// The replication message for this log, if this message carries one.
     pub(in crate::kafka) fn about(&self, log: LogId) -> Option<&kafka::Message> {
         match self {
             Message::Plain(message) => Some(message),

@@ -42,7 +42,8 @@ use server::Server;
 pub(super) const PARTITIONS_MAX: u8 = 12;
 /// The most topics that a cluster can have.
 pub(super) const TOPICS_MAX: u8 = 4;
-/// A leader remembers so many batches of each producer, so no more than that may be in flight.
+/// How many batches a leader remembers for each producer, which is also the limit on those in
+/// flight.
 pub(super) const BATCHES_REMEMBERED: usize = 5;
 
 /// Parameters and rules of a run.
@@ -71,7 +72,7 @@ impl Config {
         self.topics > 1 || self.partitions > 1 || self.is_resizable || self.has_group
     }
 
-    /// The partitions of all topics, in order, if each topic has so many.
+    /// The partitions of all topics, in order, given the number of partitions per topic.
     fn partitions_of_topics(&self, partitions: u8) -> impl Iterator<Item = LogId> + use<> {
         let of_topic =
             move |topic| (0..partitions).map(move |partition| LogId { topic, partition });
@@ -167,7 +168,7 @@ impl Node {
     }
 }
 
-/// The latest leader of a log that is up.
+/// The leader of a log with the highest epoch, among the brokers that are up.
 pub(super) fn leader_of<'a>(
     view: &'a WorldView<kafka::Kafka>,
     log: LogId,

@@ -54,7 +54,7 @@ impl Display for Command {
 /// The result of an operation.
 #[derive(Clone, Debug)]
 pub enum Answer {
-    /// That of a key-value operation.
+    /// The result of a key-value operation.
     Store(machine::Answer),
     /// A record is in this partition, at this offset.
     Sent(LogId, u64),
@@ -63,7 +63,7 @@ pub enum Answer {
 }
 
 impl Answer {
-    /// The part that linearizability is about. The cluster's own checks judge what `send` does.
+    /// The part of the answer that is checked for linearizability. `send` has its own checks.
     fn of_store(&self) -> Option<&machine::Answer> {
         if let Answer::Store(answer) = self { Some(answer) } else { None }
     }

@@ -22,7 +22,7 @@ pub(super) struct Queue {
     pub log: LogId,
     /// Oldest first. The first is not acknowledged, and only the first `in-flight` have stamps.
     pub batches: Vec<Batch>,
-    /// The stamp given last. Without one, the next batch starts a new producer epoch.
+    /// The last stamp assigned. If there is none, the next batch starts a new producer epoch.
     last: Option<Stamp>,
     /// How often the first batch has timed out.
     timeouts: u32,
@@ -32,7 +32,7 @@ pub(super) struct Queue {
 pub(super) struct Batch {
     pub id: RequestId,
     pub record: machine::Command,
-    /// It is given when the batch is first sent, and every retry has the same one.
+    /// Assigned when the batch is first sent, and reused by every retry.
     pub stamp: Option<Stamp>,
     pub is_acknowledged: bool,
 }
@@ -124,7 +124,7 @@ impl Actor<Node> for Producer {
 }
 
 impl Producer {
-    fn place_of(&self, log: LogId) -> Option<usize> {
+    fn index_of(&self, log: LogId) -> Option<usize> {
         self.queues.iter().position(|queue| queue.log == log)
     }
 
@@ -134,21 +134,21 @@ impl Producer {
         if self.queues.is_empty() {
             self.routes.look_up(cx);
         }
-        let place = self.place_of(log).unwrap_or_else(|| {
+        let index = self.index_of(log).unwrap_or_else(|| {
             self.queues.push(Queue { log, batches: Vec::new(), last: None, timeouts: 0 });
             self.queues.len() - 1
         });
-        let batches = &mut self.queues[place].batches;
+        let batches = &mut self.queues[index].batches;
         batches.push(Batch { id, record: record.clone(), stamp: None, is_acknowledged: false });
         if batches.len() == 1 {
-            self.restart_timeout(place, cx);
+            self.restart_timeout(index, cx);
         }
-        self.fill_window(place, cx);
+        self.fill_window(index, cx);
     }
 
     /// Numbers and sends the next batches, as far as `in-flight` allows.
-    fn fill_window(&mut self, place: usize, cx: &mut Context) {
-        let Queue { log, batches, last, .. } = &mut self.queues[place];
+    fn fill_window(&mut self, index: usize, cx: &mut Context) {
+        let Queue { log, batches, last, .. } = &mut self.queues[index];
         let window = batches.iter_mut().take(self.config.in_flight);
         for batch in window.filter(|batch| batch.stamp.is_none()) {
             let stamp = match *last {
@@ -164,15 +164,15 @@ impl Producer {
 
     /// Sends every unacknowledged batch again, in order.
     fn resend(&self, log: LogId, cx: &mut Context) {
-        let Some(place) = self.place_of(log) else { return };
-        for batch in self.queues[place].batches.iter().filter(|batch| !batch.is_acknowledged) {
+        let Some(index) = self.index_of(log) else { return };
+        for batch in self.queues[index].batches.iter().filter(|batch| !batch.is_acknowledged) {
             let Some(stamp) = batch.stamp else { break };
             self.routes.send(log, Api::Produce { log, stamp, record: batch.record.clone() }, cx);
         }
     }
 
-    fn restart_timeout(&mut self, place: usize, cx: &mut Context) {
-        let queue = &mut self.queues[place];
+    fn restart_timeout(&mut self, index: usize, cx: &mut Context) {
+        let queue = &mut self.queues[index];
         queue.timeouts = 0;
         if queue.batches.is_empty() {
             cx.cancel_timer(Timer::Resend(queue.log));
@@ -181,23 +181,24 @@ impl Producer {
         }
     }
 
-    /// The places of the queue and the batch that wait for a response about this stamp.
+    /// The indexes of the queue and of the unacknowledged batch with this stamp.
     fn awaiting(&self, log: LogId, stamp: Stamp) -> Option<(usize, usize)> {
-        let place = self.place_of(log)?;
-        let mut batches = self.queues[place].batches.iter();
-        Some((place, batches.position(|it| it.stamp == Some(stamp) && !it.is_acknowledged)?))
+        let index = self.index_of(log)?;
+        let mut batches = self.queues[index].batches.iter();
+        Some((index, batches.position(|it| it.stamp == Some(stamp) && !it.is_acknowledged)?))
     }
 
     fn on_produced(&mut self, log: LogId, stamp: Stamp, offset: u64, cx: &mut Context) {
-        let Some((place, position)) = self.awaiting(log, stamp) else { return };
-        let batches = &mut self.queues[place].batches;
+        let Some((index, position)) = self.awaiting(log, stamp) else { return };
+        let batches = &mut self.queues[index].batches;
         batches[position].is_acknowledged = true;
         finish(batches[position].id, Answer::Sent(log, offset), cx);
-        // The window moves only with its oldest batch. Otherwise the leader could forget that one.
+        // The window advances only when its oldest batch is acknowledged. Otherwise the leader
+        // could forget that batch before its retry arrives.
         if position == 0 {
             batches.drain(..batches.iter().take_while(|batch| batch.is_acknowledged).count());
-            self.restart_timeout(place, cx);
-            self.fill_window(place, cx);
+            self.restart_timeout(index, cx);
+            self.fill_window(index, cx);
         }
     }
 
@@ -209,10 +210,10 @@ impl Producer {
     }
 
     fn on_timeout(&mut self, log: LogId, cx: &mut Context) {
-        let Some(place) = self.place_of(log) else { return };
+        let Some(index) = self.index_of(log) else { return };
         let policy = self.config.replication.patience;
         self.routes.look_up(cx);
-        let queue = &mut self.queues[place];
+        let queue = &mut self.queues[index];
         queue.timeouts += 1;
         if queue.timeouts < policy.tries {
             cx.event(Event::Resend).peer(self.routes.leader(log)).emit();
@@ -227,8 +228,8 @@ impl Producer {
             }
         }
         queue.last = None;
-        self.restart_timeout(place, cx);
-        self.fill_window(place, cx);
+        self.restart_timeout(index, cx);
+        self.fill_window(index, cx);
     }
 }
 

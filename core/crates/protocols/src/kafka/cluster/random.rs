@@ -4,7 +4,7 @@
 use crate::kit::*;
 use alloc::format;
 
-/// The parameters that mean nothing to a run with one partition and no consumers.
+/// The parameters that have no effect on a run with one partition and no consumers.
 const CLUSTER_PARAMETERS: [&str; 7] = [
     "partitions",
     "resizable",
@@ -32,7 +32,7 @@ pub fn adjust(draft: &mut Draft, latency_us: u64, rng: &mut Rng) {
     let consumers = draft.get("set consumers").and_then(|count| count.parse().ok());
     let consumers = consumers.unwrap_or(*rng.pick(&[0, 1, 2, 2, 3, 3]));
     draft.put(format!("set consumers {consumers}"));
-    // A resizable topic promises less, so most runs do without.
+    // Resizable topics have fewer guarantees, so most runs turn resizing off.
     if rng.percent(50) {
         draft.put("set resizable off");
     }

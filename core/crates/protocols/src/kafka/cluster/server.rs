@@ -24,12 +24,12 @@ pub struct Server {
     bundles: Vec<Bundle>,
 }
 
-/// A server's part in one log.
+/// A server's replica of one log.
 #[derive(Clone, Debug)]
 pub(super) struct Replica {
     pub log: LogId,
     pub node: kafka::Node,
-    /// It is there while the broker leads this log, and has the broker's epoch.
+    /// Present while the broker leads this log, and created again for each leader epoch.
     pub leader: Option<Leader>,
 }
 
@@ -83,11 +83,11 @@ impl Server {
     }
 
     fn on_batch(&mut self, log: LogId, stamp: Stamp, record: &Command, cx: &mut Context) {
-        let Ok(place) = self.place_of(log) else { return };
-        let Some((leader, broker)) = self.replicas[place].leading() else { return };
+        let Ok(index) = self.index_of(log) else { return };
+        let Some((leader, broker)) = self.replicas[index].leading() else { return };
         if leader.accepts(stamp, broker, &self.config, cx) {
-            self.append(place, stamp.as_id(), record, cx);
-            if let Some((leader, broker)) = self.replicas[place].leading() {
+            self.append(index, stamp.as_id(), record, cx);
+            if let Some((leader, broker)) = self.replicas[index].leading() {
                 leader.appended(stamp, broker, cx);
             }
         }
@@ -135,11 +135,12 @@ impl Server {
 
 /// Running each log's replication.
 impl Server {
-    fn place_of(&self, log: LogId) -> Result<usize, usize> {
+    fn index_of(&self, log: LogId) -> Result<usize, usize> {
         self.replicas.binary_search_by_key(&log, |replica| replica.log)
     }
 
-    /// Boots the replicas that it lacks for topics of so many partitions, each from its own records.
+    /// Boots any missing replicas for this number of partitions per topic, each from its own
+    /// records.
     fn open_logs(
         &mut self,
         partitions: u8,
@@ -149,7 +150,7 @@ impl Server {
         self.partitions = self.partitions.max(partitions);
         let offsets = self.config.has_group.then_some(LogId::OFFSETS);
         for log in self.config.partitions_of_topics(self.partitions).chain(offsets) {
-            let Err(place) = self.place_of(log) else { continue };
+            let Err(index) = self.index_of(log) else { continue };
             let mut records = disk.iter().filter_map(|stored| match stored {
                 Stored::Record(it) => (it.log == log).then_some(Stored::Record(&it.record)),
                 Stored::Torn => Some(Stored::Torn),
@@ -170,14 +171,14 @@ impl Server {
                     Broker::boot(config, &mut records, inner).map(kafka::Node::Broker)
                 };
             });
-            self.replicas.insert(place, Replica { log, node: booted?, leader: None });
+            self.replicas.insert(index, Replica { log, node: booted?, leader: None });
             self.carry_out(log, effects, cx);
         }
         Ok(())
     }
 
-    fn drive(&mut self, place: usize, cx: &mut Context, step: Step) {
-        let (replica, mut effects) = (&mut self.replicas[place], Vec::new());
+    fn drive(&mut self, index: usize, cx: &mut Context, step: Step) {
+        let (replica, mut effects) = (&mut self.replicas[index], Vec::new());
         cx.run_nested(&mut effects, |inner| step(&mut replica.node, inner));
         let leading = replica.broker().filter(|broker| broker.leads());
         if leading.map(|it| it.partition.epoch) != replica.leader.as_ref().map(|it| it.epoch) {
@@ -189,17 +190,17 @@ impl Server {
     }
 
     fn drive_log(&mut self, log: LogId, cx: &mut Context, step: Step) {
-        if let Ok(place) = self.place_of(log) {
-            self.drive(place, cx, step);
+        if let Ok(index) = self.index_of(log) {
+            self.drive(index, cx, step);
         }
     }
 
     fn drive_all(&mut self, cx: &mut Context, step: Step) {
-        (0..self.replicas.len()).for_each(|place| self.drive(place, cx, step));
+        (0..self.replicas.len()).for_each(|index| self.drive(index, cx, step));
     }
 
-    fn append(&mut self, place: usize, id: RequestId, command: &Command, cx: &mut Context) {
-        self.drive(place, cx, &mut |node, inner| {
+    fn append(&mut self, index: usize, id: RequestId, command: &Command, cx: &mut Context) {
+        self.drive(index, cx, &mut |node, inner| {
             if let kafka::Node::Broker(broker) = node {
                 broker.append(id, command, false, inner);
             }
@@ -221,7 +222,8 @@ impl Server {
                 Effect::SetTimer(timer, at_us) => cx.set_timer(own(timer), at_us - cx.now_us()),
                 Effect::CancelTimer(timer) => cx.cancel_timer(own(timer)),
                 Effect::Mark(mark) => cx.mark(mark.event, mark.peer, mark.epoch, mark.index),
-                // The simulator follows one order of operations, and searches for the others.
+                // The simulator tracks the apply order of only one log. For the others it searches
+                // for a linearization.
                 Effect::Applied { .. } | Effect::Read { .. } if log != LogId::FIRST => {}
                 Effect::Applied { index, request } => cx.applied(index, request),
                 Effect::Read { index, request } => cx.read_at(index, request),
@@ -254,14 +256,15 @@ impl Server {
         }
     }
 
-    /// Ends every step: the leaders catch up with their logs, and the bundles leave.
+    /// Ends every step: the leaders append and respond to what is pending, and the bundles are
+    /// sent.
     fn finish_step(&mut self, cx: &mut Context) {
-        for place in 0..self.replicas.len() {
-            let Some((leader, broker)) = self.replicas[place].leading() else { continue };
+        for index in 0..self.replicas.len() {
+            let Some((leader, broker)) = self.replicas[index].leading() else { continue };
             for (id, command) in leader.coordinate(broker, cx) {
-                self.append(place, id, &command, cx);
+                self.append(index, id, &command, cx);
             }
-            if let Some((leader, broker)) = self.replicas[place].leading() {
+            if let Some((leader, broker)) = self.replicas[index].leading() {
                 leader.respond(broker, cx);
             }
         }

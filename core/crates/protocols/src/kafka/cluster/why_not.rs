@@ -60,7 +60,7 @@ fn unacknowledged(
     sentences.into_iter().map(|sentence| Reason::new(sentence, "")).chain(hindrance).collect()
 }
 
-/// Whom a rebalance is waiting for.
+/// Explains which consumers a rebalance is waiting for.
 pub fn rebalance(view: &WorldView<Kafka>) -> Option<WhyNot> {
     let (id, _) = leader_of(view, LogId::OFFSETS)?;
     let Node::Server(server) = view.process(id)? else { return None };

@@ -26,7 +26,7 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
     }
 }
 
-/// A leader that has a record which is not committed yet, and the same when it is.
+/// The world just before and just after a record is committed, and the leader's ID.
 fn before_and_after_a_commit() -> (World, World, NodeId) {
     let text = "protocol kafka\nnodes 4\nset flush sync\nclient c1\nat 1s c1 append x 1";
     let mut world = testing::world::<Kafka>(text);
@@ -49,7 +49,7 @@ fn before_and_after_a_commit() -> (World, World, NodeId) {
 }
 
 #[test]
-fn a_second_leader_of_an_epoch_is_seen() {
+fn a_second_leader_of_an_epoch_is_detected() {
     let (_, world, leader) = before_and_after_a_commit();
     let mut witness = Witness::<Kafka>::new(&world);
     witness.sees(&world, leader, leader, &[]);
@@ -60,7 +60,7 @@ fn a_second_leader_of_an_epoch_is_seen() {
 }
 
 #[test]
-fn a_mark_that_goes_back_is_seen() {
+fn a_decreasing_high_water_mark_is_detected() {
     let (before, after, leader) = before_and_after_a_commit();
     let mut witness = Witness::<Kafka>::new(&after);
     witness.sees(&before, leader, leader, &[]);
@@ -71,10 +71,10 @@ fn a_mark_that_goes_back_is_seen() {
 }
 
 #[test]
-fn a_commit_that_is_on_no_disk_is_seen() {
+fn a_commit_that_is_on_no_disk_is_detected() {
     let (before, after, leader) = before_and_after_a_commit();
     let mut witness = Witness::<Kafka>::new(&after);
-    // The witness finds every disk empty.
+    // To the witness, every disk is empty.
     witness.boots(&before, leader);
     witness.sees(&after, leader, leader, &[]);
     assert!(witness.objects("Durability"));

@@ -1,4 +1,4 @@
-//! Kafka's replication as its clients and its checks see it.
+//! Tests of Kafka's replication, through its clients and its checks.
 
 mod bugs;
 mod promises;
@@ -26,7 +26,7 @@ expect answered 20",
 }
 
 #[test]
-fn with_too_few_in_sync_nothing_is_taken() {
+fn writes_are_rejected_with_too_few_in_sync_replicas() {
     passes(
         "protocol kafka
 nodes 3
@@ -44,9 +44,9 @@ expect linearizable",
     );
 }
 
-/// n3 is in sync when the record is taken, and no longer when the high-water mark passes it.
+/// n3 is in sync when the record is appended, but not when the high-water mark passes it.
 #[test]
-fn what_too_few_have_in_the_end_is_not_confirmed() {
+fn a_record_committed_on_too_few_replicas_is_not_acknowledged() {
     const ALONE: &str = "protocol kafka
 nodes 3
 latency 20ms

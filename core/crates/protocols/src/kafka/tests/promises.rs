@@ -12,7 +12,7 @@ fn trial(lines: &str, system: System, seeds: Range<u64>, nodes: (u64, u64)) -> T
 
 #[test]
 #[ignore = "long"]
-fn acks_all_keeps_everything_in_the_declared_system() {
+fn acks_all_keeps_every_guarantee_within_the_fault_model() {
     let tried = trial("set acks all", System::Calm, seeds(), (2, 5));
     assert_eq!(tried.names(), [""; 0], "all of it is promised");
     assert!(tried.answered > 20 * RUNS);
@@ -20,7 +20,7 @@ fn acks_all_keeps_everything_in_the_declared_system() {
 
 #[test]
 #[ignore = "long"]
-fn acks_all_keeps_what_is_acknowledged_whatever_the_network_does() {
+fn acks_all_loses_no_acknowledged_record_on_any_network() {
     let tried = trial("set acks all", System::Wild, seeds(), (3, 5));
     assert!(tried.names().iter().all(|name| *name == "Linearizable"), "{:?}", tried.broken);
     assert!(tried.answered > 5 * RUNS);
@@ -28,7 +28,7 @@ fn acks_all_keeps_what_is_acknowledged_whatever_the_network_does() {
 
 #[test]
 #[ignore = "long"]
-fn every_setting_keeps_what_leader_epochs_give() {
+fn the_guarantees_of_leader_epochs_hold_with_every_setting() {
     for lines in [
         "set acks leader",
         "set acks leader\nset unclean on",

@@ -12,7 +12,7 @@ use happens_before_primitives::order::CompactSort;
 /// A point's dot is the value. Its labels are the key, the [`Cause`], the node that it came from,
 /// the write's ID and its version.
 const ARRIVALS: &str = "arrivals";
-/// The key of a replica's latest arrival, and the IDs of the writes that it then stored under it.
+/// The key of a replica's latest arrival, and the IDs of the writes then stored for that key.
 const ON_DISK: &str = "on disk";
 /// At most this many siblings of a key are drawn at one replica.
 const SIBLINGS_MAX: usize = 4;
@@ -108,7 +108,7 @@ fn request<'a>(view: &'a View, client: NodeId, verb: &str) -> Option<&'a str> {
     open.last()?.request.strip_prefix(verb)
 }
 
-/// What a client had seen of a key, and then the write that a replica has accepted from it.
+/// The version vector of an accepted write: its client's context plus the write's own dot.
 fn version_vector(view: &View, key: &str, accepted: &TraceEvent) -> String {
     let seen = match view.process(accepted.peer) {
         Some(Node::Client(client)) => client.seen.iter().find(|(known, _)| &**known == key),

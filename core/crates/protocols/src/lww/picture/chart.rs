@@ -60,7 +60,7 @@ impl<'a> Chart<'a> {
             let is_stored = arrival.is_stored(view, past, &key, &all);
             entries.push(Entry { arrival: arrival.clone(), column: times_us.len() - 1, is_stored });
         }
-        // What is still stored stays in the first column, however old it is.
+        // Older values that are still stored move to the first column.
         let hidden = times_us.len().saturating_sub(COLUMNS);
         entries.retain(|it| it.column >= hidden || it.is_stored);
         entries.iter_mut().for_each(|it| it.column = it.column.saturating_sub(hidden));
@@ -135,7 +135,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// From where a copy came to where it arrived.
+    /// An arrow from the source of a copy to the replica that received it.
     fn replication(&self, copy: &Entry) -> Option<Connector> {
         let Arrival { cause, from, id, value, .. } = &copy.arrival;
         let source = self.at(*from).find(|it| it.arrival.id == *id && it.column < copy.column)?;
@@ -143,7 +143,7 @@ impl<'a> Chart<'a> {
         cause.is_copy().then(|| Connector::new(source.name(), copy.name(), chip))
     }
 
-    /// Why a write that its replica no longer has lost to the one that is stored.
+    /// Explains why a discarded write lost to the one that is stored.
     fn loss(&self, loser: &Entry) -> Option<Note> {
         let winner = self.at(loser.arrival.replica).rfind(|it| it.is_stored)?;
         let (lost, won) = (&loser.arrival, &winner.arrival);

@@ -1,4 +1,4 @@
-//! Redlock by the cases of the argument about it.
+//! Tests of the cases from the debate about Redlock's safety.
 
 mod explanations;
 
@@ -19,18 +19,18 @@ fn text(name: &str) -> &'static str {
     CATALOGUE.iter().find(|entry| entry.name == name).expect("in the catalogue").text
 }
 
-/// Cases F3: the clock of one of five, and a majority for each of two clients. By a clock that
-/// is not set there is one holder.
+/// Case F3: the clock of one of five instances jumps, so two clients each get a majority. With a
+/// monotonic clock there is only one holder.
 #[test]
-fn a_clock_that_is_set_makes_two_holders() {
+fn a_clock_jump_makes_two_holders() {
     assert!(violated(text("redlock-clock")).contains(&"One holder"));
     let steady = text("redlock-clock").replace("set ttl 2s", "set ttl 2s\nset clock monotonic");
     assert!(!violated(&steady).contains(&"One holder"));
 }
 
-/// c1's write is lost. When it asks again its time is over, and c2 has written.
+/// c1's write is lost. By the time it could retry, its lock has expired and c2 has written.
 #[test]
-fn who_writes_again_looks_at_the_time_again() {
+fn a_client_checks_its_lease_before_it_retries_a_write() {
     let text = "protocol redlock\nnodes 5\nlatency 5ms\nclient c1\nclient c2\n\
                 at 100ms c1 edit x a\nat 150ms cut c1->s1\nat 1400ms c2 edit x b\nat 1600ms heal\n\
                 end 4s\nexpect answered 2";
@@ -40,9 +40,9 @@ fn who_writes_again_looks_at_the_time_again() {
     assert!(run.verdicts().iter().all(|verdict| !verdict.fails), "{:?}", run.verdicts());
 }
 
-/// A pause needs no second holder to corrupt the file; a store that compares is not impressed.
+/// A pause corrupts the file even without a second holder. Compare-and-set prevents that.
 #[test]
-fn a_pause_passes_every_check_but_the_stores() {
+fn a_pause_loses_an_update_unless_the_store_checks_versions() {
     assert_eq!(violated(text("redlock-pause")), ["No lost update", "Linearizable"]);
     assert!(violated(text("redlock-compared")).is_empty());
 }

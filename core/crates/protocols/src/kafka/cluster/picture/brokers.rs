@@ -9,7 +9,7 @@ use crate::kit::figure::{Direction, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// A partition shows so many of its latest records.
+/// How many of its latest records a partition shows.
 const RECORDS_MAX: u64 = 5;
 
 fn end(view: &View, ledger: &Ledger) -> u64 {

@@ -8,7 +8,7 @@ use crate::kit::figure::{Connector, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// A consumer shows so many records, if they are among the last `DELIVERIES_SEARCHED`.
+/// How many records a consumer shows, taken from the last `DELIVERIES_SEARCHED` deliveries.
 const DELIVERIES_SHOWN: usize = 3;
 const DELIVERIES_SEARCHED: usize = 100;
 
@@ -44,7 +44,7 @@ pub(super) fn part(view: &View, id: NodeId) -> Part {
     frame.with_all((!chips.is_empty()).then_some(cells))
 }
 
-/// From each partition to every consumer that believes it owns it.
+/// An arrow from each partition to every consumer that believes it owns it.
 pub(super) fn arrows(view: &View) -> Vec<Connector> {
     let mut arrows = Vec::new();
     for id in view.services() {

@@ -18,12 +18,12 @@ use alloc::format;
 
 type View<'a> = WorldView<'a, Kafka>;
 
-/// The track of a partition's lag. Its node is the number of the log.
+/// The track of a partition's consumer lag. The log's number serves as its node ID.
 const LAG: &str = "lag";
-/// So many partitions are drawn, and so many of a producer's batches.
+/// The maximum number of partitions drawn, and of batches drawn for each producer.
 const PARTITIONS_MAX: usize = 8;
 const BATCHES_MAX: usize = 4;
-/// More partitions than this need the room that the plot would take.
+/// With more partitions than this, there is no room for the plot.
 const PLOTTED_MAX: u8 = 2;
 
 fn colour(log: LogId) -> u64 {

@@ -92,8 +92,8 @@ impl Actor<Node> for Server {
 
     fn share_with(&mut self, earlier: &Self) {
         for replica in &mut self.replicas {
-            if let Ok(place) = earlier.place_of(replica.log) {
-                replica.node.share_with(&earlier.replicas[place].node);
+            if let Ok(index) = earlier.index_of(replica.log) {
+                replica.node.share_with(&earlier.replicas[index].node);
             }
         }
     }
@@ -101,7 +101,7 @@ impl Actor<Node> for Server {
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let weight = |replica: &Replica| {
             let later =
-                later.and_then(|it| Some(&it.replicas[it.place_of(replica.log).ok()?].node));
+                later.and_then(|it| Some(&it.replicas[it.index_of(replica.log).ok()?].node));
             size_of::<Replica>() + replica.node.heap_size(later)
         };
         self.replicas.iter().map(weight).sum()

@@ -1,4 +1,4 @@
-//! Partitions, producers and the consumer group, as scenarios see them.
+//! Scenario tests of partitions, producers and the consumer group.
 
 mod groups;
 mod producers;
