@@ -1,5 +1,5 @@
-// The GitHub Action, as far as it goes without GitHub: the commands of its steps, in their order, over
-// a small repository whose documentation is true, and then is not.
+// Tests the GitHub Action without GitHub, by running its steps in order on a small repository:
+// first with passing documentation, and then with failing documentation.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -21,7 +21,10 @@ const [matcher] = JSON.parse(
 const place = mkdtempSync(join(tmpdir(), "happens-before-action-"));
 const GOOD = "protocol raft\nseed 3\nend 1s\nexpect leader\n";
 
-/** What GitHub puts in the place of an expression. @param {string} text */
+/**
+ * Expands expressions as GitHub would.
+ * @param {string} text
+ */
 function filled(text, paths = action.inputs.paths.default) {
   const values = { "github.action_path": ROOT, "inputs.paths": paths };
   return text.replaceAll(/\$\{\{ *(.+?) *\}\}/g, (_, name) => {

@@ -1,17 +1,17 @@
-// What the page would draw for a scenario, computed under Node.
+// Computes under Node the drawings that the page would show for a scenario.
 import { HORIZON_US, loadEngine } from "../scripts/lib/engine.mjs";
 import type { Beats } from "../web/engine/interface.js";
 import { NEAR } from "../web/player/stage/distance.js";
 import { fitPicture, hasFigure, isServiceMap, type Size } from "../web/player/stage/fit.js";
 
 export interface Drawing {
-  /** The scenario, instant and room, for the message of a failure. */
+  /** The scenario, time and size, for failure messages. */
   readonly place: string;
   readonly markup: string;
   readonly size: Size;
   /** It is the ring and log table, which has a fixed size and shortens long values on purpose. */
   readonly isLogs: boolean;
-  /** It is a figure that needs more than its room. */
+  /** It is a figure that does not fit its container. */
   readonly overflows?: boolean;
 }
 
@@ -31,7 +31,7 @@ export function drawingsOf(name: string, text: string, rooms: readonly Size[]): 
       const isLogs = picture.diagram === undefined;
       // On a phone, a design's plots are below the fold.
       const mayScroll = isServiceMap(picture) && !isWide;
-      // So may "How it happened" be, as long as the figure itself is in view.
+      // "How it happened" may be below the fold too, as long as the figure itself is in view.
       const [, , right = 0, bottom = 0] = picture.diagram?.area ?? [];
       const isFigureInView = right <= room.width && bottom <= room.height;
       const overflows = scrolls && hasFigure(picture) && !mayScroll && !isFigureInView;

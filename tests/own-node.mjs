@@ -32,8 +32,10 @@ node.main();`;
   return `# Echo\n\n\`\`\`happens-before\n${scenario}\`\`\`\n`;
 }
 
-/** Prints how far it has got, so that the digest covers the exact point at which a limit ends it.
- * @param {string} code */
+/**
+ * Prints its progress, so that the digest covers the exact point at which a limit ends it.
+ * @param {string} code
+ */
 const endless = (code) =>
   `for (let n = 0; ; n++) { if (n % 1000 === 0) console.error(n); ${code} }`;
 

@@ -1,4 +1,5 @@
-// Where every random test gets its numbers, so that `--new-seeds` and `--first-seed` reach them all.
+// The source of random numbers for every test, so that `--new-seeds` and `--first-seed` affect them
+// all.
 
 const given = process.env["HAPPENS_BEFORE_FIRST_SEED"] ?? "0";
 if (!/^\d{1,15}$/.test(given))

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 #[test]
-fn a_run_tells_its_story_and_its_verdicts() {
+fn a_run_prints_its_captions_and_its_verdicts() {
     let said = call(&["run", "-"], GOOD);
     assert_eq!(said.code, HOLDS, "{}", said.err);
     for part in ["Good\nraft, 3 nodes, seed 7\n", "leads.”", "“In term 1.”", "> crash leader (n"]
@@ -58,7 +58,7 @@ fn a_run_reports_its_measurements() {
 }
 
 #[test]
-fn a_crowd_is_not_told_one_by_one() {
+fn the_role_changes_of_a_large_cluster_are_summarised() {
     let town = "protocol gossip\nnodes 200\nseed 1\nclient c1\nat 30ms c1 tell x 1\nend 2s\n";
     let said = call(&["run", "-"], town);
     assert!(said.out.lines().count() < 40, "{}", said.out);
@@ -87,7 +87,7 @@ fn a_run_can_be_recorded() {
 }
 
 #[test]
-fn of_much_that_is_wrong_the_beginning_is_told() {
+fn only_the_first_errors_are_printed() {
     let said = call(&["run", "-"], &"protocol raft\n".repeat(1_000));
     assert_eq!(said.code, UNREADABLE);
     assert_eq!(said.err.matches("-->").count(), 20);
@@ -122,7 +122,7 @@ fn exit_codes() {
 }
 
 #[test]
-fn a_wrong_line_is_shown_as_a_compiler_shows_it() {
+fn an_invalid_line_gets_a_compiler_style_diagnostic() {
     let said = call(&["run", "-"], &GOOD.replace("crash leader", "crsh leader"));
     assert_eq!((said.code, said.out.as_str()), (UNREADABLE, ""));
     assert!(said.err.contains(" --> -:6:10\n"), "{}", said.err);
@@ -146,7 +146,7 @@ fn a_test_reads_files_and_markdown_below_a_folder() {
 }
 
 #[test]
-fn a_test_fails_on_everything_that_is_not_true() {
+fn a_test_fails_on_unmet_expectations_and_on_ineffective_or_invalid_lines() {
     let idle = GOOD.replace("crash leader", "heal");
     let silent = GOOD.replace("when leader say", "when partition say");
     for (name, text, line, problem) in [
@@ -214,7 +214,7 @@ fn a_pinned_run_must_stay_the_same() {
 }
 
 #[test]
-fn a_pin_that_has_no_line_of_its_own_damages_nothing() {
+fn update_leaves_a_pin_alone_if_it_is_not_on_its_own_line() {
     let block = call(&["embed", "-"], &format!("{GOOD}# digest:\n")).out;
     let page = block + &"\n## Chapter".repeat(12);
     let place = folder("one-line", &[("a.md", page.as_str())]).join("a.md");
@@ -225,7 +225,7 @@ fn a_pin_that_has_no_line_of_its_own_damages_nothing() {
 }
 
 #[test]
-fn a_tag_s_file_is_played_with_the_tag_s_seed() {
+fn the_src_file_of_a_tag_is_played_with_its_seed_attribute() {
     let text = "protocol raft\nseed 2\nend 600ms\nwhen leader of n1 say \"It leads.\"\n";
     let tag = |more| format!("A `<script>`:\n\n<happens-before {more}></happens-before>\n");
     for (attributes, code, told) in [
@@ -250,7 +250,7 @@ fn a_block_stays_in_its_list_or_quotation() {
 }
 
 #[test]
-fn the_reference_tells_a_protocol_or_the_language() {
+fn the_reference_describes_a_protocol_or_the_language() {
     let language = call(&["reference"], "");
     assert_eq!(language.code, HOLDS);
     assert!(language.out.contains("| `crash n3`<br>`crash leader` | Cuts the power"));
@@ -276,7 +276,7 @@ fn the_reference_tells_a_protocol_or_the_language() {
 }
 
 #[test]
-fn formatting_is_the_canonical_text() {
+fn fmt_prints_the_canonical_form() {
     let crooked = GOOD.replace("at 900ms crash", "at   0.9s   crash");
     assert_eq!(call(&["fmt", "-"], &crooked).out, GOOD);
     assert_eq!(call(&["fmt", "--check", "-"], &crooked).code, VIOLATED);
@@ -311,7 +311,7 @@ end 4s
 ";
 
 #[test]
-fn a_sweep_goes_on_where_it_stopped_and_shards_make_a_whole() {
+fn a_sweep_resumes_and_its_shards_can_be_concatenated() {
     let folder = folder("resume", &[("good.hb", GOOD), ("half.jsonl", ""), ("all.jsonl", "")]);
     let path = |file: &str| folder.join(file).display().to_string();
     let (good, half, all) = (path("good.hb"), path("half.jsonl"), path("all.jsonl"));
@@ -327,7 +327,7 @@ fn a_sweep_goes_on_where_it_stopped_and_shards_make_a_whole() {
     assert_eq!(first.code, HOLDS, "{}{}", first.out, first.err);
     let second = sweep(&["--shard", "2/2", "--resume", &all]);
     assert_eq!(second.code, HOLDS, "{}{}", second.out, second.err);
-    // Put behind one another, and half a line from a machine that was switched off.
+    // Concatenate the shard files, and add a truncated line as a power failure would leave it.
     let read = |file: &str| std::fs::read_to_string(file).expect("a file");
     let notes = read(&all) + &read(&half) + "{\"of\":\"12";
     let pieces = notes.lines().count() - 1;
@@ -359,7 +359,7 @@ fn a_resumed_sweep_reports_a_renamed_check_by_its_current_name() {
 }
 
 #[test]
-fn a_sweep_tells_of_a_violation_all_that_one_needs() {
+fn a_sweep_reports_a_violation_with_a_replay_command_a_shrunk_scenario_and_a_link() {
     let folder = folder("violated", &[("broken.hb", BROKEN)]);
     let broken = folder.join("broken.hb").display().to_string();
     let said = call(&["sweep", &broken, "--seeds", "0..20"], "");
@@ -378,7 +378,7 @@ fn a_sweep_tells_of_a_violation_all_that_one_needs() {
 }
 
 #[test]
-fn exploring_prints_a_small_text_that_runs() {
+fn exploring_prints_a_small_scenario_that_runs() {
     let said = call(&["explore", "-", "--seeds", "0..50", "--threads", "2"], BROKEN);
     assert_eq!(said.code, VIOLATED, "{}{}", said.out, said.err);
     assert!(said.err.contains("“Acknowledged writes are on disk” is violated"), "{}", said.err);
@@ -403,7 +403,7 @@ fn a_check_that_is_not_promised_can_be_found_violated() {
                 latency c2->n2 1ms\nlatency n2->c2 1ms\nset client-timeout 10s\n\
                 client c1 at n1 every 300ms put x\nclient c2 at n2 every 40ms get x\nend 3s\n";
     let seeds = ["explore", "-", "--seeds", "0..100"];
-    // As `run` judges it, too.
+    // `run` reports this violation, so `explore` must find it with or without `--check`.
     for check in [&[][..], &["--check", "Clients see one copy"]] {
         let said = call(&[&seeds[..], check].concat(), text);
         assert_eq!(said.code, VIOLATED, "{}{}", said.out, said.err);
@@ -413,7 +413,7 @@ fn a_check_that_is_not_promised_can_be_found_violated() {
 }
 
 #[test]
-fn a_history_is_held_against_the_consistency_that_is_asked_for() {
+fn a_history_is_checked_against_the_requested_consistency_model() {
     // Two transactions miss each other's appends, and a third sees both.
     let history = "\
 {:process 0 :type :invoke :f :txn :value [[:r x nil] [:append y 1]]}
@@ -474,7 +474,7 @@ fn a_log_with_vector_clocks_is_put_in_order() {
 }
 
 #[test]
-fn a_table_of_quorums_is_computed_anew() {
+fn a_quorum_table_is_recomputed_and_compared() {
     let table = "vote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteWon\n";
     assert_eq!(call(&["quorum", "-"], table).code, HOLDS);
     let wrong = call(&["quorum", "-"], &table.replace("Won", "Lost"));
@@ -488,7 +488,7 @@ fn a_table_of_quorums_is_computed_anew() {
 }
 
 #[test]
-fn a_run_is_written_for_other_tools() {
+fn a_run_is_exported_for_other_tools() {
     let export = |form: &str, arguments: &[&str]| {
         let said = call(&[&["export", "-", "--as", form], arguments].concat(), GOOD);
         assert_eq!(said.code, HOLDS, "{}", said.err);
@@ -522,7 +522,7 @@ fn a_setting_that_no_protocol_knows_is_refused() {
 }
 
 #[test]
-fn exploring_seeds_finds_what_a_run_calls_failed() {
+fn exploring_seeds_finds_the_same_failures_as_run() {
     let text = "protocol raft\nend 1s\nnever leader n3\n";
     let said = call(&["explore", "-", "--seeds", "0..20"], text);
     assert_eq!(said.code, VIOLATED, "{}{}", said.out, said.err);
@@ -535,7 +535,7 @@ fn exploring_seeds_finds_what_a_run_calls_failed() {
 }
 
 #[test]
-fn a_check_that_there_is_not_is_named_with_those_that_there_are() {
+fn an_unknown_check_is_reported_with_the_known_ones() {
     let calls: [&[&str]; 3] = [&["-"], &["-", "--seeds", "0..2"], &["--seeds", "0..2"]];
     let said = calls.map(|more| {
         let said = call(&[&["explore", "--check", "one laeder per term"], more].concat(), GOOD);
@@ -548,7 +548,7 @@ fn a_check_that_there_is_not_is_named_with_those_that_there_are() {
 }
 
 #[test]
-fn a_protocol_that_there_is_not_is_told_with_the_nearest_one() {
+fn an_unknown_protocol_is_reported_with_the_closest_name() {
     let calls: [&[&str]; 4] = [
         &["sweep", "--seeds", "0..1", "--protocol", "Raft"],
         &["models", "Raft"],
@@ -563,7 +563,7 @@ fn a_protocol_that_there_is_not_is_told_with_the_nearest_one() {
 }
 
 #[test]
-fn what_cannot_be_explored_exhaustively_is_told_so() {
+fn a_protocol_without_exhaustive_search_is_reported() {
     for protocol in ["kafka", "mutex"] {
         let said = call(&["explore", "-"], &format!("protocol {protocol}\nend 1s\n"));
         assert_eq!(said.code, UNREADABLE);
@@ -575,7 +575,7 @@ fn what_cannot_be_explored_exhaustively_is_told_so() {
 }
 
 #[test]
-fn no_picture_takes_the_place_of_another() {
+fn render_refuses_inputs_that_would_overwrite_each_other() {
     let folder = folder("namesakes", &[("a/x.hb", GOOD), ("b/x.hb", GOOD), ("out/.keep", "")]);
     let path = |file: &str| folder.join(file).display().to_string();
     let said = call(&["render", &path("a/x.hb"), &path("b/x.hb"), "-o", &path("out")], "");
@@ -585,7 +585,7 @@ fn no_picture_takes_the_place_of_another() {
 }
 
 #[test]
-fn pictures_make_their_folder() {
+fn render_creates_its_output_folder() {
     let folder = folder("pictures", &[("x.hb", GOOD)]);
     let path = |file: &str| folder.join(file).display().to_string();
     let render = |output: &str, instants: &[&str]| {

@@ -129,7 +129,7 @@ fn json_types(output: &[u8]) -> Types {
 }
 
 impl Promise {
-    /// What a script that relies on this promise would trip over.
+    /// The changes that would break a script that relies on this promise.
     fn breaks(&self, code: Option<i32>, output: &[u8]) -> Vec<String> {
         if code != Some(self.code) {
             let code = code.map_or("a signal".to_string(), |code| code.to_string());

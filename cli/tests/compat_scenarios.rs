@@ -56,16 +56,16 @@ fn files_of(release: &str) -> Vec<Released> {
     folder.map(|entry| file(entry.expect("a file").path())).collect()
 }
 
-/// What a scenario says apart from its comments, which change neither its events nor its verdicts.
+/// A scenario's statements without its comments, which affect neither events nor verdicts.
 fn statements(scenario: &Scenario) -> Vec<Kind> {
     let kinds = scenario.statements.iter().map(|statement| &statement.kind);
     kinds.filter(|kind| **kind != Kind::Blank).cloned().collect()
 }
 
-/// The statements that are played in any case, by the digest that they must give.
+/// The scenarios that are already played elsewhere, grouped by their expected digest.
 type Played<'a> = BTreeMap<&'a str, Vec<Vec<Kind>>>;
 
-/// What the conformance tests play.
+/// The scenarios that the conformance tests play.
 fn played_in_catalogue() -> Played<'static> {
     let mut played = Played::new();
     for (entry, file) in CATALOGUE.iter().zip(FILES) {
@@ -109,7 +109,7 @@ impl Released {
     }
 }
 
-/// Opens every file, plays those that say something new, and returns what is wrong.
+/// Opens every file, plays those that are not already covered, and returns the problems.
 fn problems<'a>(files: &'a [Released], mut played: Played<'a>) -> Vec<String> {
     let of = |file: &Released, why: String| format!("{} of {}: {why}", file.name, file.release);
     let (mut problems, mut to_play) = (Vec::new(), Vec::new());
@@ -163,7 +163,7 @@ fn a_scenario_that_no_longer_works_is_reported() {
         (file("tie", &format!("{text}# figure: gone\n"), digest), "has no figure"),
         (file("no-such-name", &text, digest), "an address"),
     ] {
-        // The intact file comes first, and must not stand in for the broken one.
+        // The intact file comes first, and must not hide the broken one.
         let problems = problems(&[file("tie", &text, digest), broken], Played::new());
         assert!(matches!(&problems[..], [one] if one.contains(expected)), "{problems:?}");
     }

@@ -1,4 +1,4 @@
-//! `check` and `causal` on files and folders as test runs leave them.
+//! Tests `check` and `causal` on the files and folders that real test tools produce.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -32,7 +32,7 @@ const STALE: &str = "\
 ";
 
 #[test]
-fn a_run_folder_stands_for_its_history() {
+fn check_finds_the_history_in_a_run_folder() {
     let log = b"lein run test --consistency-models read-uncommitted --rate 10\n";
     let store = folder(
         "store",

@@ -1,4 +1,4 @@
-//! Scenarios as a newcomer guesses them, and the limits at which a run stops.
+//! Scenarios written the way a newcomer would guess, and the limits at which a run stops.
 
 use crate::common::{GOOD, HOLDS, UNREADABLE, VIOLATED, call};
 use happens_before::protocols::DECLARATIONS;
@@ -30,7 +30,7 @@ fn every_protocol_runs_with_its_name_alone() {
 }
 
 #[test]
-fn every_other_name_gives_the_same_run() {
+fn every_alias_gives_the_same_run() {
     for declaration in DECLARATIONS {
         for name in other_names(declaration.name) {
             let mode = Mode::named(name).map(|it| format!("set {} {}", it.parameter, it.value));
@@ -47,7 +47,7 @@ fn every_other_name_gives_the_same_run() {
 }
 
 #[test]
-fn commands_accept_other_names() {
+fn commands_accept_aliases() {
     let printed = |protocol| call(&["models", protocol, "--print", "partial crash-stop"], "").out;
     assert!(printed("2pc").contains("protocol commit") && printed("2pc") == printed("commit"));
     assert_says("reference zookeeper", "", HOLDS, "`protocol registry`");

@@ -1,4 +1,4 @@
-//! `open`: what it serves, what it refuses, and what it says when it cannot serve.
+//! `open`: what it serves, what it refuses, and the errors that it reports.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -91,7 +91,7 @@ fn idle_connections_keep_no_request_waiting() {
 /// Only Linux has further loopback addresses by default.
 #[cfg(target_os = "linux")]
 #[test]
-fn listens_on_the_address_that_it_is_given() {
+fn listens_on_the_given_address() {
     let arguments = ["my run.txt", "--host", "127.0.0.2", "--port", "0", "--playground", "site"];
     let mut command = open(&folder("host"), &arguments);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
@@ -108,7 +108,7 @@ fn listens_on_the_address_that_it_is_given() {
 }
 
 #[test]
-fn a_run_folder_stands_for_its_history() {
+fn open_finds_the_history_in_a_run_folder() {
     let server = Serving::start(&folder("run"), "latest");
     assert!(server.get("127.0.0.1", "/opened/history.edn").ends_with("{:type :invoke}"));
 }

@@ -1,4 +1,4 @@
-//! The command tells apart what holds from what was not judged.
+//! The command distinguishes checks that hold from checks that were not judged.
 
 use crate::common::{HOLDS, VIOLATED, call, folder};
 use serde_json::Value;

@@ -1,17 +1,17 @@
-// Whoever presses anything, in any order, finds a page that stands, and on its stage the run that its
-// text says. A failure names the seed and all that was done.
+// A monkey test: random input must never break the page, and the displayed run must always match a
+// fresh run of its scenario. A failure reports the seed and every action.
 import type { Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { dice, FIRST_SEED } from "../random.js";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
 
-/** So many hands, and what each does. */
-const HANDS = 1;
-const MANY_HANDS = 60;
-const DEEDS = 50;
-/** After so many deeds the run is compared with that of its text. */
-const COMPARED = 6;
+/** The number of seeds in the short and the long test, and the number of actions per seed. */
+const SEEDS = 1;
+const LONG_SEEDS = 60;
+const ACTIONS = 50;
+/** The run is compared with a fresh run of its scenario after every this many actions. */
+const COMPARE_EVERY = 6;
 
 const KEYS =
   "Space Enter Escape Tab Shift+Tab Home End Delete Control+z Control+y Control+k ? , . [ ] + - 0 1 5 9"
@@ -38,7 +38,7 @@ interface Thing {
   readonly name: string;
 }
 
-/** What can be pressed now and stands above all else. */
+/** The controls that can be clicked now and are not covered by anything. */
 function pressable(page: Page): Promise<Thing[]> {
   return page.evaluate(() => {
     const found: Thing[] = [];
@@ -58,7 +58,7 @@ function pressable(page: Page): Promise<Thing[]> {
   });
 }
 
-/** Does something; what it was, in words. */
+/** Performs a random action, and returns its description. */
 async function act(page: Page, roll: (below: number) => number): Promise<string> {
   const pick = (all: readonly string[]): string => all[roll(all.length)] ?? "";
   const player = page.locator("happens-before").first();
@@ -99,14 +99,14 @@ async function act(page: Page, roll: (below: number) => number): Promise<string>
   }
 }
 
-/** What the page shows, and what its text comes to. */
+/** The digest that the page shows, and the digest of a fresh run of its scenario. */
 async function digests(page: Page, Engine: Awaited<ReturnType<typeof loadEngine>>) {
   const player = page.locator("happens-before").first();
   // Another protocol may need another engine.
   await expect(page.locator('.stage[aria-busy="true"]')).toHaveCount(0);
   const shown = await player.evaluate((element: Player) => {
     element.pause();
-    // It may stand between two events of one instant.
+    // Seek to a whole µs, because the cursor may be between two events with the same time.
     element.time = Math.floor(element.time);
     const { scenario, time, digest } = element;
     return { scenario, time, digest };
@@ -118,7 +118,7 @@ async function digests(page: Page, Engine: Awaited<ReturnType<typeof loadEngine>
     engine.free();
     return { ...shown, digest: [shown.digest, digest] };
   } catch {
-    return undefined; // it is being written
+    return undefined; // The scenario is being edited and does not parse.
   }
 }
 
@@ -132,24 +132,24 @@ async function handle(page: Page, seed: number): Promise<void> {
   const { name } = CATALOGUE[roll(CATALOGUE.length)] ?? { name: "" };
   await openPage(page, roll(2) === 0 ? "./" : `./#${name}`);
   const Engine = await loadEngine();
-  for (let deed = 1; deed <= DEEDS && wrong.length === 0; deed += 1) {
+  for (let deed = 1; deed <= ACTIONS && wrong.length === 0; deed += 1) {
     done.push(await act(page, roll));
-    if (deed % COMPARED > 0) continue;
+    if (deed % COMPARE_EVERY > 0) continue;
     const { digest: [shown, own] = [], ...of } = (await digests(page, Engine)) ?? {};
     if (shown !== own) wrong.push(`${shown} is on stage, not ${own}: ${JSON.stringify(of)}`);
   }
   expect(wrong, `seed ${seed} on ${name}: ${done.join("; ")}`).toEqual([]);
 }
 
-for (let seed = FIRST_SEED + 1; seed <= FIRST_SEED + HANDS; seed += 1)
+for (let seed = FIRST_SEED + 1; seed <= FIRST_SEED + SEEDS; seed += 1)
   test(`random input never breaks the page, seed ${seed}`, async ({ page }) => handle(page, seed));
 
-test(`random input never breaks the page, more seeds after ${FIRST_SEED + HANDS} @long`, async ({
+test(`random input never breaks the page, more seeds after ${FIRST_SEED + SEEDS} @long`, async ({
   browser,
   baseURL,
 }) => {
   test.setTimeout(1_800_000);
-  for (let seed = FIRST_SEED + HANDS + 1; seed <= FIRST_SEED + MANY_HANDS; seed += 1) {
+  for (let seed = FIRST_SEED + SEEDS + 1; seed <= FIRST_SEED + LONG_SEEDS; seed += 1) {
     const context = await browser.newContext({ baseURL: baseURL ?? "", serviceWorkers: "block" });
     await handle(await context.newPage(), seed);
     await context.close();

@@ -1,18 +1,17 @@
-// Axe over every view and every dialog, in both themes: a table of what there is, and how a
-// visitor gets there.
+// Runs axe on every view and dialog, in both themes. A table lists them and how to open each.
 import type { Page } from "@playwright/test";
 import { axeViolations, inPlayer } from "./accessibility.js";
 import { openPage, PHONE, share, WIDE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
-/** Something that can be seen, and the way to it. Escape leads back, or the press says how. */
-interface Sight {
+/** A view or dialog, and how to open it. Escape closes it unless `back` is given. */
+interface View {
   readonly name: string;
   readonly go: (page: Page) => Promise<void>;
   readonly back?: (page: Page) => Promise<void>;
 }
 
-const key = (name: string, press: string): Sight => ({
+const key = (name: string, press: string): View => ({
   name,
   go: async (page) => {
     await page.keyboard.press(press);
@@ -20,8 +19,8 @@ const key = (name: string, press: string): Sight => ({
   },
 });
 
-/** By its words in the palette. */
-const command = (words: string): Sight => ({
+/** A view that is opened by typing its name in the command palette. */
+const command = (words: string): View => ({
   name: words,
   go: async (page) => {
     await page.keyboard.press("Control+k");
@@ -31,7 +30,7 @@ const command = (words: string): Sight => ({
   },
 });
 
-const SIGHTS: readonly Sight[] = [
+const SIGHTS: readonly View[] = [
   { name: "stage", go: async () => {}, back: async () => {} },
   key("keys", "?"),
   key("palette", "Control+k"),
@@ -112,7 +111,7 @@ const SIGHTS: readonly Sight[] = [
   },
 ];
 
-/** What is found, with where: in all of the page, or in what lies over it. */
+/** Axe's findings in the open dialog or menu, or in the whole page if there is none. */
 async function complaints(page: Page, sight: string) {
   const over = page.getByRole("dialog").or(page.getByRole("menu"));
   const part = (await over.count()) > 0 ? inPlayer("dialog, .menu") : undefined;
@@ -128,7 +127,7 @@ for (const [colorScheme, viewport] of share([
     test.slow();
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    // The violation that this run has comes later: why is asked at the end.
+    // Start before the run's violation. Its explanation is opened last.
     await openPage(page, "./#forgotten-vote");
     await page.locator("happens-before").evaluate((element: Player) => {
       element.time = 700_000;
@@ -148,12 +147,14 @@ for (const [colorScheme, viewport] of share([
     expect(found).toEqual([]);
   });
 
-  test(`axe finds nothing at home: ${colorScheme}, ${viewport.width} wide`, async ({ page }) => {
+  test(`axe finds nothing on the home page: ${colorScheme}, ${viewport.width} wide`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await openPage(page, "./");
     expect(await complaints(page, "home")).toEqual([]);
-    // The other theme, against what the system says.
+    // Also test the theme that is the opposite of the system's preference.
     await page.locator("happens-before").evaluate((element: Player & { cycleTheme(): void }) => {
       element.cycleTheme();
     });

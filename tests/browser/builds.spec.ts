@@ -70,7 +70,10 @@ test("a failed download of another build can be tried again", async ({ page }) =
   await expectRunOf(page, WORK_QUEUE);
 });
 
-test("one file holds the build that its scenario needs", async ({ page, browser }, info) => {
+test("a single-file export includes the build that its scenario needs", async ({
+  page,
+  browser,
+}, info) => {
   await openPage(page, "./#work-queue");
   await page.getByRole("button", { name: "Share this run" }).click();
   const download = page.waitForEvent("download");
@@ -89,11 +92,11 @@ test("one file holds the build that its scenario needs", async ({ page, browser 
   await context.close();
 });
 
-test("a tag shows its picture, and its progress, while the engine arrives", async ({ page }) => {
+test("a tag shows its picture and a progress bar while the engine loads", async ({ page }) => {
   const tag = `<happens-before>${FALLBACK}<pre>${QUEUE}</pre></happens-before>`;
   const site = sirv("dist", { dev: true });
   let sendRest: (() => void) | undefined;
-  // Only a server of its own can send half a file.
+  // Sending half a file needs a real server.
   const server = createServer((request, response) => {
     if (request.url === "/") {
       response.setHeader("content-type", "text/html; charset=utf-8");

@@ -1,5 +1,5 @@
-// "How it happened": its steps lead to their instants, in the page and in the widget, and nothing in
-// the frame lies over the picture.
+// "How it happened": each step seeks to its time, in the page and in the widget, and no control
+// covers the picture.
 import type { Page } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, openPage, PHONE, type Player, share, WIDE } from "./player.js";
@@ -23,7 +23,7 @@ for (const [name, viewport] of [
   ["a laptop", WIDE],
   ["a phone", PHONE],
 ] as const) {
-  test(`on ${name} a step leads to its instant, and the steps stay`, async ({ page }) => {
+  test(`on ${name} a step seeks to its time, and the steps stay visible`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openAt(page, "ack-before-work", VIOLATION_US);
     const bug = page.getByRole("button", { name: /^Step \d, at 162 ms: .*acknowledges m1/ });

@@ -1,5 +1,5 @@
-// The same faults under another protocol or rule beside the run, in step; and what a run costs over
-// time, as charts and as a table.
+// Comparing a run side by side with the same faults under another protocol or bug, and a run's
+// costs over time as charts and as a table.
 import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -22,7 +22,7 @@ async function command(page: Page, words: string) {
   await page.keyboard.press("Enter");
 }
 
-test("another protocol stands beside the run, in step, and where their clients part is said", async ({
+test("another protocol plays in sync beside the run, and their divergence is reported", async ({
   page,
 }) => {
   await openAt(page, 1_300_000);
@@ -39,7 +39,7 @@ test("another protocol stands beside the run, in step, and where their clients p
   const [own, other] = await Promise.all(pictures.map((picture) => picture.boundingBox()));
   for (const side of ["y", "width"] as const)
     expect(other?.[side], side).toBeCloseTo(own?.[side] ?? 0, -1);
-  // A figure that is taller than its room scrolls within it.
+  // A figure that is taller than its container scrolls within it.
   const room = await page.locator(".twin-box").boundingBox();
   expect((room?.y ?? 0) + (room?.height ?? 0)).toBeCloseTo((own?.y ?? 0) + (own?.height ?? 0), -1);
   const entries = twin(page).locator(".picture").getByText("x = 3");
@@ -57,7 +57,7 @@ test("another protocol stands beside the run, in step, and where their clients p
   await page.keyboard.press("Home");
   await expect.poll(() => twin(page).evaluate(timeOf)).toBe(0);
 
-  // Where they part is a press away.
+  // One click seeks to where the runs diverge.
   await beside.getByRole("status").getByRole("button").click();
   const parted = await player(page).evaluate(timeOf);
   expect(parted).toBeGreaterThan(0);
@@ -66,7 +66,7 @@ test("another protocol stands beside the run, in step, and where their clients p
   await expect(twin(page)).toHaveCount(0);
 });
 
-test("one mistake more: the same protocol beside the run", async ({ page }) => {
+test("the same protocol with a bug plays beside the run", async ({ page }) => {
   await openAt(page, 600_000);
   await command(page, "same faults");
   const dialog = page.getByRole("dialog", { name: "Compare" });
@@ -78,7 +78,7 @@ test("one mistake more: the same protocol beside the run", async ({ page }) => {
     .toContain("protocol raft with bug forget-vote");
 });
 
-test("what a run costs is drawn over time, and stands in a table", async ({ page }) => {
+test("a run's costs are charted over time and listed in a table", async ({ page }) => {
   await openAt(page, 1_000_000);
   await command(page, "costs over time");
   const panel = page.getByRole("complementary", { name: "Scenario and checks" });
@@ -93,7 +93,7 @@ test("what a run costs is drawn over time, and stands in a table", async ({ page
   await expect(last.getByRole("rowheader")).toHaveText(/^0\.\d{3} s$|^1\.000 s$/);
   const cells = await last.getByRole("cell").allTextContents();
   expect(Number(cells[0])).toBeGreaterThan(0);
-  // Earlier it was less.
+  // The charts end at the cursor.
   await player(page).evaluate((element: Player) => (element.time = 200_000));
   await expect(panel.getByRole("img", { name: /^Messages .* up to 0\.200 s/ })).toBeVisible();
 });

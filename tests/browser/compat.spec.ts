@@ -9,7 +9,7 @@ const player = (page: Page) => page.locator("happens-before");
 const scenarioIn = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 const openLink = (page: Page, path: string) => openPage(page, `./${stored(path).trim()}`);
 
-/** Opens a stored recording, and expects it to end as its last line says. */
+/** Opens a stored recording, and expects its final state to match its last line. */
 async function playRecording(page: Page, path: string): Promise<void> {
   const recording = stored(path);
   const { end, digest } = JSON.parse(recording.trim().split("\n").at(-1) ?? "");

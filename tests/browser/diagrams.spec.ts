@@ -1,5 +1,5 @@
-// Every scenario's picture at every caption, in the rooms that the page really has, measured with the
-// page's fonts.
+// Checks every scenario's picture at every caption, at the sizes that the page really uses,
+// measured with the page's fonts.
 import type { Page } from "@playwright/test";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
 import type { Size } from "../../web/player/stage/fit.js";
@@ -15,7 +15,7 @@ const FAULTY = `<text x="10" y="20" font-size="12">first</text>
   <text x="10" y="50" font-size="12">short…</text>
   <text x="10" y="80" font-size="11">tiny</text>`;
 
-/** The room of the picture in a wide window, beside the side panel, and on a phone. */
+/** The picture's size in a wide window, beside the side panel, and on a phone. */
 async function measureRooms(page: Page): Promise<Size[]> {
   const room = () =>
     page
@@ -48,7 +48,7 @@ async function inspect(player: Player, drawings: Drawing[]) {
       if (text.trim() === "" || getComputedStyle(element).display === "none") continue;
       const size = Number.parseFloat(getComputedStyle(element).fontSize);
       const { left, right, y, height: line } = element.getBoundingClientRect();
-      // The letters are lower than their line.
+      // The glyphs are shorter than the line height.
       const [top, bottom] = [y + line / 2 - size * 0.42, y + line / 2 + size * 0.42];
       if (size < 12) faults.push(`"${text}" is smaller than 12 px`);
       if (/…$|^and \d+ more$/.test(text)) faults.push(`"${text}" is shortened`);
@@ -111,7 +111,7 @@ test("screen readers reach the panels, and dragging across one does nothing", as
   const before = await scenario();
   const box = await page.getByRole("img", { name: /^Ballots/ }).boundingBox();
   if (box === null) throw new Error("The panel is not drawn.");
-  // The line would go on between the nodes.
+  // If this drag were extended as a partition line, it would pass between the nodes.
   await page.mouse.move(box.x + box.width / 3, box.y + box.height - 10);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width / 3, box.y + 10, { steps: 3 });

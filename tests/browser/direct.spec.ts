@@ -1,5 +1,5 @@
-// What is taken hold of directly: messages, nodes, flags of the timeline; by mouse, by finger and
-// by keyboard. What is dragged away comes back by Escape, what is written by Undo.
+// Dragging messages, nodes and timeline flags by mouse, touch and keyboard. Escape cancels a drag,
+// and Undo removes the line that it added.
 import type { Locator, Page } from "@playwright/test";
 import { openPage, PHONE, showTab, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -13,7 +13,7 @@ const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 const digest = (page: Page) => player(page).evaluate((element: Player) => element.digest);
 
-/** Opens the page and stops the run at an instant. */
+/** Opens the page and pauses the run at a given time. */
 async function openAt(page: Page, timeUs: number, address?: string) {
   await openPage(page, address);
   await player(page).evaluate((element: Run, instant) => {
@@ -36,7 +36,7 @@ const added = async (page: Page, before: string) => {
   return (await scenario(page)).split("\n").filter((line) => !old.includes(line));
 };
 
-/** The hand finds a message on the way from n3 to n1: the help line names what is under it. */
+/** Finds a message from n3 to n1 with the pointer, using the help line to see what is under it. */
 async function findMessage(page: Page) {
   const [from, to] = [await nodeAt(page, "n3"), await nodeAt(page, "n1")];
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -54,10 +54,12 @@ async function findMessage(page: Page) {
 }
 
 test.describe("a message in flight", () => {
-  // n3's entry is half way to n1.
+  // n3's entry is halfway to n1.
   const FLYING_US = 440_000;
 
-  test("is delayed along its way; Escape lets go, Undo takes the line back", async ({ page }) => {
+  test("is delayed by a drag along its path; Escape cancels, and Undo removes the line", async ({
+    page,
+  }) => {
     await openAt(page, FLYING_US);
     const before = await scenario(page);
     const { at, along } = await findMessage(page);
@@ -83,7 +85,9 @@ test.describe("a message in flight", () => {
     expect(await scenario(page)).toBe(before);
   });
 
-  test("is dropped off its way, and duplicated with a key or in the corner", async ({ page }) => {
+  test("is dropped by a drag off its path, or duplicated with a key or in the corner", async ({
+    page,
+  }) => {
     await openAt(page, FLYING_US);
     const before = await scenario(page);
     const { at, along } = await findMessage(page);
@@ -112,7 +116,10 @@ test.describe("a message in flight", () => {
 });
 
 test.describe("a node", () => {
-  test("is dragged; the run is the same, and a link shows it there", async ({ page, context }) => {
+  test("can be dragged without changing the run, and a link keeps its position", async ({
+    page,
+    context,
+  }) => {
     await openAt(page, 660_000);
     const [before, was, from] = [
       await scenario(page),
@@ -135,7 +142,7 @@ test.describe("a node", () => {
     const moved = await nodeAt(page, "n2");
     expect(moved.x).toBeCloseTo(from.x - 20, 0);
     expect([await scenario(page), await digest(page)]).toEqual([before, was]);
-    // It stays there while the run goes on, and a press still opens its menu.
+    // It keeps its position while the run plays, and a click still opens its menu.
     await page.keyboard.press(".");
     await page.mouse.click(moved.x, moved.y);
     await expect(page.getByRole("menu", { name: /^n2/ })).toBeVisible();
@@ -146,7 +153,7 @@ test.describe("a node", () => {
     await expect(link).toHaveValue(/&n=n2-\d+-\d+&/);
     const other = await context.newPage();
     await openPage(other, await link.inputValue());
-    // The picture then has the same room in both pages.
+    // This gives the picture the same size in both pages.
     await showTab(other, "scenario");
     expect(await nodeAt(other, "n2")).toEqual(moved);
     await other.keyboard.press("Control+k");
@@ -178,7 +185,7 @@ test.describe("a node", () => {
     await expect(page.locator(`[data-node="n5"]`)).toBeFocused();
   });
 
-  test("is left where the arrows have put it by a press elsewhere", async ({ page }) => {
+  test("stays where the arrow keys moved it after a click elsewhere", async ({ page }) => {
     await openAt(page, 660_000);
     await page.keyboard.press("4");
     await page.getByRole("menuitem", { name: /^Move/ }).press("Enter");
@@ -190,7 +197,7 @@ test.describe("a node", () => {
     expect(await nodeAt(page, "n4")).toEqual(there);
   });
 
-  test("is dragged by a finger, and a message too", async ({ browser }) => {
+  test("can be dragged by touch, and so can a message", async ({ browser }) => {
     const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
     const page = await context.newPage();
     await openAt(page, 440_000);
@@ -209,7 +216,7 @@ test.describe("a node", () => {
     const moved = await nodeAt(page, "n2");
     expect(moved.y).toBeCloseTo(y + 40, -0.5);
     expect(await scenario(page)).toBe(before);
-    // The square on its way from n3 to n4, which nothing else is near to.
+    // Touch the message from n3 to n4, which has nothing else near it.
     const [from, to] = [await nodeAt(page, "n3"), await nodeAt(page, "n4")];
     const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
     await touch("touchStart", middle.x, middle.y);
@@ -255,7 +262,7 @@ test.describe("a flag of the timeline", () => {
     expect(await player(page).evaluate((element: Player) => element.time)).toBe(900_000);
   });
 
-  test("is moved and taken out by keyboard alone", async ({ page }) => {
+  test("is moved and removed by keyboard alone", async ({ page }) => {
     await openAt(page, 660_000);
     const before = await scenario(page);
     await flag(page).focus();
@@ -279,7 +286,7 @@ test.describe("a flag of the timeline", () => {
     expect(await scenario(page)).toBe(before.replace(/^at 900ms +crash leader\n/m, ""));
   });
 
-  test("on a phone is named, moved and taken out by taps, and dragged by a finger", async ({
+  test("on a phone is identified, moved and removed by taps, and dragged by touch", async ({
     browser,
   }) => {
     const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });

@@ -1,5 +1,5 @@
-// Why something happened and why something has not: the rule with its section, the handler's source
-// in place, the state before and after, and the answers that the protocol reads off all nodes.
+// Explanations of why something happened (the rule and its source, the handler's code, and the
+// state before and after) and of why something has not happened.
 import type { Page } from "@playwright/test";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
 import { axeViolations } from "./accessibility.js";
@@ -15,7 +15,7 @@ at 900ms crash leader
 end 4s
 `;
 
-/** The first event of Raft that is a mark of this name, and when it happens. */
+/** Finds the first Raft mark event with this name, and its time. */
 function markOf(name: string): { event: number; timeUs: number } {
   const engine = new Engine(TEXT);
   engine.seek(4_000_000);
@@ -39,7 +39,7 @@ async function openAt(page: Page, timeUs: number) {
 
 const dialog = (page: Page, name: string) => page.getByRole("dialog", { name });
 
-test("an event says its rule, its handler's source, what it changed and what led to it", async ({
+test("an event shows its rule, its handler's source, its state changes and its causes", async ({
   page,
 }) => {
   await openAt(page, markOf("vote").timeUs);
@@ -62,7 +62,7 @@ test("an event says its rule, its handler's source, what it changed and what led
     "receives vote-request",
   );
 
-  // On to its cause, and from there into the diagram with all that led to it.
+  // Follow the first cause, and then show its causal past in the diagram.
   await why.getByRole("region", { name: "What led to it" }).getByRole("button").first().click();
   await expect(why.locator(".lead").first()).toContainText("vote-request");
   await why.getByRole("button", { name: "Show its causal past" }).click();
@@ -72,7 +72,9 @@ test("an event says its rule, its handler's source, what it changed and what led
   expect(await axeViolations(page, "happens-before")).toEqual([]);
 });
 
-test("a node says what its last step changed, a message why it was sent", async ({ page }) => {
+test("a node shows what its last step changed, and a message shows why it was sent", async ({
+  page,
+}) => {
   await openAt(page, markOf("vote").timeUs);
   await page.keyboard.press("2");
   await page.getByRole("menuitem", { name: "Show its state…" }).click();
@@ -87,7 +89,9 @@ test("a node says what its last step changed, a message why it was sent", async 
   await expect(dialog(page, "Why this happened")).toContainText("sends");
 });
 
-test("why not: no leader, and so no answer, each for its reasons", async ({ page }) => {
+test("the dialog explains why there is no leader and why a client has no reply", async ({
+  page,
+}) => {
   const timeUs = 1_000_999;
   await openAt(page, timeUs);
   const engine = new Engine(TEXT);
@@ -107,7 +111,9 @@ test("why not: no leader, and so no answer, each for its reasons", async ({ page
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
 });
 
-test("no leader for long is said, with the way to why", async ({ page }) => {
+test("a long time without a leader is reported, with a link to the explanation", async ({
+  page,
+}) => {
   await openAt(page, 1_000_000);
   const waits = page.getByRole("button", {
     name: /^There has been no leader for over .* Why not\?$/,
@@ -130,7 +136,7 @@ test("no leader for long is said, with the way to why", async ({ page }) => {
     element.scenario = "protocol gossip\nnodes 5\n";
     element.time = 3_000_000;
   });
-  // Nobody is missed there.
+  // Gossip has no leader, so there is no such notice.
   await expect(page.locator(".made-of")).toContainText("Gossip");
   await expect(waits).toHaveCount(0);
 });

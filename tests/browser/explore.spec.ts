@@ -1,5 +1,5 @@
-// The search for a seed that breaks the run: workers find one, shrink it, and the small text
-// opens in place of the long one; also where a page may not start workers.
+// The search for a failing seed: workers find one and shrink its run, and the shrunk scenario
+// replaces the original. The search also works on a page that may not start workers.
 import type { Page } from "@playwright/test";
 import { openPage, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -7,7 +7,7 @@ import { expect, test } from "./test.js";
 const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 
-/** Holds under its own seed, breaks under many others. */
+/** Passes with its own seed, but fails with many others. */
 const BROKEN = `scenario "Votes for anyone"
 protocol raft with bug vote-for-anyone
 nodes 3
@@ -23,7 +23,7 @@ at 6s restart all
 end 8s
 `;
 
-/** Opens the page with a text and the search's dialog. */
+/** Opens the page with a scenario, and opens the search dialog. */
 async function openSearch(page: Page, text: string) {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }, wanted) => {
@@ -40,23 +40,25 @@ async function openSearch(page: Page, text: string) {
   ).toBeVisible();
 }
 
-/** Searches, waits for the small text, opens it. */
+/** Searches, waits for the shrunk scenario, and opens it. */
 async function searchAndOpen(page: Page) {
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Search" }).click();
   const open = dialog.getByRole("button", { name: "Open the shrunk scenario" });
   await expect(open).toBeVisible({ timeout: 25_000 });
   await expect(dialog.getByRole("status")).toContainText(/Seed \d+ violates “Committed/);
-  // The seed that is reported is that of the scenario below it.
+  // The reported seed must match the scenario shown below it.
   const seed = /^seed (\d+)/m.exec((await dialog.locator("pre").textContent()) ?? "")?.[1] ?? 1;
   await expect(dialog.getByRole("status")).toContainText(`Seed ${seed} `);
   await open.click();
 }
 
-/** How many faults a text has. */
+/** The number of faults in a scenario. */
 const faults = (text: string) => text.match(/(crash|restart|partition|heal)\b/g)?.length ?? 0;
 
-test("a seed is found, its run shrunk and opened, and undo takes it back", async ({ page }) => {
+test("a failing seed is found, its run is shrunk and opened, and undo restores the original", async ({
+  page,
+}) => {
   await openSearch(page, BROKEN);
   await searchAndOpen(page);
   const small = await scenario(page);
@@ -67,7 +69,7 @@ test("a seed is found, its run shrunk and opened, and undo takes it back", async
   expect(await scenario(page)).toBe(BROKEN);
 });
 
-test("correct code holds until the search is stopped", async ({ page }) => {
+test("a search on correct code finds nothing until it is stopped", async ({ page }) => {
   await openSearch(page, BROKEN.replace(" with bug vote-for-anyone", ""));
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("combobox", { name: "Faults" }).selectOption({ index: 2 });
@@ -80,13 +82,13 @@ test("correct code holds until the search is stopped", async ({ page }) => {
   await expect(dialog).toContainText("that is not a proof");
 });
 
-test("without workers the page searches by itself", async ({ page }) => {
+test("without workers the search runs on the main thread", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await page.setViewportSize(PHONE);
   await openSearch(page, BROKEN);
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Search" }).click();
-  // Whoever has seen enough takes the smallest text so far.
+  // Stopping early offers the smallest scenario so far.
   await dialog.getByRole("button", { name: "Stop shrinking" }).click({ timeout: 20_000 });
   await dialog.getByRole("button", { name: "Open the shrunk scenario" }).click();
   expect(await scenario(page)).toContain("expect violated");

@@ -1,4 +1,5 @@
-// Every fault by menu, by palette and under a thumb, with what it models; chaos by its form.
+// Injecting faults by menu, command palette and touch, the descriptions of what they model, and the
+// chaos form.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player } from "./player.js";
@@ -29,12 +30,12 @@ async function apply(page: Page, ...actions: string[]) {
   }
 }
 
-/** Opens an entry of the menu that is open, through its steps. */
+/** Clicks through the open menu and its submenus. */
 async function choose(page: Page, ...names: RegExp[]) {
   for (const name of names) await page.getByRole("menuitem", { name }).first().click();
 }
 
-test("the menu of a node writes what it says", async ({ page }) => {
+test("each item of a node's menu adds the matching line", async ({ page }) => {
   await openAt(page, 660_000);
   for (const [steps, written] of [
     [[/^Process/, /^Suspend/], "suspend n2 for 500ms"],
@@ -66,7 +67,7 @@ test("a fault says what it models, and when the protocol does not tolerate it", 
   await expect(page.locator(".row.you .note")).toHaveText("not tolerated");
 });
 
-test("steps of a menu by keyboard, in and out", async ({ page }) => {
+test("the keyboard enters and leaves submenus", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -82,7 +83,7 @@ test("steps of a menu by keyboard, in and out", async ({ page }) => {
   await expect(page.getByRole("menu")).toBeHidden();
 });
 
-test("a link gets a law of its own and its own back", async ({ page }) => {
+test("a link's loss rate can be set and reset", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("l");
   await page.getByRole("button", { name: "n1 – n2" }).click();
@@ -94,7 +95,7 @@ test("a link gets a law of its own and its own back", async ({ page }) => {
   expect(await scenario(page)).toContain("loss n1->n2 0%");
 });
 
-test("what is in force can be ended by menu", async ({ page }) => {
+test("an active fault can be ended from the menu", async ({ page }) => {
   await openAt(page, 660_000);
   await apply(page, "slow n2 by 5ms", "drift n2 100ppm", "disk n2 full", "clog n1--n2");
   for (const [name, written] of [
@@ -109,7 +110,7 @@ test("what is in force can be ended by menu", async ({ page }) => {
   }
 });
 
-test("a press beside everything opens what is for the whole network", async ({ page }) => {
+test("a click on the background opens the network menu", async ({ page }) => {
   await openAt(page, 660_000);
   const ring = await page.locator(".ring-box").boundingBox();
   if (!ring) throw new Error("there is no ring");
@@ -127,7 +128,7 @@ test("every fault has a name in the palette", async ({ page }) => {
   expect(await scenario(page)).toContain("disk n4 corrupts last");
 });
 
-test("chaos is let in from now on, changed, frozen into the same run, and sent away", async ({
+test("chaos can be added, changed, frozen without changing the run, and removed", async ({
   page,
 }) => {
   await openAt(page, 660_000);
@@ -167,7 +168,7 @@ test("chaos is let in from now on, changed, frozen into the same run, and sent a
   expect(await scenario(page)).toBe(before);
 });
 
-test("a line of the text tells what its fault models", async ({ page }) => {
+test("hovering over a line shows what its fault models", async ({ page }) => {
   await openAt(page, 660_000);
   const line = page.locator(".row", { hasText: "crash leader" });
   await line.hover();
@@ -178,7 +179,7 @@ test("a line of the text tells what its fault models", async ({ page }) => {
   await expect(page.locator(".told")).toContainText("Raft tolerates this fault.");
 });
 
-test("on a phone a sheet tells it under each entry", async ({ browser }) => {
+test("on a phone each menu item shows what its fault models", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -193,7 +194,7 @@ test("on a phone a sheet tells it under each entry", async ({ browser }) => {
   await context.close();
 });
 
-test("what is wrong with a node is drawn, said, and told when it is pointed at", async ({
+test("a node's faults are drawn, included in its label, and explained on hover", async ({
   page,
 }) => {
   await openAt(page, 560_000);
@@ -213,7 +214,7 @@ test("what is wrong with a node is drawn, said, and told when it is pointed at",
   await expect(page.locator(".menu-now")).toContainText("n4, disk slow by 20ms");
 });
 
-test("a flag of the timeline tells what its fault models", async ({ page }) => {
+test("a timeline flag shows what its fault models", async ({ page }) => {
   await openAt(page, 560_000);
   const line = await page.locator(".timeline").boundingBox();
   if (!line) throw new Error("there is no timeline");

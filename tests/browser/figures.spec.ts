@@ -9,7 +9,7 @@ import { expect, test } from "./test.js";
 const SCENARIO = "poison-message";
 /** The broker b1 is delivering a message to the consumer n1, virtual µs. */
 const DELIVERING_US = 1_200_000;
-/** No check is violated yet, so the figure has the whole room. */
+/** No check is violated yet, so the figure has all of the space. */
 const EARLY_US = 400_000;
 
 const player = (page: Page) => page.locator("happens-before");
@@ -38,7 +38,7 @@ async function drag(page: Page, from: [number, number], to: [number, number]) {
   await page.mouse.move(...to, { steps: 3 });
 }
 
-/** How the drawings sit in the element that holds them. */
+/** Measures the drawings relative to their container. */
 const measure = (stage: Locator) =>
   stage.evaluate((box) => {
     const texts = [...box.querySelectorAll("text")].filter((text) => text.checkVisibility());
@@ -57,7 +57,7 @@ const measure = (stage: Locator) =>
   });
 const REAL_SIZE = { scale: 1, fillsWidth: true, scrolls: false, isLegible: true };
 
-test("a figure is laid out for its room, whatever changes that", async ({ page }) => {
+test("a figure is laid out again whenever its container changes size", async ({ page }) => {
   await openFigure(page, EARLY_US);
   const fit = () => measure(page.locator(".picture"));
   expect(await fit()).toEqual(REAL_SIZE);
@@ -144,7 +144,7 @@ test("a message is clicked by its label or its dot, and dropped by a drag", asyn
   expect(await scenario(page)).toMatch(/ drop b1->n1 /);
 });
 
-test("a link is clicked anywhere along the arrow that stands for it", async ({ page }) => {
+test("a link can be clicked anywhere along its arrow", async ({ page }) => {
   await openFigure(page, 0);
   // The points of each arrow that are outside every box.
   const points = await page.locator('[data-key="arrows"] path.hb-wire').evaluateAll((paths) =>

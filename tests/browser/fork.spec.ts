@@ -1,5 +1,5 @@
-// Fork and compare: the run as it was stands beside the run that a hand goes on with, at one
-// instant; where they part is said. And the self-test: the same run each time.
+// Forking: the original run plays in sync beside the one that the user changes, and the page
+// reports where they diverge. Also the self-test, which checks that runs are deterministic.
 import type { Page } from "@playwright/test";
 import { openPage, PHONE, share, type Player, WIDE } from "./player.js";
 import { expect, test } from "./test.js";
@@ -14,7 +14,7 @@ const twin = (page: Page) => page.locator("happens-before.twin");
 const digestOf = (element: Player) => element.digest;
 
 for (const viewport of share([WIDE, PHONE])) {
-  test(`a fork shows where two runs part, ${viewport.width} wide`, async ({ page }) => {
+  test(`a fork shows where two runs diverge, ${viewport.width} wide`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page);
     await player(page).evaluate((element: Hand) => {

@@ -1,12 +1,12 @@
-// A run in an `<iframe>` of somebody else's page, in a sandbox that allows nothing but scripts: it
-// plays, tells its height and what happens, does what that page asks, and hears nobody else.
+// A run in a sandboxed `<iframe>` that allows only scripts. It plays, reports its height and events
+// to the host page, and accepts commands from that page only.
 import type { Page } from "@playwright/test";
 import type { Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const TEXT = "protocol raft\nclient c1 every 100ms put x\nat 800ms crash leader\nend 2s\n";
 
-/** What the frame has told. */
+/** The messages that the frame has posted. */
 const heard = (page: Page): Promise<Record<string, unknown>[]> =>
   page.evaluate(() => Reflect.get(window, "heard"));
 
@@ -20,8 +20,10 @@ const say = (page: Page, message: unknown) =>
 const player = (page: Page) => page.frameLocator("iframe").first().locator("happens-before");
 const time = (page: Page) => player(page).evaluate((element: Player) => element.time);
 
-/** A page of another origin with the frame in it: the same machine under its other name, for browsers
- * ask somebody before a page of the internet may load what is local. */
+/**
+ * Opens a cross-origin host page that embeds the frame. It uses the same machine under another
+ * name, because browsers ask for permission before a public page may load local content.
+ */
 async function openHost(page: Page, baseURL: string | undefined, fields: Record<string, string>) {
   const address = `${baseURL}embed.html#${new URLSearchParams({ text: TEXT, ...fields })}`;
   const body = `<!doctype html><title>Host</title><script>
@@ -34,10 +36,7 @@ async function openHost(page: Page, baseURL: string | undefined, fields: Record<
   await page.setContent(body);
 }
 
-test("it plays in a sandbox, tells what happens and does what it is told", async ({
-  page,
-  baseURL,
-}) => {
+test("it plays in a sandbox, reports events and obeys commands", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   for (const message of await heard(page)) expect(message["channel"]).toBe("happens-before");
@@ -54,7 +53,7 @@ test("it plays in a sandbox, tells what happens and does what it is told", async
   await say(page, { channel: "happens-before", type: "pause" });
 });
 
-test("what is no command does nothing", async ({ page, baseURL }) => {
+test("a message that is not a command is ignored", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   const hostile = [
@@ -69,23 +68,26 @@ test("what is no command does nothing", async ({ page, baseURL }) => {
     { channel: "happens-before", type: "scenario", text: "protocol raft" },
   ];
   for (const message of hostile) await say(page, message);
-  // Messages come in order: when this one is obeyed, the others have been heard.
+  // Messages arrive in order, so once this one takes effect the others have been handled.
   await say(page, { channel: "happens-before", type: "seek", time: 310_000 });
   await expect.poll(() => time(page)).toBe(310_000);
   await expect(player(page)).not.toHaveAttribute("theme");
 });
 
-test("a page that the address does not name is not heard", async ({ page, baseURL }) => {
+test("commands from an origin that the URL does not name are ignored", async ({
+  page,
+  baseURL,
+}) => {
   await openHost(page, baseURL, { at: "300ms", host: "https://somebody.example" });
   await expect.poll(() => time(page)).toBe(300_000);
   await say(page, { channel: "happens-before", type: "seek", time: 900_000 });
   await say(page, { channel: "happens-before", type: "play" });
-  // Nothing of what it tells is for this page, either.
+  // The frame sends no events to that origin either.
   expect(await heard(page)).toEqual([]);
   expect(await time(page)).toBe(300_000);
 });
 
-test("a link that is damaged is told, and not played", async ({ page, baseURL }) => {
+test("a damaged link is reported, and not played", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { 1: "damaged" });
   await expect.poll(() => types(page)).toContain("resize");
   const errors = (await heard(page)).filter(({ type }) => type === "error");
@@ -94,13 +96,13 @@ test("a link that is damaged is told, and not played", async ({ page, baseURL })
   await expect(body).toHaveText(/^\s*This link is damaged: [^.]+\.\s*$/);
 });
 
-test("a text that cannot be read is told, and is no markup", async ({ page, baseURL }) => {
+test("an invalid scenario is reported, and never treated as markup", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { text: "protocol <img src=x onerror=alert(1)>" });
   await expect.poll(() => types(page)).toContain("error");
   await expect(page.frameLocator("iframe").locator("img")).toHaveCount(0);
 });
 
-test("another address plays another run", async ({ page, baseURL }) => {
+test("changing the frame's URL opens another run", async ({ page, baseURL }) => {
   await openHost(page, baseURL, { at: "300ms" });
   await expect.poll(() => types(page)).toContain("ready");
   await page.locator("iframe").evaluate((frame: HTMLIFrameElement) => {

@@ -1,5 +1,5 @@
-// A question holds the clock until somebody guesses or plays on, and the run says which guess it
-// bears out; a goal is reached by a line of one's own, and that is kept.
+// Questions and goals. A question holds the clock until the user answers or plays on, and the run
+// then confirms the right answer. The user reaches a goal by adding a line, and that is saved.
 import type { Page } from "@playwright/test";
 import { openPage, PHONE, WIDE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -11,7 +11,7 @@ const seek = (page: Page, timeUs: number) =>
   }, timeUs);
 const time = (page: Page) => player(page).evaluate((element: Player) => element.time);
 
-/** Shortly before the network falls in two, playing. */
+/** Plays from shortly before the network partition. */
 async function playToTheQuestion(page: Page) {
   await openPage(page, "./#minority-leader");
   await page.keyboard.press("Home");
@@ -24,7 +24,7 @@ async function playToTheQuestion(page: Page) {
   return question;
 }
 
-test("a question holds the clock, and the run says what it bears out", async ({ page }) => {
+test("a question holds the clock, and the run confirms the right answer", async ({ page }) => {
   const question = await playToTheQuestion(page);
   const held = await time(page);
   await expect(page.getByText("on hold", { exact: true })).toBeVisible();
@@ -36,14 +36,14 @@ test("a question holds the clock, and the run says what it bears out", async ({ 
   await expect(page.locator(".under")).toContainText(
     "You predicted “They are committed”, but the answer is “They wait”.",
   );
-  // It is asked once.
+  // The question is asked only once.
   await seek(page, 1_005_000);
   await player(page).evaluate((element: Player) => element.play());
   await expect.poll(() => time(page)).toBeGreaterThan(1_015_000);
   await expect(question).toHaveCount(0);
 });
 
-test("whoever does not guess plays on", async ({ page }) => {
+test("the user can play on without answering", async ({ page }) => {
   const question = await playToTheQuestion(page);
   await question.getByRole("button", { name: "Continue" }).click();
   await expect(question).toHaveCount(0);
@@ -52,7 +52,7 @@ test("whoever does not guess plays on", async ({ page }) => {
   await expect(page.locator(".under")).not.toContainText("You predicted");
 });
 
-test("a goal is reached by a line of one's own, and that is kept", async ({ page }) => {
+test("a goal is reached by adding a line, and the progress is saved", async ({ page }) => {
   await openPage(page, "./#goal-stale-read");
   await player(page).evaluate((element: Player) => element.pause());
   const goals = page.getByRole("region", { name: "Goals" });
@@ -115,9 +115,7 @@ test("a crash does not count as a partition, and the explanation follows the run
   await expect(goals).toContainText("One cut link is a partition too.");
 });
 
-test("a right answer that comes late is ticked, because the run goes on by itself", async ({
-  page,
-}) => {
+test("a late right answer counts, because the run is extended automatically", async ({ page }) => {
   await openScenario(page, STORE);
   await seek(page, 2_950_000);
   await apply(page, "partition n1 c1 | n2 c2");

@@ -1,5 +1,5 @@
-// What a hand does becomes a line of the text, by pointer and by keyboard alike; undo takes the
-// line back; the clock holds meanwhile.
+// Every user action, by pointer or keyboard, adds a line to the scenario, and undo removes it. The
+// clock is held during the action.
 import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -8,7 +8,7 @@ const player = (page: Page) => page.locator("happens-before");
 const scenario = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 const time = (page: Page) => player(page).evaluate((element: Player) => element.time);
 
-/** Opens the page and stops the run at an instant. */
+/** Opens the page and pauses the run at a given time. */
 async function openAt(page: Page, timeUs: number) {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }, instant) => {
@@ -17,13 +17,13 @@ async function openAt(page: Page, timeUs: number) {
   }, timeUs);
 }
 
-/** Lines of the text that were not there before. */
+/** The lines that have been added to the scenario. */
 async function added(page: Page, before: string): Promise<string[]> {
   const old = before.split("\n");
   return (await scenario(page)).split("\n").filter((line) => !old.includes(line));
 }
 
-/** Where a node stands in the window. */
+/** A node's position in the window. */
 async function centreOf(page: Page, node: string) {
   const box = await page.locator(`[data-node="${node}"] .target`).boundingBox();
   if (!box) throw new Error(`${node} is not on stage`);
@@ -38,21 +38,21 @@ test("the run plays and a press on Pause stops it", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
-test("the story is told caption by caption, on and back, also where no fault lies between", async ({
+test("the arrows step through every caption in both directions, even between faults", async ({
   page,
 }) => {
   await openAt(page, 0);
   const position = page.getByRole("group", { name: "Captions" });
   await expect(position).toHaveText("1 of 8");
-  for (const place of [2, 3, 4, 5, 6, 7, 8]) {
+  for (const number of [2, 3, 4, 5, 6, 7, 8]) {
     await page.getByRole("button", { name: "Next caption" }).click();
-    await expect(position).toHaveText(`${place} of 8`);
+    await expect(position).toHaveText(`${number} of 8`);
   }
   await expect(page.locator(".caption")).toHaveText("Your turn.");
   await expect(page.getByRole("button", { name: "Next caption" })).toBeDisabled();
   await page.getByRole("button", { name: "Previous caption" }).click();
   await expect(position).toHaveText("7 of 8");
-  // From fault to fault no caption is passed over.
+  // Jumping to the next fault does not skip a caption.
   await page.keyboard.press("Home");
   await page.keyboard.press("Shift+ArrowRight");
   await expect(position).toHaveText("2 of 8");
@@ -60,7 +60,7 @@ test("the story is told caption by caption, on and back, also where no fault lie
   expect(await time(page)).toBeLessThan(900_000);
 });
 
-test("crash by menu writes a line, undo takes it back", async ({ page }) => {
+test("crashing a node from its menu adds a line, and undo removes it", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const { x, y } = await centreOf(page, "n1");
@@ -76,7 +76,7 @@ test("crash by menu writes a line, undo takes it back", async ({ page }) => {
   await expect(page.locator(`[data-node="n1"]`)).not.toHaveAttribute("aria-label", /down/);
 });
 
-test("the first action writes what its ghost line says", async ({ page }) => {
+test("the first action adds the line that its preview shows", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const action = page.locator(".actions button").first();
@@ -97,14 +97,14 @@ test("the bar does not change under the pointer", async ({ page }) => {
   await expect(first).not.toHaveText(label ?? "");
 });
 
-test("the bar goes on under a pointer that was only left there", async ({ page }) => {
+test("the bar does update eventually under a pointer that stays still", async ({ page }) => {
   await openAt(page, 660_000);
   const first = page.locator(".actions button").first();
   await first.click();
   await expect(first).toHaveText(/^\s*Restart n3/);
 });
 
-test("a word that is typed leads to the next run that has it", async ({ page }) => {
+test("typing in the scenario menu jumps to the next match", async ({ page }) => {
   await openPage(page);
   await page.getByRole("button", { name: /: open another scenario$/ }).click();
   await expect(page.getByRole("menuitem", { name: /^The leader dies/ })).toBeFocused();
@@ -112,7 +112,7 @@ test("a word that is typed leads to the next run that has it", async ({ page }) 
   await expect(page.getByRole("menuitem", { name: /^The Ricart-Agrawala/ })).toBeFocused();
 });
 
-test("keys are heard after a press on a button that goes with it", async ({ page }) => {
+test("shortcuts still work after clicking a button that then disappears", async ({ page }) => {
   await openAt(page, 700_000);
   const before = await scenario(page);
   await page.getByRole("button", { name: "Fork" }).click();
@@ -128,7 +128,7 @@ test("keys are heard after a press on a button that goes with it", async ({ page
 test("everything is done by keyboard alone", async ({ page }) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
-  // To the ring of nodes, to the next node, into its menu, its first entry.
+  // Focus the ring, move to the next node, open its menu, and choose the first item.
   await page.keyboard.press("2");
   await expect(page.getByRole("menu")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -144,13 +144,13 @@ test("everything is done by keyboard alone", async ({ page }) => {
   await expect(page.locator(`[data-node="n2"]`)).toBeFocused();
   await page.keyboard.press("Control+z");
   expect(await scenario(page)).toBe(before);
-  // Steps in time.
+  // Step through time.
   const start = await time(page);
   await page.keyboard.press(".");
   await expect.poll(() => time(page)).toBeGreaterThan(start);
   await page.keyboard.press(",");
   await expect.poll(() => time(page)).toBeLessThanOrEqual(start);
-  // A partition by list.
+  // Create a partition from the list.
   await page.keyboard.press("x");
   await expect(page.getByRole("dialog")).toBeVisible();
   await page.getByRole("button", { name: /^Partition: 2 of 5/ }).press("Enter");
@@ -159,7 +159,7 @@ test("everything is done by keyboard alone", async ({ page }) => {
   ]);
 });
 
-test("who listens hears each thing once", async ({ page }) => {
+test("a check's status appears only once in its accessible text", async ({ page }) => {
   await openPage(page, "./#half-decides");
   await player(page).evaluate((element: Player) => element.pause());
   await expect(page.getByRole("button", { name: "Crash n1", exact: true })).toBeVisible();
@@ -169,7 +169,7 @@ test("who listens hears each thing once", async ({ page }) => {
   await expect(due).toHaveText(/^[^,]*not due yet\s*$/);
 });
 
-test("a node's menu shows what it knows", async ({ page }) => {
+test("a node's menu shows its state", async ({ page }) => {
   await openAt(page, 660_000);
   await page.keyboard.press("2");
   await expect(page.getByRole("menuitem").first()).toBeFocused();
@@ -179,7 +179,7 @@ test("a node's menu shows what it knows", async ({ page }) => {
   await expect(page.getByRole("dialog", { name: "State of n2" })).toContainText("term");
 });
 
-test("a message in flight is dropped by its name", async ({ page }) => {
+test("a message in flight can be dropped from the list", async ({ page }) => {
   await openAt(page, 680_000);
   const before = await scenario(page);
   await page.keyboard.press("m");
@@ -219,7 +219,9 @@ test("single-letter keys can be switched off", async ({ page }) => {
   expect(await scenario(page)).toBe(before);
 });
 
-test("a line dragged across the stage is a partition; Escape takes it back", async ({ page }) => {
+test("a line dragged across the stage creates a partition, and Escape cancels it", async ({
+  page,
+}) => {
   await openAt(page, 660_000);
   const before = await scenario(page);
   const [left, right] = [await centreOf(page, "n5"), await centreOf(page, "n2")];
@@ -242,7 +244,7 @@ test("a line dragged across the stage is a partition; Escape takes it back", asy
   ]);
 });
 
-test("a press on the wall heals", async ({ page }) => {
+test("a click on the partition line heals it", async ({ page }) => {
   await openAt(page, 660_000);
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n3 n4 | n1 n2 n5"),
@@ -278,7 +280,7 @@ test("nodes move to their side with their targets, and move back after healing",
   await expect.poll(async () => (await centreOf(page, "n3")).y).toBeGreaterThan(home.y - 40);
 });
 
-/** Parts n3 and n4 from the rest by a wall; gives the middle of its right end. */
+/** Partitions n3 and n4 from the rest, and returns the position of the line's right end. */
 async function wallEnd(page: Page) {
   await player(page).evaluate((element: Player & { apply(action: string): void }) =>
     element.apply("partition n3 n4 | n1 n2 n5"),
@@ -291,7 +293,9 @@ async function wallEnd(page: Page) {
   return { x: right.x + right.width / 2, y: right.y + right.height / 2 };
 }
 
-test("a wall's end is dragged to part other nodes; Escape takes it back", async ({ page }) => {
+test("dragging the end of a partition line changes the sides, and Escape cancels it", async ({
+  page,
+}) => {
   await openAt(page, 660_000);
   const { x, y } = await wallEnd(page);
   const before = await scenario(page);
@@ -309,7 +313,7 @@ test("a wall's end is dragged to part other nodes; Escape takes it back", async 
   await page.mouse.up();
   expect(await scenario(page)).toBe(before);
   await expect(page.locator(`.ring [data-key="walls"]`)).toBeVisible();
-  // Where the same nodes stand on each side there is nothing to write.
+  // If the sides are unchanged, no line is added.
   await drag(y - 30);
   await page.mouse.up();
   expect(await scenario(page)).toBe(before);
@@ -320,7 +324,9 @@ test("a wall's end is dragged to part other nodes; Escape takes it back", async 
   ]);
 });
 
-test("a finger drags a wall's end without arming anything", async ({ browser }) => {
+test("the end of a partition line can be dragged by touch, without choosing a tool first", async ({
+  browser,
+}) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -343,7 +349,9 @@ test("a finger drags a wall's end without arming anything", async ({ browser }) 
   await context.close();
 });
 
-test("the wall is moved by keyboard alone, from the sides as they are", async ({ page }) => {
+test("a partition can be changed by keyboard alone, starting from its current sides", async ({
+  page,
+}) => {
   await openAt(page, 660_000);
   await wallEnd(page);
   const before = await scenario(page);
@@ -360,7 +368,7 @@ test("the wall is moved by keyboard alone, from the sides as they are", async ({
   ]);
 });
 
-test("the signs are explained, on a phone too", async ({ browser }) => {
+test("the legend explains the symbols, on a phone too", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openAt(page, 660_000);
@@ -383,7 +391,7 @@ test("a line with all nodes on one side writes nothing", async ({ page }) => {
   expect(await scenario(page)).toBe(before);
 });
 
-test("time holds while a menu is open, and goes on after", async ({ page }) => {
+test("the clock is held while a menu is open, and resumes afterwards", async ({ page }) => {
   await openPage(page);
   const start = await time(page);
   await expect.poll(() => time(page)).toBeGreaterThan(start);
@@ -391,7 +399,7 @@ test("time holds while a menu is open, and goes on after", async ({ page }) => {
   await page.mouse.click(x, y);
   await expect(page.locator(".clock-note")).toHaveText("on hold");
   const held = await time(page);
-  // The last µs of a millisecond, so that a line would carry whole ones.
+  // The clock stops at the last µs of a millisecond, so that a new line gets a time in whole ms.
   expect((held + 1) % 1000).toBe(0);
   await page.keyboard.press("ArrowDown");
   expect(await time(page)).toBe(held);
@@ -413,7 +421,7 @@ test("a client's command is sent by form and its answer is listed", async ({ pag
   await expect(page.locator(".operations")).toContainText("put x 4242");
 });
 
-test("only clients are offered to send a command", async ({ page }) => {
+test("only clients have a menu item for sending a command", async ({ page }) => {
   await openPage(page, "./#fencing-tokens");
   await page.keyboard.press("k");
   await expect(page.locator("select[name=sender] option")).toHaveText(["c1", "c2"]);

@@ -1,6 +1,5 @@
-// A history from a file, checked in the page: dropped or chosen, right, wrong, undecided or
-// unreadable; walked with keys, heard by those who do not see it, without a worker, under a
-// strict policy, and large.
+// Checking a history file in the page: valid, invalid, undecided, unreadable and large histories,
+// keyboard and screen reader access, and pages without workers or with a strict CSP.
 import { readFile } from "node:fs/promises";
 import type { Page, Route } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
@@ -12,7 +11,7 @@ const title = (page: Page) => sheet(page).locator(".big");
 const said = (page: Page) => sheet(page).getByRole("status");
 const canvas = (page: Page) => sheet(page).getByRole("application");
 
-/** A call and its return, or only the call. */
+/** Builders for an invocation, a completion, and both together. */
 const call = (process: number, f: string, value: string) =>
   `{:process ${process}, :type :invoke, :f :${f}, :value ${value}}\n`;
 const back = (process: number, f: string, value: string) =>
@@ -21,10 +20,10 @@ const done = (process: number, f: string, value: string, got = value) =>
   call(process, f, value) + back(process, f, got);
 
 const RIGHT = done(0, "write", "1") + done(1, "read", "nil", "1");
-/** A read that goes back behind another one. */
+/** A history in which a read returns an older value than an earlier read did. */
 const STALE =
   RIGHT + done(0, "write", "2") + done(1, "read", "nil", "2") + done(1, "read", "nil", "1");
-/** So many writes at once, and a result that none of them explains. */
+/** A history with too many concurrent writes for the search to decide within its budget. */
 const HARD =
   Array.from({ length: 40 }, (_, k) => call(k, "write", String(k))).join("") +
   Array.from({ length: 20 }, (_, k) => call(100 + k, "cas", `[${k} ${k + 1}]`)).join("") +
@@ -46,7 +45,7 @@ async function drop(page: Page, text: string, name = "history.edn", on = "happen
   );
 }
 
-/** Opens the check without a file. */
+/** Opens the history checker without a file. */
 async function openCheck(page: Page) {
   await page.goto("./#history");
   await expect(title(page)).toHaveText("Is this history linearizable?");
@@ -56,7 +55,7 @@ async function openCheck(page: Page) {
 const record = (type: string, f: string, key: number, value: string) =>
   `{:process ${key % 7}, :type :${type}, :f :${f}, :key "${key}", :value ${value}}\n`;
 
-test("a dropped history that is wrong says which result, and why no order explains it", async ({
+test("an invalid history shows the wrong result, and why no order explains it", async ({
   page,
 }) => {
   await openPage(page);
@@ -69,7 +68,7 @@ test("a dropped history that is wrong says which result, and why no order explai
   const why = sheet(page).getByRole("region", { name: "Why" });
   await expect(why).toContainText("read returned 1, but this order ends with 2.");
   await expect(sheet(page).locator(".operation")).toContainText("line 9 to 10");
-  // Few operations are bad whatever else happened.
+  // The counterexample has only a few operations.
   const only = sheet(page).getByRole("button", { name: /^Only the counterexample \(\d\)/ });
   await only.click();
   await expect(only).toHaveAttribute("aria-pressed", "true");
@@ -78,7 +77,7 @@ test("a dropped history that is wrong says which result, and why no order explai
   await expect(sheet(page)).toHaveCount(0);
 });
 
-test("what a short bar has no room for stands behind it", async ({ page }) => {
+test("a label that does not fit in its bar is drawn after it", async ({ page }) => {
   await page.addInitScript(() => {
     const drawn: string[] = [];
     Object.assign(window, { drawn });
@@ -90,7 +89,7 @@ test("what a short bar has no room for stands behind it", async ({ page }) => {
     });
   });
   await openCheck(page);
-  // So many that a bar is as short as can be.
+  // Use enough operations that each bar has the minimum width.
   const text = Array.from({ length: 60 }, (_, k) => done(k % 6, "write", String(1000 + k))).join(
     "",
   );
@@ -101,7 +100,7 @@ test("what a short bar has no room for stands behind it", async ({ page }) => {
     .toContain("write(1000)");
 });
 
-test("one that is right has an order, and a key that is walked with keys", async ({ page }) => {
+test("a valid history shows its order, which the keyboard can step through", async ({ page }) => {
   await openPage(page);
   await drop(page, RIGHT);
   await expect(title(page)).toHaveText("Linearizable");
@@ -119,7 +118,7 @@ test("one that is right has an order, and a key that is walked with keys", async
   await expect(sheet(page).locator(".operation")).toContainText("1 of 2");
   await page.keyboard.press("Escape");
   await expect(sheet(page).locator(".operation")).toContainText("use the arrow keys");
-  // The same as a list.
+  // The list shows the same operations.
   await sheet(page).getByText("All operations as a list").click();
   await expect(sheet(page).locator(".list li")).toHaveText([
     /write\(1\), process 0, line 1 to 2; position 1 in the order/,
@@ -127,7 +126,7 @@ test("one that is right has an order, and a key that is walked with keys", async
   ]);
 });
 
-test("a spent budget is neither right nor wrong, and can be raised", async ({ page }) => {
+test("an exhausted search budget gives an unknown verdict, and can be raised", async ({ page }) => {
   await openPage(page);
   await drop(page, HARD);
   await expect(title(page)).toHaveText("Unknown: the checker could not decide", {
@@ -149,9 +148,7 @@ const CYCLE =
   back(0, "txn", "[[:append 1 1] [:r 2 [1]]]") +
   back(1, "txn", "[[:append 2 1] [:r 1 [1]]]");
 
-test("transactions that come before themselves are drawn, each arrow with its reason", async ({
-  page,
-}) => {
+test("a dependency cycle is drawn, with a reason for each arrow", async ({ page }) => {
   await openPage(page);
   await drop(page, CYCLE);
   await expect(title(page)).toHaveText("Impossible under strict serializable");
@@ -165,7 +162,7 @@ test("transactions that come before themselves are drawn, each arrow with its re
   await expect(cycle).toContainText("T1 observed T2's append of 1 to 2");
 });
 
-test("writes that fit in no order are told case by case", async ({ page }) => {
+test("writes with no valid order are explained case by case", async ({ page }) => {
   const all = ["[[:w 1 1] [:w 2 1]]", "[[:w 1 2] [:w 2 2]]", "[[:r 1 1] [:r 2 2]]"];
   const lines = [call, back].flatMap((line) => all.map((ops, k) => line(k, "txn", ops)));
   await openPage(page);
@@ -178,7 +175,7 @@ test("writes that fit in no order are told case by case", async ({ page }) => {
 const keyed = (text: string, key: string) =>
   text.replaceAll(/:f :(\w+), :value ([^\n]*)\}/g, `:f :$1, :value [${key} $2]}`);
 
-test("where one key is wrong, those that are not decided can be decided", async ({ page }) => {
+test("after one key fails, the undecided keys can still be checked", async ({ page }) => {
   await openCheck(page);
   const others = keyed(STALE, "2").replaceAll(":process ", ":process 9");
   await drop(page, keyed(HARD, "1") + others, "keys.edn", "happens-before-history");
@@ -196,7 +193,7 @@ test("a history without reads has nothing to check", async ({ page }) => {
   await expect(sheet(page)).toContainText("Nothing to check");
 });
 
-test("what cannot be read is told by its line, and the next file opens", async ({ page }) => {
+test("a parse error is reported with its line, and the next file still opens", async ({ page }) => {
   await openCheck(page);
   await drop(page, `${RIGHT}{:process 0, :type :when}\n`, "odd.edn", "happens-before-history");
   await expect(title(page)).toHaveText("Could not read line 5 of odd.edn");
@@ -206,7 +203,7 @@ test("what cannot be read is told by its line, and the next file opens", async (
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("the palette opens the check, and its examples can be tried", async ({ page }) => {
+test("the palette opens the history checker, and its examples can be tried", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.keyboard.type("check a history");
@@ -219,9 +216,7 @@ test("the palette opens the check, and its examples can be tried", async ({ page
   await expect(page.locator("happens-before")).toBeVisible();
 });
 
-test("what the clients of a run saw is a history, and leads back into the run", async ({
-  page,
-}) => {
+test("a run's client history can be checked, and links back into the run", async ({ page }) => {
   await openPage(page, "./#read-locally");
   const player = page.locator("happens-before");
   await player.evaluate((element: Player) => {
@@ -233,23 +228,23 @@ test("what the clients of a run saw is a history, and leads back into the run", 
   await expect(sheet(page).getByRole("region", { name: "Faults" })).toContainText("partition");
   await sheet(page).getByRole("button", { name: "Show its messages in the run" }).click();
   await expect(player).toBeVisible();
-  // At its return, with all that led to it.
+  // The diagram opens at the operation's reply, with its causal past.
   await expect(player.locator(".spacetime-bar")).toContainText("c1: answer");
   expect(await player.evaluate((element: Player) => element.time)).toBeGreaterThan(800_000);
-  // From a message that led to it and back to the operation.
+  // Go to a message that caused the reply, and from there back to the operation.
   await player.getByRole("application").focus();
   await page.keyboard.press("ArrowLeft");
   await expect(player.locator(".spacetime-bar")).toContainText("c1 receives reply");
   await player.getByRole("button", { name: "Show operation" }).click();
   await expect(sheet(page).locator(".operation h3")).toHaveText("get(x)");
-  // The axis is the run's own.
+  // The axis uses the run's own time.
   const timed = sheet(page).getByRole("button", { name: "By time" });
   await expect(timed).toHaveAttribute("aria-pressed", "true");
   await timed.click();
   await expect(timed).toHaveAttribute("aria-pressed", "false");
 });
 
-test("a history is read in another way when somebody says so", async ({ page }) => {
+test("the model and the consistency level can be overridden", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
@@ -268,7 +263,7 @@ test("a history is read in another way when somebody says so", async ({ page }) 
   );
 });
 
-/** Two hosts, a message each way, then both go on. */
+/** Two hosts exchange one message each way, and then each has a local event. */
 const LOG =
   'begin\na {"a":1}\nhear\nb {"a":1,"b":1}\nanswer\nb {"a":1,"b":2}\n' +
   'hear too\na {"a":2,"b":2}\nalone\nb {"a":1,"b":3}\n';
@@ -289,14 +284,14 @@ test("a log with vector clocks opens as a run", async ({ page }) => {
   await page.keyboard.press("Enter");
   await expect(player.locator(".spacetime-bar")).toContainText(/^\s*[ab]: (hear too|alone)/);
   await expect(player.locator(".spacetime-bar")).toContainText("happened before it");
-  // The next run is shown as the last one was.
+  // The next scenario opens in the view that was used before the log.
   await page.getByRole("button", { name: /: open another scenario$/ }).click();
   await page.getByRole("menuitem", { name: /^Raft: why a vote must be on disk/ }).click();
   await expect(player.locator('[data-node="n1"]').first()).toBeVisible();
   await expect(diagram).toBeHidden();
 });
 
-test("a log that its parser does not fit can be given another one", async ({ page }) => {
+test("a log that the parser does not match can be given another parser", async ({ page }) => {
   const other = LOG.replaceAll(/^(\w+) (\{.*\})$/gm, "$2 by $1");
   await openCheck(page);
   await drop(page, other, "talk.log", "happens-before-history");
@@ -310,7 +305,7 @@ test("a log that its parser does not fit can be given another one", async ({ pag
   );
 });
 
-test("of several executions one is chosen", async ({ page }) => {
+test("one of a log's several executions can be chosen", async ({ page }) => {
   const head = "(?<event>.*)\\n(?<host>\\w+) (?<clock>{.*})\n== (?<trace>.*) ==\n";
   await openCheck(page);
   await drop(
@@ -324,7 +319,7 @@ test("of several executions one is chosen", async ({ page }) => {
   await expect(page.locator("happens-before .title")).toContainText("storm");
 });
 
-test("a run is saved as other tools read it", async ({ page }) => {
+test("a run is exported in other tools' formats", async ({ page }) => {
   await openPage(page, "./#read-locally");
   await page.locator("happens-before").evaluate((element: Player) => {
     element.time = 1_000_000;
@@ -347,14 +342,14 @@ test("a run is saved as other tools read it", async ({ page }) => {
   }
 });
 
-test("without workers the page checks by itself", async ({ page }) => {
+test("without workers the check runs on the main thread", async ({ page }) => {
   await page.addInitScript(() => Object.assign(window, { Worker: undefined }));
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
 });
 
-test("a strict policy is kept", async ({ page, baseURL }) => {
+test("the checker works under a strict Content Security Policy", async ({ page, baseURL }) => {
   const policy =
     "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self' 'unsafe-inline'";
   const complaints: string[] = [];
@@ -372,7 +367,7 @@ test("a strict policy is kept", async ({ page, baseURL }) => {
   expect(complaints).toEqual([]);
 });
 
-test("a hundred keys open on one, and all of them can be drawn", async ({ page }) => {
+test("a history with a hundred keys opens on one key, and can show them all", async ({ page }) => {
   let text = "";
   for (let turn = 0; turn < 60; turn++)
     for (let key = 0; key < 100; key++) {
@@ -408,7 +403,7 @@ for (const [colorScheme, viewport] of share(LOOKS)) {
   });
 }
 
-test("another file is checked while one is looked at", async ({ page }) => {
+test("another file can be opened while an operation is selected", async ({ page }) => {
   await openCheck(page);
   await drop(page, STALE, "stale.edn", "happens-before-history");
   await expect(title(page)).toContainText("Not linearizable");
@@ -422,7 +417,7 @@ test("another file is checked while one is looked at", async ({ page }) => {
   await expect(title(page)).toHaveText("Linearizable");
 });
 
-test("a check that is left before its code has come stays away", async ({ page }) => {
+test("the checker does not appear if the user leaves before it has loaded", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/element-.*\.js$/, (route) => void held.push(route));
   await openPage(page);

@@ -1,4 +1,4 @@
-// What a visitor did is there again after a reload, and on the way back and forward.
+// The page restores its state after a reload, and on Back and Forward.
 import { deflateRawSync } from "node:zlib";
 import type { Page, Route } from "@playwright/test";
 import { idle, openPage, type Player } from "./player.js";
@@ -15,7 +15,7 @@ function state(page: Page) {
   }));
 }
 
-/** Until the history keeps the run as it is shown. */
+/** Waits until the browser history has stored the displayed run. */
 async function kept(page: Page) {
   const { scenario, time } = await state(page);
   const mode = await player(page).evaluate((element: Player & { mode: string }) => element.mode);
@@ -33,7 +33,7 @@ async function kept(page: Page) {
     });
 }
 
-test("a reload finds text, instant, pace and view again, at rest", async ({ page }) => {
+test("a reload restores the scenario, time, pace and view, paused", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("c");
   await expect(page.locator(".toast")).toContainText("crash leader at");
@@ -52,9 +52,7 @@ test("a reload finds text, instant, pace and view again, at rest", async ({ page
   await expect(page).toHaveURL(/#1=/);
 });
 
-test("another run is another entry of the history; edits and scrubbing are not", async ({
-  page,
-}) => {
+test("opening a run adds a history entry, but edits and scrubbing do not", async ({ page }) => {
   await openPage(page, "./#split-brain");
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   const entries = await page.evaluate(() => window.history.length);
@@ -73,20 +71,18 @@ test("another run is another entry of the history; edits and scrubbing are not",
   await expect(title(page)).toContainText("Fencing tokens");
 });
 
-test("a history whose state is no run opens what the address says", async ({ page }) => {
+test("an invalid history state falls back to the URL", async ({ page }) => {
   await openPage(page, "./#split-brain");
   await page.evaluate(() => {
     window.history.replaceState({ text: 7, timeUs: "soon" }, "");
-    // Nothing of this page may write over it.
+    // Keep the page from overwriting the invalid state.
     window.history.replaceState = () => undefined;
   });
   await page.reload();
   await expect(title(page)).toContainText("Split brain");
 });
 
-test("of two addresses the later one counts, however long the first one takes", async ({
-  page,
-}) => {
+test("the later of two URLs wins, however long the first takes to load", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/share-.*\.js$/, (route) => void held.push(route));
   await openPage(page, "./#forgotten-vote");

@@ -1,6 +1,5 @@
-// A host of the built site for the tests of offline use. It can fail, and deploy a new version: one
-// whose scripts all have other names, while the old ones are gone. It serves the site twice, the second
-// time in the folder `below/`.
+// Serves the built site for the offline tests. It can simulate an outage, or deploy a new version
+// in which every script is renamed and the old ones are gone. It also serves the site in `below/`.
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
@@ -21,8 +20,10 @@ const SCRIPT_HASH = /-([\w-]{8})\.js\b/g;
 const DOCS = `<!doctype html><title>Docs</title><script src="../embed.js"></script>
 <happens-before><pre>protocol raft\nend 1s</pre></happens-before>`;
 
-/** What the worker of release 0.2.0 does, in Workbox's cache: it saves every file, and waits for all
- * tabs to close. */
+/**
+ * A stand-in for the service worker of release 0.2.0. It saves every file in Workbox's cache, and
+ * waits for all tabs to close.
+ */
 const releasedWorker = (paths: string[]) => `
 const cacheName = "workbox-precache-v2-" + registration.scope;
 oninstall = (event) =>

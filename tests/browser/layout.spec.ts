@@ -30,7 +30,7 @@ test("the picture gets three quarters of a wide window", async ({ page }) => {
 
 test("a phone has one main action, and the picture gets the rest", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  // The first screen also says what the site is, and has three ways on.
+  // The first screen also has an introduction and three links, so its picture is smaller.
   await openPage(page, "./");
   expect((await boxOf(page, ".picture")).height).toBeGreaterThanOrEqual(470);
   await openPage(page, "./#leader-dies");
@@ -64,14 +64,14 @@ end 40ms`;
     const boxes = async () => [await boxOf(page, ".picture"), await boxOf(page, ".timeline-box")];
     await expect(page.getByRole("group", { name: "Captions" })).toHaveText("Start");
     const before = await boxes();
-    for (const place of [1, 2, 3]) {
+    for (const number of [1, 2, 3]) {
       await page.getByRole("button", { name: "Next caption" }).click();
-      await expect(page.getByRole("group", { name: "Captions" })).toHaveText(`${place} of 3`);
-      if (place === 2)
+      await expect(page.getByRole("group", { name: "Captions" })).toHaveText(`${number} of 3`);
+      if (number === 2)
         await expect(page.getByRole("button", { name: "Nobody" })).toBeInViewport({ ratio: 1 });
       const [picture, slider] = await boxes();
-      const text = await boxOf(page, place === 1 ? ".under" : ".caption");
-      if (place === 1) expect(picture?.y).toBeGreaterThanOrEqual(text.y + text.height);
+      const text = await boxOf(page, number === 1 ? ".under" : ".caption");
+      if (number === 1) expect(picture?.y).toBeGreaterThanOrEqual(text.y + text.height);
       else expect(picture).toEqual(before[0]);
       expect(slider).toEqual(before[1]);
     }
@@ -123,7 +123,7 @@ const DIALOGS = [
 ] as const;
 
 for (const viewport of [WIDE, PHONE])
-  test(`the menu has what the frame has no button for: ${viewport.width}`, async ({ page }) => {
+  test(`the menu has every command that has no button: ${viewport.width}`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page, "./#leader-dies");
     for (const [entry, name] of DIALOGS) {

@@ -1,5 +1,5 @@
-// A link holds a run: it opens the same text at the same instant, paused, with the same digest.
-// Links that cannot be opened say so in words.
+// A share link opens the same scenario at the same time, paused and with the same digest. A link
+// that cannot be opened gets an error message.
 import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -69,12 +69,12 @@ test("a link whose run plays differently here says so", async ({ page }) => {
   await expect.poll(async () => (await state(page)).time).toBe(Math.floor(time / 2));
 });
 
-test("an address that is no text opens the first run", async ({ page }) => {
+test("a URL with invalid encoding opens the first run", async ({ page }) => {
   await openPage(page, "./#%E0%A4%A");
   await expect(page.locator(".toast")).toContainText("There is no scenario with that name.");
 });
 
-test("a run is opened by name, a wrong name names the nearest", async ({ page }) => {
+test("a run is opened by name, and a misspelled name gets a suggestion", async ({ page }) => {
   await openPage(page, "./#leader-diez");
   await expect(page.locator(".toast")).toContainText(
     "There is no scenario with that name. Did you mean leader-dies?",

@@ -55,7 +55,7 @@ test("a control shows the value at the cursor and writes a line", async ({ page 
   await expect(serviceTime).toHaveValue("40");
 });
 
-test("Change parameters is the settings, with the parameters that cannot change on the way", async ({
+test("Change parameters opens the settings, including those that are fixed during a run", async ({
   page,
 }) => {
   await openAt(page, "protocol sharding\nend 10s\n", 999_999);

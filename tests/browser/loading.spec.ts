@@ -16,7 +16,7 @@ const HERO = CATALOGUE.find(({ hero }) => hero)?.text ?? "";
 const playerOf = (page: Page) => page.locator("happens-before");
 const scenarioOf = (page: Page) => playerOf(page).evaluate((player: Player) => player.scenario);
 
-/** Opens the page while its engine is held back; returns what lets the engine through. */
+/** Opens the page with the engine's download blocked, and returns a function that unblocks it. */
 async function openWithoutEngine(page: Page, address = "./") {
   const held: Route[] = [];
   await page.route(ENGINE, (route) => void held.push(route));
@@ -64,7 +64,7 @@ test("the page fetches one engine once, also for another scenario and for worker
   expect(modules).toEqual([expect.stringMatching(ENGINE)]);
 });
 
-test("a server that does not know the type of a .wasm file will do", async ({ page }) => {
+test("the engine loads even if the server sends the wrong content type", async ({ page }) => {
   await page.route(ENGINE, async (route) =>
     route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }),
   );
@@ -72,7 +72,7 @@ test("a server that does not know the type of a .wasm file will do", async ({ pa
   await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
 });
 
-test("a run that was to play while its engine came does so, however its link differs", async ({
+test("a play command given during loading survives the warning about a different digest", async ({
   page,
 }) => {
   const text = deflateRawSync(HERO).toString("base64url");
@@ -84,7 +84,9 @@ test("a run that was to play while its engine came does so, however its link dif
   await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
 });
 
-test("the view that was asked for last is shown, though another comes later", async ({ page }) => {
+test("the view that was requested last is shown, even if another finishes loading later", async ({
+  page,
+}) => {
   const release = await openWithoutEngine(page);
   await playerOf(page).evaluate((player: Inside) => {
     player.show("space-time");
@@ -108,12 +110,12 @@ for (const retry of ["button", "address"])
     await expect(page.getByRole("button", { name: /^n1, / })).toBeVisible();
   });
 
-test("a panic shows its message and place, and the scenario is kept", async ({ page }) => {
+test("a panic shows its message and location, and the scenario is kept", async ({ page }) => {
   await openPage(page);
   await playerOf(page).evaluate((player: Player) => player.apply("crash n2"));
   const scenario = await scenarioOf(page);
   expect(scenario).toContain("crash n2");
-  // The engine panics when it is to pick a seed and gets no random numbers.
+  // The engine panics if it has to pick a seed and gets no random numbers.
   await page.evaluate(() => {
     crypto.getRandomValues = () => {
       throw new Error("no entropy");

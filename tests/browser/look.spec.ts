@@ -1,5 +1,5 @@
-// What can be measured of the look: contrast of the colours, smallest text and target, nothing
-// that scrolls sideways, nothing that moves when nothing should.
+// The measurable parts of the visual design: colour contrast, minimum text and target sizes, no
+// horizontal scrolling, and no unwanted motion.
 import type { Page } from "@playwright/test";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, idle, openPage, PHONE, share, WIDE, type Player } from "./player.js";
@@ -9,7 +9,9 @@ import { expect, test } from "./test.js";
 const SMALLEST_TEXT_PX = 12;
 const SMALLEST_TARGET_PX = 24;
 const GROUNDS = ["bg", "stage", "sunken"];
-/** Token, ground, least ratio (WCAG 2.2: 4.5 for text, 3 for what else must be seen). */
+/**
+ * Foreground token, background token and minimum contrast (WCAG 2.2: 4.5 for text, otherwise 3).
+ */
 const PAIRS: [string, string, number][] = [
   ...GROUNDS.flatMap((ground): [string, string, number][] => [
     ["ink", ground, 4.5],
@@ -57,7 +59,7 @@ function contrast(a: number[], b: number[]): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-/** Every visible element of the page with its own text or that can be pressed, in px. */
+/** Measures every visible text and every clickable element, in px. */
 function measure(page: Page) {
   return page.evaluate(() => {
     const texts: { text: string; px: number }[] = [];
@@ -70,7 +72,7 @@ function measure(page: Page) {
           opacityProperty: true,
           visibilityProperty: true,
         });
-        // Text for screen readers only is clipped to a pixel.
+        // Skip screen-reader-only text, which is clipped to one pixel.
         if (hidden || box.width <= 1 || box.height <= 1) continue;
         const own = [...element.childNodes]
           .filter((node) => node.nodeType === Node.TEXT_NODE)
@@ -126,7 +128,7 @@ for (const viewport of share([WIDE, SHORT, NARROW, PHONE, SHORT_PHONE, ZOOMED]))
   });
 }
 
-/** What can be pressed within an element, but is cut off or covered wherever the page is scrolled. */
+/** The controls inside an element that stay clipped or covered at every scroll position. */
 function unreachable(page: Page, within: string) {
   return page.locator(within).evaluate((part) => {
     const root = part.getRootNode();
@@ -173,8 +175,8 @@ test("at 400 % nothing is cut or covered, and only the page's height is scrolled
   await narrow(".menu");
 });
 
-test("with reduced motion nothing starts by itself and no frames are drawn", async ({ page }) => {
-  // First, so that the count wraps the clock's own frames.
+test("with reduced motion nothing autoplays and no frames are drawn", async ({ page }) => {
+  // Install the fake clock first, so that the counter wraps its animation frames.
   await page.clock.install();
   await page.addInitScript(() => {
     const request = window.requestAnimationFrame.bind(window);
@@ -199,9 +201,7 @@ test("with reduced motion nothing starts by itself and no frames are drawn", asy
   expect(await state()).toEqual(before);
 });
 
-test("the panel stands beside the stage from 1100 px on, below that it is a drawer", async ({
-  page,
-}) => {
+test("the panel is beside the stage from 1100 px, and is a drawer below that", async ({ page }) => {
   await page.setViewportSize({ width: 1100, height: 800 });
   await openPage(page);
   const stageWidth = async () => (await page.locator(".stage").boundingBox())?.width;
@@ -233,7 +233,7 @@ test("a phone's first screen says what it is, what just happened and what can be
   await expect(page.locator(".actions button").first()).toBeInViewport({ ratio: 1 });
 });
 
-test("a message covers nothing that is said on the stage, and no button", async ({ page }) => {
+test("a toast covers neither the stage's text nor a button", async ({ page }) => {
   await openPage(page);
   await page.locator("happens-before").evaluate((player: Player) => {
     player.pause();
@@ -270,20 +270,19 @@ test("a message covers nothing that is said on the stage, and no button", async 
   }
 });
 
-/** Captions that the catalogue's texts say, and what stands below them; their words in braces
- * filled in. */
+/** The catalogue's captions or second lines that match, with their placeholders filled in. */
 function captions(pattern: RegExp): string[] {
   return CATALOGUE.flatMap(({ text }) => [...text.matchAll(pattern)]).map(([, caption = ""]) =>
     caption.replaceAll(/\{(?:node|to|from)\}/g, "n3").replaceAll(/\{[^}]+\}/g, "12"),
   );
 }
 
-/** What checks say of the catalogue's runs that are violated. */
+/** The violation statements of a sample of the catalogue. */
 async function statements(): Promise<string[]> {
   const Engine = await loadEngine();
   return sample(CATALOGUE, 24).flatMap(({ text }) => {
     const engine = new Engine(text);
-    // 3: has spent its budget of events for one call.
+    // 3 means that the engine has used up its event budget for one call.
     while (engine.advance(engine.end() ?? HORIZON_US) === 3);
     const violation: { statement: string } | undefined = engine.violation();
     engine.free();
@@ -316,7 +315,7 @@ test("on a phone, every caption of the catalogue fits above the picture", async 
   expect(said.length).toBeGreaterThan(sample(CATALOGUE, 24).length / 8);
   expect(await longer(".caption", 3, said, "Violated:")).toEqual([]);
 
-  // A caption and a violation's statement have five lines each, with the words under them.
+  // A caption or a violation's statement may take five lines, including the text below it.
   for (const [caption, lines] of [
     ["a<br>b", 3],
     ['<span class="violated-word">a</span><br>b<br>c', 2],
@@ -349,7 +348,7 @@ for (const viewport of [PHONE, { width: 1000, height: 700 }])
     expect(cut).toEqual([]);
   });
 
-test("what can be done now is offered in whole words, side by side", async ({ page }) => {
+test("action buttons are shown side by side, with untruncated labels", async ({ page }) => {
   await page.setViewportSize(WIDE);
   await openPage(page);
   for (const [name, us, label] of [
@@ -363,7 +362,7 @@ test("what can be done now is offered in whole words, side by side", async ({ pa
         player.pause();
         player.time = time;
       },
-      // The labels that the engine makes up can be longer than a scenario's own.
+      // The labels that the engine generates can be longer than a scenario's own.
       [text.replaceAll(/^# button:.*\n/gm, ""), us] as const,
     );
     await expect(page.locator(".actions .button span").filter({ hasText: label })).toBeVisible();
@@ -378,7 +377,7 @@ test("what can be done now is offered in whole words, side by side", async ({ pa
       );
     expect(await cut, name).toBe(0);
   }
-  // What has no room for a button is in the menu.
+  // Actions that do not fit as buttons are in the menu.
   await chooseFromMore(page, "Append 400 to log");
   await expect(page.locator(".toast")).toContainText("append");
 });

@@ -230,7 +230,7 @@ test("a site below another keeps its own files, and embedding gets the newest bu
   expect(await buildOf(page)).toBe(second);
 });
 
-test("it can be installed: the manifest names icons that are there", async ({ page, baseURL }) => {
+test("it can be installed: the manifest's icons exist", async ({ page, baseURL }) => {
   await page.goto("./");
   const address = await page.locator("link[rel=manifest]").getAttribute("href");
   const manifest = new URL(address ?? "", baseURL);

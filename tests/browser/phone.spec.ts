@@ -1,15 +1,17 @@
-// On a phone there is one view at a time: a swipe or a dot turns from the cluster to its logs
-// where both do not fit, and the space-time diagram is left as it was entered.
+// A phone shows one view at a time. If the cluster and its logs do not both fit, a swipe or a dot
+// switches between them. The menu opens the space-time diagram, and one tap closes it.
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
 const SHORT = { width: 390, height: 664 };
 
-test("a swipe turns from the cluster to its logs, and a dot turns back", async ({ browser }) => {
+test("a swipe switches from the cluster to its logs, and a dot switches back", async ({
+  browser,
+}) => {
   const context = await browser.newContext({ viewport: SHORT, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page, "./#leader-dies");
-  // Only so large a cluster is not drawn as one figure.
+  // A smaller cluster would be drawn as a single figure.
   await page.locator("happens-before").evaluate((player: Player) => {
     player.scenario = player.scenario.replace("nodes 5", "nodes 11");
   });
@@ -27,14 +29,14 @@ test("a swipe turns from the cluster to its logs, and a dot turns back", async (
   for (let x = 320; x > 60; x -= 20) await touch("touchMove", x);
   await touch("touchEnd", 60);
   await expect(logs).toHaveAttribute("aria-current", "true");
-  // The page has come to rest.
+  // Wait for the scrolling to finish.
   await expect(page.locator(".rack")).toBeInViewport({ ratio: 0.99 });
   await cluster.tap();
   await expect(cluster).toHaveAttribute("aria-current", "true");
   await context.close();
 });
 
-test("the menu leads into the space-time diagram, and one press back", async ({ browser }) => {
+test("the menu opens the space-time diagram, and one tap closes it", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -46,7 +48,7 @@ test("the menu leads into the space-time diagram, and one press back", async ({ 
   await context.close();
 });
 
-test("nothing is written over a node", async ({ page }) => {
+test("no text covers a node", async ({ page }) => {
   await page.setViewportSize(PHONE);
   for (const run of ["leader-dies", "three-for-three"]) {
     await openPage(page, `./#${run}`);
@@ -85,7 +87,7 @@ test("a tap on a node opens its menu, and chooses nothing in it", async ({ brows
   await context.close();
 });
 
-test("Escape closes the text", async ({ browser }) => {
+test("Escape closes the scenario's source", async ({ browser }) => {
   const context = await browser.newContext({ viewport: PHONE, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await openPage(page);
@@ -101,8 +103,8 @@ test("a phone has the caption arrows", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openPage(page, "./#money-in-flight");
   await page.keyboard.press("Home");
-  for (const place of [1, 2, 3]) {
+  for (const number of [1, 2, 3]) {
     await page.getByRole("button", { name: "Next caption" }).click();
-    await expect(page.getByRole("group", { name: "Captions" })).toHaveText(`${place} of 7`);
+    await expect(page.getByRole("group", { name: "Captions" })).toHaveText(`${number} of 7`);
   }
 });

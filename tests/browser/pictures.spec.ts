@@ -1,11 +1,11 @@
-// What the page paints on its canvases and what stands in a picture are the same drawing, words
-// excluded: they differ in fewer than one of 200 pixels, and nearly all ink of the one has ink of the
-// other beside it, however empty the picture is.
+// The page's canvases must match the exported SVG, ignoring text. Fewer than 1 in 200 pixels may
+// differ. So that a nearly empty picture cannot pass trivially, almost every drawn pixel in one
+// must also have a drawn pixel next to it in the other.
 import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, share, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
-/** What these tests ask of the engine itself. */
+/** The part of the engine that these tests call directly. */
 interface Asked extends Player {
   readonly session: { read<T>(question: (engine: EngineAsked) => T): T | undefined };
   seek(timeUs: number): void;
@@ -16,7 +16,7 @@ interface EngineAsked {
   describe(): { median_flight: number };
 }
 
-/** Runs with faults of many kinds, at instants at which much is on its way. */
+/** Runs with many kinds of faults, at times when many messages are in flight. */
 const MOMENTS: [name: string, timeUs: number][] = [
   ["leader-dies", 560_000],
   ["leader-dies", 1_730_000],
@@ -33,7 +33,7 @@ const CANVAS_MOMENTS: [name: string, timeUs: number][] = [
   ["forgotten-vote", 905_000],
 ];
 
-/** Compares what is on the page with a picture, which is drawn in its size. */
+/** Compares a canvas with an SVG that is rasterised at the same size. */
 async function expectSame(page: Page, canvas: string, svg: string): Promise<void> {
   const { differ, alone } = await page.locator(canvas).evaluate(async (painted, file) => {
     if (!(painted instanceof HTMLCanvasElement)) throw new Error("This is no canvas.");
@@ -51,12 +51,12 @@ async function expectSame(page: Page, canvas: string, svg: string): Promise<void
     await image.decode();
     const [a, b] = [pixels(painted), pixels(image)];
     const count = width * height;
-    /** 1 for each pixel that is not ground. */
+    /** 1 for each pixel that is not background. */
     const inkOf = (of: Uint8ClampedArray): Uint8Array =>
       Uint8Array.from({ length: count }, (_, k) =>
         Math.min(...of.subarray(4 * k, 4 * k + 3)) < 215 ? 1 : 0,
       );
-    /** Shapes are rounded to pixels in two ways: a step beside is the same place. */
+    /** The two renderers round differently, so an adjacent pixel counts as a match. */
     const hasNear = (ink: Uint8Array, k: number): boolean =>
       [-1, 0, 1].some((down) => [-1, 0, 1].some((right) => ink[k + down * width + right] === 1));
     const sums = { differ: 0, ink: 0, alone: 0 };
@@ -79,15 +79,17 @@ async function expectSame(page: Page, canvas: string, svg: string): Promise<void
   expect(alone).toBeLessThan(0.02);
 }
 
-/** A part of a picture as a picture of its own, without words.
- * Both run in the page: only there SVG is more than a text. */
+/**
+ * Extracts part of an SVG as its own picture, without text. It runs in the page, which can parse
+ * SVG.
+ */
 const partOf = (page: Page, file: string, part: { keys?: string[]; skip?: number }) =>
   page.evaluate(
     ([text, { keys, skip = 0 }]) => {
       const svg = new DOMParser().parseFromString(text, "image/svg+xml").documentElement;
       for (const words of svg.querySelectorAll("text")) words.remove();
       if (keys) {
-        // The ring's drawing stands in a group that moves it below the words.
+        // The ring is inside a group that shifts it below the caption.
         const ring = svg.querySelector("g[transform]");
         const kept = [...(ring?.children ?? [])].filter((group) =>
           keys.includes(group.getAttribute("data-key") ?? ""),
@@ -106,7 +108,7 @@ const partOf = (page: Page, file: string, part: { keys?: string[]; skip?: number
     [file, part] as const,
   );
 
-/** A canvas whose words are not painted, at a moment of a run that stands. */
+/** Opens a run paused at a given time, with text drawing disabled on all canvases. */
 async function openAt(page: Page, name: string, timeUs: number) {
   await page.addInitScript(() => {
     CanvasRenderingContext2D.prototype.fillText = () => undefined;
@@ -159,7 +161,7 @@ for (const [name, timeUs] of share(MOMENTS)) {
     const file = await page.locator("happens-before").evaluate(
       (element: Asked, [wide, high]) =>
         element.session.read((engine) => {
-          // As the diagram opens: a median flight is 96 px wide, the instant stands at four fifths.
+          // The diagram's initial scale: a median message delay is 96 px, and the cursor is at 80%.
           const perPx = Math.max(1, engine.describe().median_flight / 96);
           // Opening the menu may have moved the run to the end of its millisecond.
           const from = Math.max(0, element.time - 0.8 * (wide - 90) * perPx);

@@ -1,7 +1,7 @@
-// What the browser tests share: the element as others may rely on it, and opening the page.
+// Helpers for the browser tests: the element's public interface, and opening the page.
 import type { Locator, Page } from "@playwright/test";
 
-/** The properties of `<happens-before>` that are promised to others. */
+/** The public properties of `<happens-before>`. */
 export interface Player extends HTMLElement {
   scenario: string;
   /** Virtual µs. */
@@ -10,7 +10,7 @@ export interface Player extends HTMLElement {
   readonly ended: boolean;
   play(): void;
   pause(): void;
-  /** Does an action now, by writing a line of the text. */
+  /** Performs an action now, by adding a line to the scenario. */
   apply(action: string): void;
 }
 
@@ -22,11 +22,13 @@ interface WithPanel extends Player {
   togglePanel(open: boolean): void;
 }
 
-/** An instant at which the first scenario's cluster has a leader and a write under way, µs. */
+/** A time in µs at which the first scenario's cluster has a leader and a write in progress. */
 const WITH_LEADER_US = 425_000;
 
-/** Selects a tab of the side panel without moving the focus, and opens the panel if it fits beside
- * the picture. Resolves once the picture has been laid out for the room that is left. */
+/**
+ * Selects a tab of the side panel without moving the focus, and opens the panel if it fits beside
+ * the picture. Resolves once the picture has been laid out for the remaining space.
+ */
 export const showTab = (page: Page, tab: Tab) =>
   page.locator("happens-before:not(.twin)").evaluate(async (player: WithPanel, name) => {
     player.showTab(name);
@@ -40,7 +42,9 @@ export const showTab = (page: Page, tab: Tab) =>
     });
   }, tab);
 
-/** Opens a lesson with all that it hides at first: its whole text and outline, and the playground's tools. */
+/**
+ * Opens a lesson with everything expanded: its full text and outline, and the playground's tools.
+ */
 export async function openWholeLesson(page: Page, address: string) {
   await openPage(page, address);
   for (const name of ["Contents", "Playground tools"])
@@ -54,8 +58,10 @@ export async function chooseFromMore(within: Page | Locator, name: string) {
   await within.getByRole("menuitem", { name: new RegExp(`^${name}`) }).click();
 }
 
-/** Opens the page and waits until a run is on stage. Without an address it prepares the first
- * scenario for a test of the player: the cluster has a leader, and the source is shown. */
+/**
+ * Opens the page and waits until a run is on stage. Without an address, it opens the first scenario
+ * at a time when the cluster has a leader, and shows its source.
+ */
 export async function openPage(page: Page, address?: string) {
   await page.goto(address ?? "./");
   await page.waitForFunction(() => {
@@ -69,11 +75,11 @@ export async function openPage(page: Page, address?: string) {
   await showTab(page, "scenario");
 }
 
-/** Sizes that the page is made for. */
+/** The viewport sizes that the page is designed for. */
 export const WIDE = { width: 1280, height: 800 };
 export const PHONE = { width: 390, height: 844 };
 
-/** Themes and sizes, as they are asked for together. */
+/** The combinations of theme and size to test. */
 export const LOOKS = [
   ["light", WIDE],
   ["light", PHONE],
@@ -81,11 +87,13 @@ export const LOOKS = [
   ["dark", WIDE],
 ] as const;
 
-/** What is tested the same way many times: all of it in `npm run test:all`, else every second. */
+/**
+ * Samples similar test cases: all of them in `npm run test:all`, and otherwise every second one.
+ */
 export const share = <T>(all: readonly T[]): T[] =>
-  all.filter((_, place) => process.env["HAPPENS_BEFORE_ALL"] !== undefined || place % 2 === 0);
+  all.filter((_, index) => process.env["HAPPENS_BEFORE_ALL"] !== undefined || index % 2 === 0);
 
-/** Waits until the page has done all that it had to do, twice: what that began is done as well. */
+/** Waits until the page is idle, twice, so that any follow-up work has finished too. */
 export const idle = (page: Page) =>
   page.evaluate(async () => {
     for (let round = 0; round < 2; round += 1)

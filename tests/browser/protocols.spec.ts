@@ -1,5 +1,4 @@
-// A run under another protocol: what each costs side by side, the switch as a change of the text,
-// and the way back.
+// Running a scenario under another protocol: comparing costs, switching, and undoing the switch.
 import type { Page } from "@playwright/test";
 import { chooseFromMore, openPage, PHONE, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -20,7 +19,7 @@ async function openComparison(page: Page) {
   return dialog;
 }
 
-test("what protocols cost stands side by side, this run's first", async ({ page }) => {
+test("protocols' costs are shown side by side, with the current one first", async ({ page }) => {
   const dialog = await openComparison(page);
   await expect(dialog.getByRole("columnheader").first()).toHaveText("Raft");
   const answers = dialog.getByRole("row", { name: /^Operations completed/ }).getByRole("cell");
@@ -30,13 +29,13 @@ test("what protocols cost stands side by side, this run's first", async ({ page 
   await expect(dialog.getByRole("cell", { name: "This run" })).toHaveCount(1);
 });
 
-test("a switch is a change of the text: undo takes it back to the letter", async ({ page }) => {
+test("switching protocol edits the scenario, and undo restores it exactly", async ({ page }) => {
   const dialog = await openComparison(page);
   const before = await scenario(page);
   await dialog.getByRole("button", { name: "Switch to Primary-backup" }).click();
   const after = await scenario(page);
   expect(after).toContain("protocol primary-backup");
-  // The faults stay, the captions tell of the other run and stand aside.
+  // The faults stay, but the captions are commented out because they describe the Raft run.
   for (const line of ["at 900ms crash leader", "at 1600ms restart all", "seed 2045"])
     expect(after.split("\n")).toContain(line);
   expect(after).toContain("# only raft: when crash again say");

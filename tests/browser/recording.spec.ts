@@ -1,5 +1,5 @@
-// A recorded run from a file: it plays like a run, it cannot be changed, and it says so; a file
-// that is wrong is told by its line and leaves the run on stage alone.
+// A recording plays like a run but is read-only. A malformed file is reported with its line, and
+// leaves the current run alone.
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { openPage, PHONE, type Player } from "./player.js";
@@ -10,9 +10,9 @@ const FILE = "tests/browser/recordings/not-durable.jsonl";
 const time = (page: Page) =>
   page.locator("happens-before").evaluate((player: Player) => player.time);
 
-/** Lets the page choose a file by its palette. */
+/** Opens a file through the command palette. */
 async function choose(page: Page, file: string | { name: string; content: string }) {
-  // First: the browser needs a moment until it gives the chooser to the test.
+  // Listen first, because the browser needs a moment to start intercepting file choosers.
   const chooser = page.waitForEvent("filechooser");
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("open a recording");
@@ -58,7 +58,7 @@ test("a recording opens at its violation and can be watched like a run", async (
   await expect.poll(() => time(page)).toBeGreaterThan(50_000);
 });
 
-test("a reload finds the recording where it was left", async ({ page }) => {
+test("a reload restores the recording and its position", async ({ page }) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("recorded");
@@ -72,12 +72,14 @@ test("a reload finds the recording where it was left", async ({ page }) => {
   await expect(page.locator(".made-of")).toContainText("recorded");
   await expect(page.locator(".script h2").first()).toHaveText("Recorded scenario");
   expect(await time(page)).toBe(30_000);
-  // The run before it is the entry before.
+  // Back returns to the previous run.
   await page.goBack();
   await expect(page.locator(".made-of")).not.toContainText("recorded");
 });
 
-test("whatever would change a recording is off and says why", async ({ page }) => {
+test("controls that would change a recording are disabled, with an explanation", async ({
+  page,
+}) => {
   await openPage(page);
   await choose(page, FILE);
   await expect(page.locator(".made-of")).toContainText("recorded");
@@ -112,7 +114,9 @@ test("a dropped file opens, on a phone too", async ({ page }) => {
     .toContain("protocol mistaken");
 });
 
-test("a file that is wrong is told by its line, and the run goes on", async ({ page }) => {
+test("a malformed file is reported with its line, and the current run continues", async ({
+  page,
+}) => {
   await openPage(page);
   const digest = () => page.locator("happens-before").evaluate((player: Player) => player.digest);
   await page.keyboard.press("Space");
@@ -128,7 +132,7 @@ test("a file that is wrong is told by its line, and the run goes on", async ({ p
   expect(await digest()).toBe(before);
 });
 
-test("a run that is opened while a recording is read stays", async ({ page }) => {
+test("a scenario opened while a recording is loading is not replaced by it", async ({ page }) => {
   await openPage(page);
   const text = "protocol raft\nnodes 3\n";
   const shown = await page.locator("happens-before").evaluate(

@@ -1,4 +1,4 @@
-// Ways into the course, and tasks that take thought, with the real course.
+// Entry points into the real course, and feedback on its tasks.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
 import { openPage, PHONE, type Player, WIDE } from "./player.js";
@@ -10,7 +10,7 @@ const miss = (page: Page) => page.locator(".miss:visible");
 const playToEnd = (page: Page) =>
   page.locator("happens-before").evaluate((player: Player) => void (player.time = 60e6));
 
-/** Goes on, past whatever is asked on the way, until these words are the current stop's. */
+/** Advances through the lesson, skipping questions, until the current passage has this text. */
 async function goTo(page: Page, words: string) {
   const current = page.locator(":is(.stop.current, .card-body):visible");
   await expect(async () => {
@@ -22,7 +22,9 @@ async function goTo(page: Page, words: string) {
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
-test("the first screen says what it is, and offers three ways on", async ({ page }) => {
+test("the first screen says what the site is, and offers three starting points", async ({
+  page,
+}) => {
   await openPage(page, "./");
   const ways = page.getByRole("navigation", { name: "Where to begin" }).getByRole("link");
   for (const size of [WIDE, PHONE]) {

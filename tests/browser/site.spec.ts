@@ -1,19 +1,18 @@
-// The built site as a stranger hosts it: opens without a complaint, asks nobody else for
-// anything, and replays every scenario of the catalogue to the digest that the engine has outside
-// the browser.
+// The built site on a static host: it opens without errors, makes no third-party requests, and
+// replays every scenario of the catalogue to the same digest as outside the browser.
 import { CATALOGUE, digest, loadEngine } from "../../scripts/lib/engine.mjs";
 import { openPage, type Player } from "./player.js";
 import { sample } from "../sample.js";
 import { expect, test } from "./test.js";
 
 const Engine = await loadEngine();
-/** How far a text without an end is played: virtual µs. */
+/** How far a scenario without an end is played, in virtual µs. */
 const HORIZON_US = 10_000_000;
-/** So many scenarios are played in one page. */
+/** The number of scenarios played in one page. */
 const IN_ONE_PAGE = 12;
 const PLAYED = sample(CATALOGUE, 6);
 
-test("opens without an error and without a foreign request", async ({ page, baseURL }) => {
+test("opens without errors or third-party requests", async ({ page, baseURL }) => {
   const complaints: string[] = [];
   const foreign: string[] = [];
   page.on("console", (message) => {
@@ -33,7 +32,7 @@ test("opens without an error and without a foreign request", async ({ page, base
   expect(foreign).toEqual([]);
 });
 
-// Many in one page: to open it takes longer than to play most of them.
+// Share a page, because opening one takes longer than playing most scenarios.
 for (let from = 0; from < PLAYED.length; from += IN_ONE_PAGE) {
   const some = PLAYED.slice(from, from + IN_ONE_PAGE);
   const names = `${some[0]?.name} to ${some.at(-1)?.name}`;
@@ -58,7 +57,7 @@ for (let from = 0; from < PLAYED.length; from += IN_ONE_PAGE) {
   });
 }
 
-test("embed.js upgrades the element on a page elsewhere", async ({ page, baseURL }) => {
+test("embed.js upgrades the element on another page", async ({ page, baseURL }) => {
   await page.route("**/host.html", (route) =>
     route.fulfill({
       contentType: "text/html",

@@ -1,11 +1,11 @@
-// The space-time view as a person uses it: switching, choosing events by pointer and by keys, what
-// happened before what in words, stamps; and that it costs nothing before it is opened.
+// The space-time view: switching to it, selecting events by pointer and keyboard, causal relations,
+// timestamps, and lazy loading.
 import type { Page } from "@playwright/test";
 import { axeViolations } from "./accessibility.js";
 import { chooseFromMore, LOOKS, openPage, share, type Player } from "./player.js";
 import { expect, test } from "./test.js";
 
-/** What these tests ask of the engine itself. */
+/** The part of the engine that these tests call directly. */
 interface Asked extends Player {
   readonly session: {
     read<T>(question: (engine: EngineAsked) => T): T | undefined;
@@ -28,7 +28,7 @@ const time = (page: Page) => player(page).evaluate((element: Player) => element.
 const chosen = async (page: Page, which: "event" | "first" = "event") =>
   Number(await diagram(page).getAttribute(`data-${which}`));
 
-/** Opens a run at a time, in the space-time view, not playing. */
+/** Opens a run in the space-time view, paused at a given time. */
 async function openAt(page: Page, name: string, timeUs: number) {
   await openPage(page, `./#${name}`);
   await player(page).evaluate((element: Asked, to) => {
@@ -41,7 +41,9 @@ async function openAt(page: Page, name: string, timeUs: number) {
 
 const switchTo = (page: Page, view: string) => chooseFromMore(page, `View: ${view}`);
 
-test("the menu shows the diagram of the same instant, and a key the stage", async ({ page }) => {
+test("the menu switches to the diagram at the same time, and a key switches back", async ({
+  page,
+}) => {
   await openPage(page);
   // Opening the menu moves the run to the end of its millisecond, so start there.
   const before = 445_999;
@@ -61,9 +63,7 @@ test("the menu shows the diagram of the same instant, and a key the stage", asyn
   await expect(diagram(page)).toBeVisible();
 });
 
-test("the run goes on in either view, and the actions of the bar write their lines", async ({
-  page,
-}) => {
+test("the run plays in either view, and the bar's actions add their lines", async ({ page }) => {
   await openPage(page);
   await switchTo(page, "Space-time");
   await expect(diagram(page)).toBeVisible();
@@ -75,7 +75,7 @@ test("the run goes on in either view, and the actions of the bar write their lin
   await expect(diagram(page)).toBeVisible();
 });
 
-test("what the view needs is fetched when it is first opened", async ({ page }) => {
+test("the view's code is fetched when it is first opened", async ({ page }) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await openPage(page);
@@ -86,7 +86,7 @@ test("what the view needs is fetched when it is first opened", async ({ page }) 
   expect(asked.slice(before).some((url) => url.endsWith(".js"))).toBe(true);
 });
 
-test("keys choose an event, go along its lane and to the other end of a message", async ({
+test("the keyboard selects an event, and moves along its lane or across a message", async ({
   page,
 }) => {
   await openAt(page, "first-election", 300_000);
@@ -113,7 +113,7 @@ test("keys choose an event, go along its lane and to the other end of a message"
   await expect(said(page)).toHaveText("");
 });
 
-test("of two events it says what the engine says: before, after or concurrent", async ({
+test("two selected events show the engine's relation: before, after or concurrent", async ({
   page,
 }) => {
   await openAt(page, "first-election", 300_000);
@@ -139,12 +139,12 @@ test("of two events it says what the engine says: before, after or concurrent", 
   expect([...words]).toContain("concurrent");
 });
 
-test("a pointer finds an event and chooses it; Shift adds a second one", async ({ page }) => {
+test("a click selects an event, and Shift adds a second one", async ({ page }) => {
   test.slow();
   await openAt(page, "first-election", 300_000);
   const box = await diagram(page).boundingBox();
   if (box === null) throw new Error("no diagram");
-  /** Goes along a height of the diagram until an event is under the pointer. */
+  /** Scans horizontally at a given height until an event is under the pointer. */
   const find = async (height: number, from: number) => {
     for (let x = from; x < box.width - 30; x += 6) {
       for (let dy = -30; dy <= 30; dy += 10) {
@@ -167,7 +167,7 @@ test("a pointer finds an event and chooses it; Shift adds a second one", async (
   expect(await chosen(page, "first")).not.toBe(await chosen(page));
 });
 
-test("stamps of three kinds stand in what is said of an event", async ({ page }) => {
+test("an event's description shows each of the three kinds of timestamp", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   await diagram(page).focus();
   await page.keyboard.press("Enter");
@@ -195,7 +195,7 @@ test("a snapshot of the bank is a cut through its lanes", async ({ page }) => {
   expect(cuts).toHaveLength(1);
 });
 
-test("time is moved in the row of times, and the run follows", async ({ page }) => {
+test("a click on the time axis seeks", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
   const box = await diagram(page).boundingBox();
   if (box === null) throw new Error("no diagram");
@@ -203,9 +203,9 @@ test("time is moved in the row of times, and the run follows", async ({ page }) 
   expect(await time(page)).toBeLessThan(300_000);
 });
 
-test("at rest the view asks for no frames", async ({ page }) => {
+test("the view requests no frames while paused", async ({ page }) => {
   await openAt(page, "first-election", 300_000);
-  // Time is counted in frames of the test's own: the first let the view settle.
+  // The test counts time in its own frames, and ignores the first few while the view settles.
   const frames = await page.evaluate(
     () =>
       new Promise<number>((resolve) => {

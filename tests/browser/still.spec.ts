@@ -1,5 +1,5 @@
-// What does not move: no frames at rest, nothing shifts when the player takes over from the
-// still; and where the page may do less: strict CSP, no WebAssembly, reduced motion, widths.
+// Stillness and fallbacks: no frames while paused, no layout shift when the player replaces the
+// still picture, a strict CSP, no WebAssembly, reduced motion, and narrow widths.
 import type { Page } from "@playwright/test";
 import { openPage, share, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -21,12 +21,12 @@ async function countFrames(page: Page) {
   return () => page.evaluate(() => Number(Reflect.get(window, "framesRequested")));
 }
 
-test("at rest no frame is asked for", async ({ page }) => {
+test("no frames are requested while paused", async ({ page }) => {
   await page.clock.install();
   const frames = await countFrames(page);
   await openPage(page);
   await page.getByRole("button", { name: "Pause", exact: true }).click();
-  // What a press sets in motion may end first.
+  // Let any animation that the click started finish first.
   await page.clock.runFor(7000);
   const before = await frames();
   await page.clock.runFor(5000);
@@ -86,7 +86,7 @@ test("after a jump in time nothing fades in", async ({ page }) => {
     element.pause();
     element.time = 1_000_000;
     let seen = 0;
-    // Some frames later new things may appear again.
+    // Check only the first few frames, because new elements may fade in after that.
     for (let frame = 0; frame < 8; frame += 1) {
       await new Promise((resolve) => requestAnimationFrame(resolve));
       for (const part of element.shadowRoot?.querySelectorAll(".caption, .under, .hb-cell") ?? [])

@@ -1,8 +1,8 @@
-// A page of somebody else's with `<happens-before>` in it, loaded by embed.js.
+// A host page that embeds `<happens-before>` through embed.js.
 import type { Page } from "@playwright/test";
 import type { Player } from "./player.js";
 
-/** What these tests use of the tag, besides what all do. */
+/** The element's members that these tests use in addition to those of `Player`. */
 export interface Tag extends Player {
   readonly playing: boolean;
   seek(time: number): void;
@@ -19,7 +19,7 @@ end 2s
 `;
 export const FALLBACK = `<img alt="A still" width="40" height="40" src="data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg'/%3E">`;
 
-/** Opens a page of somebody else's with this in it; what the browser complains about. */
+/** Opens a host page with this content, and returns the errors that the browser reports. */
 export async function openHost(
   page: Page,
   body: string,

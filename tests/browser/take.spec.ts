@@ -1,5 +1,5 @@
-// A run is taken along: as a picture, a film, a page of one file, tags, a test, and for other
-// tools. What comes out is opened.
+// Exporting a run as a picture, a GIF, a single HTML file, tags, a test, or another tool's format.
+// The tests open the exported files.
 import { copyFile, readFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
 import type { Page } from "@playwright/test";
@@ -10,7 +10,7 @@ const MOMENT_US = 560_000;
 
 const dialog = (page: Page) => page.getByRole("dialog", { name: "Share and export" });
 
-/** Opens the dialog at a moment at which messages fly. */
+/** Opens the dialog at a time when messages are in flight. */
 async function openDialog(page: Page) {
   await openPage(page);
   await page.locator("happens-before").evaluate((element: Player & { pause(): void }, time) => {
@@ -21,7 +21,7 @@ async function openDialog(page: Page) {
   await expect(page.getByRole("textbox", { name: "Link to this run" })).toHaveValue(/#1=/);
 }
 
-/** Presses a button of the dialog; where the file is that is saved then, and its name. */
+/** Clicks a button of the dialog, and returns the path and name of the downloaded file. */
 async function saved(page: Page, button: string) {
   const download = page.waitForEvent("download");
   await dialog(page).getByRole("button", { name: button }).click();
@@ -66,7 +66,7 @@ test("a file can be read for as long as a slow browser needs", async ({ page }) 
   expect(await readable()).toBe(false);
 });
 
-test("the picture has its nodes where a hand has put them", async ({ page }) => {
+test("the exported picture keeps the positions of moved nodes", async ({ page }) => {
   const placeInFile = async () => {
     const { path } = await saved(page, "Save as SVG");
     const [, x = "", y = ""] =
@@ -87,8 +87,8 @@ test("the picture has its nodes where a hand has put them", async ({ page }) => 
   expect(after.y).toBeCloseTo(before.y, 0);
 });
 
-test("a span is saved as a GIF, and its making can be stopped", async ({ page }) => {
-  // Frames are drawn as fast as the machine can: on a busy one they leave little to the test.
+test("a time span is saved as a GIF, and encoding can be cancelled", async ({ page }) => {
+  // Encoding uses all available CPU, which leaves little for the test on a busy machine.
   test.slow();
   await openDialog(page);
   const to = dialog(page).getByRole("spinbutton", { name: "To (s)" });
@@ -106,11 +106,11 @@ test("a span is saved as a GIF, and its making can be stopped", async ({ page })
   expect((await readFile(gif.path)).subarray(0, 6).toString()).toBe("GIF89a");
 });
 
-test("one file plays from a disk, without a network", async ({ page, browser }, info) => {
+test("a single-file export plays from disk, without a network", async ({ page, browser }, info) => {
   await openDialog(page);
   const digest = await page.locator("happens-before").evaluate((element: Player) => element.digest);
   const { path } = await saved(page, "Save as HTML");
-  // The browser goes by the name.
+  // The browser needs the `.html` extension to open the file as a page.
   const named = info.outputPath("run.html");
   await copyFile(path, named);
 
@@ -130,7 +130,7 @@ test("one file plays from a disk, without a network", async ({ page, browser }, 
   expect(errors).toEqual([]);
   await context.close();
 
-  // The page that it came from takes it back.
+  // The playground can open the exported file again.
   await openPage(page, "./#split-vote");
   const html = await readFile(named, "utf8");
   await page.locator("happens-before").evaluate((element, content) => {
@@ -143,7 +143,9 @@ test("one file plays from a disk, without a network", async ({ page, browser }, 
     .toMatch(/^scenario "The leader dies"/);
 });
 
-test("tags, a test and files for other tools; the tags are shown at work", async ({ page }) => {
+test("a run is exported as tags, a test and files for other tools, and the tags play", async ({
+  page,
+}) => {
   await openDialog(page);
   const digest = await page.locator("happens-before").evaluate((element: Player) => element.digest);
   const code = dialog(page).getByRole("region", { name: "Code of the Rust test" });
@@ -161,7 +163,7 @@ test("tags, a test and files for other tools; the tags are shown at work", async
   expect(await read("Save the scenario as a file")).toMatch(/^scenario "The leader dies"/);
 });
 
-test("the palette leads there, too", async ({ page }) => {
+test("the command palette opens the export dialog too", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox", { name: "Command" }).fill("share");
@@ -169,7 +171,7 @@ test("the palette leads there, too", async ({ page }) => {
   await expect(dialog(page)).toBeVisible();
 });
 
-test("a caption that could not be gone to says so, and the next press goes there", async ({
+test("a failed download for Next caption is reported, and the next click retries", async ({
   page,
 }) => {
   await openPage(page);
@@ -185,7 +187,7 @@ test("a caption that could not be gone to says so, and the next press goes there
   await expect(page.locator(".story span")).not.toHaveText(before ?? "");
 });
 
-test("what cannot be fetched leaves no empty dialog", async ({ page }) => {
+test("a failed download leaves no empty dialog", async ({ page }) => {
   await openPage(page);
   await page.route(/\/export-dialog-.*\.js$/, (route) => route.abort());
   await page.getByRole("button", { name: "Share this run" }).click();

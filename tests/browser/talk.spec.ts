@@ -1,5 +1,4 @@
-// Talk mode: the stage alone on the whole screen, told with a presenter's remote, readable from
-// the last row.
+// Talk mode: a full-screen stage with large text, controlled by a presenter's remote.
 import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -9,7 +8,7 @@ const SMALLEST_TEXT_PX = 18;
 const time = (page: Page) =>
   page.locator("happens-before").evaluate((element: Player) => element.time);
 
-/** Visible words of the player that are smaller than this, CSS px. */
+/** The player's visible texts that are smaller than this size in CSS px. */
 function smallerThan(page: Page, least: number) {
   return page.locator("happens-before").evaluate((player, px) => {
     const small: string[] = [];
@@ -27,7 +26,7 @@ function smallerThan(page: Page, least: number) {
   }, least);
 }
 
-test("the story is told on the whole screen with a remote", async ({ page }) => {
+test("a remote steps through the captions in full screen", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openPage(page, "./#forgotten-vote");
   const before = await page.getByRole("region", { name: "Stage" }).boundingBox();
@@ -35,7 +34,7 @@ test("the story is told on the whole screen with a remote", async ({ page }) => 
   await expect(page.locator(".head")).toBeHidden();
   const stage = page.getByRole("region", { name: "Stage" });
   await expect.poll(() => stage.boundingBox()).toEqual({ x: 0, y: 0, width: 1280, height: 720 });
-  // The keys are told as long as the pointer is seen.
+  // The keyboard hints are shown while the pointer is visible.
   const keys = page.getByText("Escape leaves");
   await expect(keys).toBeVisible();
 
@@ -70,7 +69,7 @@ test("the story is told on the whole screen with a remote", async ({ page }) => 
   await expect.poll(() => stage.boundingBox()).toEqual(before);
 });
 
-test("the dock is there while the pointer moves, and for the keyboard", async ({ page }) => {
+test("the dock appears while the pointer moves, and on keyboard focus", async ({ page }) => {
   await openPage(page);
   await page.keyboard.press("f");
   const dock = page.locator(".dock");
@@ -85,7 +84,9 @@ test("the dock is there while the pointer moves, and for the keyboard", async ({
   expect(await time(page)).toBe(stopped);
 });
 
-test("who leaves before the screen is filled is not left on a filled screen", async ({ page }) => {
+test("leaving talk mode before full screen has started still exits full screen", async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const own: () => Promise<void> = Reflect.get(Element.prototype, "requestFullscreen");
     Element.prototype.requestFullscreen = async function late(options) {

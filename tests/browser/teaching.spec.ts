@@ -14,11 +14,11 @@ import { expect, test } from "./test.js";
 
 const tasks = tasksOf(lessonsOf(compileCourse().course));
 
-function taskAt(name: string, place: number): CourseTask {
+function taskAt(name: string, index: number): CourseTask {
   const found = tasks.find(
-    ({ lesson, step }) => lesson.name === name && step === lesson.steps[place],
+    ({ lesson, step }) => lesson.name === name && step === lesson.steps[index],
   );
-  if (found === undefined) throw new Error(`${name} has no step ${place + 1}.`);
+  if (found === undefined) throw new Error(`${name} has no step ${index + 1}.`);
   return found;
 }
 
@@ -165,7 +165,7 @@ test("a browser that cannot save says so, and the work can still be exported", a
   expect(JSON.parse(buffer.toString()).tasks[keyOf(DETECTOR)].patch).not.toEqual([]);
 });
 
-test("the teachers' table tells right answers from solutions, cheats and bare claims", async ({
+test("the teachers' table distinguishes right answers from given solutions, cheats and bare claims", async ({
   page,
 }) => {
   const tuned = DETECTOR.task.solution.split("; ").map((line) => `+${line}`);

@@ -1,6 +1,6 @@
-// Playwright's `test`, made cheaper. Each test has a new page and empty storage, but the tests of one
-// worker share a browser context. A page that stays open there keeps Chromium's renderer process alive,
-// and with it the fonts, the compiled scripts and the compiled engines.
+// A faster version of Playwright's `test`. Each test has a new page and empty storage, but the
+// tests of one worker share a browser context. A page that stays open there keeps Chromium's
+// renderer process alive, and with it the fonts, the compiled scripts and the compiled engines.
 import { readdirSync } from "node:fs";
 import { test as base } from "@playwright/test";
 import type { Browser, BrowserContext, BrowserContextOptions, CDPSession } from "@playwright/test";
@@ -72,7 +72,7 @@ class SharedContext {
     watchCalls(this.context.clock, /^[a-z]/, markChanged);
   }
 
-  /** Whether a test with these options can have this context. */
+  /** Whether a test with these options can reuse this context. */
   suits(options: BrowserContextOptions): boolean {
     return (
       !this.#isChanged && !this.#keeper.isClosed() && this.#options === JSON.stringify(options)
@@ -84,7 +84,7 @@ class SharedContext {
   }
 
   async clearStorage(): Promise<void> {
-    // The site sets no cookie, and ours must stay.
+    // The site sets no cookies, so none need clearing, and the test's own must stay.
     const storageTypes = "local_storage,indexeddb,cache_storage,service_workers,file_systems";
     for (const origin of this.#origins)
       await this.#devTools.send("Storage.clearDataForOrigin", { origin, storageTypes });

@@ -1,5 +1,5 @@
-// The text pane: typing plays to the same instant, a mistake is named with its place and leaves
-// the last good run on stage; the timeline and the line numbers move time.
+// The scenario editor: an edit replays to the same time, and an error is shown with its position
+// while the last valid run stays on stage. The timeline and the line numbers seek.
 import type { Page } from "@playwright/test";
 import { openPage, type Player } from "./player.js";
 import { expect, test } from "./test.js";
@@ -20,7 +20,7 @@ async function openEditor(page: Page) {
   return field;
 }
 
-test("a text that parses is played to the same instant", async ({ page }) => {
+test("a valid edit is replayed to the same time", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   await field.fill(before.replace(/at 900ms .*/, "at 400ms crash n1"));
@@ -29,7 +29,7 @@ test("a text that parses is played to the same instant", async ({ page }) => {
   await expect(page.locator(`[data-node="n1"]`)).toHaveAttribute("aria-label", /down/);
 });
 
-test("a mistake is underlined and named, and the last good run stays", async ({ page }) => {
+test("an error is underlined and described, and the last valid run stays", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   const digest = await player(page).evaluate((element: Player) => element.digest);
@@ -47,7 +47,7 @@ test("a mistake is underlined and named, and the last good run stays", async ({ 
   await expect.poll(() => scenario(page)).toContain("partition n1 | n2");
 });
 
-test("an emptied text is no mistake: it offers runs, and undo brings the last one back", async ({
+test("an empty scenario is not an error: others are offered, and undo restores the last", async ({
   page,
 }) => {
   const field = await openEditor(page);
@@ -68,7 +68,7 @@ test("an emptied text is no mistake: it offers runs, and undo brings the last on
   await expect(page.locator(".rows")).toContainText("crash leader");
 });
 
-test("what is possible at a place is offered, and Escape leaves", async ({ page }) => {
+test("completions are offered at the cursor, and Escape leaves", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   await page.keyboard.press("Control+End");
@@ -78,14 +78,14 @@ test("what is possible at a place is offered, and Escape leaves", async ({ page 
   await offer("pause").click();
   await page.keyboard.type(" le");
   await expect(offer("old-leader")).toBeVisible();
-  // The list takes no keys in its first moment, lest it catch those of a quick typist.
+  // The list ignores keys briefly after opening, so that it does not catch a fast typist's.
   await expect(async () => {
     await page.keyboard.press("ArrowDown");
     await expect(offer("old-leader")).toHaveAttribute("aria-selected", "true", { timeout: 10 });
   }).toPass();
   await page.keyboard.press("Enter");
   await expect.poll(() => scenario(page)).toBe(`${before}at 500ms pause old-leader`);
-  // What the text itself declares: parameters of its protocol, nodes, events.
+  // Completions that depend on the scenario: its protocol's parameters, nodes and events.
   for (const [line, word] of [
     ["set el", "election-timeout"],
     ["when cra", "crash"],
@@ -115,26 +115,26 @@ test("nothing typed is lost", async ({ page }) => {
   const typed = `${before}at 1800ms partion n1 | n2\n`;
   await field.fill(typed);
   await expect(page.locator(".errors")).toContainText("unknown action “partion”");
-  // The hand acts on the last good run, which replaces the text.
+  // The action applies to the last valid run, whose scenario replaces the draft.
   await page.locator(".actions button").first().click();
   await expect.poll(() => scenario(page)).toContain("crash leader");
   await page.getByRole("button", { name: "Reopen it" }).click();
   await expect(field).toBeFocused();
   await expect(field).toContainText("partion n1 | n2");
-  // It need not be kept either.
+  // The draft can also be discarded.
   await expect(page.locator(".errors")).toContainText("partion");
   await page.locator(".actions button").first().click();
   await page.getByRole("button", { name: "Discard it" }).click();
   await expect(page.getByRole("button", { name: "Reopen it" })).toBeHidden();
 });
 
-test("the editor shows how far the run is", async ({ page }) => {
+test("the editor shows the playback position", async ({ page }) => {
   const field = await openEditor(page);
   await expect(field.locator(".playhead")).toContainText("0.660 s");
   await expect(field.locator(".ahead").first()).toContainText("at 900ms");
 });
 
-test("what happened can be read as a list", async ({ page }) => {
+test("the run's events can be read as a list", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }) => {
     element.pause();
@@ -151,7 +151,7 @@ test("what happened can be read as a list", async ({ page }) => {
   expect(await time(page)).toBe(900_000);
 });
 
-test("a line's number and the timeline move time", async ({ page }) => {
+test("clicking a line number or the timeline seeks", async ({ page }) => {
   await openPage(page);
   await player(page).evaluate((element: Player & { pause(): void }) => element.pause());
   await page.locator("button.number").first().click();
@@ -165,7 +165,7 @@ test("a line's number and the timeline move time", async ({ page }) => {
   expect(await time(page)).toBe(0);
 });
 
-test("another text has another past, on the timeline too", async ({ page }) => {
+test("an edit that changes the past updates the timeline too", async ({ page }) => {
   const field = await openEditor(page);
   const lanes = () =>
     player(page).evaluate((element: Player & { timeline?: { lanes: unknown } }) =>
@@ -184,9 +184,7 @@ test("another text has another past, on the timeline too", async ({ page }) => {
   expect(shown).toBe(await lanes());
 });
 
-test("a draft with a mistake is set aside when something else changes the text", async ({
-  page,
-}) => {
+test("an invalid draft is set aside when something else changes the scenario", async ({ page }) => {
   const field = await openEditor(page);
   const before = await scenario(page);
   await field.fill(`${before}at 1800ms partion n1 | n2\n`);
@@ -197,9 +195,7 @@ test("a draft with a mistake is set aside when something else changes the text",
   await expect(field).toContainText("partion");
 });
 
-test("a hand that only passes the timeline moves no time, nor does its other button", async ({
-  page,
-}) => {
+test("neither a drag that passes over the timeline nor a right click seeks", async ({ page }) => {
   await openPage(page);
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   const before = await time(page);
@@ -210,7 +206,7 @@ test("a hand that only passes the timeline moves no time, nor does its other but
   await page.mouse.move(x, y, { steps: 4 });
   await page.mouse.up();
   expect(await time(page)).toBe(before);
-  // The menu of the system takes the end of this press.
+  // The system's context menu swallows the release of this button.
   await page.mouse.down({ button: "right" });
   await page.keyboard.press("Escape");
   expect(await time(page)).toBe(before);

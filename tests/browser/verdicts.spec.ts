@@ -1,4 +1,4 @@
-// The list of checks tells apart what holds from what is not judged.
+// The list of checks distinguishes those that hold from those that are not judged.
 import type { Page } from "@playwright/test";
 import { openPage, showTab, type Player } from "./player.js";
 import { expect, test } from "./test.js";

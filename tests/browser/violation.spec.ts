@@ -1,5 +1,5 @@
-// A violation: the run stops at the event that broke the rule and says so in words; why, the
-// first cause, the repair and playing on are one press away.
+// On a violation the run stops at the offending event and describes it. The explanation, the first
+// cause, the fix and continuing are each one click away.
 import type { Page } from "@playwright/test";
 import { CATALOGUE, loadEngine } from "../../scripts/lib/engine.mjs";
 import { chooseFromMore, openPage, showTab, type Player } from "./player.js";
@@ -29,7 +29,7 @@ async function playToViolation(page: Page) {
   await expect(page.getByRole("button", { name: "Why?" })).toBeVisible({ timeout: 20_000 });
 }
 
-test("the run stops at the event and says what is violated", async ({ page }) => {
+test("the run stops at the event and names the violated check", async ({ page }) => {
   await playToViolation(page);
   expect(await time(page)).toBe(violationTime());
   await expect(page.locator(".caption")).toContainText("Violated: Two leaders in term 2");
@@ -42,7 +42,7 @@ test("the run stops at the event and says what is violated", async ({ page }) =>
   expect(verdicts.find(({ plain }) => plain === "One leader per term")?.state).toBe("violated");
 });
 
-test("Why? names the cause and goes there", async ({ page }) => {
+test("Why? names the cause and seeks to it", async ({ page }) => {
   await playToViolation(page);
   await page.keyboard.press("y");
   const dialog = page.getByRole("dialog", { name: "Why?" });
@@ -51,7 +51,7 @@ test("Why? names the cause and goes there", async ({ page }) => {
   await expect.poll(() => time(page)).toBeLessThan(violationTime());
 });
 
-test("the run can go on", async ({ page }) => {
+test("the run can continue after a violation", async ({ page }) => {
   await playToViolation(page);
   const stopped = await time(page);
   await chooseFromMore(page, "Play on anyway");
@@ -68,7 +68,7 @@ test("the rule can be switched on again", async ({ page }) => {
   await expect.poll(text).toContain("with bug");
 });
 
-test("at the end an unmet expectation is told, and an action makes the run longer", async ({
+test("an unmet expectation is reported at the end, and an action extends the run", async ({
   page,
 }) => {
   await openPage(page);

@@ -64,7 +64,7 @@ for (const controls of ["minimal", "full"])
     expect(complaints).toEqual([]);
   });
 
-test("a block with autoplay plays unasked, but waits for a reader who prefers reduced motion", async ({
+test("a block with autoplay starts by itself, unless the reader prefers reduced motion", async ({
   page,
 }) => {
   await openHost(page, block("autoplay"));
@@ -153,8 +153,8 @@ test("the player's folder needs no other file, and links only to a known playgro
   await expect.poll(() => digestOf(page)).not.toBe("");
   await expect(linkOf(page)).toHaveCount(links);
 
-  for (const place of [1, 2]) {
-    const tag = page.locator("happens-before").nth(place);
+  for (const index of [1, 2]) {
+    const tag = page.locator("happens-before").nth(index);
     await tag.getByRole("button", { name: "Play", exact: true }).click();
     await expect(tag.getByRole("button", { name: "Pause", exact: true })).toBeFocused();
     await page.keyboard.press("Control+k");
@@ -162,7 +162,7 @@ test("the player's folder needs no other file, and links only to a known playgro
     await page.keyboard.press("Enter");
     await expect(tag.getByText("loads the player from your own machine")).toBeVisible();
     const field = tag.getByRole("textbox", { name: "Link to this run" });
-    if (place === 1) await expect(field).toHaveCount(links);
+    if (index === 1) await expect(field).toHaveCount(links);
     else await expect(field).toHaveValue(/^https:\/\/example.org\/lab\/#1=/);
     await page.keyboard.press("Escape");
   }

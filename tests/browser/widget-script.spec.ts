@@ -1,5 +1,4 @@
-// What a script of the page around does to a tag: commands in any order and at any time, and what it
-// hears of them.
+// The element's scripting interface: commands in any order and at any time, and its events.
 import type { Page, Route } from "@playwright/test";
 import { digest } from "../../scripts/lib/engine.mjs";
 import { digestOf, openHost, RAFT, type Tag, tagOf, timeOf } from "./tag.js";
@@ -10,7 +9,7 @@ const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed
 const textOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.scenario);
 const plays = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.playing);
 
-/** Names and contents of all that the tag has told. */
+/** The names and details of all events that the tag has fired. */
 const heard = (page: Page): Promise<[string, Record<string, unknown>][]> =>
   page.evaluate(() => Reflect.get(window, "heard"));
 const names = async (page: Page) => (await heard(page)).map(([name]) => name);
@@ -29,7 +28,9 @@ for (const controls of ["minimal", "full"]) {
     return complaints;
   };
 
-  test(`commands right after another text are for that: ${controls}`, async ({ page }) => {
+  test(`commands given right after setting a scenario apply to it: ${controls}`, async ({
+    page,
+  }) => {
     await open(page);
     const text = await tagOf(page).evaluate((tag: Tag, other) => {
       Reflect.set(tag, "scenario", other);
@@ -40,9 +41,7 @@ for (const controls of ["minimal", "full"]) {
     await expect.poll(() => digestOf(page)).toBe(await digest(OTHER));
   });
 
-  test(`commands keep their order while the engine is on its way: ${controls}`, async ({
-    page,
-  }) => {
+  test(`commands keep their order while the engine is loading: ${controls}`, async ({ page }) => {
     const held: Route[] = [];
     await page.route(/happens_before_bg.*\.wasm$/, (route) => void held.push(route));
     await openHost(
@@ -80,7 +79,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await names(page)).toEqual(["error"]);
   });
 
-  test(`what cannot be done is told, whatever it is: ${controls}`, async ({ page }) => {
+  test(`every command that fails fires an error event: ${controls}`, async ({ page }) => {
     await open(page, 'at="500ms"');
     const errors = async () =>
       (await heard(page)).flatMap(([name, { message }]) => (name === "error" ? [message] : []));
@@ -93,7 +92,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await timeOf(page)).toBeGreaterThanOrEqual(500_000);
     await tagOf(page).evaluate((tag) => Reflect.set(tag, "scenario", 5));
     await expect(tagOf(page).getByRole("alert")).toContainText("Line 1: 5");
-    // What was meant for that is not done to the next.
+    // Commands for the previous scenario are not applied to the next.
     await tagOf(page).evaluate((tag: Tag, text) => {
       tag.apply("crash n2");
       Reflect.set(tag, "scenario", text);
@@ -103,7 +102,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await textOf(page)).not.toContain("crash n2");
   });
 
-  test(`a run that opens at its end is ready first: ${controls}`, async ({ page }) => {
+  test(`a run that opens at its end fires ready before end: ${controls}`, async ({ page }) => {
     await open(page, 'at="2s"');
     const detail = { time: 2_000_000, digest: await digest(RAFT) };
     await expect
@@ -114,7 +113,7 @@ for (const controls of ["minimal", "full"]) {
       ]);
   });
 
-  test(`a loop that rests can be stopped: ${controls}`, async ({ page }) => {
+  test(`a loop can be paused while it waits to restart: ${controls}`, async ({ page }) => {
     await page.clock.install();
     await open(page, 'loop at="1990ms"');
     const ends = async () => (await names(page)).filter((name) => name === "end").length;
@@ -128,7 +127,9 @@ for (const controls of ["minimal", "full"]) {
     expect(await timeOf(page)).toBe(2_000_000);
   });
 
-  test(`a run plays on, or stays paused, when it comes back: ${controls}`, async ({ page }) => {
+  test(`a run keeps playing, or stays paused, when it is added again: ${controls}`, async ({
+    page,
+  }) => {
     await open(page, "autoplay");
     for (const playing of [true, false]) {
       await tagOf(page).evaluate(async (tag: Tag, goesOn) => {
@@ -143,7 +144,9 @@ for (const controls of ["minimal", "full"]) {
     }
   });
 
-  test(`it plays on when it moves, and anew at its end: ${controls}`, async ({ page }) => {
+  test(`play restarts an ended run, and moving the tag does not pause it: ${controls}`, async ({
+    page,
+  }) => {
     await open(page, 'at="2s"');
     await tagOf(page).evaluate((tag: Tag) => tag.play());
     await expect.poll(() => timeOf(page)).toBeLessThan(1_900_000);
@@ -151,7 +154,9 @@ for (const controls of ["minimal", "full"]) {
     expect(await plays(page)).toBe(true);
   });
 
-  test(`paper is light, and the screen as it was afterwards: ${controls}`, async ({ page }) => {
+  test(`printing uses the light theme, and the dark one returns afterwards: ${controls}`, async ({
+    page,
+  }) => {
     await open(page, 'theme="dark"');
     const ink = (after: string) =>
       tagOf(page)
@@ -164,7 +169,7 @@ for (const controls of ["minimal", "full"]) {
     expect(await ink("afterprint")).toBe("rgb(243, 240, 233)");
   });
 
-  test(`it stands on the ground that the page has now: ${controls}`, async ({ page }) => {
+  test(`it follows a change of the page's background: ${controls}`, async ({ page }) => {
     await open(page);
     await page.evaluate(() => document.body.setAttribute("style", "background: #111; color: #eee"));
     const ground = () =>
@@ -181,7 +186,7 @@ for (const controls of ["minimal", "full"]) {
   });
 }
 
-test("a run that opens far ahead is ready there", async ({ page }) => {
+test("a run that opens at a late time fires ready at that time", async ({ page }) => {
   const text = RAFT.replace("end 2s", "end 900s");
   await openHost(page, `<happens-before at="600s"><pre>${text}</pre></happens-before>${LISTENS}`);
   await expect

@@ -8,7 +8,7 @@ import { expect, test } from "./test.js";
 
 declare global {
   interface Window {
-    /** Frames that the page has asked for. */
+    /** The number of animation frames that the page has requested. */
     asked: number;
     nextFrame(): Promise<number>;
   }
@@ -17,7 +17,7 @@ declare global {
 test("plays under a strict policy, and leaves the page as it was", async ({ page }) => {
   const policy =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self' data:";
-  // All that a script can leave behind.
+  // Every global trace that a script could leave behind.
   const traces = () =>
     page.evaluate(() => ({
       globals: Object.getOwnPropertyNames(window).filter((name) => Number.isNaN(Number(name))),
@@ -40,7 +40,7 @@ test("plays under a strict policy, and leaves the page as it was", async ({ page
   expect(complaints).toEqual([]);
 });
 
-test("ten tags share one engine, and only the one in sight uses frames", async ({ page }) => {
+test("ten tags share one engine, and only the visible one requests frames", async ({ page }) => {
   const engines: string[] = [];
   page.on("request", (request) => {
     if (request.url().endsWith(".wasm")) engines.push(request.url());
@@ -54,11 +54,11 @@ test("ten tags share one engine, and only the one in sight uses frames", async (
       return own(callback);
     };
   });
-  // The first run of the page, as it opens there.
+  // Use the scenario and the opening time of the site's first screen.
   const text = CATALOGUE.find(({ hero }) => hero)?.text ?? "";
   const one = `<happens-before at="425ms" autoplay><pre>${text}</pre></happens-before>`;
   await openHost(page, Array.from({ length: 10 }, () => one).join('<p style="height: 60vh"></p>'));
-  // Each has been in sight, so all of them are there.
+  // Scroll each tag into view, so that all of them load.
   for (let k = 9; k >= 0; k -= 1) {
     const tag = page.locator("happens-before").nth(k);
     await tag.scrollIntoViewIfNeeded();
@@ -69,7 +69,7 @@ test("ten tags share one engine, and only the one in sight uses frames", async (
   const FRAMES = 40;
   const { asked, moved } = await page.evaluate(async (frames) => {
     const tags = [...document.querySelectorAll<Tag>("happens-before")];
-    // The browser tells the tags that the page was scrolled.
+    // Wait for the browser to notify the tags of the scrolling.
     for (let k = 0; k < 3; k += 1) await window.nextFrame();
     const before = tags.map(({ time }) => time);
     const askedBefore = window.asked;
@@ -101,8 +101,8 @@ test("tags with different protocols and controls share one engine", async ({ pag
       )
       .join(""),
   );
-  for (const [place, [, text]] of tags.entries()) {
-    const tag = page.locator("happens-before").nth(place);
+  for (const [index, [, text]] of tags.entries()) {
+    const tag = page.locator("happens-before").nth(index);
     await tag.scrollIntoViewIfNeeded();
     await page.waitForFunction(() => customElements.get("happens-before") !== undefined);
     await tag.evaluate((own: Tag) => own.seek(4_000_000));
@@ -111,7 +111,9 @@ test("tags with different protocols and controls share one engine", async ({ pag
   expect(engines).toHaveLength(1);
 });
 
-test("nothing is fetched before the tag comes near; commands wait", async ({ page }) => {
+test("nothing is fetched until the tag nears the viewport, and commands are queued", async ({
+  page,
+}) => {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
   await openHost(
@@ -126,7 +128,7 @@ test("nothing is fetched before the tag comes near; commands wait", async ({ pag
   await expect.poll(() => tagOf(page).evaluate((tag: Tag) => tag.scenario)).toContain("crash n2");
 });
 
-test("what stands between the tags is shown until the run plays", async ({ page }) => {
+test("fallback content is shown until the run plays", async ({ page }) => {
   await openHost(page, `<happens-before>${FALLBACK}<pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   const still = page.getByAltText("A still");
@@ -137,7 +139,7 @@ test("what stands between the tags is shown until the run plays", async ({ page 
   await expect(tagOf(page).getByRole("img", { name: /^n1, / })).toBeVisible();
 });
 
-test("tells what happens, and plays what the engine plays elsewhere", async ({ page }) => {
+test("fires events, and gives the same run as the engine does elsewhere", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   await page.waitForFunction(() => customElements.get("happens-before") !== undefined);
   const told = await tagOf(page).evaluate(async (tag: Tag) => {
@@ -157,7 +159,7 @@ test("tells what happens, and plays what the engine plays elsewhere", async ({ p
 });
 
 for (const controls of ["minimal", "full"])
-  test(`what a node becomes is told: ${controls}`, async ({ page }) => {
+  test(`a change of a node's state fires an event: ${controls}`, async ({ page }) => {
     const said = ['when crash say "One."', 'when crash say "Two."'].join("\n");
     const text = RAFT.replace("end 2s", `${said}\nat 900ms crash leader\nend 910ms`);
     const tag = `<happens-before at="890ms" controls="${controls}"><pre>${text}</pre></happens-before>`;
@@ -178,7 +180,7 @@ for (const controls of ["minimal", "full"])
     expect(told.filter((words) => words.includes("entries"))).toEqual([]);
   });
 
-test("says what is wrong, with its place, and plays when it is mended", async ({ page }) => {
+test("reports an error with its position, and plays once it is fixed", async ({ page }) => {
   const broken = RAFT.replace("nodes 3", "nodes many");
   const complaints = await openHost(page, `<happens-before><pre>${broken}</pre></happens-before>`);
   const alert = tagOf(page).getByRole("alert");
@@ -194,7 +196,7 @@ test("says what is wrong, with its place, and plays when it is mended", async ({
   expect(complaints).toEqual([]);
 });
 
-test("with all controls, too, a mistake is said where the run would be", async ({ page }) => {
+test("the full player also shows an error in place of the run", async ({ page }) => {
   const broken = RAFT.replace("nodes 3", "nodes many");
   await openHost(page, `<happens-before controls="full"><pre>${broken}</pre></happens-before>`);
   await expect(tagOf(page).getByRole("alert")).toContainText("Line 3: nodes many");
@@ -204,7 +206,7 @@ test("with all controls, too, a mistake is said where the run would be", async (
   await expect(tagOf(page).getByRole("alert")).toHaveCount(0);
 });
 
-test("a text refused again and again adds one sheet of styles", async ({ page }) => {
+test("repeated errors add the style sheet only once", async ({ page }) => {
   await openHost(page, `<happens-before controls="full"><pre>protocol x1</pre></happens-before>`);
   const sheets = () =>
     tagOf(page).evaluate((tag) => tag.shadowRoot?.adoptedStyleSheets.length ?? 0);
@@ -219,7 +221,7 @@ test("a text refused again and again adds one sheet of styles", async ({ page })
   expect(await sheets()).toBe(before);
 });
 
-/** What a tag fetches late; a tag that needs it; what it shows then. */
+/** Each lazily loaded part: its URL, a tag that needs it, and what that tag shows once loaded. */
 const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> = {
   "its player": [/\/small-.*\.js$/, `<happens-before><pre>${RAFT}</pre>`, /^n1, /],
   "the engine": [/happens_before_bg.*\.wasm$/, `<happens-before><pre>${RAFT}</pre>`, /^n1, /],
@@ -235,9 +237,7 @@ const LATE: Record<string, [part: RegExp, tag: string, shown: string | RegExp]> 
   ],
 };
 for (const [what, [part, tag, shown]] of Object.entries(LATE))
-  test(`a tag without a network says so, and can be told to try again: ${what}`, async ({
-    page,
-  }) => {
+  test(`a failed download is reported, and can be retried: ${what}`, async ({ page }) => {
     await page.route(part, (route) => route.abort());
     await openHost(page, `${tag}</happens-before>`);
     const alert = tagOf(page).getByRole("alert");
@@ -249,7 +249,7 @@ for (const [what, [part, tag, shown]] of Object.entries(LATE))
     await expect(alert).toHaveCount(0);
   });
 
-test("only a picture of what is shown stays until the run plays", async ({ page }) => {
+test("only a fallback picture of the chosen view stays until the run plays", async ({ page }) => {
   await openHost(
     page,
     `<happens-before><div class="highlight"><pre>${RAFT}</pre></div></happens-before>
@@ -261,9 +261,7 @@ test("only a picture of what is shown stays until the run plays", async ({ page 
   await expect(page.getByRole("link", { name: "The run" })).toBeHidden();
 });
 
-test("a run goes on where it was, elsewhere on the page and with other controls", async ({
-  page,
-}) => {
+test("a run keeps its position when the tag is moved or its controls change", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before><main></main>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
   await tagOf(page).evaluate((tag: Tag) => {
@@ -272,7 +270,7 @@ test("a run goes on where it was, elsewhere on the page and with other controls"
   });
   await expect(tagOf(page).getByRole("img", { name: /^n2, .*down/ })).toBeVisible();
   const before = await digestOf(page);
-  // Out of the page, so that its player is closed, and into it again.
+  // Remove the tag for long enough that its player closes, and then add it again.
   await tagOf(page).evaluate(async (tag) => {
     tag.remove();
     await Promise.resolve();
@@ -285,9 +283,7 @@ test("a run goes on where it was, elsewhere on the page and with other controls"
   expect(await digestOf(page)).toBe(before);
 });
 
-test("with all controls, a press writes into the text, where that is asked for", async ({
-  page,
-}) => {
+test("in the full player an action adds a line, which the script view shows", async ({ page }) => {
   const tag = `<happens-before controls="full" view="stage script"><pre>${RAFT}</pre></happens-before>`;
   await openHost(page, tag);
   await tagOf(page)
@@ -304,7 +300,7 @@ test("with all controls, a press writes into the text, where that is asked for",
   await expect(tagOf(page).locator(`.twin [data-node="n1"]`)).toBeVisible();
 });
 
-test("is light or dark as the text around it", async ({ page }) => {
+test("is light or dark to match the surrounding text", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   const ink = () =>
     tagOf(page)
@@ -317,7 +313,7 @@ test("is light or dark as the text around it", async ({ page }) => {
   await expect.poll(ink).toBe("rgb(23, 24, 29)");
 });
 
-/** What could become markup, and what could become work without end. */
+/** Inputs that try to inject markup or to cause unbounded work. */
 const HOSTILE = [
   `<img src=x onerror="window.hit=1">`,
   `"><script>window.hit=1</script>`,
@@ -336,7 +332,7 @@ const HOSTILE = [
 ];
 const ATTRIBUTES = ["scenario", "src", "seed", "at", "controls", "view", "theme", "height"];
 
-test(`hostile content becomes neither markup nor a tab that hangs, seed ${FIRST_SEED}`, async ({
+test(`hostile content neither injects markup nor hangs the tab, seed ${FIRST_SEED}`, async ({
   page,
 }) => {
   const thrown: string[] = [];
@@ -375,14 +371,14 @@ test(`hostile content becomes neither markup nor a tab that hangs, seed ${FIRST_
   expect(thrown).toEqual([]);
 });
 
-/** Texts that would keep a page busy for long. */
+/** Scenarios that would keep a page busy for a long time. */
 const BUSY = {
   "without end": "protocol gossip\nnodes 300\nlatency 1us..2us\nend 3600s\n",
   "that speaks all the time": `protocol raft\nnodes 5\nlatency 1ms..2ms\nclient c1 every 1ms put x
 ${'when append again say "{node} sends."\n'.repeat(300)}end 3600s\n`,
 };
 for (const [what, text] of Object.entries(BUSY)) {
-  test(`a run ${what} leaves the page room to breathe`, async ({ page }) => {
+  test(`a run ${what} keeps the page responsive`, async ({ page }) => {
     await openHost(
       page,
       `<button>Press</button><happens-before at="3600s"><pre>${text}</pre></happens-before>`,
@@ -393,9 +389,7 @@ for (const [what, text] of Object.entries(BUSY)) {
   });
 }
 
-test("the end is told, however it was reached, and a run begins anew where it is to", async ({
-  page,
-}) => {
+test("end fires however the end is reached, and a looping run restarts", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
     await openHost(
       page,
@@ -416,7 +410,7 @@ test("the end is told, however it was reached, and a run begins anew where it is
   }
 });
 
-test("what is expected and not met is told before the end is", async ({ page }) => {
+test("the verdict on an unmet expectation fires before end", async ({ page }) => {
   for (const controls of ["minimal", "full"]) {
     await openHost(
       page,
@@ -443,10 +437,10 @@ test("what is expected and not met is told before the end is", async ({ page }) 
 const OTHER = RAFT.replace("A short run", "Another run").replace("seed 7", "seed 8");
 const textOf = (page: Page) => tagOf(page).evaluate((tag: Tag) => tag.scenario);
 
-test("what is written in the tag last is what it plays", async ({ page }) => {
+test("the tag plays the scenario that it was given last", async ({ page }) => {
   await openHost(page, `<happens-before><pre>${RAFT}</pre></happens-before>`);
   await expect.poll(() => digestOf(page)).toMatch(/^[0-9a-f]{16}$/);
-  // Another text is on its way when the tag is changed once more.
+  // Change another attribute while the new scenario is still loading.
   await tagOf(page).evaluate((tag, text) => {
     tag.setAttribute("scenario", text);
     tag.setAttribute("controls", "none");
@@ -459,7 +453,7 @@ test("what is written in the tag last is what it plays", async ({ page }) => {
   }, RAFT);
   await expect.poll(() => textOf(page)).toBe(RAFT);
   await expect(tagOf(page).getByText("No captions yet.")).toBeVisible();
-  // A file that is not there, and a press all the same.
+  // A command is given although the file is missing.
   await tagOf(page).evaluate((tag) => tag.removeAttribute("scenario"));
   await tagOf(page).evaluate((tag) => tag.setAttribute("src", "nowhere.hb"));
   await expect(tagOf(page).getByRole("alert")).toContainText("nowhere.hb");
@@ -469,7 +463,7 @@ test("what is written in the tag last is what it plays", async ({ page }) => {
     return told;
   });
   await expect(tagOf(page).getByRole("alert")).toContainText("nowhere.hb");
-  // Out of the page.
+  // The tag is removed from the page.
   await tagOf(page).evaluate(async (tag, text) => {
     tag.remove();
     await Promise.resolve();
@@ -486,7 +480,7 @@ test("what is written in the tag last is what it plays", async ({ page }) => {
   await expect.poll(() => textOf(page)).toBe(RAFT);
 });
 
-test("a tag that has gone before its engine came does not play", async ({ page }) => {
+test("a tag that is removed before its engine has loaded does not play", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/full_engine_bg.*\.wasm$/, (route) => void held.push(route));
   const echo = "protocol echo\nclient c1\nat 1ms c1 echo x\nend 100ms\n";
@@ -500,9 +494,9 @@ test("a tag that has gone before its engine came does not play", async ({ page }
     const heard: number[] = [];
     const all = [...document.querySelectorAll("happens-before")];
     const stays = new Promise((resolve) => all[1]?.addEventListener("end", resolve));
-    for (const [place, tag] of all.entries()) {
-      tag.addEventListener("ready", () => heard.push(place));
-      if (place !== 1) tag.remove();
+    for (const [index, tag] of all.entries()) {
+      tag.addEventListener("ready", () => heard.push(index));
+      if (index !== 1) tag.remove();
     }
     await stays;
     return heard;
@@ -519,7 +513,7 @@ test("a run that was left at its end plays again", async ({ page }) => {
   await expect(tagOf(page).getByRole("button", { name: "Pause" })).toBeVisible();
 });
 
-test("the way to the lab leads to the run, however fast the press", async ({ page }) => {
+test("the playground link opens the run, however soon it is clicked", async ({ page }) => {
   const held: Route[] = [];
   await page.route(/\/share-.*\.js$/, (route) => void held.push(route));
   await openHost(page, `<happens-before at="900ms"><pre>${RAFT}</pre></happens-before>`);
@@ -532,7 +526,7 @@ test("the way to the lab leads to the run, however fast the press", async ({ pag
 });
 
 for (const controls of ["minimal", "full"])
-  test(`becomes dark with a page that goes by the system: ${controls}`, async ({ page }) => {
+  test(`turns dark with a page that follows the system's theme: ${controls}`, async ({ page }) => {
     await openHost(
       page,
       `<meta name="color-scheme" content="light dark"><happens-before controls="${controls}"><pre>${RAFT}</pre></happens-before>`,
@@ -546,7 +540,7 @@ for (const controls of ["minimal", "full"])
     await expect.poll(ink).toBe("rgb(243, 240, 233)");
   });
 
-test("a run is shared by an address that opens it", async ({ page }) => {
+test("a run is shared by a link that opens it", async ({ page }) => {
   await openHost(page, `<happens-before controls="full"><pre>${RAFT}</pre></happens-before>`);
   await tagOf(page).getByRole("button", { name: "Play", exact: true }).focus();
   await page.keyboard.press("Control+k");

@@ -1,6 +1,6 @@
-//! What both guests have in common: a server that applies what the guest has decided to a
-//! key-value machine, once for each operation, and answers its clients; and the check that all
-//! servers apply the same. Knows neither guest.
+//! The host code that both libraries share: a server that applies each decided operation once to a
+//! key-value state machine and replies to its clients, and a check that all servers apply the same
+//! operations. It depends on neither library.
 
 use happens_before::check::{Checker, Violation};
 use happens_before::chunks::Chunked;
@@ -23,7 +23,7 @@ use std::time::Duration;
 /// How often a guest's clock ticks.
 pub const TICK: Duration = Duration::from_millis(10);
 
-/// A client's command on its way through a guest's log.
+/// A client's command, as an entry in a guest's log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub id: RequestId,
@@ -80,7 +80,7 @@ pub enum Timer {
     Retry,
 }
 
-/// Runs the guest's code, and repeats its effects as the server's own.
+/// Runs the guest's code, and forwards its effects as the server's own.
 fn nested<G: Guest, T>(
     cx: &mut Context<Node<G>>,
     code: impl FnOnce(&mut Context<Hosted<G>>) -> T,
@@ -105,7 +105,7 @@ pub struct Server<G: Guest> {
     store: KeyValue,
     /// The last operation of each client and its answer.
     sessions: BTreeMap<NodeId, (u64, Answer)>,
-    /// Operations that a client waits for here.
+    /// The operations for which a client is waiting on this server.
     waiting: Vec<RequestId>,
     applied: u64,
 }
@@ -260,7 +260,7 @@ impl<G: Guest> Process for Node<G> {
     }
 }
 
-/// Everyone applies the same; where a guest promises it, one leader in a term.
+/// Checks that all servers apply the same entries and, if promised, that each term has one leader.
 #[derive(Clone, Debug)]
 pub struct Agreement {
     history: Vec<Option<RequestId>>,
@@ -268,7 +268,7 @@ pub struct Agreement {
     servers: u16,
 }
 
-/// The place of the leading state.
+/// The index of the leader state in [`STATES`].
 pub const LEADS: u8 = 2;
 
 pub const STATES: &[StateKind] = &[

@@ -1,8 +1,8 @@
-//! Real implementations as guests: TiKV's `raft` and `omnipaxos`, hosted behind `Process` with
-//! the key-value machine and the stock clients, under the same chaos and the same checks. What
-//! is theirs is untouched; what is ours is the host: disk, timers, sessions.
+//! Runs two real libraries, TiKV's `raft` and `omnipaxos`, as guests behind `Process`, with the
+//! standard key-value state machine, clients, chaos and checks. The libraries are unmodified; the
+//! host supplies their disk, timers and client sessions.
 //!
-//! 10,000 chaos runs each:
+//! For 10,000 chaos runs each:
 //! `HAPPENS_BEFORE_SEEDS=0..10000 cargo test -p happens-before-guests -- --nocapture`
 
 mod host;
@@ -12,7 +12,7 @@ mod tikv;
 use happens_before::world::Protocol;
 use happens_before_test::Harness;
 
-/// Chaos of every intensity, of all kinds that a guest tolerates.
+/// A harness with chaos of every intensity, and every kind of fault that a guest tolerates.
 fn test_of<P: Protocol>(name: &str) -> Harness<P> {
     Harness::<P>::new(name)
         .nodes(2..=5)
@@ -27,13 +27,13 @@ fn tikvs_raft_survives_chaos() {
     judge(&test_of::<tikv::Tikv>("TiKV raft").run());
 }
 
-/// OmniPaxos is made for sessions such as TCP's, in which nothing overtakes anything.
+/// OmniPaxos assumes FIFO links, such as TCP connections.
 #[test]
 fn omnipaxos_survives_chaos() {
     judge(&test_of::<omni::Omni>("OmniPaxos").line("order fifo").run());
 }
 
-/// Tells what the runs exercised (`--nocapture` shows it); it must be something.
+/// Prints what the runs exercised (see `--nocapture`), and asserts that they were not trivial.
 fn judge(tally: &happens_before::explore::Tally) {
     println!("{} runs, {} steps, {} events", tally.runs, tally.steps, tally.events);
     for heading in happens_before::explore::HEADINGS {

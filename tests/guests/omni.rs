@@ -1,6 +1,6 @@
-//! `omnipaxos` 0.2.4. It writes inside its handlers and takes for granted that what it wrote is
-//! stored when the call returns. So its host does what a synchronous disk does: after a write
-//! the process handles nothing until the disk has it, and nothing that it said leaves before.
+//! Hosts `omnipaxos` 0.2.4. The library writes inside its handlers, and assumes that a write is
+//! durable when the call returns. The host therefore emulates a synchronous disk: after a write,
+//! the process handles no input and sends no message until the write has been synced.
 
 use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
 use happens_before::declare::Declaration;
@@ -24,15 +24,15 @@ impl omnipaxos::storage::Entry for Entry {
     type Snapshot = NoSnapshot;
 }
 
-/// Ballots of different servers are different epochs.
+/// Maps a ballot to an epoch, so that different servers' ballots never share one.
 fn epoch_of(ballot: Ballot) -> u64 {
     u64::from(ballot.n) * 16 + ballot.pid
 }
 
-/// One write, as the disk keeps it.
+/// One write, as it is stored on disk.
 #[derive(Debug)]
 enum Op {
-    /// The log up to this length stays, then come these.
+    /// Truncates the log to this length, and then appends these entries.
     Append(u64, Vec<Entry>),
     Promise(Ballot),
     Accepted(Ballot),
@@ -45,7 +45,7 @@ struct Kept {
     promise: Option<Ballot>,
     accepted: Option<Ballot>,
     decided: u64,
-    /// Writes that have not been given to the disk.
+    /// Writes that have not been passed to the disk yet.
     fresh: Vec<Op>,
 }
 
@@ -63,7 +63,7 @@ impl Kept {
     }
 }
 
-/// The storage that the guest writes to: remembers, and notes what the disk must get.
+/// The guest's storage. It keeps the state in memory, and queues each write for the disk.
 #[derive(Clone, Default)]
 struct Store(Rc<RefCell<Kept>>);
 
@@ -78,7 +78,7 @@ impl Store {
 
 impl Storage<Entry> for Store {
     fn write_atomically(&mut self, ops: Vec<StorageOp<Entry>>) -> StorageResult<()> {
-        // All ops of a handler are one record: atomic.
+        // All of a handler's writes go into one record, so they are atomic.
         for op in ops {
             match op {
                 StorageOp::AppendEntry(entry) => self.append_entry(entry)?,
@@ -132,7 +132,7 @@ impl Storage<Entry> for Store {
     fn get_promise(&self) -> StorageResult<Option<Ballot>> {
         Ok(self.0.borrow().promise)
     }
-    // Neither reconfiguration nor compaction is asked for.
+    // These tests use neither reconfiguration nor compaction.
     fn set_stopsign(&mut self, _: Option<StopSign>) -> StorageResult<()> {
         Ok(())
     }
@@ -156,13 +156,13 @@ impl Storage<Entry> for Store {
     }
 }
 
-/// What comes while the process waits for its disk.
+/// An input that is queued while the process waits for its disk.
 enum Input {
     Message(Message<Entry>),
     Entry(Entry),
 }
 
-/// A server of OmniPaxos.
+/// An OmniPaxos server.
 pub struct OmniServer {
     omni: OmniPaxos<Entry, Store>,
     store: Store,
@@ -178,7 +178,7 @@ impl OmniServer {
         self.written > self.durable
     }
 
-    /// Gives the disk what was written and the network what was said.
+    /// Passes pending writes to the disk, and outgoing messages to the network.
     fn flush(&mut self, io: &mut Io<Self>) {
         let fresh = std::mem::take(&mut self.store.0.borrow_mut().fresh);
         if !fresh.is_empty() {
@@ -192,13 +192,13 @@ impl OmniServer {
         }
     }
 
-    /// One thing after the other, as long as the disk keeps up.
+    /// Handles queued inputs one at a time, until one has to wait for the disk.
     fn work(&mut self, io: &mut Io<Self>) {
         while !self.waits() {
             match self.inputs.pop_front() {
                 None => return,
                 Some(Input::Message(message)) => self.omni.handle_incoming(message),
-                // While a leader prepares it refuses; the client asks again.
+                // A leader refuses entries during its prepare phase. The client will retry.
                 Some(Input::Entry(entry)) => drop(self.omni.append(entry)),
             }
             self.flush(io);
@@ -243,7 +243,7 @@ impl Node for OmniServer {
 
     fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
         io.set_timer(TICK, ());
-        // A process that waits for its disk sees no clock.
+        // A process that is blocked on its disk misses clock ticks.
         if !self.waits() {
             self.omni.tick();
             self.flush(io);
@@ -281,7 +281,7 @@ impl Guest for OmniServer {
     fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)> {
         self.flush(io);
         if self.waits() {
-            return Vec::new(); // that it is decided must be on disk, too
+            return Vec::new(); // The decision must be durable before it is applied.
         }
         let decided = self.omni.read_decided_suffix(self.handed as usize).unwrap_or_default();
         let mut handed = Vec::new();
@@ -312,7 +312,6 @@ impl Guest for OmniServer {
     }
 }
 
-/// The protocol.
 pub struct Omni;
 
 impl Protocol for Omni {

@@ -1,7 +1,8 @@
-//! TiKV's `raft` 0.7. It draws election timeouts from the thread's own generator; with a huge
-//! upper bound such a draw cannot be taken for ours, and ours replaces it after every call.
-//! Its `Ready` is stored asynchronously: only the messages that need the disk wait for it, and
-//! `on_persist_ready` is called when the disk says so.
+//! Hosts TiKV's `raft` 0.7. The library draws election timeouts from a thread-local generator,
+//! which is not deterministic. The host configures a huge upper bound so that it can recognise such
+//! a draw, and replaces it with a seeded one after every call. Each `Ready` is stored
+//! asynchronously: only messages that depend on the disk wait for it, and `on_persist_ready` is
+//! called when the sync completes.
 
 use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
 use happens_before::declare::Declaration;
@@ -17,7 +18,7 @@ use raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
 use std::fmt;
 
-/// Ticks without a leader before an election: drawn from this range.
+/// The range of the election timeout, in ticks.
 const ELECTION_TICKS: (u64, u64) = (15, 30);
 const HEARTBEAT_TICKS: usize = 7;
 
@@ -28,10 +29,10 @@ struct Record {
     entries: Vec<eraftpb::Entry>,
 }
 
-/// A server of TiKV's raft.
+/// A server that runs TiKV's `raft`.
 pub struct TikvRaft {
     node: RawNode<MemStorage>,
-    /// `Ready` numbers that wait for the disk, and for which record.
+    /// The numbers of the `Ready`s that are waiting for a sync, each with its write.
     storing: VecDeque<(u64, WriteId)>,
     written: WriteId,
     durable: WriteId,
@@ -47,7 +48,7 @@ impl fmt::Debug for TikvRaft {
 }
 
 impl TikvRaft {
-    /// After every call that may have drawn an election timeout.
+    /// Replaces the library's election timeout. Call it after anything that may have drawn one.
     fn redraw(&mut self, io: &mut Io<Self>) {
         let (low, high) = ELECTION_TICKS;
         let drawn = self.node.raft.randomized_election_timeout() as u64;
@@ -57,7 +58,7 @@ impl TikvRaft {
         }
     }
 
-    /// One `Ready`: send, store, hand over.
+    /// Processes one `Ready`: sends its messages, stores its entries and collects committed ones.
     fn take_ready(&mut self, decided: &mut Vec<(u64, Option<Entry>)>, io: &mut Io<Self>) {
         let receiver = |message: &Message| NodeId(message.to as u16 - 1);
         let mut ready = self.node.ready();
@@ -77,7 +78,7 @@ impl TikvRaft {
             }
         }
         if let Some(last) = ready.entries().last() {
-            // What a new leader replaces is no longer on its way to the disk.
+            // Entries that a new leader has overwritten no longer count as stored or pending.
             self.on_disk = self.on_disk.min(ready.entries()[0].index - 1);
             self.stored.retain(|&(_, index)| index < ready.entries()[0].index);
             self.stored.push_back((self.written, last.index));
@@ -140,7 +141,7 @@ impl Node for TikvRaft {
     }
 
     fn on_message(&mut self, _: NodeId, message: Message, io: &mut Io<Self>) {
-        // It refuses what does not concern it; that is its right.
+        // The library rejects messages that do not apply to it, which is not an error here.
         let _ = self.node.step(message);
         self.redraw(io);
     }
@@ -207,7 +208,7 @@ impl Guest for TikvRaft {
     }
 }
 
-/// An entry without data is the one with which a leader begins its term.
+/// An entry without data is the no-op with which a leader begins its term.
 fn entry_of(entry: &eraftpb::Entry) -> Option<Entry> {
     let text = std::str::from_utf8(&entry.data).ok()?;
     let mut words = text.split(' ');
@@ -219,7 +220,6 @@ fn entry_of(entry: &eraftpb::Entry) -> Option<Entry> {
     Some(Entry { id: RequestId { client, number }, command })
 }
 
-/// The protocol.
 pub struct Tikv;
 
 impl Protocol for Tikv {

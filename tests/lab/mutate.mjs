@@ -19,7 +19,7 @@ const COMPARISONS = {
   "===": ["<=", ">="],
   "!==": ["<", ">"],
 };
-/** Only these operands are taken for numbers that an inequality makes sense for. */
+/** Only these operands are treated as numbers, for which an inequality makes sense. */
 const ORDERED = /term|index|length/i;
 const QUOTED_MAX = 70;
 

@@ -1,4 +1,4 @@
-// Attempts at a task as a reader makes them with its controls: any node, at any time, with any value.
+// Generates attempts at a task like a reader's, with any node, time and value.
 import type { EngineClass } from "../../web/engine/interface.js";
 import { withSolution } from "../../web/player/panels/tasks.js";
 import { formatParameter, writeSetting } from "../../web/player/playground/setting-lines.js";
@@ -7,7 +7,7 @@ import { withEngine } from "../../web/site/feedback/trial.js";
 
 export interface Generated {
   readonly scenario: string;
-  /** What the reader has done, without its time. */
+  /** A description of the reader's action, without its time. */
   readonly words: string;
   /** When they acted; undefined for a setting. */
   readonly timeMs?: number;

@@ -13,7 +13,7 @@ import { remarkHappensBefore } from "../../web/package/remark.js";
 import { guarded } from "../../web/engine/guard.js";
 import { FENCES } from "./fences.js";
 
-test("an option that means nothing is told with what could stand there", async () => {
+test("an invalid option is reported with the valid alternatives", async () => {
   const Engine = await loadEngine();
   const block = (options: string) => () =>
     guarded(() => Engine.block("protocol raft\n", options, ""));

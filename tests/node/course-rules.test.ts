@@ -1,4 +1,4 @@
-// What the real course promises beyond its format: routes explain their terms, and tasks take thought.
+// Content rules for the real course: routes explain their terms, and no task is trivial.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -15,7 +15,7 @@ import { unexplainedTerms } from "./route-terms.js";
 const Engine: EngineClass = await loadEngine();
 const { course } = compileCourse();
 const tasks = tasksOf(lessonsOf(course)).filter(({ task }) => task.program === undefined);
-/** More would be a lesson of their own, so the route should have that lesson first. */
+/** If a route needs more terms explained than this, it should include the lesson on them. */
 const MOST_TERMS = 4;
 
 test.each(course.routes)("the route $name explains each term before it uses it", (route) => {
@@ -59,7 +59,7 @@ function writtenIn(name: string) {
   return notesIn(readFileSync(join(COURSE_FOLDER, file), "utf8"));
 }
 
-test("a wrong answer has a sentence, unless the rule that it breaks speaks for it", () => {
+test("a wrong answer has its own feedback, unless the rule that it breaks explains it", () => {
   const bare = tasks.flatMap(({ lesson, step, task }) =>
     writtenIn(lesson.name)
       .flatMap(({ goal, notes }) => (goal === task.goal ? notes : []))
@@ -75,7 +75,7 @@ test("a wrong answer has a sentence, unless the rule that it breaks speaks for i
   expect(silent.map(({ goal, edits }) => `${goal}: ${edits}`)).toEqual([]);
 });
 
-test("the right choice is given away neither by its place nor by its length", () => {
+test("neither its position nor its length gives the right choice away", () => {
   const offered = tasks.flatMap(({ task: { choices, solution } }) => {
     const right = choices?.findIndex(({ edits }) => edits === solution) ?? -1;
     const lengths = choices?.map(({ label }) => label.length) ?? [];
@@ -83,6 +83,6 @@ test("the right choice is given away neither by its place nor by its length", ()
   });
   const share = (has: (it: (typeof offered)[number]) => boolean): number =>
     offered.filter(has).length / offered.length;
-  for (const place of [0, 1, 2]) expect(share(({ right }) => right === place)).toBeLessThan(0.5);
+  for (const index of [0, 1, 2]) expect(share(({ right }) => right === index)).toBeLessThan(0.5);
   expect(share(({ isLongest }) => isLongest)).toBeLessThan(0.5);
 });

@@ -1,11 +1,11 @@
-// `npm run -s digest -- FILE` prints the native digest of a file, or where it is wrong.
+// `npm run -s digest -- FILE` prints the native digest of a scenario, or its errors.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** It makes the engine first, and waits for whoever else builds. */
+/** The script builds the engine first, and may have to wait for another build's lock. */
 const BUILD_MS = 600_000;
 
 const digest = (file: string) =>
@@ -23,7 +23,7 @@ test(
 );
 
 test(
-  "says where a text is wrong",
+  "reports the position of an error in the scenario",
   () => {
     const folder = mkdtempSync(join(tmpdir(), "digest-"));
     const file = join(folder, "wrong.hb");

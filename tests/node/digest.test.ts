@@ -1,6 +1,6 @@
-// The same text gives the same digest natively and in the wasm module under Node. The native
-// digests are pinned in the files, to which the Rust tests hold the native build. Its captions
-// are all seen, and what it expects is met.
+// A scenario has the same digest natively and in the wasm module under Node. The native digests are
+// pinned in the scenario files, and the Rust tests check those. These tests also check that every
+// caption is visible and every expectation is met.
 import { expect, test } from "vitest";
 import { loadBuild } from "../../scripts/lib/builds.mjs";
 import {
@@ -28,25 +28,25 @@ test.each(sample(CATALOGUE, 40))("$name", async ({ name, text }) => {
 });
 
 const Engine = await loadEngine();
-/** What `advance` comes to at a violation. */
+/** What `advance` returns at a violation. */
 const VIOLATED = 1;
 
 // The player shows them in turn, but an image or a film can only show the last.
-test("no caption is hidden by another of the same instant", () => {
+test("no caption is hidden by another at the same time", () => {
   const hidden = CATALOGUE.filter(({ text }) => {
     const engine = new Engine(text);
     const until = engine.end() ?? HORIZON_US;
     do engine.seek(until);
     while (engine.time() < until);
     const { spoken }: { spoken: { time: number; line: number }[] } = engine.beats();
-    const seen = spoken.filter(({ time }, place) => time !== spoken[place + 1]?.time);
+    const seen = spoken.filter(({ time }, index) => time !== spoken[index + 1]?.time);
     const shown = new Set(seen.map(({ line }) => line));
     return spoken.some(({ line }) => !shown.has(line));
   });
   expect(hidden.map(({ name }) => name)).toEqual([]);
 });
 
-test("a violation that is expected is ticked off as it happens, and all else by the end", () => {
+test("an expected violation is met when it happens, and every other expectation by the end", () => {
   for (const { name, text } of sample(CATALOGUE)) {
     const engine = new Engine(text);
     const until = engine.end() ?? 0;

@@ -1,5 +1,5 @@
-// The element's manifest and the tables of the package's README are read off its source; here, that
-// they are those of now, and that the code does what they say.
+// The element's manifest and the tables in the package's README are generated from its source.
+// These tests check that they are up to date, and that the code matches them.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { declared, README, readme } from "../../scripts/build/manifest.mjs";
@@ -9,7 +9,7 @@ import { readSettings } from "../../web/widget/settings.js";
 const { attributes, members } = declared();
 const names = (parts: readonly { name: string }[]) => parts.map(({ name }) => name).toSorted();
 
-test("the README has the tables of now", () => {
+test("the README's tables are up to date", () => {
   expect(readFileSync(README, "utf8")).toBe(readme());
 });
 
@@ -26,7 +26,7 @@ test("every property and method is documented", () => {
   for (const { name, description = "" } of members) expect(description, name).not.toBe("");
 });
 
-test("what is documented as a default is what happens without the attribute", () => {
+test("each documented default applies when the attribute is missing", () => {
   const without = readSettings(() => null);
   const written = new Map(attributes.map((known) => [known.name, known.default ?? null]));
   expect(readSettings((name) => written.get(name) ?? null)).toEqual(without);

@@ -1,5 +1,5 @@
-// What a lesson says about a run that has missed its task. The claims are checked by other means: by the
-// teachers' replay, by the inspector, and by trying every time.
+// Tests a lesson's feedback on a run that has missed its task. The feedback is checked
+// independently: by the teachers' replay, by the inspector, and by trying every possible time.
 import { expect, test } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
@@ -18,9 +18,9 @@ import { attemptsAt } from "./attempts.js";
 const Engine: EngineClass = await loadEngine();
 const tasks = tasksOf(lessonsOf(compileCourse().course));
 
-function missAt(name: string, place: number, edits: string) {
-  const found = tasks.filter(({ lesson }) => lesson.name === name)[place];
-  if (found === undefined) throw new Error(`${name} has no task ${place + 1}.`);
+function missAt(name: string, index: number, edits: string) {
+  const found = tasks.filter(({ lesson }) => lesson.name === name)[index];
+  if (found === undefined) throw new Error(`${name} has no task ${index + 1}.`);
   const { step, task } = found;
   return diagnose(Engine, { scenario: withSolution(step.text, edits), step, goal: task.goal });
 }
@@ -30,7 +30,7 @@ function isVerified({ step, task }: CourseTask, scenario: string): boolean {
   return replay(Engine, answer).assessments[0]?.reached !== undefined;
 }
 
-test("a sentence covers the same mistake at another node and time, and no other", () => {
+test("a feedback sentence covers the same mistake at another node and time, but no other mistake", () => {
   for (const edits of ["at 350ms crash n2", "at 610ms crash n5"])
     expect(missAt("raft-elections", 0, edits)?.sentence).toMatch(/^You crashed n[25], a follower/);
   // n4 is not the leader yet, so another server wins, and "n4 still leads" would be false.
@@ -54,14 +54,14 @@ test.each([
   ["write-ahead-log", 1, "at 380ms pause n1 for 50ms"],
   ["lamport-clocks", 0, "at 200ms tell n3 send n2"],
   ["lowes-attack", 1, "at 200ms tell n3 forward"],
-])("a wrong action gets a sentence, and no advice about its time: %s", (name, place, edits) => {
-  expect(missAt(name, place, edits)).toMatchObject({
+])("a wrong action gets a sentence, and no advice about its time: %s", (name, index, edits) => {
+  expect(missAt(name, index, edits)).toMatchObject({
     sentence: expect.any(String),
     timing: undefined,
   });
 });
 
-test("a right action at the wrong time is told which way to move", () => {
+test("a right action at the wrong time gets a hint to act earlier or later", () => {
   expect(missAt("lamport-clocks", 0, "at 130ms tell n3 send n1")?.timing?.direction).toBe("later");
   expect(missAt("dual-writes", 0, "at 700ms crash n1")?.timing?.direction).toBe("earlier");
 });
@@ -78,7 +78,7 @@ test("any other attempt gets its outcome, and the value reached beside the value
   });
 });
 
-test("an answer that only needs more time is no miss", () => {
+test("an answer that only needs more time does not count as a miss", () => {
   expect(missAt("raft-elections", 0, "at 890ms crash leader")).toBeUndefined();
 });
 

@@ -14,7 +14,7 @@ export function pick(choices: readonly string[]): string {
   return choices[below(choices.length)] ?? "";
 }
 
-/** Makes a few insertions of these pieces, deletions and repetitions, often at one end of a text. */
+/** Mutates a text by inserting these pieces, deleting and repeating, often at its start or end. */
 export const mutator =
   (pieces: readonly string[]) =>
   (text: string): string => {

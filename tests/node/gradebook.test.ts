@@ -88,7 +88,7 @@ test.each([
   expect(gradebook.learners[0]?.entries.get(task)?.grade).toMatchObject(grade);
 });
 
-test("equal answers are replayed once, former words count, and a file is added once", async () => {
+test("equal answers are replayed once, former wording counts, and a file is added once", async () => {
   const gradebook = new Gradebook([lesson]);
   const bob = fileOf("Bob", [
     ["faults/Old/Pause one.", own(PAUSE)],
@@ -125,7 +125,7 @@ test.each([
   );
 });
 
-test("a link without an origin is recognised by its goals, also by their former words", () => {
+test("a link without an origin is recognised by its goals, even in their former wording", () => {
   const old = `${TEXT.replace("Pause a server.", "Pause one.")}loss 1%\n`;
   expect(stepAnsweredBy([lesson], old)).toEqual({ lesson, step });
   expect(withPresentGoals(old, step)).toBe(`${TEXT}loss 1%\n`);

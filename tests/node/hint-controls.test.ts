@@ -56,7 +56,7 @@ function missing(text: string, hints: readonly string[]): string[] {
   return absent;
 }
 
-test("a link to something that the scenario lacks is found", () => {
+test("a link to a control that the scenario lacks is detected", () => {
   const good = ["set heartbeat", "setting loss", "menu n3", "tell transfer", "at 1s", "compare"];
   const bad = ["set r", "bug none", "setting heat", "menu n4", "tell leave", "request c1", "at 2s"];
   bad.push("part db", "tab design");
@@ -74,7 +74,7 @@ test("every hint's control exists in its step", () => {
   expect(absent).toEqual([]);
 });
 
-test("so does every hint's control in the gallery", () => {
+test("every hint's control exists in the gallery's scenarios", () => {
   const absent = CATALOGUE.flatMap(({ name, text }) => {
     const hints = tasksIn(text).flatMap((task) => task.hints);
     return missing(text, hints).map((target) => `${name}: ${target}`);

@@ -22,7 +22,7 @@ function linkOf(bytes: Buffer): string {
   return `1=${bytes.toString("base64url")}`;
 }
 
-/** A link gives back what was put in. Returns the link. */
+/** Checks that a link survives a round trip, and returns the link. */
 async function checkRoundTrip(): Promise<string> {
   const run = {
     text: mutate(pick(SCENARIOS)),

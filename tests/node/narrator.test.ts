@@ -46,7 +46,7 @@ function open(text: string) {
   };
   const session = new LiveSession(text, screen, listener);
 
-  /** Plays until the clock stops; gives the time on screen of each headline, in order. */
+  /** Plays until the clock stops, and returns how long each headline was on screen, in order. */
   function play(): Map<string, number> {
     const shownMs = new Map<string, number>();
     const note = (ms: number): void => {
@@ -91,7 +91,7 @@ test.each([false, true])("so do captions of one instant (reduced motion: %s)", (
   expectAllRead(AT_ONCE, reduced);
 });
 
-test("the arrows step through every caption, on and back", () => {
+test("the arrows step through every caption, forwards and backwards", () => {
   const { session } = open(AT_ONCE);
   const shown = () => session.narrator.shown?.beat?.text;
   const seen = [shown()];
@@ -103,7 +103,7 @@ test("the arrows step through every caption, on and back", () => {
   }
 });
 
-test("a player that is paused while it waits asks for nothing", () => {
+test("pausing while a caption is being read leaves no frame or timeout pending", () => {
   const { session, isAtRest } = open(AT_ONCE);
   session.clock.play();
   expect(session.clock.waiting).toBe(true);

@@ -92,7 +92,7 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
   ${print};
 });`;
 
-test("common mistakes get a diagnosis that names the cure", async () => {
+test("common mistakes get a diagnosis that names the fix", async () => {
   const unended = "process.stdout.write(JSON.stringify(message))";
   const right = "console.log(JSON.stringify(message))";
   for (const [lines, program, cure] of [
@@ -148,7 +148,7 @@ test.each([
     );
 });
 
-test("a rumour that each node passes on a few times is no message loop", async () => {
+test("a rumour that each node passes on a few times is not a message loop", async () => {
   const counted = "node.send(peer, { type: 'broadcast', message })";
   const program = relay(counted)
     .replace("const seen", "const heard = {};\nconst seen")
@@ -160,7 +160,7 @@ test("a rumour that each node passes on a few times is no message loop", async (
   expect(await firstViolation(lines, program)).toBeUndefined();
 });
 
-test("a token that goes round for the whole run is no message loop", async () => {
+test("a token that circulates for the whole run is not a message loop", async () => {
   const program = `
 const node = require("./node");
 const next = () => node.nodeIds()[(node.nodeIds().indexOf(node.nodeId()) + 1) % 3];

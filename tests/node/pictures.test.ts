@@ -1,5 +1,5 @@
-// One text gives one picture, byte for byte: drawn by the command and by the wasm module, of every
-// scenario of the catalogue at three instants, as stage and as space-time diagram.
+// The command and the wasm module draw byte-identical pictures. This is checked for the catalogue's
+// scenarios at three times, as a stage and as a space-time diagram.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ const Engine = await loadEngine();
 const FOLDER = mkdtempSync(join(tmpdir(), "happens-before-"));
 afterAll(() => rmSync(FOLDER, { recursive: true }));
 
-/** Early, in the middle of things, late. */
+/** An early, a middle and a late time. */
 const INSTANTS = { "430ms": 430_000, "1100ms": 1_100_000, "2700ms": 2_700_000 };
 
 describe.each(["stage", "spacetime"])("%s", (view) => {

@@ -18,7 +18,7 @@ const mutate = mutator([
 
 const read = (content: BlobPart) => readProgressFile(new File([content], "fuzz.json"));
 
-/** A file gives back what was put in. Returns its text. */
+/** Checks that a file survives a round trip, and returns its text. */
 async function checkRoundTrip(): Promise<string> {
   const progress = {
     name: "Zoë",

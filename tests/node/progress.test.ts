@@ -36,7 +36,7 @@ test("solving a task oneself replaces the given solution, but never the reverse"
   expect([...stored.values()]).toEqual(["{}"]);
 });
 
-test("progress under former words counts, and stays stored", async () => {
+test("progress under a former wording counts, and stays stored", async () => {
   const { progress, stored } = await openBrowser(formerStorage());
   expect(progress.tasksDone(lesson, step)).toBe(1);
   expect(progress.answerTo(lesson)).toBe(1);
@@ -47,7 +47,7 @@ test("progress under former words counts, and stays stored", async () => {
   expect(stored.get("happens-before.course")).toContain("Old step/Old goal.");
 });
 
-test("what a full store refuses can still be exported", async () => {
+test("progress that a full store rejects can still be exported", async () => {
   const { progress, saveCode, collect, stored } = await openBrowser(new Map(), 60);
   progress.addTask(lesson, step, "Win.", own);
   saveCode(lesson, step, "mine();");
@@ -68,7 +68,7 @@ test("an export restores tasks, predictions and code in another browser", async 
   expect(merge(file, [lesson])).toEqual({ tasks: 0, programs: 0, unknown: 0, conflicts: [] });
 });
 
-test("an import takes nothing away", async () => {
+test("an import never removes progress", async () => {
   const { progress, saveCode, savedCode, merge } = await openBrowser();
   progress.addTask(lesson, step, "Win.", own);
   progress.addTask(lesson, step, "Lose.", given);

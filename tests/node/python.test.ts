@@ -15,7 +15,7 @@ const python = asked.status === 0 ? asked.stdout.trim() : undefined;
 const LAUNCHER = `#!${python}\nfrom happens_before import main\nmain()\n`;
 /** Stands in for the native command. */
 const command = (name: string): string => `#!/bin/sh\necho ${name} "$@"\n`;
-/** As much of Python-Markdown as the extension needs to replace a block. */
+/** A minimal stub of Python-Markdown, enough for the extension to replace a block. */
 const MARKDOWN = {
   "markdown/__init__.py": "class Extension: pass\n",
   "markdown/preprocessors.py": "class Preprocessor:\n  def __init__(self, md): self.md = md\n",
@@ -27,7 +27,7 @@ settings = {key: value for key, (value, _) in HappensBefore().config.items()}
 blocks = Blocks(SimpleNamespace(treeprocessors={}), settings)
 `;
 const EMBED = `${BLOCKS}print(blocks.embedded(""))`;
-/** Prints those of its arguments that, as info strings, do not make the extension run the command. */
+/** Prints each argument that, as an info string, does not make the extension run the command. */
 const SKIPPED = `${BLOCKS}import sys
 print([info for info in sys.argv[1:] if blocks.run(["~~~" + info]) == ["~~~" + info]])`;
 const FILES = `import json, sys, happens_before

@@ -35,7 +35,7 @@ async function failureOf(code: string, sample?: number): Promise<string | undefi
   return undefined;
 }
 
-/** What a failure is about and, if that is safety, whether its hint fits these rules. */
+/** Classifies a failure and, for a safety violation, whether its hint names one of these rules. */
 function outcomeOf(failure: string, rules: string[]): string {
   const named = rulesIn(failure);
   if (named.length === 0) return "stopped by an error";

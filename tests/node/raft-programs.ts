@@ -12,7 +12,7 @@ export const RAFTS = {
   rpc: read("tests/lab/rafts/rpc.js"),
 };
 
-/** What a learner is told of the first of these seeds that fails. By default they are the stage's. */
+/** The report for the first of these seeds that fails. The seeds default to the stage's own. */
 export async function firstFailure(
   stage: number,
   code: string,
@@ -22,7 +22,7 @@ export async function firstFailure(
   try {
     for (const seed of seeds ?? seedsUpTo(lab.seeds())) {
       const failure = lab.play(seed);
-      // The test runner must get to answer its own messages.
+      // Yield, so that the test runner can handle its own messages.
       await new Promise((resolve) => setImmediate(resolve));
       if (failure) return `stage ${stage}, seed ${seed}: ${failure.reason}`;
     }
@@ -34,7 +34,7 @@ export async function firstFailure(
 
 export const seedsUpTo = (last: number) => Array.from({ length: last }, (_, i) => i + 1);
 
-/** Texts of the reference, each with its replacement. */
+/** Snippets of the reference solution, each with its replacement. */
 export type Edits = [string, string][];
 
 export function program(...edits: Edits[]): string {
@@ -161,7 +161,7 @@ export const STYLES: [string, Edits[]][] = [
   ["pre-vote, batching", [PRE_VOTE, BATCHING]],
 ];
 
-/** Correct Rafts that take part in stages 2 to 5, and that a careless judge would blame. */
+/** Correct Rafts for stages 2 to 5 whose quirks a careless checker would flag as bugs. */
 export const QUIRKS: [string, Edits[]][] = [
   ["reports from a timer", [POLLED_REPORTS, NO_OP]],
   ["reports after the sync", [REPORTS_AFTER_SYNC]],
@@ -193,7 +193,7 @@ const NO_LOG: Edits = [
 ];
 const NO_ELECTIONS: Edits = [["report(1);\n  resetElectionTimer();", "role = 'leader';"]];
 
-/** What a hint says to check, for each rule. */
+/** For each rule, the words with which a hint names it. */
 export const TOPICS = {
   store: "the key-value store",
   "only-leader": "who answers clients",
@@ -226,7 +226,7 @@ export function rulesIn(failure: string): string[] {
   return named.toSorted((a, b) => hint.indexOf(a[1]) - hint.indexOf(b[1])).map(([rule]) => rule);
 }
 
-/** Programs that have only what the lab has asked for so far, and what they lack for the next stage. */
+/** Programs that implement only the stages so far, with the rules they lack for the next stage. */
 export const UNFINISHED: { stage: number; edits: Edits[]; lacks: Rule[] }[] = [
   { stage: 1, edits: [NO_LOG, NO_ELECTIONS], lacks: ["only-leader"] },
   { stage: 2, edits: [NO_LOG, NO_DISK], lacks: ["answer"] },
@@ -288,7 +288,7 @@ export const CLASSIC_BUGS: Bug[] = [
   ]),
 ];
 
-/** The unsafe mistakes of Jon Gjengset's "Students' Guide to Raft" that are not among those. */
+/** The remaining safety bugs from Jon Gjengset's "Students' Guide to Raft". */
 export const GUIDE_BUGS: Bug[] = [
   bug("heartbeats not checked", 4, "consistency-check", [
     [

@@ -78,7 +78,7 @@ describe("wrong programs", { timeout: HOUR_MS }, () => {
   test.runIf(isLong).each(CLASSIC_BUGS)(
     "$name is caught in other Rafts",
     async ({ stage, edits, rule }) => {
-      // Before stage 4, a vote that is held also holds back the pre-votes behind it.
+      // Before stage 4, a delayed vote also delays the pre-votes queued after it.
       for (const [name, style] of STYLES)
         expect
           .soft(await hinted(Math.max(stage, 4), program(...style, edits)), name)

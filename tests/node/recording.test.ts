@@ -1,4 +1,4 @@
-// The page saves the same recording, byte for byte, as the command does of the same text.
+// The page and the command save byte-identical recordings of the same scenario.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,12 +22,12 @@ async function saved(text: string, timeUs?: number): Promise<string> {
   engine.seek(timeUs ?? engine.end() ?? HORIZON_US);
   const [time, digest] = [engine.time(), engine.digest()];
   const file = engine.exported("recording");
-  // The run on stage stays where it is.
+  // Saving must not move the displayed run.
   expect([engine.time(), engine.digest()]).toEqual([time, digest]);
   return file;
 }
 
-// Captions and expectations, a violation with its cause, letters beyond ASCII, a run without an end.
+// These cover captions, expectations, a violation and its cause, non-ASCII text, and no end.
 const TEXTS = {
   "leader-dies": CATALOGUE.find(({ name }) => name === "leader-dies")?.text ?? "",
   "forgotten-vote": CATALOGUE.find(({ name }) => name === "forgotten-vote")?.text ?? "",
@@ -41,7 +41,7 @@ test.each(Object.entries(TEXTS))("%s, to its end", async (name, text) => {
   expect(await saved(text)).toBe(readFileSync(path(`${name}.jsonl`), "utf8"));
 });
 
-test("up to an instant", async () => {
+test("a recording up to a given time", async () => {
   const text = TEXTS["leader-dies"];
   writeFileSync(path("part.hb"), text);
   const part = command("export", path("part.hb"), "--as", "json", "--until", "1234ms");

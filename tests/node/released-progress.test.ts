@@ -1,4 +1,4 @@
-// The progress and the addresses of the releases still lead to the same places in the course.
+// The saved progress and URLs of earlier releases still lead to the same steps of the course.
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { compileCourse } from "../../scripts/build/course/compile.js";
@@ -53,13 +53,13 @@ test("a progress file of 7387fcc0 is imported with all its tasks and predictions
 
 test("every released address opens the step that has its tasks", () => {
   const lost = Object.entries(RELEASED).flatMap(([name, titles]) =>
-    titles.flatMap((title, place) => {
-      const address = `#course/${name}/${place + 1}`;
+    titles.flatMap((title, index) => {
+      const address = `#course/${name}/${index + 1}`;
       const route = routeOf(address);
       const lesson = lessons.find((it) => route.kind === "lesson" && it.name === route.name);
       const step = route.kind === "lesson" ? lesson?.steps[route.place] : undefined;
       const heirs = KEYS.filter((key) => key.startsWith(`${name}/${title}/`)).flatMap(tasksWith);
-      // A step that had no tasks is held in its place by the steps around it.
+      // A step without tasks is identified only by its position between the others.
       const isSame = heirs.length === 0 || heirs.some((heir) => heir.step === step);
       return step && isSame ? [] : address;
     }),

@@ -1,4 +1,5 @@
-// A missed prediction comes back until it is answered rightly, and an assignment lives in its name.
+// A missed prediction is asked again until it is answered correctly. An assignment is encoded
+// entirely in its name.
 import { afterEach, expect, test, vi } from "vitest";
 import { assignmentName, Itinerary } from "../../web/site/course/itinerary.js";
 import type { Lesson } from "../../web/site/course/model.js";

@@ -17,9 +17,9 @@ const BOLD = /<a class="term"[^>]*data-term="([^"]+)">(.*?)<\/a>|\*\*(.*?)\*\*/g
 function textsOf({ body, steps, prediction }: Lesson): string[] {
   return [
     body.join(" "),
-    ...steps.flatMap(({ passages, tasks, closing }, place) => [
+    ...steps.flatMap(({ passages, tasks, closing }, index) => [
       ...passages.map(({ html }) => html),
-      ...(prediction?.step === place
+      ...(prediction?.step === index
         ? [[...prediction.question, ...prediction.options, ...prediction.explanation].join(" ")]
         : []),
       ...tasks.flatMap(({ goal, choices = [], mistakes = [], question, explanation }) => [
@@ -44,7 +44,7 @@ function patternOf({ title }: Term): RegExp {
  * lesson whose item names it. Each result is like "paxos: Quorum". */
 export function unexplainedTerms(course: Course, { stages }: CourseRoute): string[] {
   const known = new Set<Term>();
-  // A longer term takes its words with it, so "consumer group" is no use of "consumer".
+  // Match longer terms first, so that "consumer group" does not count as a use of "consumer".
   const terms = course.terms.toSorted((a, b) => b.title.length - a.title.length);
   const patterns = terms.map((term) => ({ term, pattern: patternOf(term) }));
   const named = (names: readonly string[]) => terms.filter(({ name }) => names.includes(name));

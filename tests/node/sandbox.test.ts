@@ -66,7 +66,7 @@ describe("the environment of a node", () => {
     expect(node.last.lines).toEqual(["{ map: Map(1) { 1 => [ 2 ] }, self: [Circular] } true"]);
   });
 
-  test("has no way to the outside", () => {
+  test("has no access to the outside world", () => {
     const node = boot(`const global = Function("return this")();
       console.log(["fetch", "document", "WebAssembly", "host"].filter((name) => name in global));
       import("node:fs").catch(() => console.log("no import"));`);

@@ -1,5 +1,5 @@
-// The sources that the build writes know every message and every timer of every protocol, and what
-// they show is what stands in the files.
+// The source excerpts that the build generates cover every message and timer of every protocol, and
+// match the source files.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { loadEngine } from "../../scripts/lib/engine.mjs";
@@ -49,7 +49,7 @@ function declarationOf(protocol: string) {
 }
 
 describe.each(protocols)("%s", (protocol) => {
-  test("every kind of message, every timer and every event finds its function", () => {
+  test("every kind of message, timer and event is mapped to its function", () => {
     const source = sourceOf(protocol);
     const { messages, events, operations } = declarationOf(protocol);
     for (const { name } of messages)
@@ -66,7 +66,7 @@ describe.each(protocols)("%s", (protocol) => {
     expect(handlersOf(source, told({ what: "boot" }))).not.toHaveLength(0);
   });
 
-  test("what is shown is what stands in the file", () => {
+  test("each excerpt matches its source file", () => {
     const source = sourceOf(protocol);
     for (const { file, line, text } of source.functions) {
       const lines = read(file).split("\n");
@@ -86,7 +86,7 @@ test("each actor, and a protocol that another one wraps, keeps its own handlers"
   expect(names("raft", { what: "timer", timer: retry })).toEqual(["Client::on_retry"]);
 });
 
-test("a vote is given where the paper's figure says it, and shown there", () => {
+test("a vote is mapped to the RequestVote handler, and to the line that grants it", () => {
   const raft = sourceOf("raft");
   const [handler] = handlersOf(raft, told({ kind: "vote-request" }));
   expect(handler?.of.name).toBe("Server::on_request_vote");

@@ -14,7 +14,7 @@ const TEXTS = `${WEB}/texts`;
 /** Attributes that are read out or shown. */
 const SAID =
   /\b(?:aria-label|aria-description|aria-roledescription|title|placeholder|alt)="([^"]*)"/g;
-/** Stands for an expression in a template. */
+/** A placeholder for an expression in a template. */
 const HOLE = "\u0001";
 
 /** The page's own modules, with their code. */
@@ -28,7 +28,7 @@ function shape(text: unknown): string {
   return typeof text === "function" ? `a text with ${text.length} arguments` : typeof text;
 }
 
-/** What another language lacks, has too much, or says with other arguments than English. */
+/** The texts that another language lacks, adds, or gives different arguments than English. */
 function differences(english: Language, other: Language): string[] {
   const names = [...new Set([...Object.keys(english), ...Object.keys(other)])].toSorted();
   return names
@@ -36,7 +36,7 @@ function differences(english: Language, other: Language): string[] {
     .map((name) => `${name}: ${shape(other[name])}, in English ${shape(english[name])}`);
 }
 
-/** Words that stand in a template of HTML itself. Code is no text: the scenario language is one. */
+/** The literal text in an HTML template. Code, such as the scenario language, is ignored. */
 function wordsIn(template: string): string[] {
   const shown = template
     .replaceAll(/<!--.*?-->|<(code|kbd)>.*?<\/\1>/gs, "")
@@ -48,7 +48,7 @@ function wordsIn(template: string): string[] {
     .filter((words) => /[a-z]{2}/i.test(words));
 }
 
-/** Every text of a module that somebody may read and that is not from the message file. */
+/** Every user-visible string in a module that does not come from the message file. */
 function literals(name: string, code: string): string[] {
   const found: string[] = [];
   let unseen = 0;
@@ -60,7 +60,7 @@ function literals(name: string, code: string): string[] {
       if (tag.type !== "Identifier" || (tag.name !== "html" && tag.name !== "svg")) return;
       found.push(...wordsIn(quasi.quasis.map(({ value }) => value.raw).join(HOLE)));
     },
-    // What a developer reads: the name of an error that the page itself has made.
+    // The messages of errors that the page itself constructs are meant for developers.
     NewExpression: ({ callee }) => hide(callee.type === "Identifier" && callee.name === "Error", 1),
     "NewExpression:exit": ({ callee }) =>
       hide(callee.type === "Identifier" && callee.name === "Error", -1),
@@ -79,7 +79,7 @@ function literals(name: string, code: string): string[] {
   return found.map((text) => `${name}: ${text.replaceAll(HOLE, "${…}")}`);
 }
 
-/** Texts that a module reads while it loads, before the page knows what it speaks. */
+/** The texts that a module reads at load time, before the page's language is known. */
 function readTooEarly(name: string, code: string): string[] {
   const found: string[] = [];
   let later = 0;
@@ -103,7 +103,7 @@ function readTooEarly(name: string, code: string): string[] {
   return found;
 }
 
-test("no text of the page stands outside of the message file", () => {
+test("no user-visible text is outside the message file", () => {
   expect(literals("a.ts", 'html`<p title="Now">Then ${1}</p><code>nodes 5</code>`')).toEqual([
     "a.ts: Then ${…}",
     "a.ts: Now",
@@ -121,7 +121,7 @@ test("texts are read when they are shown", () => {
   expect(modules.flatMap(({ name, code }) => readTooEarly(name, code))).toEqual([]);
 });
 
-test("every text of the message file is said somewhere", async () => {
+test("every text in the message file is used", async () => {
   const english: Language = {
     ...(await import("../../web/texts/en.js")),
     ...(await import("../../web/texts/site.js")),
@@ -137,7 +137,7 @@ test("every text of the message file is said somewhere", async () => {
   expect(Object.keys(english).filter((name) => !read.has(name))).toEqual([]);
 });
 
-test("every language says all that English says", async () => {
+test("every language has all of the English texts", async () => {
   const english = { play: "Play", pageOf: (page: number, all: number) => `${page} of ${all}` };
   expect(differences(english, { play: "Los", pageOf: (page: number) => `${page}` })).toEqual([
     "pageOf: a text with 1 arguments, in English a text with 2 arguments",
@@ -154,7 +154,7 @@ test("every language says all that English says", async () => {
   }
 });
 
-test("with a second language beside English the page speaks that of its closest lang", async () => {
+test("with a second language, the page uses that of the closest lang attribute", async () => {
   const directory = mkdtempSync(join(tmpdir(), "texts-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   cpSync(`${TEXTS}/speech.ts`, `${directory}/speech.ts`);

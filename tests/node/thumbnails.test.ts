@@ -1,4 +1,4 @@
-// The gallery's thumbnails: one for each run, at an instant that a rule chose.
+// The gallery's thumbnails: one for each scenario, at an automatically chosen time.
 import { expect, test } from "vitest";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { figureInstant, thumbnails } from "../../scripts/build/thumbnails.mjs";
@@ -8,7 +8,7 @@ const Engine = await loadEngine();
 
 const textOf = (name: string): string => CATALOGUE.find((entry) => entry.name === name)?.text ?? "";
 
-test("a run that is violated is told by its violation", async () => {
+test("a run with a violation is shown at the violation", async () => {
   const engine = new Engine(textOf("forgotten-vote"));
   const instant = engine.seek_telling();
   expect(engine.violation()).toMatchObject({ time: instant });
@@ -16,7 +16,7 @@ test("a run that is violated is told by its violation", async () => {
   expect(still?.svg).toContain("hb-accused");
 });
 
-test("any other run by the caption in the middle of its story", () => {
+test("any other run is shown at its middle caption", () => {
   const engine = new Engine(textOf("leader-dies"));
   const instant = engine.seek_telling();
   engine.seek(engine.end() ?? HORIZON_US);
@@ -43,7 +43,7 @@ test("a still shows the lead figure with its text, not much smaller than on the 
   expect(height).toBeLessThanOrEqual(450);
 });
 
-test("every run has a still, and no still a theme of its own", async () => {
+test("every run has a still, and no still sets its own theme", async () => {
   const scenarios = sample(CATALOGUE);
   const all = await thumbnails(scenarios);
   expect(all.map(({ name }) => name)).toEqual(scenarios.map(({ name }) => name));

@@ -1,5 +1,5 @@
-// Everything that the page reads of a run can cross into JavaScript, for every scenario. A whole
-// number that JavaScript cannot hold exactly would throw.
+// Everything that the page reads from a run can be converted to JavaScript, for every scenario. The
+// conversion would throw on an integer that JavaScript cannot represent exactly.
 import { expect, test } from "vitest";
 import { CATALOGUE, HORIZON_US, loadEngine } from "../../scripts/lib/engine.mjs";
 import { sample } from "../sample.js";

@@ -1,4 +1,4 @@
-// Uses the page as a person would, through any browser's driver, and counts what goes wrong.
+// Drives the page like a user, through any browser's driver, and counts the failures.
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 

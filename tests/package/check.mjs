@@ -1,6 +1,6 @@
-// The npm package as a stranger gets it: packed, judged by publint and "are the types wrong",
-// installed into a fresh project, and there used from Node, from strict TypeScript and from a page
-// that Vite builds. `node tests/package/check.mjs` after `npm run package`.
+// Tests the npm package as a user gets it: packs it, lints it with publint and "Are the types
+// wrong?", installs it into a fresh project, and uses it from Node, strict TypeScript and a Vite
+// page. Run `node tests/package/check.mjs` after `npm run package`.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
@@ -16,7 +16,7 @@ const PROJECT = fileURLToPath(new URL("project", import.meta.url));
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };
 const STRICT =
   "--noEmit --strict --ignoreConfig --target es2022 --lib es2023,dom,dom.iterable,esnext.disposable";
-/** Each way in which a project may look for types. */
+/** The `module` and `moduleResolution` settings to test. */
 const RESOLUTIONS = [
   ["nodenext", "nodenext"],
   ["esnext", "bundler"],
@@ -50,8 +50,10 @@ function compile(project) {
     ]);
 }
 
-/** Builds the project's page and plays it; and the page for an `<iframe>`, copied beside it.
- * @param {string} project */
+/**
+ * Builds and plays the project's page, and the `<iframe>` page that is copied beside it.
+ * @param {string} project
+ */
 async function open(project) {
   await build({ configFile: false, root: project, base: "./", logLevel: "warn" });
   const copy = join(project, "dist/player");

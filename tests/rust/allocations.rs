@@ -1,10 +1,10 @@
-//! What a message allocates once a world's tables have grown: nothing.
+//! Messages do not allocate once the world's tables have reached their working size.
 
 use happens_before::protocols::PROTOCOLS;
 use happens_before::run::world_among;
 use happens_before::world::{TraceEventKind, World};
 
-/// Plays until so many messages have been handled.
+/// Plays until this many messages have been handled.
 fn deliver(world: &mut World, messages: usize) {
     let mut count = 0;
     while count < messages {
@@ -35,13 +35,13 @@ fn a_message_allocates_nothing() {
         "latency n1->n2 5ms\nbandwidth 400KB/s",
     ] {
         let count = allocations("20ms", &format!("nodes 5\n{laws}"));
-        // A table doubles when more is under way than ever before.
+        // A table may still double when the number of messages in flight reaches a new peak.
         assert!(count <= 2, "{count} with {laws}");
     }
 }
 
-/// What allocates is a command's words, and a chunk now and then of what grows with the log. Among
-/// 31 servers a command is 60 messages, and with rare heartbeats there are few others.
+/// Only a command's text allocates, and occasionally a chunk of the growing log. With 31 servers
+/// and rare heartbeats, nearly all messages are the 60 that replicate each command.
 #[test]
 fn entries_travel_without_an_allocation_for_each_message() {
     let lines = "nodes 31\nlatency 2ms\nset election-timeout 1s..2s\nclient c1 every 20ms put x";

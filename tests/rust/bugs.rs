@@ -1,23 +1,23 @@
-//! Random search finds Raft's mistakes: with one rule off, some seed breaks a check by name.
-//! The mistakes that need more luck than a minute holds are shown by the scripted scenarios
-//! of the catalogue; every hunt can go on by
-//! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000 --bug NAME --first`.
+//! Random search finds Raft's bugs: with one rule switched off, some seed violates a named check.
+//! Bugs that are too rare to find in a minute have scripted scenarios in the catalogue instead. To
+//! search more seeds:
+//! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000 --bug NAME --first`
 
 use crate::sweep::reports;
 use happens_before::explore::Report;
 use happens_before::protocols::find;
 
-/// Runs that a hunt may take, and how many of them are played at once.
+/// The maximum number of runs in a search, and how many are played in parallel.
 const RUNS: u64 = 1_024;
 const BATCH: u64 = 16;
 
-/// The formal names of the checks that a report says are violated.
+/// The formal names of the violated checks in a report.
 fn violated(report: &Report) -> Vec<&'static str> {
     let checks = find("raft").expect("registered").declaration.checks;
     report.violations.iter().map(|v| checks[usize::from(v.check)].formal).collect()
 }
 
-/// The first seed that breaks a check with this bug on: (seed, events, checks).
+/// Finds the first seed that violates a check with this bug, as (seed, events, checks).
 fn hunt(bug: &str) -> Option<(u64, u64, Vec<&'static str>)> {
     let bugs = [bug.to_string()];
     let mut events = 0;
@@ -33,7 +33,7 @@ fn hunt(bug: &str) -> Option<(u64, u64, Vec<&'static str>)> {
     None
 }
 
-/// A hunt must end with one of these checks.
+/// Asserts that the search finds a violation of one of the expected checks.
 fn found(bug: &str, expected: &[&str]) {
     let Some((seed, events, checks)) = hunt(bug) else {
         panic!("{bug}: no check is violated in {RUNS} runs");
@@ -69,34 +69,34 @@ fn votes_for_anyone_lose_committed_entries() {
 
 #[test]
 #[ignore = "long"]
-fn entries_of_earlier_terms_are_committed_and_lost() {
+fn committing_entries_of_earlier_terms_loses_them() {
     found("commit-earlier-term", &[COMPLETENESS, MACHINE]);
 }
 
 #[test]
-fn removing_without_conflict_loses_what_was_acknowledged() {
+fn truncating_without_a_conflict_loses_acknowledged_entries() {
     found("truncate-always", &[DURABILITY, COMPLETENESS]);
 }
 
 #[test]
-fn acknowledging_before_the_sync_is_seen_on_the_disks() {
+fn acknowledging_before_the_sync_violates_durability() {
     found("ack-before-sync", &[DURABILITY]);
 }
 
 #[test]
-fn the_previous_term_matters() {
+fn ignoring_the_previous_term_violates_log_matching() {
     found("ignore-prev-term", &[MATCHING]);
 }
 
 #[test]
-fn clients_see_what_is_applied_twice() {
-    // The machine that the checks keep applies it once: whichever of the two sees it first.
+fn applying_a_command_twice_is_detected() {
+    // The checker's reference state machine applies it once, so either check may notice first.
     found("apply-twice", &[LINEARIZABLE, MACHINE]);
 }
 
 #[test]
 #[ignore = "long"]
-fn a_vote_that_counts_twice_elects_who_lacks_entries() {
+fn counting_a_vote_twice_elects_a_leader_without_a_majority() {
     found("count-votes-twice", &[COMPLETENESS, ELECTION]);
 }
 
@@ -106,27 +106,27 @@ fn half_a_cluster_elects_a_second_leader() {
 }
 
 #[test]
-fn stale_entries_are_taken_for_committed() {
+fn committing_beyond_the_matched_entries_applies_stale_ones() {
     found("commit-beyond-match", &[MACHINE]);
 }
 
 #[test]
-fn a_leader_that_rewrites_its_log_is_seen() {
+fn a_leader_that_rewrites_its_log_violates_append_only() {
     found("leader-rewrites", &[APPEND_ONLY]);
 }
 
 #[test]
 #[ignore = "long"]
-fn a_short_log_of_a_later_term_is_overruled() {
+fn preferring_the_longest_log_loses_committed_entries() {
     found("longest-log-wins", &[COMPLETENESS, MACHINE]);
 }
 
 #[test]
-fn a_vote_that_changes_is_seen() {
+fn dropping_a_vote_violates_monotonicity() {
     found("drop-vote", &[MONOTONIC]);
 }
 
 #[test]
-fn a_sync_tried_again_is_seen_on_the_disks() {
+fn retrying_a_failed_sync_violates_durability() {
     found("sync-again", &[DURABILITY]);
 }

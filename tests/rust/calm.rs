@@ -1,4 +1,4 @@
-//! Pictures are calm throughout a run: every dot is explained, and nodes keep their places.
+//! Pictures are calm throughout a run: every dot is explained, and nodes keep their positions.
 
 use happens_before::catalogue::{CATALOGUE, Entry};
 use happens_before::diagram::Diagram;
@@ -8,7 +8,7 @@ use happens_before::run::{PLAY_US, Run};
 const WIDE: Size = Size { width: 1_280.0, height: 620.0 };
 /// A node that moves further than this, in px, has jumped.
 const JUMP: f64 = 40.0;
-/// These instants are not the ones from which the layout is planned.
+/// The sampled times differ from those that the layout is planned from.
 const INTERVALS: u64 = 23;
 
 fn picture(run: &Run, diagram: &Diagram) -> Picture {
@@ -93,10 +93,10 @@ fn heartbeats_are_left_out_unless_they_are_asked_for() {
     assert!(counts[0] == 0 && counts[1] > 0, "{counts:?}");
 }
 
-/// In every protocol whose nodes are not only lanes, cutting off a server draws a wall, and no
-/// message gets to it or from it any more.
+/// In every protocol whose nodes are not only lanes, isolating a server draws a partition line, and
+/// no message reaches or leaves that server.
 #[test]
-fn a_node_that_is_cut_off_is_behind_a_wall_and_hears_nothing() {
+fn an_isolated_node_is_drawn_behind_a_partition_and_receives_nothing() {
     use happens_before::world::TraceEventKind::Receive;
     let mut protocols = std::collections::BTreeSet::new();
     for entry in CATALOGUE {

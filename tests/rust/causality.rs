@@ -1,5 +1,5 @@
-//! Stamps and relations of events, on random runs of every protocol, against what they mean by
-//! definition: happened-before as the closure of program order and messages.
+//! Compares timestamps and causal relations, on random runs of every protocol, with the definition
+//! of happened-before as the transitive closure of program order and messages.
 
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::CATALOGUE;
@@ -12,10 +12,10 @@ use happens_before::world::{NONE, TraceEvent, TraceEventKind};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-/// Events of a run that are looked at.
+/// The number of events examined in each run.
 const EVENTS: usize = 2_000;
 
-/// Steps and what reaches what, straight from the definition.
+/// A reference model of happened-before between steps, computed directly from the definition.
 struct Meant {
     /// The step of each event.
     step: Vec<Option<usize>>,
@@ -23,7 +23,7 @@ struct Meant {
     events: Vec<Vec<usize>>,
     /// The steps that happened before each step, one bit each.
     before: Vec<Vec<u64>>,
-    /// For each step the one before on its node, and the one that sent what it receives.
+    /// Each step's direct predecessors: the previous step on its node, and its message's sender.
     direct: Vec<[Option<usize>; 2]>,
 }
 
@@ -93,7 +93,7 @@ impl Meant {
         }
     }
 
-    /// The fewest messages from a to b, by trying all ways.
+    /// The fewest messages on any causal path from `a` to `b`.
     fn fewest(&self, a: usize, b: usize) -> usize {
         let mut fewest = vec![usize::MAX; b + 1];
         fewest[a] = 0;
@@ -107,7 +107,7 @@ impl Meant {
     }
 }
 
-/// The machine of a killed process answers a message itself, in a step of its own.
+/// Whether this is a connection refusal, which a killed process's machine sends in its own step.
 fn is_refusal(trace: &[TraceEvent], event: &TraceEvent) -> bool {
     let cause = trace.get(event.cause as usize);
     event.what == TraceEventKind::Send
@@ -118,7 +118,7 @@ fn receives(trace: &[TraceEvent], event: &TraceEvent) -> bool {
     event.what == TraceEventKind::Receive || is_refusal(trace, event)
 }
 
-/// The messages really lead from a to b.
+/// Asserts that the messages form a causal path from `a` to `b`.
 fn assert_way(trace: &[TraceEvent], meant: &Meant, a: usize, b: usize, way: &[Hop]) {
     let step = |event: u32| meant.step[event as usize].expect("a process's");
     let node = |step: usize| trace[meant.events[step][0]].node;
@@ -164,7 +164,7 @@ fn compare(text: &str, seed: u64, seen: &mut Seen) {
     };
     for k in 0..150 {
         let (a, event_a) = pick(k, 0);
-        // Every other pair lies close together: what is far apart is hardly ever concurrent.
+        // Make every second pair close together, because distant events are rarely concurrent.
         let (mut b, mut event_b) = pick(k, 1);
         if k % 2 == 0 {
             b = (a + b % 30).min(meant.events.len() - 1);
@@ -198,7 +198,7 @@ fn compare(text: &str, seed: u64, seen: &mut Seen) {
     }
 }
 
-/// Causal past and future, by looking at every step.
+/// Checks an event's causal past and future against a scan of every step.
 fn assert_cone(trace: &[TraceEvent], meant: &Meant, stamps: &Stamps, a: usize, event: u32) {
     let past = stamps.past(event).expect("a process's");
     let future = stamps.future(event).expect("a process's");
@@ -218,7 +218,7 @@ fn assert_cone(trace: &[TraceEvent], meant: &Meant, stamps: &Stamps, a: usize, e
 
 #[test]
 #[ignore = "long"]
-fn relations_are_what_vectors_say_and_what_happened_before_means() {
+fn relations_agree_with_vector_clocks_and_the_definition_of_happened_before() {
     let mut seen = Seen { before: 0, concurrent: 0, hops: 0, protocols: BTreeSet::new() };
     for seed in crate::test_seeds::test_seeds(200) {
         compare(&chaos_text(seed, &[]), seed, &mut seen);
@@ -246,7 +246,7 @@ fn relations_are_what_vectors_say_and_what_happened_before_means() {
 }
 
 #[test]
-fn wall_clocks_are_read_as_processes_read_them() {
+fn wall_clock_stamps_match_the_clocks_of_the_processes() {
     let (mut read, mut moved) = (0, 0);
     for seed in crate::test_seeds::test_seeds(180) {
         let mut run = Run::new(&chaos_text(seed, &[])).expect("a text");
@@ -287,7 +287,7 @@ fn wall_clocks_are_read_as_processes_read_them() {
 }
 
 #[test]
-fn stamps_stay_right_when_the_run_goes_back_on_and_elsewhere() {
+fn stamps_stay_correct_after_seeks_and_edits() {
     let mut run = Run::new(&chaos_text(3, &[])).expect("a text");
     run.seek(600_000);
     let known = run.stamps().known();

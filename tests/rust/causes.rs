@@ -1,4 +1,4 @@
-//! "How it happened", compared with what replays of its own and planted faults show.
+//! Checks "How it happened" against independent replays and planted faults.
 
 use crate::test_seeds::test_seeds;
 use happens_before::catalogue::{CATALOGUE, Entry};
@@ -65,7 +65,7 @@ fn a_lost_message_is_explained_by_the_early_acknowledgement_and_the_crash() {
 }
 
 #[test]
-fn they_appear_with_the_violation_and_follow_an_edit() {
+fn causes_appear_with_the_violation_and_follow_an_edit() {
     let text = scenario("ack-before-work");
     let mut run = played(text);
     let (before, violated_us) = (run.causes().unwrap().clone(), run.violations()[0].time_us);
@@ -95,7 +95,7 @@ fn a_failure_that_does_not_repeat_proves_nothing() {
     assert_eq!(causes.remark, "No fault could be tested by a replay.");
 }
 
-/// A clock that gains one part in a million for a moment is a fault that changes nothing.
+/// Also plants a clock step that is undone at once. It may be listed only if it is necessary.
 fn catalogue(share: usize) {
     let (mut scenarios, mut claims, mut explained) = (0, 0, 0);
     for entry in violating(share) {

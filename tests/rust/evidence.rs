@@ -9,7 +9,7 @@ use happens_before::run::{Run, words_of};
 use happens_before::world::NONE;
 use std::collections::BTreeSet;
 
-/// Checks the evidence of each violation, and returns how many have data beyond their nodes.
+/// Checks the evidence of each violation, and returns how many have more data than a node list.
 fn assert_consistent(run: &Run, context: &str) -> usize {
     let mut with_data = 0;
     for violation in run.violations() {

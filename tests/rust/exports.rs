@@ -1,5 +1,4 @@
-//! What is written for other tools says what the run says: read back, it gives the same relations
-//! and the same verdicts.
+//! Exports are faithful to the run: reading one back gives the same relations and verdicts.
 
 use happens_before::catalogue::CATALOGUE;
 use happens_before::declare::Declaration;
@@ -24,13 +23,13 @@ fn a_shiviz_log_keeps_every_relation() {
     println!("seed {SEED}");
     for name in ["leader-dies", "two-clocks", "kip-101-loss", "money-in-flight"] {
         let mut run = played(name);
-        // The log is read anew for each pair.
+        // Limit the run's length, because the log is parsed again for each pair of events.
         run.seek(run.time_us().min(1_000_000));
         let stamps = run.stamps();
         let log = shiviz(&run);
         let report = causal(&log, &Options::default()).unwrap();
         assert_eq!((report.warnings_total, report.unmatched_lines), (0, 0), "{name}");
-        // First events of all steps, and what each is called: host#n.
+        // The first event of each step, with its name in the form host#n.
         let firsts = (0..run.events().len() as u32)
             .filter(|&id| stamps.step_of(id).is_some_and(|(first, _)| first == id));
         let steps: Vec<(u32, String)> = firsts
@@ -98,14 +97,14 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
 }
 
 #[test]
-fn a_jepsen_history_tells_of_faults() {
+fn a_jepsen_history_includes_faults() {
     let history = jepsen(&played("leader-dies"));
     let faults: Vec<&str> = history.lines().filter(|line| line.contains(":nemesis")).collect();
     assert!(faults[0].contains(":type :info, :f :crash, :value [\"n"), "{}", faults[0]);
     assert!(history.lines().all(|line| line.starts_with("{:index ") && line.ends_with('}')));
 }
 
-/// A statement of a Mermaid sequence diagram, as far as ours have them.
+/// Whether a line is valid in the subset of Mermaid's sequence diagrams that the export uses.
 fn is_statement(line: &str, names: &[String]) -> bool {
     let is_name = |name: &str| names.iter().any(|known| known == name);
     let label_is_plain = |label: &str| {
@@ -126,7 +125,7 @@ fn is_statement(line: &str, names: &[String]) -> bool {
 }
 
 #[test]
-fn a_mermaid_diagram_is_one_and_is_bounded() {
+fn a_mermaid_diagram_is_valid_and_bounded() {
     let mut cut = 0;
     for entry in CATALOGUE.iter().step_by(3) {
         let mut run = Run::new(entry.text).unwrap();
@@ -148,7 +147,7 @@ fn a_mermaid_diagram_is_one_and_is_bounded() {
 }
 
 #[test]
-fn exports_say_which_fault_it_was() {
+fn exports_name_each_fault() {
     let run = crate::play::play(
         "protocol raft\nat 100ms loss 10%\nat 110ms latency n1->n2 5ms..9ms heavy\n\
          at 120ms disk n1 lies for 10ms\nat 140ms slow n2 by 5ms\nat 150ms drift n3 -50ppm\n\

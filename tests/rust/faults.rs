@@ -1,6 +1,6 @@
-//! The world's own rules, judged from outside over runs full of chaos: a monitor reads the
-//! trace and asks of every event whether the faults in force allow it. Never asks the world
-//! what it believes to be in force.
+//! Checks the simulator's fault semantics from outside, on chaos runs. A monitor reads the trace
+//! and checks that the active faults allow each event. It never consults the world's own record of
+//! which faults are active.
 
 use crate::test_seeds::random_seeds;
 use happens_before::explore::chaos_text;
@@ -11,7 +11,7 @@ use happens_before::scenario::{Action, Kind, Scenario, Span, expand, parse};
 use happens_before::world::{NO_NODE, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 
-/// How many chaotic runs each law is judged by.
+/// The number of chaos runs for each property.
 const RUNS: u64 = 100;
 
 struct Case {
@@ -41,7 +41,7 @@ impl Case {
     }
 }
 
-/// What the trace says to be in force.
+/// The faults that are active according to the trace.
 struct Monitor {
     up: Vec<bool>,
     stopped: Vec<bool>,
@@ -55,7 +55,7 @@ struct Monitor {
     /// When the last handler began at each node.
     handled_us: Vec<Option<u64>>,
     fifo: bool,
-    /// For each link the sending of the last message handled there.
+    /// For each link, the send event of the last message that was handled.
     last: BTreeMap<(u16, u16), u32>,
     seen: BTreeMap<&'static str, u64>,
 }
@@ -118,7 +118,7 @@ impl Monitor {
         let node = event.node.index();
         assert!(self.up[node] && !self.stopped[node], "{event:?} at a node that stands, {what}");
         if let Some(before_us) = self.handled_us[node].filter(|_| self.slow_us[node] > 0) {
-            // The next thing is begun when the one before is done.
+            // A slow node starts a handler only after the previous one has finished.
             let gap_us = event.time_us - before_us;
             let fine = gap_us >= self.slow_us[node];
             assert!(fine, "{event:?} {gap_us} µs after the one before at a slow node, {what}");
@@ -129,7 +129,7 @@ impl Monitor {
 
     fn sends(&mut self, id: u32, event: &TraceEvent, what: &str) {
         let node = event.node.index();
-        // No handler causes a refusal: the refused message does.
+        // A refusal is caused by the refused message's send event, and not by a handler.
         let is_refusal = self.sent.binary_search(&event.cause).is_ok();
         self.sent.push(id);
         if !self.up[node] && self.refuses[node] && is_refusal {
@@ -176,11 +176,11 @@ fn judged(
 }
 
 #[test]
-fn nodes_that_stand_do_nothing_and_slow_ones_take_their_time() {
+fn stopped_nodes_do_nothing_and_slow_nodes_are_delayed() {
     let seeds = crate::test_seeds::test_seeds(3 * RUNS);
     let runs = seeds.end - seeds.start;
     let seen = judged(seeds, str::to_string);
-    // Few disks rot so that a node refuses to start.
+    // Corruption that prevents a restart is rare, so only the full number of runs must reach it.
     assert!(runs < 3 * RUNS || seen.contains_key("refusals to start"), "{seen:?}");
     assert!(seen["stops"] > runs && seen["slow handlers"] > runs, "{seen:?}");
 }
@@ -194,9 +194,9 @@ fn the_machine_of_a_killed_process_refuses_connections() {
 }
 
 #[test]
-fn where_order_is_promised_nothing_overtakes() {
+fn a_fifo_link_never_reorders_messages() {
     let seen = judged(random_seeds(RUNS..RUNS + 40), |text| {
-        // Duplicates are copies: the second may come after what was sent later.
+        // Turn duplicates off, because a second copy may arrive after later messages.
         let lines = text.lines().filter(|line| !line.contains("duplicate"));
         let lines: Vec<&str> = lines.collect();
         format!("{}\norder fifo\n", lines.join("\n").replace("chaos", "duplicate 0%\nchaos"))
@@ -204,8 +204,7 @@ fn where_order_is_promised_nothing_overtakes() {
     assert!(seen["in order"] > 10_000, "{seen:?}");
 }
 
-/// No message arrives that crossed a cut: between its sending and its arrival the link was
-/// whole, or it is lost.
+/// A message is delivered only if its link was intact from its sending to its arrival.
 #[test]
 fn nothing_crosses_a_cut() {
     let (seeds, mut kept) = (crate::test_seeds::test_seeds(RUNS), 0);
@@ -213,7 +212,7 @@ fn nothing_crosses_a_cut() {
         let case = Case::new(seed);
         let scenario = parsed(&case.text);
         let run = case.played();
-        // When each link was cut or divided, as the lines that acted say.
+        // When each link was cut or partitioned, according to the scenario's actions.
         let mut broken: Vec<(u64, NodeId, NodeId)> = Vec::new();
         for (time_us, action) in timed(&scenario) {
             let find = |name| run.world().names().iter().position(|n| *n == name).unwrap();
@@ -226,8 +225,8 @@ fn nothing_crosses_a_cut() {
             }
         }
         let events = run.events();
-        // A message that waits in an inbox is already across, so only nodes that take every message
-        // at once are judged.
+        // A message in an inbox has already crossed the link, so check only nodes that handle every
+        // message immediately.
         let makes_busy = [TraceEventKind::Pause, TraceEventKind::Suspend, TraceEventKind::Slow];
         let busy = events.iter().filter(|event| makes_busy.contains(&event.what));
         let busy: Vec<NodeId> = busy.map(|event| event.node).collect();
@@ -250,7 +249,7 @@ fn parsed(text: &str) -> Scenario {
     parse(text, DECLARATIONS).unwrap_or_else(|wrong| panic!("{}", wrong[0].render(text, "x.hb")))
 }
 
-/// What happens at a time, chaos included.
+/// All timed actions of a scenario, including those that chaos generates.
 fn timed(scenario: &Scenario) -> Vec<(u64, Action)> {
     let declaration = DECLARATIONS.iter().find(|d| d.name == scenario.protocol()).unwrap();
     let written = scenario.lines().filter_map(|(_, kind)| match kind {
@@ -286,9 +285,9 @@ fn a_frozen_chaos_run_is_the_same_run() {
     assert!(actions as u64 > 5 * (seeds.end - seeds.start), "only {actions} actions");
 }
 
-/// What chaos draws before an instant does not depend on where it stops.
+/// The faults that chaos generates before a given time do not depend on when the run ends.
 #[test]
-fn chaos_has_the_prefix_law() {
+fn chaos_in_a_shorter_run_is_a_prefix_of_chaos_in_a_longer_one() {
     for seed in crate::test_seeds::test_seeds(RUNS) {
         let case = Case::new(seed);
         let scenario = parsed(&case.text);
@@ -311,7 +310,7 @@ fn chaos_has_the_prefix_law() {
 
 #[test]
 #[ignore = "long"]
-fn a_majority_is_kept_when_that_is_asked_for() {
+fn keep_majority_always_leaves_a_majority() {
     let mut stops = 0;
     for seed in random_seeds(0..RUNS) {
         let case = Case::new(seed);
@@ -348,8 +347,8 @@ fn a_majority_is_kept_when_that_is_asked_for() {
 }
 
 #[test]
-fn a_law_and_its_end_leave_no_trace() {
-    // A link that was lossy for a while is as good as new afterwards.
+fn setting_and_resetting_a_link_does_not_change_the_run() {
+    // A link whose loss rate is reset behaves as if it had never been set.
     let text = "protocol raft\nnodes 3\nseed 5\nclient c1 every 100ms put x\nend 3s\n";
     let mut plain = Run::new(text).expect("parses");
     plain.finish();
@@ -388,7 +387,7 @@ fn a_paused_node_keeps_its_messages() {
         run.events().iter().filter(between).filter(move |event| event.what == what)
     };
     let resumed_us = 6_100_000;
-    // All that waited are handled at once, before anything else arrives.
+    // All queued messages are handled on resuming, before any new one arrives.
     let kept =
         of(TraceEventKind::Receive, resumed_us, resumed_us + 1).filter(|e| e.node == NodeId(1));
     let kept = kept.count();

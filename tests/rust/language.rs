@@ -84,7 +84,7 @@ fn ordinary_spellings_are_accepted() {
 }
 
 #[test]
-fn what_is_not_accepted_gets_the_right_hint() {
+fn an_invalid_line_gets_the_right_hint() {
     for (line, advice) in [
         ("; five servers", "comment with #"),
         ("/* five servers */", "comment with #"),

@@ -1,6 +1,6 @@
-//! The laws of the world, as properties of random runs: what a text means does not depend on
-//! how it came about, and a run at an instant does not depend on the way there. A failure
-//! names its seed and a command that plays the run.
+//! The simulator's determinism and fault semantics, as properties of random runs. A run depends
+//! only on its scenario, and not on the edits that produced it or the seeks that reached the
+//! current time. A failure names its seed and a command that replays the run.
 
 use crate::test_seeds::{random_seeds, test_seeds};
 use happens_before::draw::{Purpose, between, draw};
@@ -15,7 +15,7 @@ use happens_before::world::jobs::Pictures;
 use happens_before::world::{Clock, DiskState, Loss, TimerSlot, TraceEvent, TraceEventKind};
 use std::collections::BTreeMap;
 
-/// A random run and what a failure says of it.
+/// A random test case.
 struct Case {
     seed: u64,
     text: String,
@@ -37,7 +37,7 @@ impl Case {
         run_of(&self.text)
     }
 
-    /// Where it came from.
+    /// The seed and the command that reproduce this case.
     fn name(&self) -> String {
         let Case { seed, .. } = self;
         let next = seed + 1;
@@ -55,7 +55,7 @@ impl Case {
         self.pick(1, self.end_us - 1)
     }
 
-    /// Something that a visitor might do.
+    /// A random action that a user might perform.
     fn action(&mut self, run: &Run) -> String {
         let names = run.names();
         let who = names[self.pick(0, names.len() as u64 - 1) as usize].clone();
@@ -90,7 +90,7 @@ fn fresh(text: &str, until_us: u64) -> Run {
     run
 }
 
-/// All that can be seen of a run at its cursor is the same.
+/// Asserts that two runs are observably identical at their cursors.
 fn assert_same(a: &Run, b: &Run, what: &str) {
     assert_eq!(a.time_us(), b.time_us(), "{what}");
     assert_eq!(a.digest(), b.digest(), "digest at {} µs, {what}", a.time_us());
@@ -121,7 +121,7 @@ fn prefix_law() {
 }
 
 #[test]
-fn clicks_equal_their_text() {
+fn interactive_actions_equal_a_fresh_run_of_the_resulting_scenario() {
     for seed in test_seeds(180).map(|seed| seed + 100) {
         let mut case = Case::new(seed);
         let mut run = case.run();
@@ -153,7 +153,7 @@ fn seek_equals_a_fresh_run() {
     }
 }
 
-/// The text without one of its lines that let something happen, drawn.
+/// The scenario with one randomly chosen action or expectation removed.
 fn without_a_line(case: &mut Case, text: &str) -> Option<String> {
     let lines: Vec<&str> = text.lines().collect();
     let starts = ["at ", "when ", "drop ", "delay ", "hold ", "duplicate ", "expect "];
@@ -165,7 +165,7 @@ fn without_a_line(case: &mut Case, text: &str) -> Option<String> {
     Some(kept.map(|(_, line)| format!("{line}\n")).collect())
 }
 
-/// The text with one more line, before or after the cursor.
+/// The scenario with one more line, before or after the cursor.
 fn with_a_line(case: &mut Case, run: &Run) -> String {
     let link = format!("n{}->n1", run.scenario().nodes());
     let line = match case.pick(0, 5) {
@@ -184,7 +184,7 @@ fn with_a_line(case: &mut Case, run: &Run) -> String {
 }
 
 #[test]
-fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
+fn editing_the_past_equals_a_fresh_run_of_the_scenario() {
     let (mut edits, mut quick) = (0, 0);
     let seeds = test_seeds(80);
     for seed in seeds.clone() {
@@ -199,7 +199,7 @@ fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
                 _ => Some(with_a_line(&mut case, &run)),
             };
             let Some(text) = text else { continue };
-            // A line may say what another already does, or lack the client of another.
+            // The edit may be invalid: it can duplicate a line, or refer to a missing client.
             if run.edit(&text).is_err() {
                 continue;
             }
@@ -227,7 +227,7 @@ fn an_edit_of_the_past_is_a_fresh_run_of_the_text() {
 }
 
 #[test]
-fn two_runs_part_where_their_texts_do() {
+fn two_runs_diverge_where_their_scenarios_do() {
     let (seeds, mut parted) = (test_seeds(60), 0);
     for seed in seeds.clone() {
         let mut case = Case::new(930 + seed);
@@ -274,9 +274,9 @@ fn checkpoints_stay_within_their_bound() {
     assert!(most.0 > 30 && most.1 > BYTES_MAX / 2, "{most:?}: the bound was never near");
 }
 
-/// What a checkpoint is said to weigh is about what a copy of the world allocates.
+/// A checkpoint's reported size is close to what cloning the world allocates.
 #[test]
-fn a_checkpoint_weighs_what_it_allocates() {
+fn the_reported_size_of_a_checkpoint_matches_its_allocations() {
     for seed in random_seeds(900..920) {
         let mut case = Case::new(seed);
         let mut run = case.run();
@@ -317,7 +317,7 @@ fn stepping_back_undoes_stepping() {
 
 #[test]
 #[ignore = "long"]
-fn the_digest_is_that_of_the_text_and_the_seed() {
+fn the_digest_depends_only_on_the_scenario_and_the_seed() {
     for seed in random_seeds(400..420) {
         let case = Case::new(seed);
         let digest = fresh(&case.text, case.end_us).digest();
@@ -330,7 +330,8 @@ fn the_digest_is_that_of_the_text_and_the_seed() {
     }
 }
 
-/// Message by (from, to, sent at, k-th on that link at that time): how long its copies take.
+/// The latencies of each message's copies, keyed by (from, to, send time, position among the
+/// messages sent on that link at that time).
 type Latencies = BTreeMap<(u16, u16, u64, u32), Vec<u64>>;
 
 fn latencies(run: &Run) -> Latencies {
@@ -361,7 +362,7 @@ fn latencies(run: &Run) -> Latencies {
 }
 
 #[test]
-fn a_crash_leaves_the_fates_of_other_messages_as_they_were() {
+fn a_crash_does_not_change_the_latencies_of_other_messages() {
     let mut shared_later = 0;
     for seed in random_seeds(0..20) {
         let text = format!(
@@ -372,7 +373,7 @@ fn a_crash_leaves_the_fates_of_other_messages_as_they_were() {
         let with = format!("{text}at 1s crash n5\n");
         let (plain, crashed) = (fresh(&text, 3_000_000), fresh(&with, 3_000_000));
         let (plain, crashed) = (latencies(&plain), latencies(&crashed));
-        // What left shortly before the end may not have arrived.
+        // Messages sent shortly before the end may not have arrived.
         let arrived = plain.iter().filter(|((_, _, sent_us, _), _)| *sent_us < 2_900_000);
         for (key, copies) in arrived {
             if let Some(others) = crashed.get(key) {
@@ -385,7 +386,7 @@ fn a_crash_leaves_the_fates_of_other_messages_as_they_were() {
 }
 
 #[test]
-fn a_line_elsewhere_leaves_what_random_means_as_it_was() {
+fn an_unrelated_line_does_not_change_which_node_random_picks() {
     for seed in random_seeds(0..20) {
         let text = format!("protocol raft\nnodes 5\nseed {seed}\nat 2s pause random\nend 3s\n");
         let paused = |text: &str| {
@@ -435,7 +436,7 @@ fn a_timer_is_never_early_by_its_own_clock() {
                 before = nodes.iter().map(|node| (node.clock, node.timers.clone())).collect();
                 return;
             };
-            // A line `timeout` lets a timer run out before its time.
+            // A `timeout` line fires a timer early on purpose.
             let acted = events.iter().any(|event| event.what == TraceEventKind::Line);
             for event in events.iter().filter(|event| event.what == TraceEventKind::Timer && !acted)
             {
@@ -454,11 +455,11 @@ fn nothing_is_delivered_across_a_cut() {
     let mut received = 0;
     // With the last seed, chaos makes a message wait in an inbox while its link is cut.
     for seed in random_seeds(600..630).chain([742_002_509]) {
-        // A paused node handles later what has arrived before the cut.
+        // A paused node may later handle messages that arrived before the cut.
         let text = random_text(seed, &[]);
         let kept = text.lines().filter(|line| !line.contains("pause") && !line.contains("resume"));
         let case = Case::of(seed, kept.map(|line| format!("{line}\n")).collect());
-        // Number of events when the link was last seen cut.
+        // For each link, the event count when it was last seen cut.
         let mut cut_at: BTreeMap<(u16, u16), usize> = BTreeMap::new();
         let mut had_inbox: Vec<bool> = Vec::new();
         watch(&case, |run, step| {
@@ -483,7 +484,7 @@ fn nothing_is_delivered_across_a_cut() {
     assert!(received > 1_000);
 }
 
-/// A server's log as people see it, and how much of it is on disk.
+/// A server's log as the log table shows it, and how many of its entries are on disk.
 fn log_of(run: &Run, node: usize) -> (Vec<(u64, String, u64)>, usize) {
     let world = run.world();
     let (id, all) = (NodeId(node as u16), usize::MAX);
@@ -495,7 +496,7 @@ fn log_of(run: &Run, node: usize) -> (Vec<(u64, String, u64)>, usize) {
 }
 
 #[test]
-fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
+fn a_crash_keeps_all_synced_writes_and_a_prefix_of_the_rest() {
     let mut crashes = 0;
     let mut partly = 0;
     for seed in random_seeds(700..800) {
@@ -525,13 +526,13 @@ fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
                 let touched = events.iter().filter(|other| other.node == event.node).count();
                 let server = node < usize::from(run.scenario().nodes());
                 if touched > 2 || !server || statuses[node] == Status::Down {
-                    continue; // it did more than crash in this µs
+                    continue; // The node did more than crash in this µs.
                 }
                 let sick = |disk: &DiskState| {
                     !disk.faults.is_empty() || !disk.rotten.is_empty() || !disk.holes.is_empty()
                 };
                 if sick(&disks[node]) {
-                    continue; // the fault says what is lost
+                    continue; // A disk fault may lose synced data too.
                 }
                 let (disk, left) = (&disks[node], &run.world().kernel.nodes[node].disk);
                 assert!(left.written >= disk.durable, "synced is lost: {}", case.name());
@@ -541,14 +542,14 @@ fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
                 let name = format!(" disk {} ", run.names()[node]);
                 let hangs = |line: &str| line.contains(HANGING_DISK) && line.contains(&name);
                 if disk.written > disk.durable && case.text.lines().any(hangs) {
-                    continue; // its cells show as committed what only the others have synced
+                    continue; // Its log shows entries as committed that only other nodes have synced.
                 }
                 let mut again = fresh(&case.text, time_us);
                 again.act(&format!("restart {}", run.names()[node])).expect("parses");
                 again.seek(time_us + 1);
                 let (back, _) = log_of(&again, node);
                 let (log, synced) = &logs[node];
-                // What a snapshot covers is no entry any more.
+                // Entries that a snapshot covers are no longer in the log.
                 let none = if left.compacted > 0 { u64::MAX } else { 0 };
                 let first = back.first().map_or(none, |(.., index)| *index);
                 let kept = log[..*synced].iter().filter(|(.., index)| *index >= first);
@@ -560,7 +561,7 @@ fn what_is_synced_survives_a_crash_and_of_the_rest_only_a_prefix() {
     assert!(crashes > 30 && partly > 0, "{crashes} crashes, {partly} kept a part");
 }
 
-/// The µs of `1500ms`.
+/// Parses a duration such as `1500ms` into µs.
 fn micros(text: &str) -> Option<u64> {
     let line = format!("protocol raft\nend {text}\n");
     parse(&line, DECLARATIONS).ok()?.end_us()

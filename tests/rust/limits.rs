@@ -1,4 +1,4 @@
-//! Oversized input is refused quickly and briefly, and long runs stay within their memory.
+//! Oversized input is refused quickly with a short message, and long runs use bounded memory.
 
 use crate::play::{passes, play};
 use happens_before::export::{jepsen, shiviz, shiviz_within};

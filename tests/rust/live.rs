@@ -1,7 +1,7 @@
-//! Liveness in the manner of the VOPR: after the faults a drawn core is made whole, the rest stays
-//! broken, and a client's operation that begins then must be answered within the bound that the
-//! text states. Any number of runs:
-//! `cargo run --release -p happens-before-cli -- sweep --live --seeds 0..20000`.
+//! Liveness tests in the style of TigerBeetle's VOPR. After the faults, a random quorum (the core)
+//! is healed while the other nodes stay broken. An operation that starts after that must complete
+//! within the scenario's bound. To run more seeds:
+//! `cargo run --release -p happens-before-cli -- sweep --live --seeds 0..20000`
 
 use crate::sweep::play_all;
 use happens_before::explore::{demand_progress, random_scenario_of};
@@ -14,13 +14,13 @@ const RUNS: u64 = 180;
 fn a_core_makes_progress_whatever_is_left_broken() {
     let runs = crate::test_seeds::test_runs(RUNS);
     let cores = progress_of("raft", runs);
-    // Where a rotten disk keeps a server down for good, too few may be left.
-    // Up to a quarter of the runs have a hanging disk in place of a core.
+    // A corrupt disk can keep a server down permanently, leaving too few for a core. Up to a
+    // quarter of the runs test a hanging disk instead of a core.
     assert!(cores >= runs * 3 / 4 * 9 / 10, "{cores} cores in {runs} runs");
 }
 
-/// Tokens are available: who asks the core for a lock gets it with its token, or the word that
-/// it has to wait, and what it writes is answered.
+/// A client that asks the core for a lock gets either the lock with its fencing token or a reply
+/// that it must wait, and its writes are answered.
 #[test]
 fn locks_registers_and_calls_are_served_by_a_core() {
     for protocol in ["lock", "abd", "rpc"] {
@@ -44,7 +44,7 @@ fn every_protocol_makes_the_progress_that_it_promises() {
     }
 }
 
-/// Asks so many random runs of a protocol for progress; how many cores were healed.
+/// Requires progress in `runs` random runs of a protocol. Returns how many had a core healed.
 fn progress_of(protocol: &str, runs: u64) -> u64 {
     let text = |seed| demand_progress(random_scenario_of(protocol, seed, &[])).to_string();
     let mut cores = 0;

@@ -1,5 +1,5 @@
-//! Logs with vector clocks, shown as recordings: what the recording shows happened before what
-//! is what the log's clocks say.
+//! A vector-clock log that is opened as a recording has the happened-before relation that its
+//! clocks define.
 
 use crate::recorded::read;
 use happens_before::draw::{Purpose, draw};
@@ -12,8 +12,8 @@ use std::fmt::Write;
 
 type Clock = BTreeMap<usize, u32>;
 
-/// A log of a few hosts that send each other messages, drawn from a seed: each event is local,
-/// or takes a message that has been sent. Every event's clock travels with whoever is told.
+/// Generates a log of a few hosts that exchange messages. Each event is local or receives a message
+/// that was sent earlier, and each message carries its sender's vector clock.
 fn log(seed: u64) -> String {
     let mut count = 0u64;
     let mut below = |most: usize| {
@@ -27,7 +27,7 @@ fn log(seed: u64) -> String {
     for event in 0..4 + below(24) {
         let host = below(hosts);
         *clocks[host].entry(host).or_insert(0) += 1;
-        // A step may take no message, one or several.
+        // A step may receive any number of messages.
         for _ in 0..below(3) {
             let takes: Vec<usize> = (0..sent.len()).filter(|&k| sent[k].0 != host).collect();
             if takes.is_empty() {
@@ -47,7 +47,7 @@ fn log(seed: u64) -> String {
     text
 }
 
-/// The number of the mark of each event, by its name.
+/// Each event's name, with the ID of its mark in the recording.
 fn marks(recording: &Recorded) -> Vec<(String, u32)> {
     let mut counts = vec![0; recording.names().len()];
     let mut marks = Vec::new();
@@ -62,7 +62,7 @@ fn marks(recording: &Recorded) -> Vec<(String, u32)> {
 }
 
 #[test]
-fn a_recorded_log_says_what_its_clocks_say() {
+fn a_recorded_log_has_the_order_of_its_vector_clocks() {
     let mut words = BTreeMap::new();
     let seeds = crate::test_seeds::test_seeds(60);
     for seed in seeds.clone() {

@@ -1,5 +1,5 @@
 //! A long run, which holds only part of its trace, gives the same answers as one that holds all of
-//! it. Most of these tests make runs long after a few thousand events.
+//! it. Most of these tests lower the threshold for a long run to a few thousand events.
 
 use crate::recorded::read;
 use happens_before::catalogue::CATALOGUE;
@@ -50,7 +50,7 @@ fn assert_same<T: PartialEq + Debug>(long: &Run, whole: &Run, what: &str, of: im
     assert_eq!(of(long), of(whole), "{what} of “{title}” at {time_us} µs");
 }
 
-/// Compares all that does not depend on the head.
+/// Compares everything that does not depend on how far ahead the runs have been computed.
 #[track_caller]
 fn assert_same_instant(long: &Run, whole: &Run) {
     assert_same(long, whole, "the cursor", |run| (run.time_us(), run.event_count(), run.digest()));
@@ -211,7 +211,7 @@ fn an_action_late_in_a_long_run_keeps_its_past() {
 }
 
 #[test]
-fn a_seek_gives_way_only_while_it_computes_new_events() {
+fn a_seek_yields_only_while_it_computes_new_events() {
     let (mut run, mut reference) = (long(STORM), whole(STORM));
     run.yield_in_long_runs(1_000);
     let mut calls = 1;
@@ -288,7 +288,7 @@ fn recordings_keep_measurements() {
             let live = live.expect("the run measures");
             assert_eq!((&kept.series, kept.last["p99"]), (&live.series, live.last["p99"]));
             assert!(kept == live || !run.ended());
-            // Totals are as old as the last picture.
+            // A recording's totals may lag by up to one sampling interval.
             run.seek(time_us - SAMPLE_US);
             let earlier = Measurements::latest(&run).expect("the run measures").requests;
             assert!((earlier..=live.requests).contains(&kept.requests), "at {time_us} µs");

@@ -151,14 +151,14 @@ fn a_declared_unit_does_not_depend_on_the_description() {
     assert_eq!(errors[0].message, "unhealthy-minimum takes a plain number.");
 }
 
-/// The product's code may use the released tree only where a released signature or format has it.
+/// Production code may use the released syntax tree only where a released API or format needs it.
 #[test]
-fn only_the_edge_uses_the_released_tree() {
+fn only_the_compatibility_layer_uses_the_released_tree() {
     const EDGE: &[&str] = &[
         // The conversion, and the released functions.
         "sim/src/scenario/",
         "released",
-        // What they keep, and the placeholders and former names that the parser accepts.
+        // The state that those keep, and the placeholders and former names that the parser accepts.
         "sim/src/faults.rs",
         "sim/src/world/mod.rs",
         "sim/src/design/roster.rs",

@@ -1,10 +1,11 @@
-//! Which promises survive which system (timing and failures): what a protocol promises there is
-//! kept on every seed, and what it does not promise can be lost. The tables with more seeds:
-//! `cargo run --release -p happens-before-cli -- models PROTOCOL --seeds 0..1000`.
+//! Which guarantees hold under which system model (timing and failures). A protocol's promises must
+//! hold on every seed, and properties that it does not promise can be violated. For the tables with
+//! more seeds:
+//! `cargo run --release -p happens-before-cli -- models PROTOCOL --seeds 0..1000`
 
 use happens_before::explore::{PROGRESS, Row, survey};
 
-/// Plays a protocol in every system; what is promised is kept.
+/// Plays a protocol under every system model, and asserts that its promises hold.
 fn kept(protocol: &str, settings: &str, seeds: u64) -> Vec<Row> {
     let rows = survey(protocol, settings, 0..seeds).expect("settings that can be read");
     for row in &rows {
@@ -41,7 +42,7 @@ fn consensus_is_safe_in_every_system_and_live_where_messages_arrive() {
 
 #[test]
 #[ignore = "long"]
-fn a_lease_is_promised_only_where_clocks_are() {
+fn lease_reads_are_promised_only_under_synchronous_timing() {
     let rows = kept("raft", "set reads lease", crate::test_seeds::test_runs(18));
     let promised: Vec<bool> =
         row(&rows, "Clients see one copy").kept.iter().map(|kept| kept.promised).collect();

@@ -1,6 +1,6 @@
-//! The declared promises of the protocols without consensus, tried over many random runs: what
-//! holds in the declared system, what in a wild one, and each mistake hunted. More of them:
-//! `HAPPENS_BEFORE_TRIALS=5000 cargo test --release -p happens-before-tests promises -- --nocapture`.
+//! Tests the declared promises of the protocols without consensus on many random runs: under their
+//! declared system model, under a harsher one, and with each bug switched on. For more runs:
+//! `HAPPENS_BEFORE_TRIALS=5000 cargo test --release -p happens-before-tests promises -- --nocapture`
 
 use crate::test_seeds::fixed_seeds;
 use happens_before::declare::CheckInfo;
@@ -11,10 +11,10 @@ use happens_before::scenario::parse;
 use happens_before_test::parallel;
 use std::collections::BTreeMap;
 
-/// Runs of each row, at most.
+/// The maximum number of runs for each row.
 const RUNS: u64 = 100;
 
-/// What one run gave: steps, answers, violated checks.
+/// The result of one run.
 struct Given {
     seed: u64,
     events: u64,
@@ -52,7 +52,7 @@ fn checks(protocol: &str) -> &'static [CheckInfo] {
     find(protocol).expect("registered").declaration.checks
 }
 
-/// A row of the table: no promise is broken; which other checks are, and how often.
+/// Asserts that no promise is broken, and prints how often each other check is violated.
 fn row(protocol: &str, lines: &str, system: System, nodes: (u64, u64)) {
     let given = all(&Trial { protocol, lines, bugs: &[], system, nodes }, runs());
     let mut broken: BTreeMap<&str, u64> = BTreeMap::new();
@@ -66,7 +66,7 @@ fn row(protocol: &str, lines: &str, system: System, nodes: (u64, u64)) {
     let events: u64 = given.iter().map(|run| run.events).sum();
     let answers: u64 = given.iter().map(|run| run.answers).sum();
     let lines = lines.replace('\n', ", ");
-    // A cluster that answers nobody breaks no promise either.
+    // Require replies too, because a cluster that never answers would trivially keep its promises.
     let answered = given.iter().filter(|run| run.answers > 0).count();
     assert!(
         answered * 4 >= given.len() * 3 && answers >= 20 * given.len() as u64,
@@ -110,7 +110,7 @@ fn promises_of_kafka() {
     }
 }
 
-/// Where each mistake is hunted: settings under which what it breaks is promised.
+/// For each bug, settings under which the property that it breaks is promised.
 const HUNTS: &[(&str, &str, &str, System)] = &[
     ("primary-backup", "ack-before-sync", "set mode sync", System::Calm),
     ("primary-backup", "apply-twice", "set mode sync", System::Wild),
@@ -130,13 +130,13 @@ const HUNTS: &[(&str, &str, &str, System)] = &[
     ("kafka", "truncate-to-high-water-mark", "set acks all", System::Calm),
 ];
 
-/// Bugs that need too particular a schedule for a random search. Their scenarios show them.
+/// Bugs whose schedules are too rare for a random search. Their scenarios demonstrate them.
 const MAY_BE_MISSED: [&str; 4] =
     ["apply-twice", "lead-after-restart", "never-step-down", "show-before-ack"];
 
 #[test]
 #[ignore = "long"]
-fn promises_are_broken_by_mistakes() {
+fn every_bug_breaks_a_promise() {
     let budget = runs().max(300);
     let mut missed = Vec::new();
     for &(protocol, bug, lines, system) in HUNTS {

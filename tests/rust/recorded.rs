@@ -1,5 +1,4 @@
-//! A recording shows what the run showed, at every instant; and no file, however damaged,
-//! brings its reader down.
+//! A recording shows the same as its run at every time, and no damaged file crashes the reader.
 
 use crate::test_seeds::random_seeds;
 use happens_before::catalogue::{CATALOGUE, Entry};
@@ -52,7 +51,7 @@ fn picture(recorded: &Recorded, shape: Shape) -> Picture {
     Stage::new(&recorded.stage(), recorded.declaration(), recorded.diagram(), shape).picture()
 }
 
-/// Two stages are the same; says where they are not, for a stage of a thousand nodes is long.
+/// Asserts that two stages are equal. It reports only the difference, as a stage can be huge.
 fn assert_alike(left: &StageView, right: &StageView, what: &str) {
     for (left, right) in left.nodes.iter().zip(&right.nodes) {
         assert_eq!(left, right, "{what}");
@@ -67,7 +66,7 @@ fn assert_alike(left: &StageView, right: &StageView, what: &str) {
     assert_eq!(left, right, "{what}");
 }
 
-/// At every tenth of the run, at its violations and at random instants.
+/// Compares a run with its recording at every tenth of its length, at violations and at random.
 pub fn compare(name: &str, text: &str, seed: u64) {
     let (mut run, file) = written(text);
     let mut recorded = read(&file).unwrap_or_else(|wrong| panic!("{name}: {wrong:?}"));
@@ -81,7 +80,7 @@ pub fn compare(name: &str, text: &str, seed: u64) {
     for at_us in instants {
         run.seek(at_us);
         recorded.seek(at_us);
-        // A recording has no ghosts: what a cell was is not in it.
+        // A recording does not store ghosts, which are the fading images of removed log entries.
         let stage = StageView { ghosts: Vec::new(), ..run.stage() };
         if is_exact {
             assert_alike(&recorded.stage(), &stage, &format!("{name} at {at_us} µs"));
@@ -90,7 +89,7 @@ pub fn compare(name: &str, text: &str, seed: u64) {
         assert_eq!(recorded.operations(), run.operations(), "{name} at {at_us} µs");
         assert_eq!(recorded.captions().0, run.story(), "{name} at {at_us} µs");
     }
-    // A diagram is recorded at events: it may show a clock, which also runs between them.
+    // A diagram is recorded only at events, but it may show a clock that advances between them.
     let events = recorded.all_events();
     let of_events = events.iter().step_by(events.len() / 6 + 1).filter(|_| is_exact);
     let of_events = of_events.chain(events.last());
@@ -112,8 +111,8 @@ pub fn compare(name: &str, text: &str, seed: u64) {
     assert!(recorded.lanes(0).eq(run.lanes(0)), "{name}");
 }
 
-/// What an adversary holds back moves without an event: a recording knows when it began to wait
-/// and when it arrived, not each try between.
+/// A message that the adversary holds back moves without any event. A recording has only the start
+/// and the end of its wait, so the pictures in between differ.
 fn can_be_compared(entry: &&Entry) -> bool {
     !entry.text.contains(" adversary")
 }
@@ -148,7 +147,7 @@ fn flows_are_recorded_now_and_then_but_faults_at_once() {
 
 #[test]
 fn a_recording_shows_what_its_run_shows() {
-    // Some of each protocol: the texts of one stand together.
+    // The catalogue is grouped by protocol, so this samples across protocols.
     for entry in CATALOGUE.iter().filter(can_be_compared).step_by(8) {
         compare(entry.name, entry.text, 1);
     }
@@ -202,7 +201,7 @@ fn a_recording_of_a_random_run_shows_what_the_run_shows() {
 }
 
 #[test]
-fn stepping_back_and_forth_comes_to_the_same_stage() {
+fn stepping_back_and_forth_returns_to_the_same_stage() {
     let (_, file) = written(CATALOGUE[0].text);
     let mut recorded = read(&file).expect("reads");
     recorded.seek(600_000);
@@ -216,7 +215,7 @@ fn stepping_back_and_forth_comes_to_the_same_stage() {
 }
 
 #[test]
-fn what_is_wrong_with_a_file_is_said_with_its_line() {
+fn a_malformed_file_is_reported_with_its_line() {
     let (_, file) = written(CATALOGUE[0].text);
     let lines: Vec<&str> = file.lines().collect();
     let said = |file: &str| read(file).err().map(|wrong| (wrong.line, wrong.message));
@@ -290,7 +289,7 @@ fn an_error_in_a_diagram_has_the_path_to_the_value() {
 }
 
 #[test]
-fn a_senseless_diagram_gives_a_harmless_picture() {
+fn a_nonsensical_diagram_gives_a_harmless_picture() {
     let (_, file) = written("protocol paxos\nnodes 3\nend 10ms\n");
     let with = |diagram: &str| {
         let event = format!(r#"{{"id":0,"t":0,"kind":"boot","now":{{"diagram":{diagram}}}}}"#);
@@ -317,10 +316,10 @@ fn a_senseless_diagram_gives_a_harmless_picture() {
     assert!(!with(&format!(r#"{{"arrangement":"Ring","legend":[{legend}]}}"#)), "it is too large");
 }
 
-/// Bytes changed, lines left out, doubled or exchanged, files cut off: read or refused.
+/// Changes bytes, drops, repeats or swaps lines, and truncates. Each file is read or rejected.
 #[test]
 #[ignore = "long"]
-fn no_damaged_file_brings_the_reader_down() {
+fn no_damaged_file_crashes_the_reader() {
     let (_, file) = written(CATALOGUE[0].text);
     let file: String = file.lines().take(400).flat_map(|line| [line, "\n"]).collect();
     let (mut refused, mut played) = (0, 0);
@@ -340,7 +339,7 @@ fn no_damaged_file_brings_the_reader_down() {
                 lines[a][at] = b"0123456789{}[],\"an"[pick(4, 18)];
             }
             _ => {
-                // A whole number becomes another one.
+                // Replace the digits of a line with random ones.
                 for byte in lines[a].iter_mut().filter(|byte| byte.is_ascii_digit()) {
                     *byte = b'0' + pick(5, 10) as u8;
                 }
@@ -379,7 +378,7 @@ fn the_examples_of_the_documentation_can_be_read() {
     let [header, event, end] = &blocks[..] else { panic!("three examples: {blocks:?}") };
     let recorded = read(&format!("{header}\n{end}")).expect("reads");
     assert_eq!((recorded.names().len(), recorded.end_us()), (6, 1_500_000));
-    // The event stands alone: all that is wrong with it is its number.
+    // The example event is out of context, so its ID must be its only error.
     let wrong = read(&format!("{header}\n{event}")).err().expect("events before are missing");
     assert!(wrong.message.starts_with("Event 0 is missing"), "{}", wrong.message);
 }

@@ -1,11 +1,11 @@
-//! The reference of the scenario language says what the protocols and the parser really do.
+//! The scenario language's reference matches what the protocols and the parser really do.
 
 use happens_before::run::Run;
 use happens_before::scenario::reference::STATEMENTS;
 
-/// With the line that says what holds without one, the run is the same.
+/// Writing out a statement's documented default does not change the run.
 #[test]
-fn without_a_line_holds_what_it_says() {
+fn documented_defaults_are_the_real_defaults() {
     let digest = |line: &str| {
         let text = format!("protocol raft\nclient c1 every 50ms put x\nend 2s\n{line}\n");
         let mut run = Run::new(&text).unwrap_or_else(|wrong| panic!("{}", wrong[0].message));

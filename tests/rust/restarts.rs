@@ -1,4 +1,4 @@
-//! What restarts cost: little where the state is small, and at most a limit where it is not.
+//! Restarts are cheap when the state is small, and stop at a limit when it is not.
 
 use crate::play::play_unjudged;
 use happens_before::world::Limit;

@@ -1,4 +1,4 @@
-//! Every loop over seeds says whether `npm test -- --new-seeds` moves them.
+//! Every loop over seeds must declare whether `npm test -- --new-seeds` changes them.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Nodes beside servers and clients: a storage that servers write to, named s1.
+//! Service nodes, which are neither servers nor clients. The example is a storage node named s1.
 
 use crate::test_seeds::fixed_seeds;
 use happens_before::declare::{
@@ -16,7 +16,7 @@ use happens_before::view::Status;
 use happens_before::world::{Protocol, Setup, TraceEvent, TraceEventKind};
 use std::rc::Rc;
 
-/// Servers pass everything on to the one storage, which keeps it on disk.
+/// Servers forward every request to a single storage node, which keeps the data on disk.
 struct Store;
 
 #[derive(Clone, Debug, Hash)]
@@ -170,7 +170,7 @@ fn answered(run: &Run) -> usize {
 }
 
 #[test]
-fn a_service_stands_between_servers_and_clients() {
+fn a_service_is_listed_between_servers_and_clients() {
     let run = at_end(&format!("{HEAD}end 2s"));
     let stage = run.stage();
     let names: Vec<&str> = stage.nodes.iter().map(|node| node.name.as_str()).collect();
@@ -180,7 +180,7 @@ fn a_service_stands_between_servers_and_clients() {
 }
 
 #[test]
-fn it_fails_and_comes_back_as_servers_do() {
+fn a_service_fails_and_restarts_like_a_server() {
     let down = at_end(&format!("{HEAD}at 500ms crash s1\nend 2s"));
     assert_eq!(down.stage().nodes[3].status, Status::Down);
     assert_eq!(down.stage().nodes[3].family, Family::Store);
@@ -193,7 +193,7 @@ fn it_fails_and_comes_back_as_servers_do() {
 }
 
 #[test]
-fn chaos_strikes_it_too_and_a_wrong_name_is_told() {
+fn chaos_affects_a_service_and_an_unknown_service_is_reported() {
     let mut struck = 0;
     for seed in fixed_seeds(0..30) {
         let text = HEAD.replace("seed 1", &format!("seed {seed}"));

@@ -1,15 +1,15 @@
-//! Shrinking: every mistake of Raft that random search finds becomes a small text that fails in
-//! the same way, of which no line can be left out, and which holds with the mistake mended.
-//! By hand: `cargo run --release -p happens-before-cli -- explore --bug NAME --seeds 0..20000`.
+//! Every Raft bug that random search finds shrinks to a small scenario that fails in the same way,
+//! needs each of its lines, and passes once the bug is fixed. To try it by hand:
+//! `cargo run --release -p happens-before-cli -- explore --bug NAME --seeds 0..20000`
 
 use happens_before::explore::{CrossChecks, Shrink, judge_run, random_text, random_text_of};
 use happens_before::protocols::{DECLARATIONS, PROFILES};
 use happens_before::run::Run;
 use happens_before::scenario::{Kind, Scenario, parse, remove_bug};
 
-/// A text of more lines of faults than this explains little.
+/// A scenario with more fault lines than this is too long to explain a bug.
 const FAULT_LINES_MAX: usize = 12;
-/// Seeds searched from the one that is known to fail.
+/// How many seeds to search, starting at the one that is known to fail.
 const SEEDS: u64 = 512;
 
 fn scenario_of(text: &str) -> Scenario {
@@ -34,12 +34,12 @@ fn shrunk(text: &str) -> Shrink {
     shrink
 }
 
-/// Whether a text does all that it expects, the violation among it.
+/// Whether a scenario meets all of its expectations, including an expected violation.
 fn holds(text: &str) -> bool {
     Run::new(text).is_ok_and(|mut run| run.finish().iter().all(|verdict| !verdict.fails))
 }
 
-/// What stands in a text for its own sake and not for what happens.
+/// Whether a line is part of the scenario's structure, as opposed to something that happens.
 fn is_structure(kind: &Kind) -> bool {
     matches!(
         kind,
@@ -53,7 +53,7 @@ fn is_structure(kind: &Kind) -> bool {
     )
 }
 
-/// From a random failing run to a small text.
+/// Finds a failing random run with this bug, shrinks it, and checks the result.
 fn shrinks(bug: &str, seed: u64) {
     let text = failing(bug, seed);
     let shrink = shrunk(&text);
@@ -78,7 +78,7 @@ fn shrinks(bug: &str, seed: u64) {
 
 #[test]
 #[ignore = "long"]
-fn mistakes_that_show_at_once() {
+fn bugs_that_are_found_quickly_shrink() {
     for bug in ["half-is-enough", "drop-vote", "truncate-always", "ack-before-sync"] {
         shrinks(bug, 0);
     }
@@ -88,60 +88,60 @@ fn mistakes_that_show_at_once() {
 }
 
 #[test]
-fn a_command_applied_twice() {
+fn applying_a_command_twice_shrinks() {
     shrinks("apply-twice", 3);
 }
 
 #[test]
 #[ignore = "long"]
-fn the_previous_term_ignored() {
+fn ignoring_the_previous_term_shrinks() {
     shrinks("ignore-prev-term", 4);
 }
 
 #[test]
 #[ignore = "long"]
-fn a_term_forgotten() {
+fn forgetting_the_term_shrinks() {
     shrinks("forget-term", 32);
 }
 
 #[test]
 #[ignore = "long"]
-fn a_vote_counted_twice() {
+fn counting_a_vote_twice_shrinks() {
     shrinks("count-votes-twice", 138);
 }
 
 #[test]
 #[ignore = "long"]
-fn the_longest_log_preferred() {
+fn preferring_the_longest_log_shrinks() {
     shrinks("longest-log-wins", 88);
 }
 
 #[test]
 #[ignore = "long"]
-fn stale_entries_committed() {
+fn committing_stale_entries_shrinks() {
     shrinks("commit-beyond-match", 60);
 }
 
 #[test]
 #[ignore = "long"]
-fn an_entry_of_an_earlier_term_committed() {
+fn committing_an_entry_of_an_earlier_term_shrinks() {
     shrinks("commit-earlier-term", 65);
 }
 
 #[test]
-fn a_failed_sync_tried_again() {
+fn retrying_a_failed_sync_shrinks() {
     shrinks("sync-again", 15);
 }
 
 #[test]
 #[ignore = "long"]
-fn a_rotten_record_taken_for_a_torn_one() {
+fn treating_a_corrupt_record_as_torn_shrinks() {
     shrinks("rot-is-torn", 1148);
 }
 
 #[test]
 #[ignore = "long"]
-fn shrinking_at_once_gives_what_shrinking_one_by_one_gives() {
+fn shrinking_in_batches_gives_the_same_result_as_shrinking_sequentially() {
     let text = failing("commit-beyond-match", 60);
     let alone = shrunk(&text);
     let mut many = Shrink::new(&text, None).expect("its run violates a check");
@@ -153,10 +153,11 @@ fn shrinking_at_once_gives_what_shrinking_one_by_one_gives() {
     assert_eq!((many.text(), many.progress()), (alone.text(), alone.progress()));
 }
 
-/// With `acks leader` clients may see more than one copy, and soon do; that is not what fails.
+/// With `acks leader`, linearizability is not promised and is violated early. Shrinking must keep
+/// the violation of log matching instead.
 #[test]
 #[ignore = "long"]
-fn what_is_not_promised_is_not_shrunk_to() {
+fn shrinking_does_not_switch_to_a_check_that_is_not_promised() {
     let bugs = ["one-epoch-lookup".to_string()];
     let text = random_text_of("kafka", 138, &bugs);
     let shrink = shrunk(&text);

@@ -1,5 +1,5 @@
-//! The readers of comments, directives and the `protocol` line, on the cases that the page's reader
-//! is tested with.
+//! Tests the parsers of comments, directives and the `protocol` line on the same cases as the
+//! page's parser.
 
 use happens_before::language::{comment_in, directives_in, parse, written_protocol};
 use happens_before::protocols::VOCABULARIES;

@@ -60,7 +60,7 @@ fn kafka_takes_a_restarted_broker_out_of_the_isr_until_it_has_caught_up() {
 }
 
 #[test]
-fn causal_broadcast_relays_what_a_dead_sender_left_behind() {
+fn causal_broadcast_relays_the_messages_of_a_crashed_sender() {
     let group = "protocol broadcast\nnodes 4\nlatency 20ms\nset order causal\n\
                  at 0s cut n1->n3\nat 100ms tell n1 broadcast 1\nat 110ms tell n1 broadcast 2\n\
                  at 160ms crash n1\nat 500ms tell n2 broadcast 3\nend 3s\n\

@@ -1,23 +1,23 @@
-//! A share of the random Raft runs: none breaks a check, the slower means agree with the
-//! fast ones, and everything that can happen does. Any number of runs:
-//! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000`.
+//! A sample of random Raft runs: none violates a check, the slow cross-checks agree with the fast
+//! checks, and every coverage counter is reached. To run more seeds:
+//! `cargo run --release -p happens-before-cli -- sweep --seeds 0..20000`
 
 use happens_before::explore::{CrossChecks, HEADINGS, Report, Tally, judge_run, random_text};
 use happens_before_test::parallel;
 
-/// Enough for everything to happen.
+/// Enough runs to reach every coverage counter.
 const RUNS: u64 = 3_000;
 
-/// What only the full number of runs reaches, as `Tally::missing` names it. The short run must reach
-/// everything else.
+/// The coverage counters that only the full number of runs reaches, as `Tally::missing` names them.
+/// The short run must reach all others.
 const TOO_RARE_FOR_THE_SHORT_RUN: &[&str] = &[];
 
-/// Plays these seeds on all cores; every report with its seed, in order of seeds.
+/// Plays these seeds in parallel, and returns each report with its seed, in order.
 pub fn reports(seeds: std::ops::Range<u64>, bugs: &[String]) -> Vec<(u64, Report)> {
     play_all(seeds, |seed| random_text(seed, bugs))
 }
 
-/// Plays the texts of these seeds on all cores; every report with its seed, in order of seeds.
+/// Plays each seed's scenario in parallel, and returns each report with its seed, in order.
 pub fn play_all(
     seeds: std::ops::Range<u64>,
     text: impl Fn(u64) -> String + Sync,
@@ -30,7 +30,7 @@ pub fn play_all(
 
 #[test]
 #[ignore = "long"]
-fn a_sweep_does_not_miss_what_cannot_happen() {
+fn a_sweep_does_not_report_impossible_situations_as_missing() {
     for protocol in ["echo", "two-generals"] {
         let text = |seed| happens_before::explore::random_text_of(protocol, seed, &[]);
         let mut tally = Tally::default();

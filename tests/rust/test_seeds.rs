@@ -14,8 +14,8 @@ pub fn test_runs(all: u64) -> u64 {
     if var_os("HAPPENS_BEFORE_ALL").is_some() { all } else { all.div_ceil(SHARE) }
 }
 
-/// The seeds of a test whose claim holds for any seed. `npm test -- --new-seeds` moves them by setting
-/// `HAPPENS_BEFORE_FIRST_SEED`. They are printed, so a failing test shows them.
+/// The seeds of a test whose claim holds for any seed. `npm test -- --new-seeds` changes them by
+/// setting `HAPPENS_BEFORE_FIRST_SEED`. They are printed, so a failing test shows them.
 pub fn random_seeds(usual: Range<u64>) -> Range<u64> {
     let first = var_os("HAPPENS_BEFORE_FIRST_SEED").map_or(0, |given| {
         let number = given.to_str().and_then(|text| text.parse().ok());
@@ -26,8 +26,8 @@ pub fn random_seeds(usual: Range<u64>) -> Range<u64> {
     seeds
 }
 
-/// Seeds that never move, for a test that other seeds could fail by chance: a search for a known bug,
-/// or a comparison of a mean or a frequency with an expected value.
+/// Seeds that never change, for a test that other seeds could fail by chance: a search for a known
+/// bug, or a comparison of a mean or a frequency with an expected value.
 pub fn fixed_seeds(seeds: Range<u64>) -> Range<u64> {
     seeds
 }

@@ -1,6 +1,6 @@
-//! The rooms about time: the stamps that processes give themselves are those that a trace gives;
-//! each rule switched off is caught and its mended twin is not; what a clock promises is kept in
-//! random runs, and what it does not promise is lost in some.
+//! The protocols about time. A process's own timestamps match those computed from the trace. Each
+//! bug is caught, and its scenario passes once it is fixed. In random runs a clock's promises
+//! always hold, and properties that it does not promise are sometimes violated.
 
 use crate::play::play;
 use crate::play::play_unjudged;
@@ -24,7 +24,7 @@ fn field(run: &Run, node: &str, name: &str) -> String {
 }
 
 #[test]
-fn a_process_gives_itself_the_stamps_that_the_trace_gives() {
+fn a_process_computes_the_same_stamps_as_the_trace() {
     for (clock, kind) in
         [("lamport", StampKind::Lamport), ("vector", StampKind::Vector), ("hlc", StampKind::Hlc)]
     {
@@ -48,7 +48,7 @@ fn a_process_gives_itself_the_stamps_that_the_trace_gives() {
 }
 
 #[test]
-fn each_mistake_has_a_story_that_its_mending_survives() {
+fn each_bug_has_a_scenario_that_passes_once_it_is_fixed() {
     for protocol in ["clocks", "lww", "ntp"] {
         let declared = find(protocol).expect("a room").declaration;
         let mut told = BTreeSet::new();
@@ -79,7 +79,7 @@ fn trials<'a>(
 }
 
 #[test]
-fn what_is_not_promised_is_lost() {
+fn properties_that_are_not_promised_are_sometimes_violated() {
     for (protocol, lines, check) in [
         ("clocks", "set clock wall", "Clock condition"),
         ("lww", "set stamps wall", "Causal order"),
@@ -92,7 +92,7 @@ fn what_is_not_promised_is_lost() {
 }
 
 #[test]
-fn random_runs_find_the_mistakes() {
+fn random_runs_find_the_bugs() {
     for (protocol, lines, bug, check) in [
         ("clocks", "set clock lamport", "no-max", "Clock condition"),
         ("clocks", "set clock vector", "receipt-not-counted", "Clock condition"),
@@ -109,7 +109,7 @@ fn random_runs_find_the_mistakes() {
 }
 
 #[test]
-fn what_is_promised_is_kept() {
+fn promised_properties_always_hold() {
     for protocol in ["clocks", "lww", "ntp"] {
         for seed in crate::test_seeds::test_seeds(120) {
             let text = random_text_of(protocol, seed, &[]);

@@ -43,7 +43,7 @@ try {
 
   await page.goto(address);
   await plays("protocol bully");
-  // Whether or not this can be made yet, the server goes on.
+  // The server must keep running whether or not this page can be built yet.
   await fetch(new URL("one-file.html", address));
   assert.equal(await (await fetch(new URL("__build", address))).text(), "idle");
   const source = await fetch(new URL("generated/source/bully.json", address));

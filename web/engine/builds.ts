@@ -22,7 +22,7 @@ export interface Build {
   take_panic_message(): string | undefined;
 }
 
-/** The size of each build's module. A player that was built with only some protocols lacks builds. */
+/** The size of each build's module. A player built with only some protocols omits some builds. */
 export const BUILD_BYTES: Readonly<Partial<Record<BuildName, number>>> = list.bytes;
 
 /** The built-in protocols of this page, known before their engine has loaded. */
@@ -61,7 +61,9 @@ export async function startBuild(name: BuildName, module: WebAssembly.Module): P
   return exportsOf(name);
 }
 
-/** The build for a scenario. The full one also reports an unknown protocol, as it knows them all. */
+/**
+ * The build for a scenario. Unknown protocols go to the full build, which can list the known ones.
+ */
 export function buildFor(text: string): BuildName {
   const protocol = protocolIn(text);
   const isInFirst = firstProtocols && (protocol === "" || firstProtocols.includes(protocol));
@@ -69,7 +71,7 @@ export function buildFor(text: string): BuildName {
   return !isInFirst && name in BUILD_BYTES ? name : "happens_before";
 }
 
-/** For a page that holds only the full engine: it runs the small one's protocols too. */
+/** Routes the small build's protocols to the full build, for a page that embeds only that one. */
 export function doWithoutSmallEngine(): void {
   firstProtocols = undefined;
 }
@@ -83,14 +85,14 @@ export const namesModule = (text: string): boolean => /^\s*module\b/m.test(text)
 /** Whether a scenario describes the user's own system, made of parts. */
 export const isDesign = (text: string): boolean => /^\s*part\s/m.test(text);
 
-/** The figures of a test of the user's own nodes. Other runs have none. */
+/** The statistics of a test of the user's own nodes. Other runs have none. */
 export function summaryOf(engine: Engine): Summary | undefined {
   return nodesExports && engine instanceof nodesExports.Engine
     ? nodesExports.summary_of(engine)
     : undefined;
 }
 
-/** Why a test of the user's own nodes says less than it seems to, if it does. */
+/** A warning if a test of the user's own nodes proves less than its verdict suggests. */
 export function warningOf(engine: Engine): string | undefined {
   return nodesExports && engine instanceof nodesExports.Engine
     ? nodesExports.warning_of(engine)

@@ -1,13 +1,12 @@
-// The scenarios that come with the player. Only texts: the engine knows none of them. The first one
-// is there at once, the others when somebody asks for them.
+// The scenarios that ship with the player. The first is bundled, and the rest are loaded on demand.
 
 import hero from "../generated/hero.json";
 import type { CatalogueEntry } from "./interface.js";
 
-/** The one that plays first. */
+/** The scenario that plays on the first screen. */
 export const HERO: CatalogueEntry = hero;
 
-/** All of them, in their order. */
+/** Loads all scenarios, in catalogue order. */
 export async function loadCatalogue(): Promise<readonly CatalogueEntry[]> {
   const { default: entries } = await import("../generated/catalogue.json");
   return entries;

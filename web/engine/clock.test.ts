@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { Clock, Reached } from "./clock.js";
 import type { Screen, World } from "./clock.js";
 
-/** A world with an event each 10 ms, a violation and an end where a test wants them. */
+/** A fake world with an event every 10 ms. A test sets the times of its violation and its end. */
 class TickingWorld implements World {
   cursor = 0;
   violation = Infinity;
@@ -35,8 +35,8 @@ class TickingWorld implements World {
   }
 }
 
-/** Frames and timeouts that happen when the test says so. */
-class HandScreen implements Screen {
+/** A fake screen whose frames and timeouts fire only when the test triggers them. */
+class FakeScreen implements Screen {
   nowMs = 0;
   frames: ((nowMs: number) => void)[] = [];
   timeouts: { callback: () => void; ms: number }[] = [];
@@ -52,7 +52,7 @@ class HandScreen implements Screen {
   clearTimeout(): void {
     this.timeouts = [];
   }
-  /** Lets frames of 16 ms pass. */
+  /** Runs this many frames of 16 ms each. */
   pass(frames: number): void {
     for (let k = 0; k < frames; k += 1) {
       const due = this.frames.splice(0);
@@ -63,13 +63,13 @@ class HandScreen implements Screen {
 }
 
 let world: TickingWorld;
-let screen: HandScreen;
+let screen: FakeScreen;
 let stops: Reached[];
 let clock: Clock;
 
 beforeEach(() => {
   world = new TickingWorld();
-  screen = new HandScreen();
+  screen = new FakeScreen();
   stops = [];
   clock = new Clock(world, screen, {
     onFrame: () => undefined,
@@ -79,14 +79,14 @@ beforeEach(() => {
 });
 
 describe("the clock", () => {
-  test("goes at its pace", () => {
+  test("advances at the configured pace", () => {
     clock.paceUs = 50_000;
     clock.play();
     screen.pass(126);
     expect(clock.now).toBeCloseTo((125 * 16 * 50_000) / 1000, 0);
   });
 
-  test("asks for no frame at rest, held, or out of sight", () => {
+  test("requests no frames while paused, held or hidden", () => {
     expect(screen.frames).toHaveLength(0);
     clock.play();
     expect(screen.frames).toHaveLength(1);
@@ -101,7 +101,7 @@ describe("the clock", () => {
     expect(screen.frames).toHaveLength(0);
   });
 
-  test("holds just before a whole millisecond, until the last hand lets go", () => {
+  test("holds just before a whole millisecond until the last hold is released", () => {
     clock.play();
     screen.pass(20);
     clock.hold("hand");
@@ -115,7 +115,7 @@ describe("the clock", () => {
     expect(screen.frames).toHaveLength(1);
   });
 
-  test("at rest a hand does not move time", () => {
+  test("does not move time when it is held while paused", () => {
     world.cursor = 12_345;
     clock.follow();
     clock.hold("hand");
@@ -136,7 +136,7 @@ describe("the clock", () => {
     expect(clock.now).toBe(60_000);
   });
 
-  test("passes quiet stretches faster, but not their end", () => {
+  test("speeds up during a quiet stretch, and slows down at its end", () => {
     world.quiet = 1_000_000;
     clock.play();
     screen.pass(30);
@@ -146,14 +146,14 @@ describe("the clock", () => {
     expect(clock.quiet).toBe(false);
   });
 
-  test("hurries nowhere when nothing lies ahead", () => {
+  test("does not speed up if no event lies ahead", () => {
     world.quiet = Infinity;
     clock.play();
     screen.pass(30);
     expect(clock.quiet).toBe(false);
   });
 
-  test("with reduced motion goes from change to change", () => {
+  test("steps from one visible change to the next with reduced motion", () => {
     clock.setReduced(true);
     clock.play();
     expect(screen.frames).toHaveLength(0);
@@ -163,7 +163,7 @@ describe("the clock", () => {
     expect(screen.timeouts).toHaveLength(1);
   });
 
-  test("a long frame is not made up for", () => {
+  test("does not catch up after a long frame", () => {
     clock.play();
     screen.pass(1);
     screen.nowMs += 5000;

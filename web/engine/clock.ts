@@ -1,8 +1,8 @@
-// From time on screen to virtual time: pace, quiet stretches, holds, time to read, reduced
-// motion. Asks for
-// frames only while something can move, and never decides what happens in the run.
+// The playback clock, which maps real time to virtual time. It handles the pace, quiet stretches,
+// holds, reading time for captions and reduced motion. It requests animation frames only while
+// something can move, and never affects what happens in the run.
 
-/** What `advance` of the world came to; the numbers are the engine's. */
+/** Why `World.advance` returned. The numbers match the engine's return codes. */
 export const enum Reached {
   Until = 0,
   Violation = 1,
@@ -10,39 +10,39 @@ export const enum Reached {
   Budget = 3,
 }
 
-/** The run, as far as the clock needs it. */
+/** The part of a run that the clock needs. */
 export interface World {
-  /** Cursor, virtual µs. */
+  /** The cursor, in virtual µs. */
   time(): number;
-  /** When something happens next; Infinity: never. */
+  /** The time of the next event, or Infinity if there is none. */
   nextTime(): number;
-  /** Plays all up to and including `until`. */
+  /** Plays every event up to and including `until`. */
   advance(until: number): Reached;
-  /** Nothing but pulses and timers happens before this time. */
+  /** The end of the current quiet stretch, in which only heartbeats and timers occur. */
   quietUntil(limit: number): number;
-  /** On to the next change that can be seen; false at the end. */
+  /** Advances to the next visible change. Returns false at the end of the run. */
   stepChange(): boolean;
 }
 
-/** The captions, as far as the clock waits for them. */
+/** The part of the narrator that the clock needs in order to wait for captions. */
 export interface Reader {
-  /** How much longer the caption on screen has to stay, ms. */
+  /** How much longer the current caption must stay on screen, in ms. */
   readonly unreadMs: number;
-  /** Whether another caption is ready, so that the run must not go on. */
+  /** Whether another caption is ready, in which case the run must wait. */
   readonly isBehind: boolean;
-  /** Whether captions that have fallen due have not been shown yet. */
+  /** Whether any captions are due but have not been shown yet. */
   readonly hasQueue: boolean;
-  /** Counts time on screen. */
+  /** Credits the current caption with this much time on screen. */
   read(ms: number): void;
-  /** Goes on to the next caption. */
+  /** Shows the next caption. */
   turn(): void;
   /** Advances the world, but not past a caption that has to wait. */
   play(until: number): Reached;
-  /** Takes the captions that have fallen due since the world was moved by other means. */
+  /** Queues the captions that became due while the world was advanced without `play`. */
   catchUp(withViolation: boolean): void;
 }
 
-/** Frames and timeouts; a test puts its own here. */
+/** Animation frames and timeouts, behind an interface so that tests can fake them. */
 export interface Screen {
   requestFrame(callback: (nowMs: number) => void): number;
   cancelFrame(id: number): void;
@@ -50,13 +50,13 @@ export interface Screen {
   clearTimeout(id: number): void;
 }
 
-/** What the clock tells its owner. */
+/** The clock's callbacks to its owner. */
 export interface Listener {
-  /** A frame has passed; `happened` when the world took at least one step. */
+  /** Called after each frame. `happened` is true if the world took at least one step. */
   onFrame(happened: boolean): void;
-  /** Playing, held or quiet has changed. */
+  /** Called when `playing`, `held`, `waiting` or `quiet` changes. */
   onState(): void;
-  /** The world stopped the clock. */
+  /** Called when playback stops at a violation or at the end of the run. */
   onStop(reached: Reached): void;
 }
 
@@ -65,19 +65,19 @@ const REDUCED_STEP_MS = 1200;
 const WAIT_SLICE_MS = 200;
 /** Up to this multiple of the default pace captions get their full time; beyond it they speed up. */
 const FULL_READING_UP_TO = 4;
-const QUIET_WORTH_S = 4;
-const QUIET_LOOK_S = 60;
+const QUIET_MIN_S = 4;
+const QUIET_LOOKAHEAD_S = 60;
 const QUIET_STOP_BEFORE_S = 0.5;
-const QUIET_FASTEST = 20;
+const QUIET_MAX_SPEED_UP = 20;
 const QUIET_RECHECK_MS = 500;
 
 /** The player's clock. */
 export class Clock {
-  /** Shown instant, virtual µs; between events it runs ahead of the world's cursor. */
+  /** The displayed time, in virtual µs. Between events it runs ahead of the world's cursor. */
   now = 0;
-  /** Virtual µs for each second on screen. */
+  /** Virtual µs per second of real time. */
   paceUs = 50_000;
-  /** Whether quiet stretches pass faster. */
+  /** Whether playback speeds up during quiet stretches. */
   skipsQuiet = true;
   /** The pace that suits the run, in the unit of `paceUs`. */
   defaultPaceUs = 50_000;
@@ -96,7 +96,7 @@ export class Clock {
   #timeout: number | undefined;
   #lastMs: number | undefined;
   /** A stop that takes effect once the captions before it have been shown. */
-  #lateStop: Reached | undefined;
+  #pendingStop: Reached | undefined;
   #quietEnd = 0;
   #quietSinceMs = 0;
   #quietCheckedMs = -QUIET_RECHECK_MS;
@@ -109,27 +109,27 @@ export class Clock {
     this.now = world.time();
   }
 
-  /** Whether play is on (it may still be held, or out of sight). */
+  /** Whether playback is on. It may still be held or off screen. */
   get playing(): boolean {
     return this.#playing;
   }
 
-  /** Whether a hand keeps the clock from running. */
+  /** Whether playback is on but suspended by `hold`. */
   get held(): boolean {
     return this.#playing && this.#holds.size > 0;
   }
 
-  /** Whether another instant follows soon. */
+  /** Whether time is advancing: playback is on, not held and not waiting for a caption. */
   get moves(): boolean {
     return this.#playing && this.#holds.size === 0 && !this.waiting;
   }
 
-  /** Whether the run stands still so that a caption can be read. */
+  /** Whether playback is waiting for a caption to be read. */
   get waiting(): boolean {
     return this.#playing && (this.#reader?.isBehind ?? false);
   }
 
-  /** Whether a quiet stretch is being passed. */
+  /** Whether playback is fast-forwarding through a quiet stretch. */
   get quiet(): boolean {
     return this.#playing && this.now < this.#quietEnd;
   }
@@ -137,81 +137,81 @@ export class Clock {
   play(): void {
     if (this.#playing) return;
     this.#playing = true;
-    this.#run();
+    this.#schedule();
     this.#listener.onState();
   }
 
   pause(): void {
     if (!this.#playing) return;
     this.#playing = false;
-    this.#rest();
+    this.#cancelCallbacks();
     this.settle();
     this.#listener.onState();
   }
 
-  /** Stops the clock for as long as a hand acts, just before a whole millisecond. */
+  /** Suspends playback just before a whole millisecond, until every reason has been released. */
   hold(reason: string): void {
     const ran = this.#playing && this.#holds.size === 0;
     this.#holds.add(reason);
     if (!ran) return;
-    this.#rest();
+    this.#cancelCallbacks();
     this.settleBeforeMillisecond();
     this.#listener.onState();
   }
 
   release(reason: string): void {
     if (!this.#holds.delete(reason) || this.#holds.size > 0) return;
-    this.#run();
+    this.#schedule();
     this.#listener.onState();
   }
 
-  /** Off-screen or in a hidden tab nothing runs. */
+  /** Suspends the clock while the player is off screen or its tab is hidden. */
   setVisible(visible: boolean): void {
     this.#visible = visible;
-    if (visible) this.#run();
-    else this.#rest();
+    if (visible) this.#schedule();
+    else this.#cancelCallbacks();
   }
 
-  /** With reduced motion play is one visible change each 1.2 s. */
+  /** With reduced motion, playback shows one visible change every 1.2 s. */
   setReduced(reduced: boolean): void {
     if (this.#reduced === reduced) return;
-    this.#rest();
+    this.#cancelCallbacks();
     this.#reduced = reduced;
-    this.#run();
+    this.#schedule();
   }
 
-  /** Plays to an instant at once. */
+  /** Advances to a time immediately. */
   advanceTo(timeUs: number): void {
     this.follow();
     this.#advance(timeUs);
   }
 
-  /** Takes the world's cursor as the instant shown: after a seek, a step or an edit. */
+  /** Sets the displayed time to the world's cursor. Call it after a seek, a step or an edit. */
   follow(): void {
     this.now = this.#world.time();
-    this.#lateStop = undefined;
+    this.#pendingStop = undefined;
     this.#quietEnd = 0;
     this.#quietCheckedMs = -QUIET_RECHECK_MS;
   }
 
-  /** Brings the world's cursor up to the instant shown. */
+  /** Advances the world's cursor to the displayed time. */
   settle(): void {
     if (this.now > this.#world.time()) this.#advance(Math.floor(this.now));
   }
 
-  /** On to the last µs of this millisecond, so that an action now is written in whole ms. */
+  /** Advances to the last µs of this millisecond, so that an action gets a time in whole ms. */
   settleBeforeMillisecond(): void {
     const target = Math.ceil((Math.floor(this.now) + 1) / 1000) * 1000 - 1;
     if (target > this.#world.time()) this.#advance(target);
   }
 
-  #run(): void {
+  #schedule(): void {
     const runs = this.#playing && this.#visible && this.#holds.size === 0;
     if (!runs || this.#frame !== undefined || this.#timeout !== undefined) return;
     if (this.waiting || (this.#reduced && this.#unreadMs > REDUCED_STEP_MS)) {
       this.#lastMs = undefined;
       const ms = Math.min(WAIT_SLICE_MS, this.#unreadMs);
-      this.#timeout = this.#screen.setTimeout(() => this.#waited(), ms);
+      this.#timeout = this.#screen.setTimeout(() => this.#onWaitElapsed(), ms);
     } else if (this.#reduced) {
       this.#timeout = this.#screen.setTimeout(() => this.#step(), REDUCED_STEP_MS);
     } else {
@@ -219,7 +219,7 @@ export class Clock {
     }
   }
 
-  #rest(): void {
+  #cancelCallbacks(): void {
     if (this.#frame !== undefined) this.#screen.cancelFrame(this.#frame);
     if (this.#timeout !== undefined) this.#screen.clearTimeout(this.#timeout);
     this.#frame = undefined;
@@ -232,7 +232,7 @@ export class Clock {
     return Math.max(1, this.paceUs / (FULL_READING_UP_TO * this.defaultPaceUs));
   }
 
-  /** Screen time that the caption still needs, ms. */
+  /** The real time that the current caption still needs, in ms. */
   get #unreadMs(): number {
     return this.waitsForCaptions ? (this.#reader?.unreadMs ?? 0) / this.#readingSpeed : 0;
   }
@@ -241,42 +241,45 @@ export class Clock {
     this.#reader?.read(this.waitsForCaptions ? screenMs * this.#readingSpeed : Infinity);
   }
 
-  /** A slice of waiting has passed. No frames are requested while the run waits. */
-  #waited(): void {
+  /** Handles the end of one waiting interval. No frames are requested while the run waits. */
+  #onWaitElapsed(): void {
     this.#timeout = undefined;
     this.#read(WAIT_SLICE_MS);
     if (this.waiting && this.#unreadMs === 0) {
       this.#reader?.turn();
-      if (this.#lateStop !== undefined && !this.waiting) {
-        this.#stop(this.#lateStop);
+      if (this.#pendingStop !== undefined && !this.waiting) {
+        this.#stop(this.#pendingStop);
         return;
       }
       this.#listener.onState();
     }
-    this.#run();
+    this.#schedule();
   }
 
   #step(): void {
     this.#timeout = undefined;
     this.#read(REDUCED_STEP_MS);
-    const went = this.#world.stepChange();
+    const advanced = this.#world.stepChange();
     this.follow();
     this.#reader?.catchUp(true);
     this.#listener.onFrame(true);
-    if (went || !this.#stopOnceTold(Reached.End)) this.#run();
+    if (advanced || !this.#stopAfterCaptions(Reached.End)) this.#schedule();
   }
 
   #tick(nowMs: number): void {
     this.#frame = undefined;
     const passedMs = Math.min(LONGEST_FRAME_MS, Math.max(0, nowMs - (this.#lastMs ?? nowMs)));
     this.#lastMs = nowMs;
-    this.#lateStop = undefined;
+    this.#pendingStop = undefined;
     this.#read(passedMs);
     const wasQuiet = this.quiet;
-    const target = this.now + (passedMs / 1000) * this.paceUs * this.#factor(nowMs);
+    const target = this.now + (passedMs / 1000) * this.paceUs * this.#speedUp(nowMs);
     if (this.#world.nextTime() <= target) {
       const until = Math.floor(target);
-      const stopped = this.#arrive(until, this.#reader?.play(until) ?? this.#world.advance(until));
+      const stopped = this.#afterAdvance(
+        until,
+        this.#reader?.play(until) ?? this.#world.advance(until),
+      );
       if (stopped) return;
       this.#listener.onFrame(true);
     } else {
@@ -284,55 +287,55 @@ export class Clock {
       this.#listener.onFrame(false);
     }
     if (this.quiet !== wasQuiet || this.waiting) this.#listener.onState();
-    this.#run();
+    this.#schedule();
   }
 
   #advance(until: number): void {
     const reached = this.#world.advance(until);
     this.#reader?.catchUp(reached === Reached.Violation);
-    this.#arrive(until, reached);
+    this.#afterAdvance(until, reached);
   }
 
-  /** The world has been advanced; true when that stopped the clock. */
-  #arrive(until: number, reached: Reached): boolean {
+  /** Updates the displayed time after the world has advanced. Returns true if the clock stopped. */
+  #afterAdvance(until: number, reached: Reached): boolean {
     this.now = reached === Reached.Until ? until : this.#world.time();
     const stops = reached === Reached.Violation || reached === Reached.End;
-    return stops && this.#stopOnceTold(reached);
+    return stops && this.#stopAfterCaptions(reached);
   }
 
   /** Stops now and returns true, unless captions are still to be shown. */
-  #stopOnceTold(reached: Reached): boolean {
+  #stopAfterCaptions(reached: Reached): boolean {
     const isLate = this.#playing && (this.#reader?.hasQueue ?? false);
-    if (isLate) this.#lateStop = reached;
+    if (isLate) this.#pendingStop = reached;
     else this.#stop(reached);
     return !isLate;
   }
 
   #stop(reached: Reached): void {
-    this.#lateStop = undefined;
-    // The reader has time until the run is started again.
+    this.#pendingStop = undefined;
+    // The user can read the caption while the run is stopped, so do not wait for it on resuming.
     this.#read(Infinity);
     this.#playing = false;
-    this.#rest();
+    this.#cancelCallbacks();
     this.#listener.onStop(reached);
     this.#listener.onState();
   }
 
-  /** How much faster than its pace the clock runs now. */
-  #factor(nowMs: number): number {
+  /** The current speed-up over `paceUs`. It ramps up and down within a quiet stretch. */
+  #speedUp(nowMs: number): number {
     if (!this.skipsQuiet) return 1;
     if (this.now >= this.#quietEnd && nowMs - this.#quietCheckedMs >= QUIET_RECHECK_MS) {
       this.#quietCheckedMs = nowMs;
-      const limit = Math.floor(this.now + QUIET_LOOK_S * this.paceUs);
+      const limit = Math.floor(this.now + QUIET_LOOKAHEAD_S * this.paceUs);
       const until = this.#world.quietUntil(limit);
-      // Where nothing at all lies ahead there is nothing to hurry to.
-      const worth = until < limit && until - this.now > QUIET_WORTH_S * this.paceUs;
-      this.#quietEnd = worth ? until - QUIET_STOP_BEFORE_S * this.paceUs : 0;
+      // Do not fast-forward if there is no upcoming event to reach.
+      const isWorthSkipping = until < limit && until - this.now > QUIET_MIN_S * this.paceUs;
+      this.#quietEnd = isWorthSkipping ? until - QUIET_STOP_BEFORE_S * this.paceUs : 0;
       this.#quietSinceMs = nowMs;
     }
     if (this.now >= this.#quietEnd) return 1;
-    const goneS = (nowMs - this.#quietSinceMs) / 1000;
+    const elapsedS = (nowMs - this.#quietSinceMs) / 1000;
     const leftS = (this.#quietEnd - this.now) / this.paceUs;
-    return Math.min(QUIET_FASTEST, 1 + 20 * goneS, 1 + 4 * leftS);
+    return Math.min(QUIET_MAX_SPEED_UP, 1 + 20 * elapsedS, 1 + 4 * leftS);
   }
 }

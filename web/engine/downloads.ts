@@ -1,4 +1,4 @@
-// How far the engines that are being downloaded have come, for whoever shows that.
+// Tracks the progress of engine downloads, for progress indicators.
 
 import type { BuildName } from "./builds.js";
 
@@ -19,7 +19,7 @@ export function watchDownloads(watcher: (downloads: Downloads) => void): () => v
   return () => void watchers.delete(watcher);
 }
 
-/** Announces a download. Its loader reports the bytes that it has so far, and then its end. */
+/** Registers a download. The loader calls `received` with its byte count so far, and then `end`. */
 export function reportDownload(
   name: BuildName,
   totalBytes: number,

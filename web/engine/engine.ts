@@ -23,7 +23,7 @@ export const WASM_URLS: Readonly<Record<BuildName, string>> = {
 };
 
 /** The builds that know the declarations of all protocols. */
-const ALL_KNOWING: readonly BuildName[] = ["full_engine", "nodes_engine"];
+const BUILDS_WITH_ALL_PROTOCOLS: readonly BuildName[] = ["full_engine", "nodes_engine"];
 
 const loading = new Map<BuildName, Promise<WebAssembly.Module>>();
 const loaded = new Set<BuildName>();
@@ -33,7 +33,8 @@ const loaded = new Set<BuildName>();
 export const Engine: EngineClass = new Proxy(exportsOf("happens_before").Engine, {
   construct: (_, [text]: [string]) => new (exportsOf(buildFor(text)).Engine)(text),
   get: (_, key): unknown => {
-    const name = key === "prototype" ? undefined : ALL_KNOWING.find((it) => loaded.has(it));
+    const name =
+      key === "prototype" ? undefined : BUILDS_WITH_ALL_PROTOCOLS.find((it) => loaded.has(it));
     return Reflect.get(exportsOf(name ?? "happens_before").Engine, key);
   },
 });
@@ -64,7 +65,7 @@ async function start(name: BuildName): Promise<WebAssembly.Module> {
   if (name !== "happens_before") await whenBuilt();
   const download = reportDownload(name, BUILD_BYTES[name] ?? 0);
   try {
-    // `startBuild` imports the bindings too, and fails if they cannot be had.
+    // Fetch the bindings in parallel. `startBuild` imports them again and reports any failure.
     importBuild(name).catch(() => undefined);
     const module = await compileModule(WASM_URLS[name], download.received);
     reportPanicsOf(await startBuild(name, module));
@@ -85,8 +86,10 @@ export function isAnyEngineLoaded(): boolean {
   return loaded.size > 0;
 }
 
-/** Gives a run another scenario at the same instant. If that needs another build, which must be
- * loaded, the result is a new run and the old one is freed. */
+/**
+ * Replaces a run's scenario and keeps its current time. If the new scenario needs another build,
+ * that build must already be loaded; the old run is then freed and a new one is returned.
+ */
 export function edited(
   run: Simulation,
   text: string,

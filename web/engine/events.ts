@@ -1,45 +1,45 @@
-// The events that a player reports, and what they carry.
+// The events that a player fires, and their `detail` objects.
 
 import type { CheckView, Diagnostic } from "./interface.js";
 
-/** The run is ready. Sent again whenever a scenario is opened. */
+/** The run is ready. This event fires again whenever a scenario is opened. */
 export interface ReadyDetail {
-  /** Virtual µs. */
+  /** The current time, in virtual µs. */
   readonly time: number;
-  /** 16 hex digits over all that has happened so far. */
+  /** A hash of the run so far, as 16 hex digits. */
   readonly digest: string;
 }
 
-/** Something that the run tells: a caption is spoken, or a node becomes something else. */
+/** A caption was shown, or a node changed its state. */
 export interface EventDetail {
-  /** Virtual µs. */
+  /** When it happened, in virtual µs. */
   readonly time: number;
-  /** "n3 leads term 2." */
+  /** A sentence such as "n3 leads term 2." */
   readonly text: string;
 }
 
-/** A check stands otherwise than before. */
+/** A check's result changed. */
 export interface VerdictDetail {
-  /** Virtual µs. */
+  /** When it changed, in virtual µs. */
   readonly time: number;
-  /** Its plain name: "One leader per term". */
+  /** The check's plain name, such as "One leader per term". */
   readonly check: string;
   /** The name that the check had before it was renamed; missing if it never was. */
   readonly former_name?: string | undefined;
   readonly state: CheckView["state"];
 }
 
-/** The run has come to its end. */
+/** The run has reached its end. */
 export interface EndDetail extends ReadyDetail {}
 
-/** Nothing can be played, or what was asked cannot be done. */
+/** The scenario cannot be played, or a command failed. */
 export interface ErrorDetail {
   readonly message: string;
-  /** What is wrong with the text, and where. */
+  /** The errors in the scenario, with their positions. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** The events of a tag by their names. */
+/** Maps the name of each of the element's events to the type of its `detail`. */
 export interface Told {
   ready: ReadyDetail;
   event: EventDetail;
@@ -48,5 +48,5 @@ export interface Told {
   error: ErrorDetail;
 }
 
-/** Sends an event of the tag. */
+/** Fires an event on the element. */
 export type Tell = <K extends keyof Told>(name: K, detail: Told[K]) => void;

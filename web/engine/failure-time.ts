@@ -1,6 +1,6 @@
-// Reads from a recording's last line when its run failed, so that it can open there.
+// Reads the time of a failure from a recording's last line, so that the recording can open there.
 
-/** The last line is found if it is no longer than this. */
+/** Only this much of the file's tail is searched for the last line. */
 const LAST_LINE_BYTES = 4_000_000;
 
 interface LastLine {
@@ -8,19 +8,19 @@ interface LastLine {
   readonly verdicts?: readonly { readonly plain: string; readonly expected: boolean }[];
 }
 
-/** The time of the first violation, unless the scenario expects it and so has a story to tell. */
+/** The time of the first unexpected violation. A scenario that expects one plays from the start. */
 export async function failureTimeUs(file: File): Promise<number | undefined> {
   const tail = (await file.slice(-LAST_LINE_BYTES).text()).trimEnd();
   try {
     const { violations, verdicts }: LastLine = JSON.parse(tail.slice(tail.lastIndexOf("\n") + 1));
-    // The shrunk run of a Maelstrom test expects its violation.
+    // A shrunk Maelstrom test expects its own violation, but should still open there.
     const isOfTest = /(?:^|\/)(?:recording|shrunk)\.jsonl$/.test(file.name);
     const isExpected = (check: string): boolean =>
       verdicts?.some(({ plain, expected }) => plain === check && expected) ?? false;
     const timeUs: unknown = violations?.find(({ check }) => isOfTest || !isExpected(check))?.t;
     return typeof timeUs === "number" ? timeUs : undefined;
   } catch {
-    // The player says what is wrong with the file.
+    // The player reports the malformed file when it opens it.
     return undefined;
   }
 }

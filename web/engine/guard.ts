@@ -1,11 +1,11 @@
-// Calls into the engine so that a broken run does not break the page: whatever the engine throws
-// becomes one of two errors.
+// Wraps calls into the engine so that a broken run cannot break the page. Anything that the engine
+// throws is converted to one of two error classes.
 
 import * as texts from "#texts";
 import type { Build } from "./builds.js";
 import type { Diagnostic } from "./interface.js";
 
-/** The text could not be played; the run that was there is unchanged. */
+/** The scenario is invalid. The current run is unchanged. */
 export class Refused extends Error {
   readonly diagnostics: readonly Diagnostic[];
 
@@ -15,7 +15,7 @@ export class Refused extends Error {
   }
 }
 
-/** The engine itself failed: a fault of ours, never of the text. */
+/** The engine itself failed, for a reason other than an invalid scenario. */
 export class Stopped extends Error {}
 
 const running = new Set<Build>();
@@ -38,7 +38,7 @@ export function guarded<T>(call: () => T): T {
     // A panic reaches JavaScript as a trap; the engine has kept its message.
     if (error instanceof WebAssembly.RuntimeError)
       throw new Stopped(texts.engineFault(panicMessage() ?? error.message));
-    // Or it says in a sentence what it cannot do.
+    // Any other error already carries a readable message.
     throw new Stopped(error instanceof Error ? error.message : String(error));
   }
 }

@@ -1,33 +1,36 @@
-// The engine's interface as the page knows it: what `wasm/src` exports, with the shapes of the
-// plain objects that cross. Times are virtual µs. Hot data are typed arrays, made anew on each
-// call; `canvas.ts` and `timeline.ts` name their layouts.
+// The engine's interface: the exports of `wasm/src`, and the types of the plain objects that they
+// return. Times are in virtual µs. Data that is read on every frame comes in typed arrays, newly
+// allocated on each call; `canvas.ts` and `timeline.ts` describe their layouts.
 
 import type { Designing } from "./design.js";
 
-/** A run that can be watched: of a scenario, or from a recording. */
+/** The read-only interface of a run, shared by live simulations and recordings. */
 export interface Watching {
   free(): void;
   text(): string;
-  /** The cursor. */
+  /** The cursor, which is the current time in the run. */
   time(): number;
   /** How far the run has been computed. */
   head(): number;
-  /** The text's own end, when it has one. */
+  /** The end time that the scenario sets, if any. */
   end(): number | undefined;
   ended(): boolean;
-  /** Events up to the cursor. */
+  /** The number of events up to the cursor. */
   events(): number;
-  /** 16 hex digits, at the cursor. */
+  /** A hash of the run up to the cursor, as 16 hex digits. */
   digest(): string;
-  /** When the next step is due; Infinity for never. */
+  /** The time of the next step, or Infinity if there is none. */
   next_time(): number;
-  /** When the picture next changes without an event; Infinity for never. */
+  /** The next time that the picture changes without an event, or Infinity if it never does. */
   fades(): number;
-  /** Plays on: 0 reached, 1 stopped at a violation, 2 the run has ended, 3 budget spent. */
+  /**
+   * Plays up to `until`. Returns 0 if it got there, 1 if it stopped at a violation, 2 if the run
+   * ended, and 3 if it used up the event budget for one call.
+   */
   advance(until: number): number;
   seek(time: number): void;
   step(): boolean;
-  /** On to the next change that can be seen. */
+  /** Advances to the next visible change. */
   step_change(): boolean;
   describe(): Description;
   lines(): LineView[];
@@ -39,92 +42,114 @@ export interface Watching {
   /** The first violation at or before the cursor. */
   violation(): Violation | undefined;
   picture(shape: string): Picture;
-  /** The picture laid out for a room of this size in CSS px. It is larger only if it cannot be made
-   * to fit. In a large room it is smaller, for the page to enlarge. */
+  /**
+   * The picture, laid out for a container of this size in CSS px. It is larger only if it cannot be
+   * made to fit. For a large container it is smaller, and the page scales it up.
+   */
   picture_for(width: number, height: number): Picture;
-  /** Groups that are not as the page has them. */
+  /** The SVG groups that have changed since the page last fetched them. */
   changed_groups(): Group[];
-  /** Whether `changed_groups` has found another arrangement than the last `picture` had. */
+  /** Whether `changed_groups` found that the layout has changed since the last `picture`. */
   rearranged(): boolean;
   /** The legend's markup and size. */
   key(): { svg: string; width: number; height: number };
   frame(): Float64Array;
   lanes(from: number): Float64Array;
-  /** Shrinks when history was cut: then read anew from 0. */
+  /** The number of lane entries. It decreases when history is discarded; read again from 0 then. */
   lanes_length(): number;
   operation_bars(): Float64Array;
   flags(): FlagView[];
   step_back(): boolean;
-  /** Nothing but pulses and timers happens before this time. */
+  /** The end of the current quiet stretch, in which only heartbeats and timers occur. */
   quiet_until(limit: number): number;
-  /** Time of the next (1) or previous (-1) fault or caption; NaN for none. */
+  /** The time of the next (1) or previous (-1) fault or caption, or NaN if there is none. */
   seek_flag(direction: number): number;
   declaration(): Declaration;
   operations(): OperationView[];
   inspect(node: string): Inspection | undefined;
-  /** Events up to the head from the `from`-th on, packed: see `spacetime/columns.ts`. */
+  /**
+   * Up to `most` computed events, starting at `from`. See `spacetime/columns.ts` for the layout.
+   */
   spacetime(from: number, most: number): Uint32Array;
-  /** The ID of the first event that the run holds, and the ID after the last. The first is 0 except
-   * in a long run, where reading other events takes a replay. A recording holds all of its own. */
+  /**
+   * The range of event IDs that the run holds in memory, with an exclusive end. It starts at 0
+   * except in a long run, where reading other events needs a replay. A recording holds them all.
+   */
   held_events?(): Uint32Array;
-  /** Whether a recording leaves out most messages and timers, as that of a long run does. */
+  /** Whether the recording omits most messages and timers. Recordings of long runs do. */
   is_abridged?(): boolean;
-  /** Nothing if the run measures nothing. Without `withSeries`, `series` is empty. */
+  /** Undefined if the run has no measurements. Without `withSeries`, `series` is empty. */
   measurements(withSeries: boolean): Measurements | undefined;
-  /** An event in one line of plain words. */
+  /** A one-line description of an event. */
   event_words(event: number): string;
-  /** For each node: its events with a smaller number than this happened before an event, or are it. */
+  /**
+   * For each node, a bound on IDs: its events below the bound are `event` or happened before it.
+   */
   causal_past(event: number): Uint32Array;
-  /** For each node: its events from this number on happened after an event, or are it. */
+  /**
+   * For each node, a bound on IDs: its events from the bound on are `event` or happened after it.
+   */
   causal_future(event: number): Uint32Array;
-  /** How two events stand to each other. */
+  /** The causal relation between two events. */
   relation(a: number, b: number): Relation | undefined;
-  /** Stamp of an event by a kind of logical clock; empty for what is no event of a process. */
+  /** An event's timestamp under one kind of logical clock. Empty if no process has the event. */
   stamp(kind: string, event: number): string;
-  /** What a mark says beyond its name; only recordings have such. */
+  /** The text attached to a mark event. Only recordings have this method. */
   said?(event: number): string;
-  /** Puts a node somewhere else on the stage: thousandths of the drawing's width and height. The
-   * next picture has it there. */
+  /**
+   * Moves a node on the stage, from the next picture on. Coordinates are in thousandths of the
+   * drawing's width and height.
+   */
   place_node(node: string, x: number, y: number): void;
-  /** All nodes stand where they belong again. */
+  /** Returns all nodes to their default positions. */
   put_back(): void;
   /** Keeps "How it happened" in the picture while the cursor goes back to its steps. */
   keep_causes(): void;
-  /** Says whether a figure draws heartbeats and other routine messages. */
+  /** Sets whether a figure draws heartbeats and other routine messages. */
   show_routine(isShown: boolean): void;
 }
 
 /** A run of a scenario, which can also be changed and explained. */
 export interface Engine extends Watching, Partial<Designing> {
-  /** Plays towards an instant, through violations, for about so many ms of real time; false when
-   * there is more to play. */
+  /**
+   * Plays towards `until` for about `budgetMs` of real time, without stopping at violations.
+   * Returns false if there is more to play.
+   */
   advance_within(until: number, budgetMs: number): boolean;
-  /** Makes the calls that move the cursor return early while users' programs have much to do, or
-   * while they compute more of a long run. */
+  /**
+   * Lets calls that move the cursor return early, so that the page stays responsive while they run
+   * a user's slow program or compute more of a long run.
+   */
   yield_to_page(): void;
-  /** Whether the latest such call returned early. Repeating it goes on. */
+  /** Whether the latest such call returned early. Repeat the call to continue. */
   yielded(): boolean;
-  /** The limit that keeps the run from going on, such as "the limit of 2000000 events". */
+  /** The limit that has stopped the run, such as "the limit of 2000000 events". */
   limit(): string | undefined;
   /** The body of an event's message, or the lines that it logs. Empty except with users' own nodes. */
   event_text(event: number): string;
-  /** Where this run and another of the same beginning part, as far as both are known. */
+  /** Where this run first diverges from another, as far as both have been computed. */
   parting(other: Engine): Parting | undefined;
-  /** How the run up to the cursor answers each task of the scenario that it was made from, which
-   * has the goals' rules in its comments. Throws `Diagnostic[]`. */
+  /**
+   * Grades the run up to the cursor against each task of `original`, the scenario that it was
+   * derived from. The goals' rules are in that scenario's comments. Throws `Diagnostic[]`.
+   */
   assess(original: string): Assessment[];
   /** The lines that differ from the original. Throws `Diagnostic[]`. */
   changes(original: string): Change[];
-  /** The time after the run's end at which one more task would be done. It plays a copy of the
-   * whole run. Throws `Diagnostic[]`. */
+  /**
+   * The later end time at which one more task would be completed, if any. This plays a copy of the
+   * whole run. Throws `Diagnostic[]`.
+   */
   end_needed(original: string): number | undefined;
-  /** Does it just after the cursor, by writing a line. Throws `Diagnostic[]`. */
+  /** Performs an action just after the cursor, by adding a line. Throws `Diagnostic[]`. */
   act(action: string): Edit;
   /** The line that `act` would write. Throws `Diagnostic[]`. */
   ghost(action: string): Edit;
-  /** Another text, same instant. Throws `Diagnostic[]` and keeps the run. */
+  /**
+   * Replaces the scenario and keeps the cursor. Throws `Diagnostic[]`, leaving the run unchanged.
+   */
   edit(text: string): void;
-  /** What another time for an `at` line would write; nothing for any other line. */
+  /** The edit that would move an `at` line to another time. Undefined for any other line. */
   retimed(line: number, time: number): Edit | undefined;
   without_line(line: number): string;
   with_seed(seed: string): string | undefined;
@@ -136,69 +161,73 @@ export interface Engine extends Watching, Partial<Designing> {
   menu(node: string): Choice[];
   link_menu(a: string, b: string): Choice[];
   message_menu(id: number): Choice[];
-  /** What the run has cost up to the cursor; reads all events. */
+  /** The run's costs up to the cursor. This scans all events. */
   counts(): Counts;
   /** The parameters that can change during the run, with their values at the cursor. */
   live_parameters(): LiveParameter[];
   /** The latest traced requests, newest first. */
   traces(): TracedRequest[];
-  /** One of them, drawn as it was collected and as it really happened. */
+  /** Draws a traced request twice: as it was collected, and as it really happened. */
   waterfalls(request: string, widthPx: number): Waterfall[];
   partition_report(): PartitionReport | undefined;
   network_menu(): Choice[];
-  /** The text with this `chaos` line in the place of the one that it has, or without any. */
+  /** The scenario with its `chaos` line replaced by `line`, or removed if `line` is omitted. */
   with_chaos(line?: string): string;
-  /** The text with its `chaos` line written out as the lines that it draws. */
+  /** The scenario with its `chaos` line expanded into the faults that it generates. */
   with_chaos_frozen(): string | undefined;
   chaos_kinds(): ChaosKind[];
-  /** What is wrong with a node now. */
+  /** The faults that currently affect a node. */
   ails(node: string): AilNote[];
-  /** What an action models; nothing for what is no fault. */
+  /** The real-world failure that an action models. Undefined if the action is not a fault. */
   note(action: string): AilNote | undefined;
-  /** What began or ended to be wrong, packed: see `fault-spans.ts`. */
+  /** The start and end of each fault. See `fault-spans.ts` for the layout. */
   troubles(): Float64Array;
-  /** Number of the client operation that an event goes back to. */
+  /** The number of the client operation that caused an event. */
   operation_of(event: number): number | undefined;
   /** The events of an operation: its request, and its end if it has one. */
   events_of(operation: number): Uint32Array;
   goals(): GoalView[];
-  /** Why an event happened. */
+  /** Explains why an event happened. */
   account(event: number): Account | undefined;
-  /** What the step of an event made of its node; nothing for an event of no node. */
+  /** How an event's step changed its node's state. Undefined if the event belongs to no node. */
   state_change(event: number): StateChange | undefined;
-  /** The event in which a node was told something last. */
+  /** The latest event in which a node handled an input. */
   last_step(node: string): number | undefined;
-  /** What somebody waits for, and why it has not happened. */
+  /** What the run is waiting for, and why it has not happened. */
   why_not(): WhyNot[];
-  /** Cuts through the run, as a protocol records them. */
+  /** The cuts (global snapshots) that the protocol has recorded. */
   cuts(): CutView[];
-  /** The run up to the cursor as another tool reads it. */
+  /** Exports the run up to the cursor in another tool's format. */
   exported(form: ExportForm): string;
-  /** The instant as a picture that stands alone, in SVG, with room for so many lines of its
-   * caption. */
+  /** The current state as a standalone SVG, with space for `lines` lines of caption. */
   still(view: "stage" | "spacetime", theme: "auto" | "light" | "dark", lines: number): string;
-  /** The same of the stage, laid out for a room of this size as by `picture_for`. */
+  /** Like `still` for the stage, but laid out for a given size, as in `picture_for`. */
   still_for(theme: "auto" | "light" | "dark", lines: number, width: number, height: number): string;
-  /** Exactly this stretch of the space-time diagram: px, virtual µs, µs for each px. */
+  /**
+   * Draws part of the space-time diagram. The size is in px, `from` is in virtual µs, and `perPx`
+   * is in µs per px.
+   */
   diagram(width: number, height: number, from: number, perPx: number, theme: string): string;
-  /** The instant in plain sentences, a paragraph for each thing worth knowing. */
+  /** Describes the current state in plain sentences, with one paragraph per topic. */
   telling(): string[];
-  /** Goes to the instant that tells most of the run, and says which, virtual µs. */
+  /** Seeks to the most representative moment of the run, and returns its time in virtual µs. */
   seek_telling(): number;
 }
 
-/** A form that other tools read: a ShiViz log, a Jepsen history, a Mermaid diagram, a recording as
- * JSON lines (`docs/trace.md`). */
+/**
+ * An export format: a ShiViz log, a Jepsen history, a Mermaid diagram, or a recording as JSON lines
+ * (`docs/trace.md`).
+ */
 export type ExportForm = "shiviz" | "jepsen" | "mermaid" | "recording";
 
-/** Something that a process was told: by that its handler is found. */
+/** An input that a process handled. The page uses it to find the handler's source code. */
 export interface Handled {
   event: number;
   words: string;
   what: "message" | "timer" | "request" | "disk" | "order" | "boot";
-  /** Of a message. */
+  /** For a message, its kind. */
   kind: string;
-  /** Of a timer: its place among the protocol's timers. */
+  /** For a timer, its index among the protocol's timers. */
   timer?: number | undefined;
   client: boolean;
 }
@@ -217,21 +246,24 @@ export interface Account {
   words: string;
   time: number;
   node: string;
-  /** Of what waited for the disk: the sync, then what had written last of all that it stored. */
+  /**
+   * The input that the process was handling. If the event waited for the disk, this lists the sync
+   * and then the input that wrote the last of the synced records.
+   */
   handled: Handled[];
   rules: Fired[];
-  /** Each the direct cause of the one before. */
+  /** The chain of causes. Each entry directly caused the one before it in the list. */
   causes: { event: number; words: string; time: number }[];
 }
 
-/** What a node says of itself under a name, on both sides of a step. */
+/** The value of one of a node's fields before and after a step. */
 export interface FieldChange {
   name: string;
   before?: string | undefined;
   after?: string | undefined;
 }
 
-/** The state of a node on both sides of a step. */
+/** The state of a node before and after a step. */
 export interface StateChange {
   node: string;
   fields: FieldChange[];
@@ -243,18 +275,18 @@ export interface Because {
   source: string;
 }
 
-/** A question, and its answer with what it follows from. */
+/** A question about why something has not happened, and the chain of reasons that answers it. */
 export interface WhyNot {
   question: string;
   because: Because[];
 }
 
-/** A cut: for each node that has recorded, the event at which it did. */
+/** A cut: the event at which each node recorded its state, for those that have done so. */
 export interface CutView {
   number: number;
   events: [node: number, event: number][];
   complete: boolean;
-  /** Messages taken before the cut that leave after it: with any, it is not consistent. */
+  /** Messages that are sent after the cut but delivered before it, which make it inconsistent. */
   backwards: [leaves: number, taken: number][];
 }
 
@@ -273,60 +305,62 @@ export interface PartitionReport {
   latency_us: number | undefined;
 }
 
-/** How two events stand to each other, and through which messages. */
+/** The causal relation between two events, and the messages that establish it. */
 export interface Relation {
   word: "same" | "before" | "after" | "concurrent";
   sentence: string;
-  /** Receipts of the messages on a shortest way from the earlier to the later one. */
+  /** The receive events on a shortest causal path from the earlier event to the later one. */
   receives: number[];
 }
 
-/** The engine. */
+/** The engine's constructor and static methods. */
 export interface EngineClass {
   version(): string;
   /** A new seed from 1 to `most`. */
   random_seed(most: number): number;
-  /** A scenario under another protocol; throws `Diagnostic[]` where it cannot run. */
+  /** Converts a scenario to another protocol. Throws `Diagnostic[]` if it cannot run there. */
   switched(text: string, protocol: string): Switched;
-  /** A scenario with another program for its nodes. */
+  /** Replaces the program that a scenario's nodes run. */
   with_program(text: string, source: string): string;
-  /** A scenario as HTML for a page: the tag, a picture of an instant, its words, a link and the
-   * text, by the words that stand after the name of a fenced block. Throws a text when those are
-   * wrong, `Diagnostic[]` when the scenario is. */
+  /**
+   * Renders a scenario as embeddable HTML: the element, a still picture, its description, a link
+   * and the source. `options` is the rest of the fenced block's info string. Throws a string if the
+   * options are invalid, and `Diagnostic[]` if the scenario is.
+   */
   block(text: string, options: string, lab: string): string;
-  /** What could stand at the end of `prefix`, the beginning of a line of this text. */
+  /** The completions at the end of `prefix`, which is the start of a line of the scenario. */
   completions(text: string, prefix: string): Completions;
-  /** Throws `Diagnostic[]` when the text cannot be played. */
+  /** Throws `Diagnostic[]` if the scenario is invalid. */
   new (text: string): Engine;
 }
 
-/** A search for a seed that breaks a text, and the shrinking of what it finds. */
+/** Searches for a seed under which a scenario violates a check, and shrinks the failing run. */
 export interface Explorer {
-  /** The first of so many seeds whose run violates a check, or NaN. */
+  /** Tries `count` seeds starting at `from`. Returns the first that violates a check, or NaN. */
   search(from: number, count: number): number;
-  /** Begins to shrink the run of a seed; false if it violates nothing. */
+  /** Starts shrinking a seed's run. Returns false if the run violates no check. */
   begin(seed: number): boolean;
-  /** Plays at most so many smaller texts. */
+  /** Tries up to `most` smaller scenarios. */
   shrink(most: number): ShrinkProgress | undefined;
-  /** The smallest text so far. */
+  /** The smallest failing scenario so far. */
   text(): string;
-  /** The violated check in words. */
+  /** The name of the violated check. */
   check(): string;
 }
 export interface ExplorerClass {
-  /** Throws `Diagnostic[]` when the text cannot be played. */
+  /** Throws `Diagnostic[]` if the scenario is invalid. */
   new (text: string): Explorer;
 }
-/** How far the shrinking of a text is. */
+/** The progress of shrinking a scenario. */
 export interface ShrinkProgress {
   before: TextSize;
   now: TextSize;
-  /** Smaller texts played. */
+  /** The number of smaller scenarios tried. */
   played: number;
   steps: number;
   over: boolean;
 }
-/** Lines that are not blank, lines of faults, steps up to the violation. */
+/** A scenario's size: its non-blank lines, its fault lines, and the steps up to the violation. */
 export interface TextSize {
   lines: number;
   faults: number;
@@ -335,17 +369,17 @@ export interface TextSize {
 
 /** A recorded run. */
 export interface RecordingClass {
-  /** Throws `Diagnostic[]` with the line of the file that is wrong. */
+  /** Throws `Diagnostic[]` with the line number if the file is malformed. */
   new (file: string): Watching;
 }
 
-/** A sign, painted layer by layer. */
+/** A message symbol, as layers of SVG paths. */
 export interface SignDrawing {
   number: string;
   layers: { d: string; fill: string; stroke: string; width: number }[];
 }
 
-/** Where two runs part; `here` and `there` are empty when nothing happens any more. */
+/** Where two runs diverge. `here` or `there` is empty if that run has no further event. */
 export interface Parting {
   time: number;
   here: string;
@@ -353,28 +387,34 @@ export interface Parting {
   same: number;
 }
 
-/** A text under another protocol. */
+/** A scenario that has been converted to another protocol. */
 export interface Switched {
   text: string;
-  /** Lines that became comments, and why. */
+  /** The lines that were commented out, each with the reason. */
   aside: { line: number; why: string }[];
 }
-/** What a run has cost; times are virtual µs. */
+/** The costs of a run. Times are in virtual µs. */
 export interface Counts {
-  /** Server to server, when sent. */
+  /** Messages between servers, counted when they are sent. */
   messages: number;
   bytes: number;
-  /** Syncs of disks that are done. */
+  /** Completed disk syncs. */
   syncs: number;
   answered: number;
   given_up: number;
-  /** Message delays from request to answer, the median; and the syncs on that path. */
+  /**
+   * The median number of message delays on an operation's critical path. `syncs_waited` counts the
+   * syncs on that path.
+   */
   rounds: number;
   syncs_waited: number;
-  /** From request to answer. */
+  /** The median latency from request to reply. */
   wait: number;
   wait_longest: number;
-  /** Somebody waited longer than a client does, and nobody was answered. */
+  /**
+   * The total time without service: the periods, longer than the client timeout, in which some
+   * client was always waiting and none got a reply.
+   */
   unavailable: number;
   leaders: number;
 }
@@ -423,7 +463,7 @@ export interface TracedRequest {
   /** It violated a check. */
   is_wrong: boolean;
 }
-/** The markup of a waterfall, and the same in words. */
+/** The markup of a waterfall chart, and its text alternative. */
 export interface Waterfall {
   svg: string;
   label: string;
@@ -431,14 +471,14 @@ export interface Waterfall {
   height: number;
 }
 
-/** What could stand at a place of a line. */
+/** The words that can complete a line at some position. */
 export interface Completions {
-  /** Characters of the line before the word that they would be. */
+  /** The offset in the line at which the completed word starts, in characters. */
   from: number;
   words: { word: string; about: string }[];
 }
 
-/** What a node says of itself. */
+/** A node's state, as the named fields that it reports. */
 export interface Inspection {
   name: string;
   fields: [string, string][];
@@ -482,7 +522,7 @@ export interface ProtocolEntry {
   /** The scenario that "New scenario" opens. */
   starter: string;
 }
-/** A parameter of a protocol. Durations are µs, and a choice is its place among the words. */
+/** A protocol's parameter. Durations are in µs, and a choice is an index into its list of words. */
 export interface Parameter {
   name: string;
   unit: "Duration" | "DurationRange" | "Count" | { Choice: string[] };
@@ -490,7 +530,7 @@ export interface Parameter {
   range: [least: number, most: number];
   about: string;
 }
-/** What a protocol says of itself. */
+/** A protocol's declaration: its parameters, commands, bugs, checks and so on. */
 export interface Declaration {
   name: string;
   title: string;
@@ -502,7 +542,7 @@ export interface Declaration {
   checks: { plain: string; formal: string }[];
   events: { name: string; about: string; source: string }[];
   operations: { name: string; arguments: string[]; about: string }[];
-  /** What a node can be, by the protocol's own word. */
+  /** The states that a node can be in, under the protocol's own names. */
   states: { name: string; family: string }[];
 }
 export interface Description {
@@ -524,9 +564,9 @@ export interface LineView {
   resolved: string /* "n3" or "" */;
   reason: string;
   violated: boolean;
-  /** What the fault that it is models in the real world; empty for no fault. */
+  /** The real-world failure that the line models. Empty if the line is not a fault. */
   models: string;
-  /** Why the protocol does not tolerate it; empty when it does. */
+  /** Why the protocol does not tolerate this fault. Empty if it does. */
   beyond: string;
 }
 export type CheckStatus = "holds" | "violated" | "unknown" | "not judged" | "not due";
@@ -535,9 +575,11 @@ export interface CheckView {
   /** The name that the check had before it was renamed; missing if it never was. */
   former_name?: string | undefined;
   formal: string;
-  /** "holds" includes what is not judged, and "pending" a check for which it is too early. */
+  /**
+   * "holds" includes checks that are not judged, and "pending" means that a check is not due yet.
+   */
   state: "holds" | "violated" | "unknown" | "pending";
-  /** The verdict to show, which tells those cases apart. The engine always gives it. */
+  /** The verdict to show, which distinguishes those cases. The engine always sets it. */
   status?: CheckStatus;
   detail: string /* "violated at 1.318 s", "18 operations" */;
   expected: boolean;
@@ -549,20 +591,20 @@ export interface Beat {
   line: number;
   text: string;
   under: string;
-  /** What is asked before it goes on; empty for nothing. */
+  /** A question to ask before the run continues. May be empty. */
   question: string;
   answers: string[];
-  /** The answer to an earlier question that the run has borne out; empty for none. */
+  /** The answer to an earlier question that the run has now confirmed. May be empty. */
   bears_out: string;
 }
-/** What is to be brought about by lines of one's own. */
+/** A goal that the user has to reach by adding lines to the scenario. */
 export interface GoalView {
   text: string;
   line: number;
-  /** When it was, virtual µs. */
+  /** When it was reached, in virtual µs. */
   reached?: number | undefined;
 }
-/** How a run answers one task. */
+/** The result of grading a run against one task. */
 export interface Assessment {
   goal: string;
   /** When the goal was reached in a way that counts, virtual µs. */
@@ -592,23 +634,23 @@ export interface ActionView {
   key: string;
   resolved: string;
 }
-/** An entry of a menu. */
+/** A menu item. */
 export interface Choice {
-  /** The step of the menu that it stands in; empty for the first. */
+  /** The submenu that contains it. Empty at the top level. */
   group: string;
   label: string;
-  /** What it writes, without the time; "!…" is for the page itself. */
+  /** The action that it adds, without a time. The page itself handles those that start with "!". */
   action: string;
   models: string;
   beyond: string;
 }
-/** What is wrong, in words, and what that models. */
+/** A description of a fault, and of the real-world failure that it models. */
 export interface AilNote {
   words: string;
   models: string;
   beyond: string;
 }
-/** A kind of fault that `chaos` draws from. */
+/** A kind of fault that `chaos` can inject. */
 export interface ChaosKind {
   word: string;
   /** Faults of this kind that the protocol tolerates, and those that it does not. */
@@ -634,7 +676,7 @@ export interface Violation {
   statement: string /* "Two leaders in term 2: n1 and n4." */;
   /** The statement without the hint or the quotation from a log that it ends with. */
   summary?: string | undefined;
-  /** Which rule of the protocol to look at. Recordings have it only in the statement. */
+  /** Which rule of the protocol to look at. In a recording it is only part of `statement`. */
   hint?: string | undefined;
   cause: string;
   cause_time?: number | undefined;
@@ -644,7 +686,7 @@ export interface Violation {
   blame?: { line?: number; event?: number } | undefined;
   expected: boolean;
 }
-/** The figures of a test of users' own nodes: see `happens_before_maelstrom::Summary`. */
+/** The statistics of a test of users' own nodes. See `happens_before_maelstrom::Summary`. */
 export interface Summary {
   operations: { started: number; ok: number; failed: number; unknown: number };
   server_messages: number;
@@ -663,7 +705,8 @@ export interface FlagView {
   played: boolean;
 }
 export type Area = readonly [left: number, top: number, right: number, bottom: number];
-// Picture: two drawings, "ring" (nodes, links, walls, clients) and "rack" (logs and key). Each group's svg is the inner markup of one <g>.
+// A picture has two drawings: "ring" (nodes, links, partitions and clients) and "rack" (the log
+// table and legend). Each group's `svg` is the inner markup of one <g>.
 export interface Picture {
   ring: { width: number; height: number };
   rack: { width: number; height: number };
@@ -685,13 +728,13 @@ export interface Picture {
     area: Area;
     /** The nodes that a figure draws as boxes. */
     boxes?: { name: string; area: Area }[];
-    /** What the lead figure is about at this instant. */
+    /** The area on which the lead figure currently focuses. */
     subject?: Area | undefined;
     /** Heartbeats and other routine messages are drawn. */
     shows_routine?: boolean;
     /** The nodes are at the starts of lanes, and cannot be moved. */
     is_space_time: boolean;
-    /** The names of the figures that can lead, such as "merkle-tree", and the one that does. */
+    /** The names of the figures that can be the lead figure, such as "merkle-tree". */
     figures?: string[];
     figure?: string | undefined;
   };

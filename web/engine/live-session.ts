@@ -1,18 +1,17 @@
-// A session whose text a hand writes: the texts that undo and redo go through, and which lines are
-// whose.
+// An editable session. It keeps the undo and redo history, and tracks which lines the user added.
 
 import type { Choice, Edit } from "./interface.js";
 import { Session } from "./session.js";
 
 const UNDO_DEPTH = 200;
 
-/** The page's session. */
+/** The session of the full player. */
 export class LiveSession extends Session {
-  /** The line written last by a hand, marked "you"; 0 is none. */
+  /** The number of the line that the user added last, which is marked "you". It is 0 if none. */
   lastWritten = 0;
-  /** The text was emptied: nothing is on stage, and undo brings the last run back. */
+  /** The scenario has been cleared, so the stage is empty. Undo restores the last run. */
   empty = false;
-  /** The scenarios that were put on stage only to be watched, and are not the user's work. */
+  /** Scenarios that were opened only for watching, and so do not count as the user's work. */
   readonly watched = new Set<string>();
   #undo: string[] = [];
   #redo: string[] = [];
@@ -22,7 +21,7 @@ export class LiveSession extends Session {
     return this.empty || this.#undo.length > 0;
   }
 
-  /** The scenarios that undo goes back through, the oldest first. */
+  /** The undo history, oldest first. */
   get earlier(): readonly string[] {
     return this.#undo;
   }
@@ -31,20 +30,22 @@ export class LiveSession extends Session {
     return this.#redo.length > 0;
   }
 
-  /** Whether a hand wrote this line in this session. */
+  /** Whether the user added this line during this session. */
   isWritten(line: string): boolean {
     return this.#written.has(line);
   }
 
-  /** The line that an action would write now, and where. */
+  /** Previews the line that an action would add now, and its position. */
   ghost(action: string): Edit | undefined {
     if (!this.clock.playing) this.settleForLine();
     else this.clock.settle();
     return this.read((engine) => engine.ghost(action));
   }
 
-  /** Another text, same instant; `written` is the line that a hand has changed in it. Throws
-   * `Refused` and keeps the run when it does not parse. */
+  /**
+   * Replaces the scenario and keeps the current time. `written` is the line that the user changed.
+   * Throws `Refused` and leaves the run unchanged if the scenario does not parse.
+   */
   edit(text: string, written?: Edit): void {
     this.#setEmpty(text.trim() === "");
     if (this.empty) return;

@@ -1,5 +1,5 @@
-// Which caption is on screen, and whether the clock has to wait for its reader. The engine knows
-// which captions have fallen due; this shows them one at a time, so that none is skipped.
+// Decides which caption is on screen, and whether the clock must wait for it to be read. The engine
+// reports which captions are due; the narrator shows them one at a time, so that none is skipped.
 
 import { Reached } from "./clock.js";
 import type { Reader } from "./clock.js";
@@ -7,15 +7,15 @@ import type { Beat, Beats, Violation } from "./interface.js";
 
 const NOTICE_MS = 600;
 const LETTER_MS = 33;
-/** The least for any caption, and enough for one whose line has been read before. */
+/** The minimum time on screen. A caption that repeats an earlier one gets only this long. */
 const SHORTEST_MS = 1500;
 
-/** The run, as far as the narrator needs it. Times are virtual µs. */
+/** The part of a run that the narrator needs. Times are in virtual µs. */
 export interface Narrated {
   time(): number;
   advance(until: number): Reached;
   seek(time: number): void;
-  /** The captions that have fallen due up to the cursor. */
+  /** The captions up to the cursor. */
   beats(): readonly Beat[];
   /** The first violation up to the cursor. */
   violation(): Pick<Violation, "time" | "statement"> | undefined;
@@ -36,7 +36,7 @@ const keyOf = ({ time, line, text }: Beat): string => `${time} ${line} ${text}`;
 /** Whether the engine has made this caption from the run's events. */
 export const isNarrated = ({ line }: Pick<Beat, "line">): boolean => line === 0;
 
-/** How long it takes to read these words, ms. */
+/** The time needed to read a text, in ms. */
 export function readingMs(words: string): number {
   return Math.max(SHORTEST_MS, NOTICE_MS + LETTER_MS * words.length);
 }
@@ -48,13 +48,13 @@ export class Narrator implements Reader {
 
   readonly #run: Narrated;
   #shown: Headline | undefined;
-  /** Headlines that have fallen due and wait for their turn. */
+  /** Headlines that are due and waiting to be shown. */
   #queue: Headline[] = [];
   /** The keys of all headlines that have been shown or queued. */
   #known = new Set<string>();
-  /** The scenario's lines that have been read, and the second lines of the narration. */
+  /** The captions already shown: scripted ones by line number, generated ones by second line. */
   #linesRead = new Set<number | string>();
-  /** The run stands just before a headline. */
+  /** The run has paused just before the next headline. */
   #isNextDue = false;
 
   constructor(run: Narrated) {
@@ -89,11 +89,11 @@ export class Narrator implements Reader {
     const violation = withViolation ? this.#run.violation() : undefined;
     if (violation === undefined) return all;
     const { time, statement } = violation;
-    const place = all.findLastIndex((headline) => headline.time <= time) + 1;
-    return all.toSpliced(place, 0, { key: `${time} violation`, time, statement });
+    const index = all.findLastIndex((headline) => headline.time <= time) + 1;
+    return all.toSpliced(index, 0, { key: `${time} violation`, time, statement });
   }
 
-  /** The engine's captions without those that still wait for their turn. */
+  /** The engine's captions, minus those that are still queued. */
   told(beats: Beats): Beats {
     const queued = new Set(this.#queue.map(({ key }) => key));
     const spoken = beats.spoken.filter((beat) => !queued.has(keyOf(beat)));
@@ -102,18 +102,20 @@ export class Narrator implements Reader {
     return { total: beats.total, position: Math.min(lines.size, beats.total), spoken };
   }
 
-  /** After a jump or an edit: shows the first headline that `pick` accepts and queues the rest.
-   * Without it the latest is shown, except that a run begins with its first. */
+  /**
+   * Resets the queue after a seek or an edit: shows the first headline that `pick` accepts, and
+   * queues the later ones. Without `pick` it shows the latest headline, or the first at time 0.
+   */
   reset(pick?: (headline: Headline) => boolean): void {
     const all = this.headlines();
     const picked = pick ? all.findIndex(pick) : this.#run.time() === 0 ? 0 : -1;
-    const place = picked < 0 ? all.length - 1 : picked;
+    const index = picked < 0 ? all.length - 1 : picked;
     this.#known = new Set(all.map(({ key }) => key));
-    this.#queue = all.slice(place + 1);
+    this.#queue = all.slice(index + 1);
     this.#isNextDue = false;
-    if (all[place]?.key === this.#shown?.key) return;
+    if (all[index]?.key === this.#shown?.key) return;
     this.#linesRead = new Set();
-    this.#show(all[place]);
+    this.#show(all[index]);
   }
 
   read(ms: number): void {
@@ -128,8 +130,8 @@ export class Narrator implements Reader {
   play(until: number): Reached {
     const from = this.#run.time();
     let reached = this.#run.advance(until);
-    const fresh = this.#fresh(reached === Reached.Violation);
-    const [first] = fresh;
+    const unseen = this.#unseen(reached === Reached.Violation);
+    const [first] = unseen;
     if (first === undefined) return reached;
     // The picture must not run ahead of its caption, so the run goes back if it has.
     if (this.unreadMs > 0 && first.time > from) {
@@ -137,7 +139,7 @@ export class Narrator implements Reader {
       this.#isNextDue = true;
       return Reached.Budget;
     }
-    if (fresh.length > 1 && this.#run.time() > Math.max(from, first.time)) {
+    if (unseen.length > 1 && this.#run.time() > Math.max(from, first.time)) {
       this.#run.seek(Math.max(from, first.time - 1));
       reached = this.#run.advance(Math.max(from, first.time));
       if (reached === Reached.Until) reached = Reached.Budget;
@@ -147,14 +149,14 @@ export class Narrator implements Reader {
   }
 
   catchUp(withViolation: boolean): void {
-    const fresh = this.#fresh(withViolation);
-    if (fresh.length === 0) return;
-    for (const { key } of fresh) this.#known.add(key);
-    this.#queue.push(...fresh);
+    const unseen = this.#unseen(withViolation);
+    if (unseen.length === 0) return;
+    for (const { key } of unseen) this.#known.add(key);
+    this.#queue.push(...unseen);
     if (this.unreadMs === 0) this.turn();
   }
 
-  #fresh(withViolation: boolean): Headline[] {
+  #unseen(withViolation: boolean): Headline[] {
     return this.headlines(withViolation).filter(({ key }) => !this.#known.has(key));
   }
 
@@ -162,7 +164,7 @@ export class Narrator implements Reader {
     this.#shown = headline;
     const beat = headline?.beat;
     if (beat === undefined) {
-      // The title is not waited for.
+      // Playback does not wait for the title to be read.
       this.unreadMs = headline?.statement === undefined ? 0 : readingMs(headline.statement);
       return;
     }
@@ -170,7 +172,7 @@ export class Narrator implements Reader {
     const source = isNarrated(beat) && beat.under !== "" ? beat.under : beat.line;
     this.unreadMs = this.#linesRead.has(source) ? SHORTEST_MS : readingMs(words);
     this.#linesRead.add(source);
-    // Random faults come too fast to wait for each, and a bare opening only stands in for a title.
+    // Do not wait for random faults, which come too fast, or for an opening that is only a title.
     const isBareOpening = beat.time === 0 && beat.under === "";
     // A design's narration is a running commentary, so its traffic keeps flowing.
     const isLive = this.#run.hasRandomFaults?.() || this.#run.isDesign?.();

@@ -1,26 +1,26 @@
-// How a run is opened: its text, its instant, its pace.
+// Options and helpers for opening a run.
 
 import type { Moved } from "./places.js";
 
-/** How a run is opened. */
+/** The options with which a run is opened. */
 export interface Opening {
-  /** Instant, virtual µs. */
+  /** The time at which it opens, in virtual µs. */
   readonly timeUs?: number;
-  /** Virtual µs for each second on screen; 0 or nothing leaves it to the run. */
+  /** Virtual µs per second of real time. If 0 or missing, the run's default pace is used. */
   readonly paceUs?: number;
-  /** Starts by itself (not with reduced motion). */
+  /** Starts playback automatically, unless the user prefers reduced motion. */
   readonly playing?: boolean;
-  /** "Play from here" is the filled button. */
+  /** Makes "Play from here" the primary button. */
   readonly fromHere?: boolean;
-  /** Nodes that a hand has moved on the picture. */
+  /** The positions of nodes that the user has moved in the picture. */
   readonly places?: Moved;
   /** The scenario with goals that this one was made from, which its tasks are judged against. */
   readonly original?: string;
-  /** Digest that the run should have there, those on the way, and the version that says so. */
+  /** The expected digests at the opening time and before it, and the version that computed them. */
   readonly made?: { readonly digest: string; readonly way: string; readonly version: string };
 }
 
-/** The scenario that stands inside the tag: in a script of its own type, or in a `<pre>`. */
+/** The scenario inside the element, from a `text/happens-before` script or a `<pre>`. */
 export function textOfChild(element: HTMLElement): string | undefined {
   const child = element.querySelector(
     ':scope > script[type="text/happens-before"], :scope > pre, :scope > p > pre',
@@ -29,7 +29,7 @@ export function textOfChild(element: HTMLElement): string | undefined {
   return text ? `${text}\n` : undefined;
 }
 
-/** Whether a fragment claims to hold a run (and not the name of one in the catalogue). */
+/** Whether a URL fragment looks like an encoded run, as opposed to the name of a scenario. */
 export function holdsRun(fragment: string): boolean {
   return /^\d+=/.test(fragment);
 }

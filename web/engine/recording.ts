@@ -1,5 +1,5 @@
-// A recorded run from a file of the visitor's: chosen or dropped on the player. It is read here
-// and nowhere else; nothing is sent anywhere.
+// Opens a recording from a file that the user chooses or drops on the player. The file is read
+// locally and never uploaded.
 
 import * as texts from "#texts";
 import type { Diagnostic, Engine, Watching } from "./interface.js";
@@ -7,18 +7,18 @@ import { buildFor, exportsOf } from "./builds.js";
 import { guarded, loadEngine, Refused } from "./engine.js";
 
 function refuse(): never {
-  const wrong: Diagnostic = {
+  const diagnostic: Diagnostic = {
     line: 1,
     column: 1,
     length: 1,
     message: texts.recordingIsReadOnly,
     hint: "",
   };
-  // The engine's own way to say no; `guarded` makes an error of it.
-  throw [wrong];
+  // Throw diagnostics as the engine does, so that `guarded` turns them into `Refused`.
+  throw [diagnostic];
 }
 
-/** The answers of a recording to what only an engine that executes can do. */
+/** Stubs for the methods that need a live simulation, which a recording does not have. */
 const REFUSALS: Omit<Engine, keyof Watching> = {
   advance_within: refuse,
   yield_to_page() {},
@@ -71,11 +71,11 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   exported: () => "",
 };
 
-const LONGEST_BYTES = 256 * 1024 * 1024;
+const MAX_FILE_BYTES = 256 * 1024 * 1024;
 
-/** What plays the recording in a file. Throws with the place of what is wrong with it. */
+/** Opens a recording as a read-only engine. If it is malformed, the error names the line. */
 export async function readRecording(file: File): Promise<Engine> {
-  if (file.size > LONGEST_BYTES) throw new Error(texts.fileTooLarge(file.name));
+  if (file.size > MAX_FILE_BYTES) throw new Error(texts.fileTooLarge(file.name));
   const [content] = await Promise.all([file.text(), loadEngine()]);
   const { Recording } = exportsOf(buildFor(""));
   try {
@@ -90,7 +90,7 @@ export async function readRecording(file: File): Promise<Engine> {
   }
 }
 
-/** Whether a file is a recording, which says so in its first line. */
+/** Whether a file starts with a recording's header. */
 export async function isRecording(file: File): Promise<boolean> {
   return (await file.slice(0, 10).text()) === '{"format":';
 }
@@ -107,29 +107,31 @@ export function chooseFile(open: (file: File) => void, accept = ".jsonl,.hb,.txt
   input.click();
 }
 
-/** Files may be dropped on the element; it shows that while one is over it. */
+/** Lets the user drop a file on the element, which has `data-dropping` during the drag. */
 export function acceptDrops(element: HTMLElement, open: (file: File) => void): void {
-  const over = (event: DragEvent, is: boolean): void => {
+  const setDropping = (event: DragEvent, isDropping: boolean): void => {
     if (!event.dataTransfer?.types.includes("Files")) return;
     event.preventDefault();
-    element.toggleAttribute("data-dropping", is);
+    element.toggleAttribute("data-dropping", isDropping);
   };
-  element.addEventListener("dragover", (event) => over(event, true));
-  element.addEventListener("dragleave", (event) => over(event, false));
+  element.addEventListener("dragover", (event) => setDropping(event, true));
+  element.addEventListener("dragleave", (event) => setDropping(event, false));
   element.addEventListener("drop", (event) => {
-    over(event, false);
+    setDropping(event, false);
     const [file] = event.dataTransfer?.files ?? [];
     if (file) open(file);
   });
 }
 
-/** The scenario that a file is, or that a page in it plays: of one file, or somebody's documentation.
- * Throws for what shows a run and holds none. */
+/**
+ * Reads the scenario from a `.hb` file, or from an HTML page that embeds one. Throws for an image,
+ * a video or a page without a scenario, and returns undefined for any other file.
+ */
 export async function textIn(file: File): Promise<string | undefined> {
   if (file.name.endsWith(".hb")) return file.text();
-  const shows = /^(?:image|video)\//.test(file.type);
-  if (!shows && !/\.html?$/i.test(file.name)) return undefined;
-  const page = shows ? "" : await file.text();
+  const isMedia = /^(?:image|video)\//.test(file.type);
+  if (!isMedia && !/\.html?$/i.test(file.name)) return undefined;
+  const page = isMedia ? "" : await file.text();
   const parsed = new DOMParser().parseFromString(page, "text/html");
   const text = parsed.querySelector("happens-before pre")?.textContent;
   if (!text) throw new Error(texts.fileHoldsNoRun(file.name));

@@ -1,17 +1,17 @@
-// A text played again, apart from the run on stage: what the self-test compares, and the few
-// digests on the way that a link carries, so that a page that plays it differently can say from
-// when on. Never touches the run on stage.
+// Replays a scenario in a separate engine to compute digests, leaving the displayed run alone. The
+// self-test compares them. Share links carry a few intermediate digests, so that a page whose run
+// differs can report when it diverged.
 
 import type { EngineClass } from "./interface.js";
 
-/** A link carries the digests at so many equal steps on the way to its instant. */
+/** A link carries this many digests, evenly spaced up to its time. */
 const STEPS = 8;
-/** Hex digits of each. */
+/** The number of hex digits kept of each digest. */
 const DIGITS = 4;
-/** How far a text without an end is played, virtual µs; so far the golden file goes. */
+/** How far a scenario without an end is played, in virtual µs. The golden file uses the same. */
 export const HORIZON_US = 10_000_000;
 
-/** The digests of a fresh run of a text at these instants, in order. */
+/** The digests of a fresh run at these times, in order. */
 function digestsAt(engineClass: EngineClass, text: string, instants: readonly number[]): string[] {
   const engine = new engineClass(text);
   try {
@@ -29,7 +29,7 @@ export function digestAt(engineClass: EngineClass, text: string, timeUs: number)
   return digestsAt(engineClass, text, [timeUs])[0] ?? "";
 }
 
-/** The digest of a fresh run at the text's end, or at 10 s. */
+/** The digest of a fresh run at the scenario's end, or at 10 s if it has none. */
 export function digestAtEnd(engineClass: EngineClass, text: string): string {
   const engine = new engineClass(text);
   const end = engine.end() ?? HORIZON_US;
@@ -41,23 +41,24 @@ function instantsOf(timeUs: number): number[] {
   return Array.from({ length: STEPS }, (_, k) => Math.floor((timeUs * (k + 1)) / STEPS));
 }
 
-/** Digests on the way to an instant, a few digits of each, in one word. */
+/** The intermediate digests up to a time, shortened and concatenated. */
 export function digestsOnTheWay(engineClass: EngineClass, text: string, timeUs: number): string {
   const digests = digestsAt(engineClass, text, instantsOf(timeUs));
   return digests.map((digest) => digest.slice(0, DIGITS)).join("");
 }
 
-/** Up to when a run is as its link says, and from when on it is not; none when it is. */
+/** The interval in which the run diverges from a link's digests, or undefined if they match. */
 export function firstDifference(
   engineClass: EngineClass,
   text: string,
   timeUs: number,
-  way: string,
+  linkDigests: string,
 ): { sameUs: number; differsUs: number } | undefined {
-  if (way.length !== STEPS * DIGITS) return undefined;
+  if (linkDigests.length !== STEPS * DIGITS) return undefined;
   const here = digestsOnTheWay(engineClass, text, timeUs);
   const differs = instantsOf(timeUs).findIndex(
-    (_, k) => here.slice(k * DIGITS, (k + 1) * DIGITS) !== way.slice(k * DIGITS, (k + 1) * DIGITS),
+    (_, k) =>
+      here.slice(k * DIGITS, (k + 1) * DIGITS) !== linkDigests.slice(k * DIGITS, (k + 1) * DIGITS),
   );
   if (differs < 0) return undefined;
   const instants = [0, ...instantsOf(timeUs)];

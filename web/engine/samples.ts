@@ -1,10 +1,10 @@
-// What a run has cost at even instants, read off an engine of its own that plays the same text.
-// Knows no page; where they stand closer than can be told apart, every second one goes.
+// Samples a run's costs at regular intervals, using a separate engine with the same scenario. When
+// there are too many samples to draw, every second one is dropped.
 
 import type { Counts, Engine } from "./interface.js";
 
-/** More would be closer than pixels. */
-const MOST = 120;
+/** More samples than this would be too dense to draw. */
+const MAX_SAMPLES = 120;
 const FIRST_STEP_US = 10_000;
 
 /** The costs of one run over time. */
@@ -17,31 +17,31 @@ export class Samples {
     this.#engine = engine;
   }
 
-  /** From one sample to the next, virtual µs. The first is at 0. */
+  /** The sampling interval, in virtual µs. The first sample is at time 0. */
   get stepUs(): number {
     return this.#stepUs;
   }
 
-  /** What had been spent at each instant. */
+  /** The cumulative costs at each sample. */
   get at(): readonly Counts[] {
     return this.#at;
   }
 
-  /** Takes the next sample if it is due by then; false when all are taken. */
+  /** Takes the next sample if it is due by `untilUs`. Returns false if it is not. */
   extend(untilUs: number): boolean {
     const end = this.#engine.end() ?? Infinity;
     const next = this.#at.length * this.#stepUs;
     if (next > Math.min(untilUs, end)) return false;
     this.#engine.seek(next);
     this.#at.push(this.#engine.counts());
-    if (this.#at.length > MOST) {
+    if (this.#at.length > MAX_SAMPLES) {
       this.#at = this.#at.filter((_, k) => k % 2 === 0);
       this.#stepUs *= 2;
     }
     return true;
   }
 
-  /** What a counter grew by, from each sample to the next. */
+  /** The increase of a counter between consecutive samples. */
   growth(counter: (counts: Counts) => number): number[] {
     return this.#at.slice(1).map((now, k) => {
       const before = this.#at[k];

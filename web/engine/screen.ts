@@ -1,4 +1,4 @@
-// The frames and timeouts of the window, as a clock asks for them.
+// The window's animation frames and timeouts, for the clock.
 
 import type { Screen } from "./clock.js";
 

@@ -14,7 +14,7 @@ const state = vi.hoisted(() => ({
   },
 }));
 
-// An engine that knows its text and its time, and fails when the test says so.
+// A mock engine that tracks only its scenario and time, and fails on demand.
 vi.mock("../generated/happens_before.js", () => exported());
 // Loading a real build does this.
 reportPanicsOf(exportsOf("happens_before"));
@@ -90,7 +90,7 @@ function exported() {
 const { LiveSession } = await import("./live-session.js");
 const { Refused } = await import("./engine.js");
 
-const told: string[] = [];
+const calls: string[] = [];
 const screen = {
   requestFrame: () => 1,
   cancelFrame: () => undefined,
@@ -98,20 +98,20 @@ const screen = {
   clearTimeout: () => undefined,
 };
 const listener = {
-  frame: () => told.push("frame"),
-  jumped: () => told.push("jumped"),
-  state: () => told.push("state"),
-  violated: () => told.push("violated"),
-  ended: () => told.push("ended"),
+  frame: () => calls.push("frame"),
+  jumped: () => calls.push("jumped"),
+  state: () => calls.push("state"),
+  violated: () => calls.push("violated"),
+  ended: () => calls.push("ended"),
 };
 
 beforeEach(() => {
   state.fails = false;
-  told.length = 0;
+  calls.length = 0;
 });
 
 describe("a session", () => {
-  test("writes whole milliseconds and takes the line back", () => {
+  test("gives an action a time in whole milliseconds, and can undo it", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
     session.seek(660_400);
     const done = session.act("crash n1");
@@ -124,20 +124,20 @@ describe("a session", () => {
     expect(session.text).toContain("crash n1");
   });
 
-  test("keeps its run when another text is refused", () => {
+  test("keeps its run when an edit is invalid", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
     expect(() => session.edit("bad")).toThrow(Refused);
     expect(session.text).toBe("protocol raft\n");
     expect(session.canUndo).toBe(false);
   });
 
-  test("survives a failure of the engine with its text", () => {
+  test("keeps its scenario when the engine fails, and can restart", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
     expect(session.text).toBe("protocol raft\n");
     state.fails = true;
     session.seek(5);
     expect(session.stopped).toContain("out of luck");
-    expect(told).toContain("state");
+    expect(calls).toContain("state");
     expect(session.text).toBe("protocol raft\n");
     state.fails = false;
     session.revive(session.lastText);
@@ -145,7 +145,7 @@ describe("a session", () => {
     expect(session.time).toBe(0);
   });
 
-  test("ends where its text says, though nothing happens there", () => {
+  test("ends at the scenario's end time, even without an event there", () => {
     state.end = 10_000;
     const frames: ((nowMs: number) => void)[] = [];
     const requestFrame = (callback: (nowMs: number) => void) => frames.push(callback);
@@ -153,7 +153,7 @@ describe("a session", () => {
     session.clock.skipsQuiet = false;
     session.clock.play();
     for (let nowMs = 0; nowMs < 1000; nowMs += 50) frames.pop()?.(nowMs);
-    expect(told).toContain("ended");
+    expect(calls).toContain("ended");
     expect(session.clock.now).toBe(10_000);
     state.end = undefined;
   });
@@ -170,7 +170,7 @@ describe("a session", () => {
     [state.end, state.limit] = [undefined, undefined];
   });
 
-  test("scrubs to where a line would carry whole milliseconds", () => {
+  test("scrubs to just before a whole millisecond", () => {
     const session = new LiveSession("protocol raft\n", screen, listener);
     session.scrub(12_345);
     expect(session.time).toBe(11_999);

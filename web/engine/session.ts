@@ -1,5 +1,5 @@
-// One run in one player: the engine and its clock. Knows nothing of the page; whoever shows it
-// listens. `live-session.ts` adds editing.
+// A session ties together the engine and the clock of one run. It does not touch the DOM; the
+// player observes it through a listener. `live-session.ts` adds editing.
 
 import * as texts from "#texts";
 import type { Edit, Engine, Violation } from "./interface.js";
@@ -12,27 +12,27 @@ import type { Headline } from "./narrator.js";
 import { defaultPace, REAL_TIME } from "../shared/format.js";
 import { protocolIn } from "../shared/scenario-source.js";
 
-/** What a session tells its owner. */
+/** The session's callbacks to its owner. */
 export interface SessionListener {
-  /** A frame has passed; `happened` when the world moved. */
+  /** Called after each frame. `happened` is true if the world advanced. */
   frame(happened: boolean): void;
-  /** Time was moved by hand, or the text has changed: nothing may glide. */
+  /** Called after a seek or an edit. The picture must update without animation. */
   jumped(): void;
-  /** Playing, held, quiet or an error has changed. */
+  /** Called when the playback state changes or the engine fails. */
   state(): void;
-  /** The run came to a violation while playing. */
+  /** Playback reached a violation. */
   violated(violation: Violation): void;
-  /** The run came to its end. */
+  /** Playback reached the end of the run. */
   ended(): void;
-  /** A move that took several slices of time has arrived, or has been stopped. */
+  /** A seek that took several time slices has finished or been cancelled. */
   computed?(): void;
 }
 
-/** A long move gives way to the page after this long, and shows its progress at this interval. */
+/** A long seek yields to the page after `SLICE_MS`, and shows progress every `PROGRESS_MS`. */
 const SLICE_MS = 40;
 const PROGRESS_MS = 250;
 
-/** A stranger's program or a long run can take any amount of time, so it must give way to the page. */
+/** An untrusted program or a long run can take arbitrarily long, so the engine must yield. */
 function createEngine(text: string): Engine {
   const engine = new Simulator(text);
   engine.yield_to_page();
@@ -43,14 +43,14 @@ function createEngine(text: string): Engine {
 export class Session {
   readonly clock: Clock;
   readonly narrator: Narrator;
-  /** It was recorded elsewhere: it can be watched, not changed. */
+  /** Whether the run is a recording, which is read-only. */
   readonly recorded: boolean;
-  /** Why the engine stopped, when it did. */
+  /** The error message if the engine has stopped, and otherwise empty. */
   stopped = "";
-  /** Grows when the text has become another: what was known of the run may no longer be so. */
+  /** Increases whenever the scenario changes, which invalidates anything cached about the run. */
   revision = 0;
 
-  /** The text as it was last read; kept when the engine has stopped. */
+  /** The scenario as last read from the engine. It survives an engine failure. */
   lastText = "";
 
   /** Whether the nodes run the user's own program. */
@@ -60,14 +60,14 @@ export class Session {
   readonly #showsFlows: boolean;
   readonly #screen: Screen;
   #engine: Engine;
-  /** The timeout for the next slice of a move. */
+  /** The timeout that runs the next slice of a long seek. */
   #nextSlice: number | undefined;
-  /** Called if that move arrives. */
+  /** Called if that seek completes. */
   #onArrival: (() => void) | undefined;
   /** The times of the `at` lines in order, and the revision that they were read from. */
   #lineTimes: { revision: number; times: number[] } | undefined;
 
-  /** Of a text; or of a recording of its run, which is then watched and not played. */
+  /** Simulates the scenario `text`, or plays back `recording` if one is given. */
   constructor(text: string, screen: Screen, listener: SessionListener, recording?: Engine) {
     this.#listener = listener;
     this.#engine = recording ?? guarded(() => createEngine(text));
@@ -102,7 +102,7 @@ export class Session {
     this.narrator.reset();
   }
 
-  /** Reads from the engine; when the engine has failed, what was asked for is missing. */
+  /** Calls into the engine. Returns undefined if the engine fails or has already failed. */
   read<T>(question: (engine: Engine) => T): T | undefined {
     if (this.stopped !== "") return undefined;
     try {
@@ -134,8 +134,10 @@ export class Session {
     return this.read((engine) => engine.limit());
   }
 
-  /** On to the end of this millisecond, so that a line is written in whole ms: while playing
-   * always, at rest only when nothing happens on the way. */
+  /**
+   * Advances to the end of this millisecond, so that a new line gets a time in whole ms. While
+   * paused, it does so only if that skips no event.
+   */
   protected settleForLine(): void {
     this.clock.settle();
     if (this.clock.held) return;
@@ -144,7 +146,7 @@ export class Session {
     if (this.clock.playing || free) this.clock.settleBeforeMillisecond();
   }
 
-  /** Does it now, by writing a line. Throws `Refused` and changes nothing when it cannot. */
+  /** Performs an action now by adding a line. Throws `Refused` and changes nothing if it fails. */
   act(action: string): { edit: Edit; rewrites: boolean } | undefined {
     this.#cancelSlices();
     this.settleForLine();
@@ -154,7 +156,7 @@ export class Session {
     if (edit === undefined) return undefined;
     this.revision += 1;
     this.remember(before, edit);
-    // On to the line itself, so that what was done is seen at once.
+    // Advance to the new line, so that its effect is visible immediately.
     this.narrator.reset();
     this.narrator.read(Infinity);
     this.clock.advanceTo(edit.at);
@@ -162,17 +164,17 @@ export class Session {
     return { edit, rewrites };
   }
 
-  /** Plays another scenario to the same instant. Throws `Refused`. */
+  /** Replaces the scenario and replays it to the current time. Throws `Refused`. */
   protected replaceText(text: string): void {
     const { time } = this;
     this.#engine = this.read((engine) => edited(engine, text, createEngine)) ?? this.#engine;
     this.runsProgram = runsProgram(text);
     this.#cancelSlices();
     if (this.read((engine) => engine.yielded()))
-      this.#goOn((engine) => this.#seekSlice(engine, time), performance.now());
+      this.#scheduleSlice((engine) => this.#seekSlice(engine, time), performance.now());
   }
 
-  /** What a line has changed: the text before it, and the line if a hand has written one. */
+  /** A hook for the undo history. It gets the previous scenario and the user's new line, if any. */
   protected remember(_before: string, _written?: Edit): void {}
 
   seek(timeUs: number): void {
@@ -181,26 +183,28 @@ export class Session {
     this.compute((engine) => this.#seekSlice(engine, target));
   }
 
-  /** Whether a move is under way. The clock is held meanwhile. */
+  /** Whether a long seek is in progress. The clock is held meanwhile. */
   get isComputing(): boolean {
     return this.#nextSlice !== undefined;
   }
 
-  /** Moves the run by calling `slice` until it returns true, and lets the page work in between. A
-   * short move is done at once. Any other move, edit or action cancels this one. */
+  /**
+   * Moves the cursor by calling `slice` until it returns true, yielding to the page in between. A
+   * short seek completes synchronously. Any other seek, edit or action cancels this one.
+   */
   compute(slice: (engine: Engine) => boolean): void {
     this.#cancelSlices();
-    if (!this.#runSlices(slice)) this.#goOn(slice, performance.now());
+    if (!this.#runSlices(slice)) this.#scheduleSlice(slice, performance.now());
     this.moved();
   }
 
-  /** Stays where the move that is under way has got to. */
+  /** Cancels the seek in progress, and stays at the time that it has reached. */
   stopComputing(): void {
     this.#cancelSlices();
     this.moved();
   }
 
-  /** Calls back when the move that is under way arrives, but not if it is cancelled. */
+  /** Calls back when the seek in progress completes, but not if it is cancelled. */
   onArrival(callback: () => void): void {
     this.#onArrival = callback;
   }
@@ -210,14 +214,14 @@ export class Session {
     return !engine.yielded();
   }
 
-  /** Returns true if the move has arrived. */
+  /** Runs for one time slice. Returns true if the seek is complete. */
   #runSlices(slice: (engine: Engine) => boolean): boolean {
     const deadlineMs = performance.now() + SLICE_MS;
     while (this.read(slice) === false) if (performance.now() > deadlineMs) return false;
     return true;
   }
 
-  #goOn(slice: (engine: Engine) => boolean, shownMs: number): void {
+  #scheduleSlice(slice: (engine: Engine) => boolean, shownMs: number): void {
     const isFirst = !this.isComputing;
     this.#nextSlice = this.#screen.setTimeout(() => {
       if (this.#runSlices(slice)) {
@@ -227,7 +231,7 @@ export class Session {
         return;
       }
       const isDue = performance.now() > shownMs + PROGRESS_MS;
-      this.#goOn(slice, isDue ? performance.now() : shownMs);
+      this.#scheduleSlice(slice, isDue ? performance.now() : shownMs);
       if (isDue) this.moved();
     }, 0);
     this.clock.follow();
@@ -272,7 +276,7 @@ export class Session {
     else this.seek(timeUs < 1000 ? 0 : wholeUs - 1);
   }
 
-  /** Starts over from the text after the engine failed. */
+  /** Restarts from a scenario after the engine has failed. */
   revive(text: string): void {
     this.stopped = "";
     this.lastText = text;
@@ -296,7 +300,7 @@ export class Session {
   #world(): World {
     return {
       time: () => this.read((engine) => engine.time()) ?? this.clock.now,
-      // A ghost that fades in the rack is a change, too; and nothing comes after the end.
+      // A removed entry fading from the log table also needs a redraw, as does the end of the run.
       nextTime: () =>
         this.read((engine) =>
           Math.min(
@@ -319,7 +323,7 @@ export class Session {
     };
   }
 
-  /** The time of the next `at` line. A caption falls due then, although it is no event. */
+  /** The time of the next `at` line. A caption may be due then, even though it is not an event. */
   #nextLine(engine: Engine): number {
     const { revision } = this;
     if (this.#lineTimes?.revision !== revision) {
@@ -330,7 +334,7 @@ export class Session {
     return this.#lineTimes.times.find((time) => time > now) ?? Infinity;
   }
 
-  /** Another instant, or another text: nothing may glide. */
+  /** Updates the clock, the narrator and the listener after a seek or an edit. */
   protected moved(pick?: (headline: Headline) => boolean): void {
     this.clock.follow();
     this.narrator.reset(pick);

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { type Seekable, seekInSlices } from "./sliced-seek.js";
 
-test("the clock of a slow way is there before it goes on", () => {
+test("a sliced seek moves the clock to its target before releasing it", () => {
   vi.useFakeTimers();
   let [engineUs, held, released] = [0, false, -1];
   const engine = {

@@ -1,5 +1,5 @@
-// Seeks in slices of time. A widget runs strangers' scenarios, and the page around it must stay
-// responsive whatever they contain.
+// Seeks in time slices. A widget runs untrusted scenarios, and the host page must stay responsive
+// whatever they contain.
 
 import type { Clock } from "./clock.js";
 import type { Engine } from "./interface.js";
@@ -15,8 +15,8 @@ export interface Seekable {
 }
 
 /**
- * Moves a run to an instant, through violations; synchronously if one slice is enough. Gives up
- * when `isWanted` turns false, and calls `arrived` otherwise.
+ * Seeks without stopping at violations, synchronously if one slice is enough. Gives up when
+ * `isWanted` turns false, and calls `arrived` otherwise.
  */
 export function seekInSlices(
   session: Seekable,

@@ -1,5 +1,5 @@
-// What the page shows of a run between two events: read from the engine in one go, at most
-// ten times a second. Plain data, no page.
+// A snapshot of the run's state for the page's text, as plain data. It is read from the engine in
+// one call, at most ten times a second.
 
 import type {
   ActionView,
@@ -12,7 +12,7 @@ import type {
 } from "./interface.js";
 import type { Session } from "./session.js";
 
-/** Everything that is text on the page. */
+/** Everything that the page shows as text. */
 export interface View {
   readonly text: string;
   readonly description: Description;
@@ -31,7 +31,7 @@ export interface View {
   readonly ended: boolean;
 }
 
-/** Reads a view; nothing when the engine has stopped. What only the text decides is kept. */
+/** Reads a view, reusing what depends only on the scenario. Undefined if the engine has stopped. */
 export function readView(session: Session, before: View | undefined): View | undefined {
   return session.read((engine) => {
     const violation = engine.violation();

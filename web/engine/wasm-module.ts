@@ -20,7 +20,7 @@ export async function compileModule(
     return WebAssembly.compile(isGzipped ? await gunzip(local) : local);
   }
   try {
-    // The dev server gives only a path, which another site's page would look for on its own server.
+    // The dev server gives a relative URL, which a host page would resolve against its own origin.
     const address = import.meta.env.DEV ? new URL(url, import.meta.url) : url;
     const response = await fetch(address, { credentials: "same-origin" });
     if (!response.ok) throw new NotFetched(texts.engineNotFetched(response.status));
@@ -31,7 +31,7 @@ export async function compileModule(
       return await WebAssembly.compileStreaming(response);
     return await WebAssembly.compile(await response.arrayBuffer());
   } catch (error: unknown) {
-    // This is how a broken connection is reported, before or during the download.
+    // `fetch` reports a broken connection as a TypeError, before or during the download.
     throw error instanceof TypeError ? new NotFetched(error.message, { cause: error }) : error;
   }
 }
@@ -46,8 +46,10 @@ async function countBytes({ body }: Response, received: (bytes: number) => void)
   }
 }
 
-/** The bytes behind a `data:` or `file:` address. `fetch` is no use for these: a page's content
- * security policy may forbid the first, and Node cannot fetch the second. */
+/**
+ * Reads a `data:` or `file:` URL without `fetch`, because a page's content security policy may
+ * forbid fetching the first, and Node cannot fetch the second.
+ */
 export function moduleWithoutNetwork(url: string): Uint8Array<ArrayBuffer> | undefined {
   if (url.startsWith("data:")) {
     const binary = atob(url.slice(url.indexOf(",") + 1));
@@ -65,7 +67,7 @@ function gunzip(bytes: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer> {
   return new Response(stream).arrayBuffer();
 }
 
-/** What is needed of Node. */
+/** The part of Node's `process` that is used here. */
 interface NodeProcess {
   getBuiltinModule(name: "node:fs"): { readFileSync(url: URL): Uint8Array<ArrayBuffer> };
 }

@@ -1,9 +1,9 @@
-// A worker that answers one request after the other. A page may not start the worker of another
-// origin: then by a blob that imports it. Who hires one has the page itself do the work where
-// that fails, too.
+// A request-reply client for a web worker. A page cannot start a worker from another origin, so in
+// that case it starts a blob that imports the script. If that fails too, the caller may do the work
+// on the main thread.
 
-/** A worker that has not begun by then is taken for one that never will. */
-const PATIENCE_MS = 10_000;
+/** A worker that has not replied to its first message by then is assumed to have failed. */
+const START_TIMEOUT_MS = 10_000;
 
 /** Starts a worker. */
 export type Start = () => Worker;
@@ -36,33 +36,33 @@ export class WorkerClient<Request, Answer> {
   }
 }
 
-/** Starts the first worker of a script, and says how more of its kind start. */
+/** Starts the first worker for a script. Also returns a function that starts more of them. */
 export async function firstWorker<Request, Answer>(
   url: string,
-  beginning: Request,
+  firstRequest: Request,
 ): Promise<[WorkerClient<Request, Answer>, Start]> {
   const fromHere = startOf(url);
   try {
-    return [await begun(fromHere, beginning), fromHere];
+    return [await begun(fromHere, firstRequest), fromHere];
   } catch {
     const script = `import ${JSON.stringify(new URL(url, import.meta.url).href)};`;
     const blob = new Blob([script], { type: "text/javascript" });
     const byBlob = startOf(URL.createObjectURL(blob));
-    return [await begun(byBlob, beginning), byBlob];
+    return [await begun(byBlob, firstRequest), byBlob];
   }
 }
 
 /** Starts a worker and waits for its answer to the first message. */
 export async function begun<Request, Answer>(
   start: Start,
-  beginning: Request,
+  firstRequest: Request,
 ): Promise<WorkerClient<Request, Answer>> {
   const client = new WorkerClient<Request, Answer>(start());
-  const late = new Promise<never>((_resolve, reject) => {
-    setTimeout(() => reject(new Error("The worker did not start.")), PATIENCE_MS);
+  const timeout = new Promise<never>((_resolve, reject) => {
+    setTimeout(() => reject(new Error("The worker did not start.")), START_TIMEOUT_MS);
   });
   try {
-    await Promise.race([client.ask(beginning), late]);
+    await Promise.race([client.ask(firstRequest), timeout]);
     return client;
   } catch (error: unknown) {
     client.dismiss();
@@ -70,7 +70,7 @@ export async function begun<Request, Answer>(
   }
 }
 
-/** How much to ask for next, so that it takes as long as it should. */
+/** The next batch size, scaled to take about `sliceMs`. It grows at most fourfold at a time. */
 export function paced(count: number, tookMs: number, sliceMs: number): number {
   const wanted = Math.round((count * sliceMs) / Math.max(tookMs, 1));
   return Math.max(1, Math.min(wanted, 4 * count));

@@ -1,4 +1,4 @@
-// Starts as many workers of one script as the machine has room for.
+// Starts a pool of workers, sized to the machine's cores.
 
 import { begun, firstWorker } from "./worker-client.js";
 import type { WorkerClient } from "./worker-client.js";
@@ -6,13 +6,13 @@ import type { WorkerClient } from "./worker-client.js";
 /** Starts a worker for each core but one, up to `most`. It fails only if none starts. */
 export async function startWorkers<Request, Answer>(
   url: string,
-  beginning: Request,
+  firstRequest: Request,
   most = Infinity,
 ): Promise<WorkerClient<Request, Answer>[]> {
-  const [first, start] = await firstWorker<Request, Answer>(url, beginning);
+  const [first, start] = await firstWorker<Request, Answer>(url, firstRequest);
   const count = Math.max(1, Math.min(most, (navigator.hardwareConcurrency || 2) - 1));
   const others = await Promise.allSettled(
-    Array.from({ length: count - 1 }, () => begun<Request, Answer>(start, beginning)),
+    Array.from({ length: count - 1 }, () => begun<Request, Answer>(start, firstRequest)),
   );
   return [first, ...others.flatMap((one) => (one.status === "fulfilled" ? [one.value] : []))];
 }

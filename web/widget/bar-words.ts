@@ -1,6 +1,7 @@
-// Where the words of a bar stand: in it, behind it, or nowhere. They are never cut.
+// Positions the label of a history bar: inside the bar, after it, or not at all. Labels are never
+// truncated.
 
-/** A letter of the monospaced face at 12 px. */
+/** The width of one character of the monospace font at 12 px. */
 const LETTER_PX = 7.3;
 const MARGIN_PX = 7;
 
@@ -8,7 +9,10 @@ export function wordsWidth(words: string): number {
   return words.length * LETTER_PX + MARGIN_PX;
 }
 
-/** From the left end of a bar of this width, px; `free` is how far the next bar is from there. */
+/**
+ * The label's offset from the bar's left edge in px, or undefined if it does not fit. `free` is the
+ * distance from that edge to the next bar.
+ */
 export function wordsX(words: string, width: number, free: number): number | undefined {
   const wanted = wordsWidth(words);
   if (MARGIN_PX + wanted <= width) return MARGIN_PX;

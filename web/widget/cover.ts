@@ -1,5 +1,5 @@
-// What a tag with `load="play"` shows in place of a player: its picture, and a bar with a play button.
-// It needs no engine.
+// The placeholder that an element with `load="play"` shows instead of a player: its picture, and a
+// bar with a play button. It needs no engine.
 
 import * as texts from "#texts";
 import { HostTheme } from "../shared/theme.js";
@@ -24,7 +24,7 @@ export const COVER_STYLE = `.box:has(>.cover){height:auto}
 .cover~.progress{bottom:52px}
 @media print{.start{display:none}}`;
 
-/** What a cover needs of its tag. */
+/** What a cover needs from its element. */
 export interface CoverHost {
   readonly element: HTMLElement;
   readonly fallback: HTMLSlotElement;
@@ -33,7 +33,6 @@ export interface CoverHost {
   play(): void;
 }
 
-/** The cover of one tag. */
 export class Cover {
   readonly #frame = document.createElement("div");
   readonly #button: HTMLButtonElement;
@@ -79,7 +78,7 @@ export class Cover {
     this.#theme.close();
   }
 
-  /** A page that follows the system's colour scheme has changed its colours. */
+  /** The host page may follow the system's colour scheme, so read its colours again. */
   readonly #onSystem = (): void => this.#theme.read();
 
   #find(selector: string): HTMLElement {

@@ -1,7 +1,7 @@
-// The custom element `<happens-before>`: what is written in the tag, when anything is fetched, and
-// the commands and events that a page relies on. It is loaded wherever the tag stands, so it is
-// small; what plays is fetched when the tag comes near the viewport, or with `load="play"` when it
-// is about to play. Can be imported where there is no page.
+// The custom element `<happens-before>`: its attributes, its lazy loading, and its public methods
+// and events. Every embedding page loads this module, so it is kept small. The player and the
+// engine are fetched when the element nears the viewport, or with `load="play"` when it is about to
+// play. The module can be imported without a DOM.
 
 import * as texts from "#texts";
 import type { CheckView } from "../engine/interface.js";
@@ -16,10 +16,10 @@ import { BadTag, readSettings, waitsForPlay, withSeed } from "./settings.js";
 import type { Controls, Settings } from "./settings.js";
 import { checkLength, fetchText, readContent } from "./source.js";
 
-/** Fetching begins so far before the tag is seen. */
-const NEAR = "200px";
+/** Loading starts when the element is within this distance of the viewport. */
+const LOAD_MARGIN = "200px";
 
-/** Enough until the player brings its own. */
+/** The styles that are needed before a player has loaded. */
 const STYLE = `:host{display:block}:host([hidden]){display:none}
 .box{height:calc(var(--hb-height) + var(--hb-extra-height,0px))}.box:has(.note,.refusal){height:auto}.box:has(>slot){overflow:auto}
 .note{margin:0 0 8px;padding:8px 12px;border:1px solid;border-radius:8px;font:14px/20px var(--hb-font,system-ui,sans-serif);overflow-wrap:anywhere}
@@ -27,11 +27,11 @@ const STYLE = `:host{display:block}:host([hidden]){display:none}
 ${LOADING_STYLE}
 ${COVER_STYLE}`;
 
-/** What the events of the tag carry. */
+/** Maps the name of each of the element's events to its type. */
 export type HappensBeforeEventMap = { [K in keyof Told]: CustomEvent<Told[K]> };
 
-/** The events of the tag have types of their own. */
-interface Heard {
+/** An overload of `addEventListener` with the types of the element's events. */
+interface TypedListeners {
   addEventListener<K extends keyof HappensBeforeEventMap>(
     type: K,
     listener: (event: HappensBeforeEventMap[K]) => unknown,
@@ -39,8 +39,9 @@ interface Heard {
   ): void;
 }
 
-/** Without a page there is nothing to be an element of. */
-const Base: new () => Heard & HTMLElement = Reflect.get(globalThis, "HTMLElement") ?? Object;
+/** Falls back to `Object` where there is no DOM, as in server-side rendering. */
+const Base: new () => TypedListeners & HTMLElement =
+  Reflect.get(globalThis, "HTMLElement") ?? Object;
 
 const RUN_ATTRIBUTES = ["scenario", "src", "seed", "at"];
 const OTHER_ATTRIBUTES = ["controls", "view", "autoplay", "loop", "load", "theme", "height"];
@@ -85,9 +86,9 @@ export class HappensBefore extends Base {
   static readonly observedAttributes = [...RUN_ATTRIBUTES, ...OTHER_ATTRIBUTES];
 
   readonly #root = this.attachShadow({ mode: "open", slotAssignment: "manual" });
-  readonly #box = furnish(this.#root);
+  readonly #box = createBox(this.#root);
   readonly #fallback = document.createElement("slot");
-  /** The text that was set by a script, or read last. */
+  /** The scenario that a script set, or else the one that was loaded last. */
   #text: string | undefined;
   #isSet = false;
   #player: Player | undefined;
@@ -96,20 +97,24 @@ export class HappensBefore extends Base {
   /** A script has asked for something that needs the engine, so the tag does not wait for Play. */
   #isScripted = false;
   /** Commands given while the player or the scenario is being fetched. */
-  #waiting: ((controller: Controller) => void)[] = [];
-  /** The run that is being fetched, as the tag names it; empty if it names none yet. */
+  #queuedCommands: ((controller: Controller) => void)[] = [];
+  /** The `#runKey` of the run that is being fetched. */
   #loadingRun = "";
-  #sight: IntersectionObserver | undefined;
-  #content: MutationObserver | undefined;
-  /** Grows with everything that makes what is being fetched useless. */
-  #turn = 0;
-  /** It has come near, or was told to do something. */
+  #viewportObserver: IntersectionObserver | undefined;
+  #contentObserver: MutationObserver | undefined;
+  /** Incremented to invalidate any load in progress. */
+  #generation = 0;
+  /** Loading has been triggered, by nearing the viewport or by a command. */
   #isOpen = false;
   #isLoading = false;
-  /** The run as it was when its player was closed; of one that had not begun or was over it is not
-   * said whether it played. */
-  #left: { text: string; timeUs: number; playing: boolean | undefined } | undefined;
-  /** Whether `ready` has been told of this run; an end at which it opened waits for that. */
+  /**
+   * The run's state when its player was closed, for resuming it. `playing` is undefined if the run
+   * had not started or had already ended.
+   */
+  #savedRun: { text: string; timeUs: number; playing: boolean | undefined } | undefined;
+  /**
+   * Whether `ready` has fired for this run. If it opens at its end, `end` is deferred until then.
+   */
   #isReady = false;
   #earlyEnd: (() => void) | undefined;
 
@@ -127,12 +132,16 @@ export class HappensBefore extends Base {
     };
   }
 
-  // ---- What can be asked ------------------------------------------------------------------
+  // ---- Public properties and methods --------------------------------------------------------
 
   /** The scenario's text. Setting it loads a new run. */
   get scenario(): string {
     return (
-      this.#current?.controller.scenario ?? this.#left?.text ?? this.#written ?? this.#text ?? ""
+      this.#current?.controller.scenario ??
+      this.#savedRun?.text ??
+      this.#inlineScenario ??
+      this.#text ??
+      ""
     );
   }
 
@@ -145,7 +154,7 @@ export class HappensBefore extends Base {
 
   /** The current time in simulated µs. Setting it seeks. */
   get time(): number {
-    return this.#controller?.time ?? this.#left?.timeUs ?? 0;
+    return this.#controller?.time ?? this.#savedRun?.timeUs ?? 0;
   }
 
   set time(time: number) {
@@ -175,70 +184,70 @@ export class HappensBefore extends Base {
   /** Starts playback. Commands are queued until the run has loaded. The queue is dropped if the
    * scenario is invalid or replaced, `controls` changes, or the element is removed. */
   play(): void {
-    this.#ask((controller) => controller.play());
+    this.#runOrQueue((controller) => controller.play());
   }
 
   /** Pauses playback. */
   pause(): void {
-    this.#ask((controller) => controller.pause());
+    this.#runOrQueue((controller) => controller.pause());
   }
 
   /** Goes to a time in simulated µs. */
   seek(time: number): void {
     if (typeof time === "number" && !Number.isNaN(time))
-      this.#ask((controller) => controller.seek(time));
+      this.#runOrQueue((controller) => controller.seek(time));
     else tell(this, "error", { message: texts.isNotATime(asText(time)), diagnostics: [] });
   }
 
   /** Steps one event forward. */
   step(): void {
-    this.#ask((controller) => controller.step());
+    this.#runOrQueue((controller) => controller.step());
   }
 
   /** Steps one event back. */
   stepBack(): void {
-    this.#ask((controller) => controller.stepBack());
+    this.#runOrQueue((controller) => controller.stepBack());
   }
 
   /** Performs an action such as `crash leader` now, by adding a line to the scenario. An invalid
    * action fires an `error` event. */
   apply(action: string): void {
-    this.#ask((controller) => controller.apply(asText(action)));
+    this.#runOrQueue((controller) => controller.apply(asText(action)));
   }
 
-  // ---- In the page --------------------------------------------------------------------------
+  // ---- Lifecycle ----------------------------------------------------------------------------
 
   /** @ignore */
   connectedCallback(): void {
-    this.#keepSetBefore("scenario");
-    this.#keepSetBefore("time");
+    this.#upgradeProperty("scenario");
+    this.#upgradeProperty("time");
     this.#contentChanged();
     try {
       const settings = this.#read();
-      // Elsewhere on the page the text around it may have another colour.
+      // The element may have moved to a part of the page with another text colour.
       this.#player?.set(settings);
     } catch {
-      // What is wrong in the tag is told when it is to play.
+      // An invalid attribute is reported when the run loads.
     }
-    this.#content ??= new MutationObserver(() => {
+    this.#contentObserver ??= new MutationObserver(() => {
       this.#contentChanged();
       if (this.#isOpen) return;
       // The cover's link depends on the content, which arrives after the tag while a page is parsed.
       this.#uncover();
       this.#prepare();
     });
-    this.#content.observe(this, { childList: true, characterData: true, subtree: true });
+    this.#contentObserver.observe(this, { childList: true, characterData: true, subtree: true });
     if (!this.#player) this.#prepare();
   }
 
   /** @ignore */
   disconnectedCallback(): void {
-    this.#sight?.disconnect();
-    this.#content?.disconnect();
-    // Who only moves is back at once.
+    this.#viewportObserver?.disconnect();
+    this.#contentObserver?.disconnect();
+    // An element that is only being moved is reconnected before this microtask runs.
     queueMicrotask(() => {
       if (this.isConnected) return;
-      this.#leave();
+      this.#closePlayer();
       this.#isOpen = false;
     });
   }
@@ -255,14 +264,14 @@ export class HappensBefore extends Base {
       const settings = this.#settings();
       if (settings) this.#player.set(settings);
     } else if (this.#isOpen) {
-      // Another player goes on with the run, or a mistake in the tag is mended.
-      this.#leave();
+      // Either `controls` needs another player, or an invalid attribute may have been fixed.
+      this.#closePlayer();
       this.#open();
     } else if (this.isConnected) this.#prepare();
   }
 
-  /** A property that was set before the tag was known hides the one that it has now. */
-  #keepSetBefore(name: "scenario" | "time"): void {
+  /** A property set before the element was upgraded shadows the accessor, so set it again. */
+  #upgradeProperty(name: "scenario" | "time"): void {
     if (!Object.hasOwn(this, name)) return;
     const value: unknown = Reflect.get(this, name);
     Reflect.deleteProperty(this, name);
@@ -282,36 +291,36 @@ export class HappensBefore extends Base {
     return this.#player?.controller;
   }
 
-  /** The player, unless another text is on its way to it. */
+  /** The player, unless a new scenario is being loaded for it. */
   get #current(): Player | undefined {
     return this.#isLoading ? undefined : this.#player;
   }
 
-  /** The text that the tag says; nothing where that stands in a file. */
-  get #written(): string | undefined {
+  /** The scenario given inline or by a script. Undefined if it has to be fetched from `src`. */
+  get #inlineScenario(): string | undefined {
     if (this.#isSet) return this.#text;
     const own = this.getAttribute("scenario");
     return own ?? (this.hasAttribute("src") ? undefined : (readContent(this).text ?? ""));
   }
 
-  #ask(command: (controller: Controller) => void): void {
+  #runOrQueue(command: (controller: Controller) => void): void {
     const player = this.#current;
-    if (player && this.#waiting.length === 0) {
+    if (player && this.#queuedCommands.length === 0) {
       command(player.controller);
       return;
     }
-    this.#waiting.push(command);
-    // Whoever gives commands wants them done, in sight or not.
+    this.#queuedCommands.push(command);
+    // A command loads the run even if the element is off screen.
     if (!this.#player && this.isConnected && !this.#isLoading) this.#open();
   }
 
-  #leave(): void {
-    this.#turn += 1;
+  #closePlayer(): void {
+    this.#generation += 1;
     const player = this.#current;
     if (player) {
       const { scenario: text, time: timeUs, playing, ended } = player.controller;
       const isUnderWay = this.#isReady && !ended;
-      this.#left = { text, timeUs, playing: isUnderWay ? playing : undefined };
+      this.#savedRun = { text, timeUs, playing: isUnderWay ? playing : undefined };
     }
     this.#player?.close();
     this.#isLoading = false;
@@ -329,18 +338,18 @@ export class HappensBefore extends Base {
       const settings = this.#read();
       this.#showCover(settings);
       const { matches: reducedMotion } = window.matchMedia("(prefers-reduced-motion: reduce)");
-      waits = !this.#isScripted && !this.#left && waitsForPlay(settings, reducedMotion);
+      waits = !this.#isScripted && !this.#savedRun && waitsForPlay(settings, reducedMotion);
     } catch {
       // An invalid attribute is reported when the tag comes near the viewport.
     }
-    this.#sight ??= new IntersectionObserver(
+    this.#viewportObserver ??= new IntersectionObserver(
       (entries) => {
         if (entries.some((entry) => entry.isIntersecting)) this.#open();
       },
-      { rootMargin: NEAR },
+      { rootMargin: LOAD_MARGIN },
     );
-    if (waits) this.#sight.disconnect();
-    else this.#sight.observe(this);
+    if (waits) this.#viewportObserver.disconnect();
+    else this.#viewportObserver.observe(this);
   }
 
   /** From now on the tag loads as if it had no `load` attribute. */
@@ -373,12 +382,12 @@ export class HappensBefore extends Base {
   }
 
   #writtenRun(): LinkedRun | undefined {
-    const text = this.#written;
+    const text = this.#inlineScenario;
     const { seed, atUs } = this.#read();
     return text ? { text: withSeed(text, seed), timeUs: atUs, digest: "" } : undefined;
   }
 
-  /** Whether the keyboard focus is on a button of the cover or of a note, which is about to go. */
+  /** Whether the keyboard focus is on a button of the cover or of a note, about to be removed. */
   get #hasFocus(): boolean {
     return this.#root.activeElement?.matches(".cover *, .note *") ?? false;
   }
@@ -386,21 +395,21 @@ export class HappensBefore extends Base {
   // ---- Opening a run ------------------------------------------------------------------------
 
   #reopen(): void {
-    this.#left = undefined;
+    this.#savedRun = undefined;
     // Commands belong to the run that was loading when they were given.
-    if (this.#isLoading && this.#loadingRun !== "" && this.#loadingRun !== this.#namedRun)
-      this.#waiting = [];
+    if (this.#isLoading && this.#loadingRun !== "" && this.#loadingRun !== this.#runKey)
+      this.#queuedCommands = [];
     if (this.#isOpen) this.#open();
   }
 
-  /** Tells runs apart; empty while the tag has no scenario, or may not be parsed to its end. */
-  get #namedRun(): string {
-    const source = this.#written ?? this.getAttribute("src") ?? "";
+  /** Identifies the run. Empty if the element has no scenario yet, or may not be fully parsed. */
+  get #runKey(): string {
+    const source = this.#inlineScenario ?? this.getAttribute("src") ?? "";
     const isPartial = document.readyState === "loading" && !this.#isSet;
     return source === "" || isPartial ? "" : `${this.getAttribute("seed")} ${source}`;
   }
 
-  /** Reads the tag, and takes the room that the run needs: nothing moves when it comes. */
+  /** Reads the attributes and reserves the height, so that the page does not shift on loading. */
   #read(): Settings {
     const settings = readSettings((name) => this.getAttribute(name));
     this.#box.style.setProperty("--hb-height", `${settings.heightPx}px`);
@@ -411,35 +420,35 @@ export class HappensBefore extends Base {
     try {
       return this.#read();
     } catch (error: unknown) {
-      this.#refuse(error);
+      this.#showFailure(error);
       return undefined;
     }
   }
 
   #open(): void {
-    this.#sight?.disconnect();
+    this.#viewportObserver?.disconnect();
     this.#isOpen = true;
     const settings = this.#settings();
-    this.#turn += 1;
+    this.#generation += 1;
     this.#isLoading = settings !== undefined;
-    this.#loadingRun = this.#namedRun;
+    this.#loadingRun = this.#runKey;
     if (settings === undefined) return;
     if (!this.#player) this.#showCover(settings);
-    void this.#load(settings.controls, this.#turn);
+    void this.#load(settings.controls, this.#generation);
   }
 
-  async #load(controls: Controls, turn: number): Promise<void> {
+  async #load(controls: Controls, generation: number): Promise<void> {
     try {
       const [text, make] = await Promise.all([
         this.#readText().then((read) => loadWithProgress(read, this.#box)),
         playerFor(controls),
       ]);
-      if (turn !== this.#turn) return;
-      // Some of it may have changed meanwhile.
+      if (generation !== this.#generation) return;
+      // The attributes may have changed during the download.
       const settings = this.#read();
       this.#isLoading = false;
-      if (!this.#left) this.#text = text;
-      const { timeUs = settings.atUs, playing = settings.autoplay } = this.#left ?? {};
+      if (!this.#savedRun) this.#text = text;
+      const { timeUs = settings.atUs, playing = settings.autoplay } = this.#savedRun ?? {};
       this.#isReady = false;
       this.#earlyEnd = undefined;
       const hadFocus = this.#hasFocus;
@@ -448,18 +457,18 @@ export class HappensBefore extends Base {
       player.set(settings);
       player.open(withSeed(text, settings.seed), { timeUs, playing });
       if (hadFocus) player.focus();
-      for (const command of this.#waiting.splice(0)) command(player.controller);
+      for (const command of this.#queuedCommands.splice(0)) command(player.controller);
     } catch (error: unknown) {
-      if (turn === this.#turn) this.#refuse(error);
+      if (generation === this.#generation) this.#showFailure(error);
     }
   }
 
   async #readText(): Promise<string> {
     if (document.readyState === "loading")
-      // What stands between the tags may still be on its way.
+      // The element's children may not have been parsed yet.
       await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
-    if (this.#left) return this.#left.text;
-    const written = this.#written;
+    if (this.#savedRun) return this.#savedRun.text;
+    const written = this.#inlineScenario;
     return written === undefined ? fetchText(this.getAttribute("src") ?? "") : checkLength(written);
   }
 
@@ -472,13 +481,15 @@ export class HappensBefore extends Base {
       hasPoster: this.#fallback
         .assignedElements()
         .some((shown) => shown.matches("img,svg,:has(img,svg)")),
-      tell: (name, detail) => this.#pass(name, detail),
+      tell: (name, detail) => this.#forward(name, detail),
       miss: (message) => this.#note(message, true),
     };
   }
 
-  /** `ready` comes first: what lies before the instant at which a run opens is no news. */
-  #pass<K extends keyof Told>(name: K, detail: Told[K]): void {
+  /**
+   * Forwards a player's event. Before `ready`, `end` is deferred and all but errors are dropped.
+   */
+  #forward<K extends keyof Told>(name: K, detail: Told[K]): void {
     const now = (): void => tell(this, name, detail);
     this.#isReady ||= name === "ready";
     if (this.#isReady || name === "error") now();
@@ -486,30 +497,30 @@ export class HappensBefore extends Base {
     if (name === "ready") this.#earlyEnd?.();
   }
 
-  /** What cannot be played is said over what stands between the tags. */
-  #refuse(error: unknown): void {
+  /** Closes the player, and shows the error above the fallback content. */
+  #showFailure(error: unknown): void {
     const isBad = error instanceof BadTag;
-    if (isBad) this.#waiting = [];
+    if (isBad) this.#queuedCommands = [];
     else console.error("happens-before:", error);
     const hadFocus = this.#hasFocus;
-    this.#leave();
+    this.#closePlayer();
     this.#note(isBad ? error.message : texts.cannotPlayHere, !isBad);
     if (hadFocus) this.#box.querySelector("button")?.focus({ preventScroll: true });
   }
 
-  /** Says it over all that is there. What a network may have kept away can be tried again. */
-  #note(message: string, again: boolean): void {
+  /** Shows an error at the top and fires `error`. `canRetry` adds a button to try again. */
+  #note(message: string, canRetry: boolean): void {
     const note = document.createElement("p");
     note.className = "note";
     note.setAttribute("role", "alert");
     note.append(message);
-    if (again) {
+    if (canRetry) {
       const button = document.createElement("button");
       button.append(texts.tryAgain);
       button.addEventListener("click", () => {
-        this.#leave();
+        this.#closePlayer();
         this.#open();
-        if (this.#waiting.length > 0) this.#cover?.showStarting();
+        if (this.#queuedCommands.length > 0) this.#cover?.showStarting();
         this.#cover?.focus();
       });
       note.append(" ", button);
@@ -520,8 +531,8 @@ export class HappensBefore extends Base {
   }
 }
 
-/** The box that a player lives in, with what it looks like before there is one. */
-function furnish(root: ShadowRoot): HTMLElement {
+/** Creates the player's container, and installs the initial styles. */
+function createBox(root: ShadowRoot): HTMLElement {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(STYLE);
   root.adoptedStyleSheets = [sheet];
@@ -531,7 +542,7 @@ function furnish(root: ShadowRoot): HTMLElement {
   return box;
 }
 
-/** As the properties of other elements take whatever they are given: the engine would not. */
+/** Coerces a value to a string, as built-in elements do. The engine accepts only strings. */
 const asText = (value: unknown): string => String(value);
 
 function tell<K extends keyof Told>(tag: HTMLElement, name: K, detail: Told[K]): void {

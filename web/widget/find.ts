@@ -1,6 +1,6 @@
-// What stands in a player's own markup, found by its selector.
+// Looks up required elements in a player's own markup.
 
-/** The element that a selector names. Throws when the markup lacks it. */
+/** Returns the element that matches a selector. Throws if it is missing or of the wrong type. */
 export function find<E extends Element>(
   box: ParentNode,
   selector: string,

@@ -1,5 +1,4 @@
-// The whole player of the page inside a tag: everything that can be done to a run, with a press or
-// a hand on the stage.
+// Embeds the playground's full player in the element, for `controls="full"`.
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
@@ -15,7 +14,7 @@ import { refusal, STYLE } from "./words.js";
 
 const NAME = "happens-before-full";
 
-/** Makes the full player of a tag. */
+/** Creates the full player for an element. */
 export function makeFull(tag: Tag): Player {
   if (customElements.get(NAME) === undefined) customElements.define(NAME, HappensBefore);
   return new FullPlayer(tag);
@@ -23,7 +22,7 @@ export function makeFull(tag: Tag): Player {
 
 const EVENTS = ["ready", "event", "verdict", "end", "error"] as const;
 
-/** The page's player in the place of the small one. */
+/** Adapts the playground's player to the `Player` interface. */
 class FullPlayer implements Player {
   readonly #tag: Tag;
   readonly #inner: HappensBefore;
@@ -39,10 +38,10 @@ class FullPlayer implements Player {
     });
     for (const name of EVENTS)
       this.#inner.addEventListener(name, (event) => {
-        // Whoever listens to errors of the page around is not to hear of mistakes in a text.
+        // A scenario's errors must not reach the host page's global error handlers.
         event.stopPropagation();
         if (!(event instanceof CustomEvent)) return;
-        if (name === "error") this.#refuse(event.detail);
+        if (name === "error") this.#showErrors(event.detail);
         tag.tell(name, event.detail);
       });
     tag.box.replaceChildren(this.#inner);
@@ -63,9 +62,9 @@ class FullPlayer implements Player {
   set({ views, theme, loop, atUs }: Settings): void {
     this.controller.replay = { fromUs: atUs, loop };
     this.#theme.set(theme);
-    // What clients saw stands in its time line in any case.
+    // `history` needs no panel, because the timeline always shows the clients' operations.
     this.#inner.panel = views.includes("script") || views.includes("story");
-    // Else it stays what the reader has chosen.
+    // Switch only if the attribute has changed, to preserve the reader's own choice of view.
     if (views[0] !== this.#view)
       this.#inner.show(views[0] === "spacetime" ? "space-time" : "stage");
     [this.#view] = views;
@@ -79,8 +78,8 @@ class FullPlayer implements Player {
     );
   }
 
-  /** Beside the run stands what is wrong with its text; a tag without that says it in its place. */
-  #refuse({ diagnostics }: ErrorDetail): void {
+  /** Shows the scenario's errors instead of the player, unless it has a run or a panel for them. */
+  #showErrors({ diagnostics }: ErrorDetail): void {
     const { root, box, fallback } = this.#tag;
     if (this.#inner.session || this.#inner.panel || diagnostics.length === 0) return;
     adopt(root, PICTURE_STYLE, STYLE);
@@ -88,7 +87,7 @@ class FullPlayer implements Player {
     box.replaceChildren(refusal(this.controller.scenario, diagnostics, ""), fallback, this.#inner);
   }
 
-  /** A page that goes by the system has other colours then. */
+  /** The host page may follow the system's colour scheme, so read its colours again. */
   readonly #onSystem = (): void => this.#theme.read();
 
   close(): void {

@@ -1,5 +1,5 @@
-// What the clients saw, as a picture: a row for each, a bar for each operation from its request to
-// its answer. Bars that overlap happened at the same time; the order of others is given.
+// Draws the clients' history: a row for each client, and a bar for each operation from its request
+// to its reply. Overlapping bars are concurrent operations.
 
 import { html, render, svg } from "lit/html.js";
 import type { TemplateResult } from "lit/html.js";
@@ -11,14 +11,14 @@ import { wordsWidth, wordsX } from "./bar-words.js";
 import type { Pane, PaneHost } from "./pane.js";
 import { adopt } from "./sheets.js";
 
-/** A bar of median length. */
+/** The width of a bar of median duration. */
 const BAR_PX = 112;
 const ROW_PX = 32;
 const SHORTEST_PX = 3;
-/** The picture is never longer: what lies before is left out. */
+/** The maximum width of the picture. Older operations are left out. */
 const LONGEST_PX = 20_000;
 
-/** Opens the picture in a box. */
+/** Opens the history view in a container. */
 export function openPane(host: PaneHost, box: HTMLElement): Pane {
   adopt(host.root, STYLE);
   let usPerPx = 1000;
@@ -28,12 +28,12 @@ export function openPane(host: PaneHost, box: HTMLElement): Pane {
     const medianUs = median(
       operations.map(({ invoked, returned }) => (returned ?? nowUs) - invoked),
     );
-    // Once there is something to go by, the picture keeps its measure.
+    // Fix the scale once there are enough operations, so that the picture stops resizing.
     if (operations.length < 8 && medianUs > 0) usPerPx = medianUs / BAR_PX;
     render(template(operations, nowUs, usPerPx), box);
-    const way = box.querySelector(".ways");
-    // Now is at the right end, unless somebody looks at something else.
-    if (way && !way.matches(":hover, :focus")) way.scrollLeft = way.scrollWidth;
+    const scroller = box.querySelector(".ways");
+    // Scroll to the current time, unless the user is hovering over the view or has focused it.
+    if (scroller && !scroller.matches(":hover, :focus")) scroller.scrollLeft = scroller.scrollWidth;
   };
   return {
     take: () => undefined,
@@ -56,20 +56,24 @@ function template(
   const clients = [...new Set(operations.map(({ client }) => client))].toSorted();
   const beginUs = Math.max(operations[0]?.invoked ?? 0, nowUs - LONGEST_PX * usPerPx);
   const height = clients.length * ROW_PX;
-  // From the last to the first: each knows how much room the next one of its client leaves.
+  // Go backwards, so that each bar knows how much space it has before its client's next bar.
   const free = new Map<string, number>();
   let width = (nowUs - beginUs) / usPerPx;
   const bars = operations.toReversed().map((operation) => {
     const x = (operation.invoked - beginUs) / usPerPx;
-    const long = Math.max(
+    const barWidth = Math.max(
       SHORTEST_PX,
       ((operation.returned ?? nowUs) - operation.invoked) / usPerPx,
     );
-    const words = wordsX(wordsOf(operation), long, (free.get(operation.client) ?? Infinity) - x);
+    const words = wordsX(
+      wordsOf(operation),
+      barWidth,
+      (free.get(operation.client) ?? Infinity) - x,
+    );
     free.set(operation.client, x);
     if (words !== undefined) width = Math.max(width, x + words + wordsWidth(wordsOf(operation)));
     const y = clients.indexOf(operation.client) * ROW_PX + 4;
-    return x + long < 0 ? "" : bar(operation, [x, y], long, words);
+    return x + barWidth < 0 ? "" : bar(operation, [x, y], barWidth, words);
   });
   return html`<div class="clients">
     <div aria-hidden="true">${clients.map((client) => html`<p>${client}</p>`)}</div>
@@ -83,7 +87,7 @@ function wordsOf({ request, answer, state }: OperationView): string {
   return `${request} → ${state === "ok" ? answer : state}`;
 }
 
-/** An operation; what has no answer is open at its right. */
+/** Draws one operation. Its outline is dashed if it has no reply. */
 function bar(
   operation: OperationView,
   [x, y]: readonly [number, number],

@@ -2,7 +2,10 @@
 
 import * as texts from "#texts";
 
-/** The picture fits the box. The note takes no room, and appears late, so that a quick load does not flash. */
+/**
+ * The picture fits the box. The progress note takes no space, and appears after a delay, so that a
+ * quick load does not flash.
+ */
 export const LOADING_STYLE = `.box:has(>.progress){position:relative}
 .box>slot::slotted(img){max-height:var(--hb-height);object-fit:contain}
 .progress{position:absolute;z-index:1;bottom:8px;right:8px;display:flex;gap:8px;align-items:center;padding:4px 10px;border-radius:8px;background:#1b1f27;color:#fff;outline:1px solid #fff4;font:13px/20px var(--hb-font,system-ui,sans-serif);animation:.3s step-end hb-late}

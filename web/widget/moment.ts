@@ -1,11 +1,11 @@
-// What the small player says of an instant: read from the engine in one go, at most ten times a
-// second, and no more than the tag shows. Plain data, no page.
+// A snapshot of the run's state for the minimal player, as plain data. It is read from the engine
+// in one call, at most ten times a second, and includes only what the element shows.
 
 import type { Beats, CheckView, Description, LineView, Violation } from "../engine/interface.js";
 import type { Session } from "../engine/session.js";
 import type { View } from "./settings.js";
 
-/** An instant in words. */
+/** Everything that the minimal player shows as text. */
 export interface Moment {
   readonly description: Description;
   readonly beats: Beats;
@@ -14,14 +14,14 @@ export interface Moment {
   /** Whether the headline is the statement of the violation. */
   readonly showsViolation: boolean;
   readonly ended: boolean;
-  /** When the text's faults strike, virtual µs. */
+  /** The times of the scenario's faults, in virtual µs. */
   readonly flags: readonly number[];
-  /** The text and what became of its lines; empty when it is not shown. */
+  /** The scenario and the state of its lines. Both are empty without the `script` view. */
   readonly text: string;
   readonly lines: readonly LineView[];
 }
 
-/** Reads a moment; nothing when the engine has nothing to say. */
+/** Reads the current state. Returns undefined if the engine has stopped. */
 export function readMoment(session: Session, views: readonly View[]): Moment | undefined {
   const withText = views.includes("script");
   return session.read((engine) => ({

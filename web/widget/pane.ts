@@ -1,9 +1,9 @@
-// The views of a run that are fetched when a tag asks for one.
+// The interface of the views that are loaded on demand.
 
 import type { Session } from "../engine/session.js";
 import type { Stage } from "../player/stage/stage.js";
 
-/** What such a view sees of its player. */
+/** What a pane needs from its player. */
 export interface PaneHost {
   readonly root: ShadowRoot;
   readonly session: Session | undefined;
@@ -12,13 +12,13 @@ export interface PaneHost {
   seek(timeUs: number): void;
 }
 
-/** Such a view in its box. */
+/** A view that has been opened in a container. */
 export interface Pane {
-  /** Something has happened. */
+  /** Reads new events from the engine. */
   take(): void;
-  /** Time for what need not be new in every frame. */
+  /** Updates the parts that need not change on every frame. */
   look(): void;
-  /** The clock has moved. */
+  /** Redraws after the clock has moved. */
   draw(): void;
   close(): void;
 }

@@ -1,36 +1,35 @@
-// What the tag asks of the player inside it. There are two: the minimal one, and the full one of the
-// page. Commands and events go through the `Controller` that each of them has.
+// The interface between the element and its player, which is either the minimal or the full one.
+// Commands and events go through the player's `Controller`.
 
 import type { Controller } from "../player/controller.js";
 import type { Tell } from "../engine/events.js";
 import type { Opening } from "../engine/opening.js";
 import type { Settings } from "./settings.js";
 
-/** The tag, as its player sees it. */
+/** What a player needs from its element. */
 export interface Tag {
   readonly element: HTMLElement;
-  /** Takes the styles. */
+  /** The shadow root, to which the player adds its styles. */
   readonly root: ShadowRoot;
-  /** Where the player lives: all of it is the player's. */
+  /** The player's container. The player owns all of its content. */
   readonly box: HTMLElement;
-  /** Holds what is shown until the run plays; the player puts it where the run will be. */
+  /** The slot for fallback content. The player shows it in place of the run until that plays. */
   readonly fallback: HTMLSlotElement;
-  /** Whether that is a picture, which stays until it plays. */
+  /** Whether the fallback content has a picture, which stays visible until playback starts. */
   readonly hasPoster: boolean;
   readonly tell: Tell;
-  /** Says what could not be fetched; the reader may have the player made anew. */
+  /** Reports a failed download, with a button that recreates the player. */
   miss(message: string): void;
 }
 
-/** A player. */
 export interface Player {
   readonly controller: Controller;
-  /** Plays another text. */
+  /** Opens a scenario, replacing the current one. */
   open(text: string, opening: Opening): void;
-  /** The attributes have changed. */
+  /** Applies changed attributes. */
   set(settings: Settings): void;
   /** Moves the keyboard focus to the play button. */
   focus(): void;
-  /** Leaves the page and gives all memory back. */
+  /** Removes the player from the page and frees its memory. */
   close(): void;
 }

@@ -14,7 +14,7 @@ test("reads times, views and sizes", () => {
   });
 });
 
-test("a stage has room for its words, whatever is asked for", () => {
+test("the stage gets a minimum height, whatever the attribute says", () => {
   expect(read({ height: "200" }).heightPx).toBe(300);
   expect(read({ height: "200", controls: "full" }).heightPx).toBe(420);
   expect(read({ height: "300", view: "stage spacetime story" }).heightPx).toBe(615);
@@ -50,7 +50,7 @@ test.each([
   expect(waitsForPlay(read(attributes), reducedMotion)).toBe(waits);
 });
 
-test("another seed takes the place of the text's, or stands under the protocol", () => {
+test("the seed attribute replaces the scenario's seed, or adds a seed line", () => {
   expect(withSeed("protocol raft\nseed 7 # mine\n", "9")).toBe("protocol raft\nseed 9 # mine\n");
   expect(withSeed("# a\nprotocol raft\nnodes 3\n", "9")).toBe(
     "# a\nprotocol raft\nseed 9\nnodes 3\n",

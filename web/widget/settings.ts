@@ -1,16 +1,16 @@
-// What the attributes of `<happens-before>` say, read strictly: a value that means nothing is told,
-// not guessed. Only texts in, plain data out.
+// Parses the attributes of `<happens-before>`. An invalid value is an error, and is never replaced
+// by a guess. This module does not touch the DOM.
 
 import * as texts from "#texts";
 import { protocolLineIn } from "../shared/scenario-source.js";
 
-/** What is shown of the run. */
+/** A view of the run. */
 export type View = "stage" | "spacetime" | "history" | "script" | "story";
 
-/** How much there is to press: nothing, play and scrub, or everything that can be done to a run. */
+/** Which controls are shown: none, a play button and a slider, or all of the playground's. */
 export type Controls = "none" | "minimal" | "full";
 
-/** `auto` is light or dark as the text around the tag. */
+/** `auto` chooses light or dark from the colour of the surrounding text. */
 export type Theme = "auto" | "light" | "dark";
 
 /** When the engine is fetched: as the tag comes near the viewport, or when it is about to play. */
@@ -22,37 +22,37 @@ const CONTROLS: readonly Controls[] = ["none", "minimal", "full"];
 const THEMES: readonly Theme[] = ["auto", "light", "dark"];
 
 const UNITS: Readonly<Record<string, number>> = { us: 1, ms: 1000, s: 1_000_000 };
-/** As in the scenario language. */
+/** One hour, which is also the limit in the scenario language. */
 const LATEST_US = 3_600_000_000;
 const TALLEST_PX = 10_000;
-/** With less, the labels of the stage run into each other, or another view takes its room. */
-const LEAST_PX: Readonly<Record<View, number>> = {
+/** Each view's minimum height. With less, the stage's labels overlap or another view crowds it. */
+const MIN_HEIGHT_PX: Readonly<Record<View, number>> = {
   stage: 300,
   spacetime: 210,
   history: 145,
   script: 105,
   story: 105,
 };
-const leastHeight = (views: readonly View[]): number =>
-  views.reduce((sum, view) => sum + LEAST_PX[view], 0);
-/** Room for everything that can be done to a run, and the least that it takes. */
-const LEAST_FULL_PX = 420;
+const minHeight = (views: readonly View[]): number =>
+  views.reduce((sum, view) => sum + MIN_HEIGHT_PX[view], 0);
+/** The minimum and default heights of the full player. */
+const MIN_FULL_PX = 420;
 const FULL_PX = 760;
-/** Room for one view, and for each further one; what clients saw is a few bars. */
+/** The default height for a set of views. The history alone needs only a few rows. */
 const heightFor = (views: ReadonlySet<View>): number =>
   views.has("history") && views.size === 1 ? 240 : 200 + 200 * views.size;
 
-/** A tag that says what cannot be; the message says what could stand there. */
+/** An attribute or the scenario's source is invalid. The message says what is expected. */
 export class BadTag extends Error {}
 
-/** What is written in the tag. */
+/** The element's parsed attributes. */
 export interface Settings {
-  /** Replaces that of the text. */
+  /** Overrides the scenario's seed. */
   readonly seed: string | undefined;
-  /** Where the run opens, virtual µs. */
+  /** The time at which the run opens, in virtual µs. */
   readonly atUs: number;
   readonly controls: Controls;
-  /** In their order, each once. */
+  /** In the order given, without duplicates. */
   readonly views: readonly View[];
   readonly autoplay: boolean;
   readonly loop: boolean;
@@ -81,13 +81,13 @@ export function readSettings(attribute: (name: string) => string | null): Settin
     hasHeight: value("height") !== undefined,
     heightPx: Math.max(
       heightOf(value("height")) ?? (controls === "full" ? FULL_PX : heightFor(views)),
-      views.has("stage") ? leastHeight(controls === "full" ? ["stage"] : [...views]) : 0,
-      controls === "full" ? LEAST_FULL_PX : 0,
+      views.has("stage") ? minHeight(controls === "full" ? ["stage"] : [...views]) : 0,
+      controls === "full" ? MIN_FULL_PX : 0,
     ),
   };
 }
 
-/** Whether a still picture shows all that these views do. */
+/** Whether a still picture can stand in for these views. */
 export const isPictured = (views: readonly View[]): boolean =>
   /^(?:stage|spacetime)$/.test(views.join());
 
@@ -101,13 +101,13 @@ export function waitsForPlay(settings: Settings, reducedMotion: boolean): boolea
 
 function oneOf<T extends string>(name: string, known: readonly T[], value: string): T {
   const found = known.find((word) => word === value);
-  if (found === undefined) throw wrong(name, value, texts.isOneOf(known.join(", ")));
+  if (found === undefined) throw invalidAttribute(name, value, texts.isOneOf(known.join(", ")));
   return found;
 }
 
 function seedOf(value: string | undefined): string | undefined {
   if (value !== undefined && !/^\d{1,20}$/.test(value))
-    throw wrong("seed", value, texts.isAWholeNumber);
+    throw invalidAttribute("seed", value, texts.isAWholeNumber);
   return value;
 }
 
@@ -115,25 +115,25 @@ function timeOf(value: string | undefined): number {
   if (value === undefined) return 0;
   const [, number = "", unit = ""] = /^(\d+(?:\.\d+)?)(us|ms|s)$/.exec(value) ?? [];
   const us = Math.round(Number(number) * (UNITS[unit] ?? Number.NaN));
-  if (number === "" || !(us <= LATEST_US)) throw wrong("at", value, texts.isATime);
+  if (number === "" || !(us <= LATEST_US)) throw invalidAttribute("at", value, texts.isATime);
   return us;
 }
 
 function heightOf(value: string | undefined): number | undefined {
   if (value === undefined) return undefined;
   const px = Number(/^(\d+)(?:px)?$/.exec(value)?.[1]);
-  if (!(px <= TALLEST_PX)) throw wrong("height", value, texts.isPixels);
+  if (!(px <= TALLEST_PX)) throw invalidAttribute("height", value, texts.isPixels);
   return px;
 }
 
 const LONGEST_QUOTE = 40;
 
-function wrong(name: string, value: string, right: string): BadTag {
+function invalidAttribute(name: string, value: string, expected: string): BadTag {
   const quoted = value.length > LONGEST_QUOTE ? `${value.slice(0, LONGEST_QUOTE)}…` : value;
-  return new BadTag(texts.invalidValue(name, quoted, right));
+  return new BadTag(texts.invalidValue(name, quoted, expected));
 }
 
-/** The text with another seed. */
+/** Returns the scenario with its seed replaced, adding a `seed` line if it has none. */
 export function withSeed(text: string, seed: string | undefined): string {
   if (seed === undefined) return text;
   const own = /^([ \t]*seed[ \t\u00a0]+)\S+/m;

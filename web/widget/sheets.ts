@@ -1,8 +1,8 @@
-// Styles of tags: one copy for all tags of a page.
+// Style sheets that all elements on a page share.
 
 const sheets = new Map<string, CSSStyleSheet>();
 
-/** Puts styles into a tag, unless they are there. */
+/** Adds styles to a shadow root, unless it already has them. */
 export function adopt(root: ShadowRoot, ...styles: readonly string[]): void {
   for (const style of styles) {
     const sheet = sheets.get(style) ?? new CSSStyleSheet();

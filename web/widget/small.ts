@@ -1,4 +1,4 @@
-// The minimal player: a run with a caption over it and one bar under it.
+// The minimal player: a run with a caption above it and a control bar below it.
 
 import * as texts from "#texts";
 import PICTURE_STYLE from "../generated/picture.css?inline";
@@ -27,8 +27,8 @@ import SMALL_STYLE from "./small.css?inline";
 import { StagePane, stageMarkup } from "./stage-pane.js";
 import * as words from "./words.js";
 
-const LOOK_EVERY_MS = 100;
-/** The way through a run without an end is so long at first, virtual µs. */
+const READ_EVERY_MS = 100;
+/** The slider's initial range for a run without an end, in virtual µs. */
 const SPAN_US = 10_000_000;
 
 /** Views that are fetched when a tag asks for them. */
@@ -38,14 +38,12 @@ const PANES: { [V in View]?: () => Promise<{ openPane(host: PaneHost, box: HTMLE
     history: () => import("./history-pane.js"),
   };
 
-/** Makes the minimal player of a tag. The engine must be loaded. */
+/** Creates the minimal player for an element. The engine must be loaded. */
 export const makeSmall = (tag: Tag): Player => new SmallPlayer(tag);
 
-/** What stands in the box. */
 const markup = (): string =>
   `<div class="frame"><p class="caption" part="caption"></p><div class="views"></div><div class="fallback"></div><div class="bar" part="bar">${barMarkup()}</div><div class="announcer unseen" aria-live="polite"></div><div class="probe" aria-hidden="true"></div></div>`;
 
-/** The player of one tag. */
 class SmallPlayer implements Player, PaneHost, BarHost {
   readonly controller: Controller;
   readonly #tag: Tag;
@@ -58,12 +56,12 @@ class SmallPlayer implements Player, PaneHost, BarHost {
   readonly #theme: HostTheme;
   #settings: Settings | undefined;
   #moment: Moment | undefined;
-  /** Why there is no run. */
+  /** The error that prevented the run from opening, if any. */
   #failure: Error | undefined;
-  /** Whether the run is shown, and not what stands between the tags. */
+  /** Whether the run has replaced the fallback content. */
   #shown = false;
-  #lookedMs = 0;
-  #toldMs = 0;
+  #lastReadMs = 0;
+  #lastBarUpdateMs = 0;
   #spanUs = SPAN_US;
 
   constructor(tag: Tag) {
@@ -75,8 +73,8 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#surroundings = new Surroundings(tag.element, {
       themeChanged: () => this.#restyle(),
       sightChanged: () => this.clock?.setVisible(this.#surroundings.visible),
-      // A layout may change the tag's height, which the browser reports as an error of the page
-      // if it happens within the notice of a new size.
+      // Defer the layout, because it may change the element's height. Doing that inside a
+      // ResizeObserver callback makes the browser report an error on the host page.
       sizeChanged: () => {
         window.requestAnimationFrame(() => {
           if (!this.#box.isConnected) return;
@@ -98,7 +96,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
         engaged: () => this.#show(),
         frame: (happened) => this.#frame(happened),
         jumped: () => this.#jumped(),
-        state: () => this.#look(),
+        state: () => this.#readState(),
       },
       screen,
     );
@@ -120,7 +118,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.controller.enable();
   }
 
-  // ---- What the tag, the bar and the views ask ---------------------------------------------
+  // ---- Player, PaneHost and BarHost --------------------------------------------------------
 
   get session(): Session | undefined {
     return this.controller.session;
@@ -150,7 +148,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.controller.replay = { fromUs: settings.atUs, loop: settings.loop };
     this.#theme.set(settings.theme);
     this.#openPanes();
-    this.#look();
+    this.#readState();
     this.#stage.allowGrowth(settings.views.includes("stage") && !settings.hasHeight);
   }
 
@@ -171,7 +169,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#box.remove();
   }
 
-  // ---- A run begins ------------------------------------------------------------------------
+  // ---- Opening a run -----------------------------------------------------------------------
 
   #opened(session: Session): void {
     this.#spanUs = session.read((engine) => engine.end()) ?? SPAN_US;
@@ -180,7 +178,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#openPanes();
   }
 
-  /** Fetches the views that the tag wants and that are not in the minimal player. */
+  /** Loads the requested views that are not bundled with the minimal player. */
   #openPanes(): void {
     this.#closePanes(this.#views);
     if (this.session === undefined) return;
@@ -188,9 +186,9 @@ class SmallPlayer implements Player, PaneHost, BarHost {
       if (view in PANES && !this.#panes.has(view)) void this.#openPane(view);
   }
 
-  #closePanes(but: readonly View[] = []): void {
+  #closePanes(except: readonly View[] = []): void {
     for (const [view, pane] of this.#panes) {
-      if (but.includes(view)) continue;
+      if (except.includes(view)) continue;
       pane.close();
       this.#panes.delete(view);
     }
@@ -206,7 +204,7 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#jumped();
   }
 
-  /** From now on the run is seen, and no longer what stands between the tags. */
+  /** Replaces the fallback content with the run. */
   #show(): void {
     if (this.#shown) return;
     this.#shown = true;
@@ -214,18 +212,18 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#stage.layout();
   }
 
-  // ---- What the run tells ------------------------------------------------------------------
+  // ---- Updates from the run ----------------------------------------------------------------
 
   #frame(happened: boolean): void {
     if (happened) this.#refresh();
-    if (performance.now() - this.#lookedMs >= LOOK_EVERY_MS) this.#look();
+    if (performance.now() - this.#lastReadMs >= READ_EVERY_MS) this.#readState();
     this.#draw();
   }
 
   #jumped(): void {
     this.#stage.forget();
     this.#refresh();
-    this.#look();
+    this.#readState();
     this.#draw();
   }
 
@@ -236,8 +234,8 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.controller.reportNodes(labels);
   }
 
-  #look(): void {
-    this.#lookedMs = performance.now();
+  #readState(): void {
+    this.#lastReadMs = performance.now();
     if (this.session === undefined) return;
     this.session.narrator.showsSecondLine = this.#views.includes("story");
     this.#moment = readMoment(this.session, this.#views) ?? this.#moment;
@@ -246,14 +244,14 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#render();
   }
 
-  // ---- On the page -------------------------------------------------------------------------
+  // ---- Rendering ---------------------------------------------------------------------------
 
   get #views(): readonly View[] {
     return this.#settings?.views ?? ["stage"];
   }
 
   #restyle(): void {
-    // A page that goes by the system has other colours then.
+    // The host page may follow the system's colour scheme, so read its colours again.
     this.#theme.read();
     this.clock?.setReduced(this.#surroundings.reducedMotion);
     this.#stage.readTheme();
@@ -267,17 +265,17 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     for (const pane of this.#panes.values()) pane.draw();
     const { now, moves } = session.clock;
     const nowMs = performance.now();
-    // Each change of the digits lays the page out anew.
-    if (moves && nowMs - this.#toldMs < LOOK_EVERY_MS) return;
-    this.#toldMs = nowMs;
-    // A run without an end goes on, and the way with it.
+    // Throttle the clock, because each change of its digits causes a reflow.
+    if (moves && nowMs - this.#lastBarUpdateMs < READ_EVERY_MS) return;
+    this.#lastBarUpdateMs = nowMs;
+    // Extend the slider when a run without an end passes its range.
     while (now > this.#spanUs) this.#spanUs *= 2;
     this.#bar.show(now, this.#spanUs);
   }
 
   #section(view: View): HTMLElement {
-    const there = this.#sections.get(view);
-    if (there) return there;
+    const existing = this.#sections.get(view);
+    if (existing) return existing;
     const section = document.createElement("section");
     section.className = view;
     section.part.add(view);
@@ -302,15 +300,15 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     const frame = this.#find(".frame");
     frame.classList.toggle("violated", violated);
     frame.classList.toggle("own-ground", theme !== "auto");
-    this.#refuse(frame, refused);
-    const said = this.#find(".caption");
-    said.hidden = poster;
-    if (said.textContent !== (violated ? `${texts.violatedWord} ${caption}` : caption)) {
-      said.textContent = caption;
+    this.#renderError(frame, refused);
+    const captionElement = this.#find(".caption");
+    captionElement.hidden = poster;
+    if (captionElement.textContent !== (violated ? `${texts.violatedWord} ${caption}` : caption)) {
+      captionElement.textContent = caption;
       if (violated) {
         const word = document.createElement("strong");
         word.textContent = texts.violatedWord;
-        said.prepend(word, " ");
+        captionElement.prepend(word, " ");
       }
     }
     const shown = this.#find(".views");
@@ -327,24 +325,24 @@ class SmallPlayer implements Player, PaneHost, BarHost {
     this.#bar.look({ spanUs: this.#spanUs, flags, ended });
   }
 
-  /** The text cannot be played, or the engine has stopped. */
+  /** Whether the scenario is invalid or the engine has stopped. */
   get #refused(): boolean {
     return this.#failure !== undefined || (this.session?.stopped ?? "") !== "";
   }
 
-  /** Says why there is no run, once. */
-  #refuse(frame: HTMLElement, refused: boolean): void {
+  /** Shows or removes the error. An unchanged alert is left alone, so it is announced only once. */
+  #renderError(frame: HTMLElement, refused: boolean): void {
     const before = frame.querySelector(".refusal");
     const failure = this.#failure;
-    const wrong = failure instanceof Refused ? failure.diagnostics : [];
-    const stopped = wrong.length > 0 ? "" : (failure?.message ?? this.session?.stopped ?? "");
-    const now = refused ? words.refusal(this.controller.scenario, wrong, stopped) : undefined;
+    const diagnostics = failure instanceof Refused ? failure.diagnostics : [];
+    const stopped = diagnostics.length > 0 ? "" : (failure?.message ?? this.session?.stopped ?? "");
+    const now = refused ? words.refusal(this.controller.scenario, diagnostics, stopped) : undefined;
     if (now?.textContent === before?.textContent) return;
     before?.remove();
     if (now) frame.prepend(now);
   }
 
-  // A hand waits for nothing that a script has asked.
+  // The user's controls act immediately, bypassing any commands that a script has queued.
 
   toggle(): void {
     if (this.controller.playing) this.clock?.pause();

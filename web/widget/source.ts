@@ -1,32 +1,32 @@
-// Where the text of a run comes from: what stands between the tags, or a file. What else stands
-// there is shown until the run plays.
+// Reads the scenario from the element's children or from a file. Any other children are fallback
+// content, which is shown until the run plays.
 
 import * as texts from "#texts";
 import { BadTag } from "./settings.js";
 
-/** A text may be so long, in characters. */
+/** The maximum length of a scenario, in characters. */
 const LONGEST_TEXT = 400_000;
-/** A file that has not come by then does not come. */
-const LONGEST_WAIT_MS = 20_000;
-/** So much of an address is said. */
+/** The timeout for fetching a scenario file. */
+const FETCH_TIMEOUT_MS = 20_000;
+/** Error messages truncate a URL to this length. */
 const LONGEST_ADDRESS = 200;
 
-/** What stands between the tags. */
+/** The element's children, split into the scenario and the fallback content. */
 export interface Content {
-  /** The scenario; nothing where there is none. */
+  /** The scenario, if there is one. */
   readonly text: string | undefined;
-  /** What is shown until the run plays; without any it is the text itself. */
+  /** What is shown until the run plays. It defaults to the scenario's own text. */
   readonly fallback: readonly (Element | Text)[];
 }
 
-const HOLDERS = 'script[type="text/happens-before"], pre';
+const SCENARIO_SELECTOR = 'script[type="text/happens-before"], pre';
 
-/** Reads what stands between the tags: a script of its own type or a `<pre>`, else plain text. */
+/** Takes the scenario from a `text/happens-before` script or a `<pre>`, or else from plain text. */
 export function readContent(element: Element): Content {
   const parts = [...element.childNodes].filter(
     (node) => node instanceof Element || node instanceof Text,
   );
-  const holder = element.querySelector(HOLDERS);
+  const holder = element.querySelector(SCENARIO_SELECTOR);
   const isText = (node: Element | Text): boolean =>
     holder ? node.contains(holder) : node instanceof Text || isPlain(node);
   const text = holder ? (holder.textContent ?? "") : parts.filter(isText).map(lineOf).join("");
@@ -37,7 +37,7 @@ export function readContent(element: Element): Content {
   };
 }
 
-/** Markdown makes paragraphs and line breaks of plain text. */
+/** Markdown renderers turn plain text into `<p>` and `<br>` elements, so these count as text. */
 function isPlain(element: Element): boolean {
   return (
     element.localName === "br" || (element.localName === "p" && !element.querySelector(":not(br)"))
@@ -54,19 +54,19 @@ function isBlank(node: Element | Text): boolean {
   return node instanceof Text && node.data.trim() === "";
 }
 
-/** A text that is too long for a run is none. Throws `BadTag`. */
+/** Throws `BadTag` if the scenario is too long. */
 export function checkLength(text: string): string {
   if (text.length > LONGEST_TEXT)
     throw new BadTag(texts.scenarioTooLong(text.length, LONGEST_TEXT));
   return text;
 }
 
-/** The text in a file. Reads no more of it than a run may have. Throws `BadTag`. */
+/** Fetches a scenario file, and stops reading at the length limit. Throws `BadTag`. */
 export async function fetchText(address: string): Promise<string> {
   const where = address.slice(0, LONGEST_ADDRESS);
   let response: Response;
   try {
-    response = await fetch(address, { signal: AbortSignal.timeout(LONGEST_WAIT_MS) });
+    response = await fetch(address, { signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) });
   } catch {
     throw new BadTag(texts.addressNotFetched(where));
   }

@@ -6,7 +6,7 @@ import type { Pane, PaneHost } from "./pane.js";
 
 const NARROW_PX = 700;
 
-/** Opens the diagram in a box. */
+/** Opens the space-time diagram in a container. */
 export function openPane(host: PaneHost, box: HTMLElement): Pane {
   // This timeline is never shown. The view reads the nodes' states over time from it.
   const timeline = new Timeline(document.createElement("canvas"));

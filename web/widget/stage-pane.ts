@@ -1,5 +1,5 @@
-// The stage of a tag, drawn by the same code as the page's. It also works out how tall the tag should
-// be for its picture.
+// The element's stage, drawn by the same code as the playground's. It also computes how tall the
+// element must be to fit its picture.
 
 import * as texts from "#texts";
 import SIGNS from "../generated/signs.json";
@@ -12,18 +12,16 @@ import { Fitter } from "../player/stage/fitter.js";
 import { nodeLabels, Stage } from "../player/stage/stage.js";
 import { find } from "./find.js";
 
-/** The heights at which a picture that can adapt to its room shows all that matters. */
+/** The preferred heights of pictures that adapt to their container. */
 const USUAL_PX = { wideFigure: 480, uprightFigure: 540, wideDiagram: 412 };
 /** The tag does not grow beyond this; a taller picture scrolls. */
 const TALLEST_PX = 800;
 /** What the default height leaves for the stage, below a caption and above the bar. */
 const STAGE_PX = 304;
 
-/** What stands in the box. */
 export const stageMarkup = (): string =>
   `<div class="ring-box"><svg class="ring hb-picture" role="group" aria-label="${texts.cluster}"></svg><canvas aria-hidden="true"></canvas></div><div class="rack-box"><svg class="rack hb-picture" role="img" aria-label="${texts.logsOfAllNodes}"></svg></div>`;
 
-/** The stage in its box. */
 export class StagePane {
   readonly #box: HTMLElement;
   readonly stage: Stage;
@@ -37,8 +35,10 @@ export class StagePane {
    * page around the tag does not move up and down. */
   #extraPx = 0;
 
-  /** `box` holds the drawings; `probe` is an element that nobody sees. `grow` makes the tag, and
-   * with it the box, that much taller than usual. */
+  /**
+   * `box` holds the drawings, and `probe` is a hidden element. `grow` sets how much taller than
+   * usual the element is, which also makes `box` taller.
+   */
   constructor(box: HTMLElement, probe: HTMLElement, grow: (extraPx: number) => void) {
     this.#grow = grow;
     this.#box = box;
@@ -56,7 +56,7 @@ export class StagePane {
     this.#fitter = new Fitter(this.stage, box, (fit) => this.#arrange(fit));
   }
 
-  /** What has changed since the last time; returns what is new to say of nodes. */
+  /** Updates the picture, and returns the accessible labels of the nodes that have changed. */
   refresh(session: Session): string[] {
     if (session !== this.#session) {
       this.#session = session;
@@ -67,7 +67,7 @@ export class StagePane {
     return nodeLabels(this.#fitter.refresh(session));
   }
 
-  /** Time was moved: nothing that was lost stays. */
+  /** Clears the animations of lost messages after a seek. */
   forget(): void {
     this.stage.forget();
   }
@@ -81,7 +81,7 @@ export class StagePane {
     this.stage.draw({ now, paceUs, moves, busy: false, reduced, hovered: 0 });
   }
 
-  /** Says whether the tag may grow for its picture. Otherwise a tall picture scrolls. */
+  /** Sets whether the element may grow to fit its picture. Otherwise a tall picture scrolls. */
   allowGrowth(mayGrow: boolean): void {
     if (mayGrow === this.#mayGrow) return;
     this.#mayGrow = mayGrow;
@@ -90,7 +90,7 @@ export class StagePane {
     this.layout();
   }
 
-  /** Fits the drawings to the room there is. */
+  /** Fits the drawings to the available space. */
   layout(): void {
     const session = this.#session;
     if (session === undefined) return;
@@ -122,12 +122,12 @@ export class StagePane {
   }
 }
 
-/** The height that a picture asks for in a tag of this width. */
+/** The height that a picture needs in an element of this width. */
 function heightFor({ picture, isWide, height, scrolls }: Fit, width: number): number {
   const { ring, rack, diagram } = picture;
   if (diagram === undefined)
     return height * Math.min(1, width / (ring.width + (isWide ? rack.width : 0)));
-  // A diagram that fits has taken the height of its room, which says nothing about its needs.
+  // A diagram that fits expands to fill its container, so its height is not what it needs.
   const needed = scrolls ? height : 0;
   if (hasFigure(picture))
     return Math.max(needed, isWide ? USUAL_PX.wideFigure : USUAL_PX.uprightFigure);

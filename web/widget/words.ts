@@ -1,5 +1,5 @@
-// What of a run is text: its captions as a story, the scenario itself with the place that the run
-// has come to, and what is wrong with a scenario.
+// The minimal player's text views: the captions so far (`story`), the scenario with its playback
+// position (`script`), and error messages.
 
 import { html, nothing, render } from "lit/html.js";
 import type { TemplateResult } from "lit/html.js";
@@ -13,20 +13,20 @@ import STYLE from "./words.css?inline";
 
 export { STYLE };
 
-/** Puts into a box what has been told so far; a press goes back to it. */
+/** Renders the captions so far. Clicking a caption's time seeks to it. */
 export function showStory(box: HTMLElement, moment: Moment, seek: (timeUs: number) => void): void {
   render(storyTemplate(moment, seek), box);
 }
 
-/** Puts into a box the text, what has been played in ink. */
+/** Renders the scenario, dimming the lines that have not been played yet. */
 export function showScript(box: HTMLElement, moment: Moment, nowUs: number): void {
   render(scriptTemplate(moment, nowUs), box);
 }
 
-/** Why there is no run: what is wrong with the text and where, or why the engine has stopped. */
-export function refusal(text: string, wrong: readonly Diagnostic[], stopped: string): Node {
+/** Renders the scenario's errors with their lines, or else the reason why the engine stopped. */
+export function refusal(text: string, diagnostics: readonly Diagnostic[], stopped: string): Node {
   const words = document.createDocumentFragment();
-  render(refusalTemplate(text, wrong, stopped), words);
+  render(refusalTemplate(text, diagnostics, stopped), words);
   return words;
 }
 
@@ -51,7 +51,7 @@ function scriptTemplate(moment: Moment, nowUs: number): TemplateResult {
 ${lines.map((line, k) => lineTemplate(line, moment.lines[k]?.violated ?? false, k >= head))}</pre>`;
 }
 
-/** A line is a block: what is copied has its line ends. */
+/** Each line is a block element, so that copied text keeps its line breaks. */
 function lineTemplate(line: string, violated: boolean, ahead: boolean): TemplateResult {
   const { start, end } = keywordOf(line);
   const state = violated ? "violated" : ahead ? "ahead" : "";
@@ -62,19 +62,19 @@ function lineTemplate(line: string, violated: boolean, ahead: boolean): Template
   >`;
 }
 
-const MOST_MISTAKES = 3;
+const MAX_ERRORS = 3;
 
 function refusalTemplate(
   text: string,
-  wrong: readonly Diagnostic[],
+  diagnostics: readonly Diagnostic[],
   stopped: string,
 ): TemplateResult {
-  if (wrong.length === 0)
+  if (diagnostics.length === 0)
     return html`<div class="refusal" role="alert"><p>${texts.engineStoppedBy(stopped)}</p></div>`;
   const lines = withoutFingerprints(text).split("\n");
   return html`<div class="refusal" role="alert">
-    ${wrong
-      .slice(0, MOST_MISTAKES)
+    ${diagnostics
+      .slice(0, MAX_ERRORS)
       .map(
         ({ line, message, hint }) =>
           html`<p>

@@ -36,7 +36,7 @@ pub fn call(arguments: &[&str], input: &str) -> Said {
         .spawn()
         .expect("the command starts");
     let mut stdin = child.stdin.take().expect("a pipe");
-    // A command that does not read its input has closed the pipe: that is its right.
+    // A command that does not read its input may have closed the pipe, so ignore write errors.
     let _ = stdin.write_all(input.as_bytes());
     drop(stdin);
     let output = child.wait_with_output().expect("the command ends");

@@ -138,7 +138,7 @@ fn check_uses_the_isolation_level_of_the_test() {
 }
 
 #[test]
-fn flags_of_maelstrom_that_mean_little_here_are_accepted() {
+fn maelstrom_flags_that_do_not_apply_are_accepted() {
     let flags = "-w txn-list-append --node-count 1 --time-limit 0.5 --rate 1 --rate 99.5 --no-ssh \
                  --leave-db-running --logging-json --consistency-models update-atomic";
     let parts = [

@@ -38,7 +38,7 @@ impl Place {
     }
 }
 
-/// The rest of the line that has these words.
+/// The rest of the line that contains `words`.
 #[track_caller]
 fn after<'a>(text: &'a str, words: &str) -> &'a str {
     text.split_once(words).and_then(|(_, rest)| rest.lines().next()).expect(text)
@@ -143,7 +143,7 @@ fn a_program_may_give_up_when_its_disk_gives_an_error() {
 }
 
 #[test]
-fn nodes_that_never_met_get_no_cheerful_pass() {
+fn nodes_that_never_exchange_a_message_get_a_warning() {
     let place = Place::with_module();
     let flags = "-w lin-kv --node-count 3 --time-limit 5 --rate 30 lin-kv over-tcp";
     let parts = [
@@ -273,7 +273,7 @@ fn a_resumed_sweep_forgets_the_results_of_another_build() {
 }
 
 #[test]
-fn a_wrong_module_line_is_reported_at_its_place() {
+fn an_invalid_module_line_is_reported_with_its_line_number() {
     let place = Place::with_module();
     for (text, parts) in [
         (scenario("\"gone.wasm\""), ["a.hb:2", "no such file"]),

@@ -8,7 +8,11 @@ import { createInterface } from "node:readline";
 
 const [mode = "", port = ""] = process.argv.slice(2);
 
-/** Writes all of a text, however full the pipe is. @param {number} file @param {string | Buffer} text */
+/**
+ * Writes the whole text, even if the pipe is full.
+ * @param {number} file
+ * @param {string | Buffer} text
+ */
 function write(file, text) {
   for (let rest = Buffer.from(text); rest.length > 0;) {
     try {
@@ -24,7 +28,10 @@ function flood(file, text) {
   for (;;) write(file, text.repeat(1000));
 }
 
-/** What it does at its first request. @type {Record<string, () => void>} */
+/**
+ * The mistakes that the node can make on its first request.
+ * @type {Record<string, () => void>}
+ */
 const MISTAKES = {
   exit: () => process.exit(7),
   text: () => write(1, "hello \u001b[2J\n"),

@@ -1,4 +1,4 @@
-//! `maelstrom serve`: the tests and files that the page gets.
+//! `maelstrom serve`: the test results and files that it serves to the page.
 
 use super::{ECHO, Place};
 use serde_json::Value;

@@ -1,6 +1,6 @@
-// A Raft in the style of etcd's: a clock ticks, one function steps through all messages, and a batch of
-// changes is stored before the messages that follow from it leave. It has pre-vote, a no-op, pipelining
-// and ReadIndex, and a leader writes its own log while its appends are on their way.
+// A Raft in the style of etcd's: a clock ticks, one function handles all messages, and each batch
+// of changes is stored before the resulting messages are sent. It has pre-vote, a no-op, pipelining
+// and ReadIndex, and a leader writes its own log while its appends are in flight.
 const node = require("./node");
 
 const TICK_MS = 50;

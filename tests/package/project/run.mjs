@@ -1,4 +1,4 @@
-// Runs under plain Node, from both entries.
+// Uses both of the package's entry points under plain Node.
 import assert from "node:assert/strict";
 import * as beside from "happens-before";
 import * as inline from "happens-before/inline";

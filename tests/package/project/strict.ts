@@ -1,4 +1,4 @@
-// Compiles strictly: what a TypeScript project may write.
+// Typical use from a TypeScript project, which must compile in strict mode.
 import { HappensBefore, Run, ScenarioError, type CheckView } from "happens-before";
 
 const tag = document.querySelector("happens-before");

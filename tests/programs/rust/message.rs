@@ -22,7 +22,7 @@ impl Message {
         self.get("type").trim_matches('"')
     }
 
-    /// Each of the further fields follows a comma.
+    /// Each additional field must start with a comma.
     pub fn reply(&self, fields: &str) {
         self.answer(&format!("{}_ok", self.kind()), fields);
     }

@@ -64,7 +64,7 @@ fn busy_poll() {
     print!("{line}");
 }
 
-/// Prints two lines in two steps, with the cut in the middle of a character.
+/// Prints two lines in two steps, split in the middle of a character.
 fn pieces() {
     for piece in [&b"one\r\ncaf\xc3"[..], b"\xa9\n"] {
         io::stdout().write_all(piece).and(io::stdout().flush()).unwrap();

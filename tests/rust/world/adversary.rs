@@ -1,5 +1,5 @@
-//! The scheduler of Fischer, Lynch and Paterson: as long as it may hold messages back, nothing
-//! is decided and nothing is unsafe, and each message arrives all the same.
+//! The adversarial scheduler from the FLP proof. While it may delay messages, nothing is decided,
+//! although safety holds and every message is eventually delivered.
 
 use crate::test_seeds::random_seeds;
 use happens_before::run::Run;
@@ -32,12 +32,12 @@ fn ballots(run: &Run) -> usize {
 
 #[test]
 #[ignore = "long"]
-fn it_keeps_paxos_undecided_for_as_long_as_one_likes_and_delivers_all() {
+fn the_adversary_keeps_paxos_undecided_while_delivering_every_message() {
     for seed in random_seeds(1..4) {
         let run = paxos(seed, "at 0s adversary", "30s");
         assert_eq!(run.stage().committed, 0, "seed {seed}");
         assert!(ballots(&run) > 150, "seed {seed}: {} ballots", ballots(&run));
-        // Admissible: no message waits for long, none is lost.
+        // The run is admissible: no message is lost or delayed for long.
         let events = run.events();
         assert!(events.iter().all(|event| event.what != TraceEventKind::Lost));
         let waits = events.iter().filter(|event| event.what == TraceEventKind::Receive);
@@ -50,9 +50,10 @@ fn it_keeps_paxos_undecided_for_as_long_as_one_likes_and_delivers_all() {
 
 #[test]
 #[ignore = "long"]
-fn a_bound_on_time_ends_it() {
+fn bounded_delays_defeat_the_adversary() {
     for seed in random_seeds(1..6) {
-        // Without it, or bounded by less than the proposers' waits: decided.
+        // Paxos decides without the adversary, or if delays are shorter than the proposers'
+        // timeouts.
         for lines in [
             "",
             "at 0s adversary\nat 3s adversary off",
@@ -68,7 +69,7 @@ fn a_bound_on_time_ends_it() {
 
 #[test]
 #[ignore = "long"]
-fn it_knows_no_protocol() {
+fn the_adversary_also_stalls_raft_and_multipaxos() {
     for protocol in ["raft", "multipaxos"] {
         let text = |line: &str| {
             std::format!(
@@ -88,11 +89,11 @@ fn it_knows_no_protocol() {
 }
 
 #[test]
-fn what_it_does_is_the_same_again_and_stands_in_the_digest() {
+fn the_adversary_is_deterministic_and_affects_the_digest() {
     let (one, two) = (paxos(1, "at 0s adversary", "3s"), paxos(1, "at 0s adversary", "3s"));
     assert_eq!(one.digest(), two.digest());
     assert_ne!(one.digest(), paxos(1, "", "3s").digest());
-    // Nothing before a line depends on it, and seeking is playing.
+    // A line does not affect the events before it, even when they are reached by seeking.
     let mut whole = paxos(1, "at 0s adversary\nat 2s adversary off", "3s");
     let mut short = paxos(1, "at 0s adversary", "3s");
     whole.seek(1_999_999);

@@ -1,5 +1,5 @@
-//! A protocol as somebody's first one may be: more timers than fit, timers that never run out,
-//! messages to nobody, servers that answer the workload themselves.
+//! A protocol with a beginner's mistakes: too many timers, timers that never fire, messages to
+//! nodes that do not exist, and servers that answer the workload themselves.
 
 use happens_before::declare::{Declaration, MessageKind, Symbol};
 use happens_before::machine::{Answer, Command, KeyValue};
@@ -47,7 +47,7 @@ impl Process for Clumsy {
     fn on_message(&mut self, _: NodeId, &Ask(id): &Ask, cx: &mut Context<Self>) {
         cx.reply(id, Answer::Done, WriteId::NONE);
     }
-    /// One timer after the other, each with a name of its own; at the 400th all at once.
+    /// Sets one timer after another, each with a new name. The 400th sets 300 at once.
     fn on_timer(&mut self, timer: u64, cx: &mut Context<Self>) {
         let many = if timer == 400 { 300 } else { 1 };
         (1..=many).for_each(|next| cx.set_timer(timer + next, 1_000));
@@ -76,7 +76,7 @@ impl Protocol for Clumsies {
 
 const KNOWN: &[Registered] = &[Registered::of::<Clumsies>()];
 
-/// The run and what is wrong with it.
+/// Returns the run, and the statement of its first violation if it has one.
 fn play(lines: &str) -> (Run, String) {
     let text = std::format!("protocol clumsy\nnodes 1\n{lines}");
     let mut run = Run::among(&text, KNOWN).unwrap_or_else(|wrong| panic!("{wrong:#?}"));
@@ -86,7 +86,7 @@ fn play(lines: &str) -> (Run, String) {
 }
 
 #[test]
-fn timers_may_have_any_number_of_names_but_not_all_at_once() {
+fn timer_names_are_unlimited_but_active_timers_are_limited() {
     let (run, wrong) = play("end 390ms\n");
     assert_eq!(wrong, "");
     let timers = run.events().iter().filter(|event| event.what == TraceEventKind::Timer);
@@ -105,13 +105,13 @@ fn suspending_a_node_with_all_256_timer_slots_delays_its_timers() {
 }
 
 #[test]
-fn a_message_to_nobody_is_a_broken_assumption() {
+fn a_message_to_a_missing_node_is_a_violation() {
     let (_, wrong) = play("client c1 every 10ms put nobody\nend 100ms\n");
     assert!(wrong.contains("it sends to node 77, which does not exist"), "{wrong}");
 }
 
 #[test]
-fn a_client_goes_on_whoever_answers() {
+fn a_client_continues_whichever_node_answers() {
     let (run, _) = play("client c1 every 10ms put x\nend 300ms\n");
     let answers = run.events().iter().filter(|event| event.what == TraceEventKind::Answer).count();
     assert!(answers > 5, "{answers} answers");

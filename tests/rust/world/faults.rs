@@ -1,4 +1,4 @@
-//! Each fault by itself, in a text that leaves it no way out.
+//! Tests each kind of fault in isolation, in a scenario that forces its effect to show.
 
 use super::{play, times};
 use happens_before::process::NodeId;
@@ -9,7 +9,7 @@ use std::format;
 use std::string::String;
 use std::vec::Vec;
 
-/// Three nodes on a steady network; n1 leads from 20 ms on and nobody else wants to.
+/// Three nodes with constant latency. n1 leads from 20 ms on, and no other node times out.
 fn steady(lines: &str) -> Run {
     play(&format!(
         "protocol raft\nnodes 3\nlatency 5ms\ndisk 1ms\nset heartbeat 20ms\n\
@@ -17,7 +17,7 @@ fn steady(lines: &str) -> Run {
     ))
 }
 
-/// (sent, handled) of all messages of a kind on a link, µs.
+/// The (sent, handled) times in µs of all messages of one kind on a link.
 fn flights(run: &Run, from: u16, to: u16, kind: &str) -> Vec<(u64, u64)> {
     let kinds = run.declaration().messages;
     let events = run.events();
@@ -36,7 +36,7 @@ fn field(run: &Run, node: &str, wanted: &str) -> String {
 }
 
 #[test]
-fn a_clog_holds_back_and_lets_go_in_order() {
+fn a_clog_holds_messages_and_releases_them_in_order() {
     let run = steady("at 100ms clog n1->n2 for 200ms\nend 500ms\n");
     let beats = flights(&run, 0, 1, "heartbeat");
     let held: Vec<_> = beats.iter().filter(|(sent, _)| (95_001..295_000).contains(sent)).collect();
@@ -45,14 +45,14 @@ fn a_clog_holds_back_and_lets_go_in_order() {
     assert!(held.is_sorted_by_key(|(sent, _)| *sent));
     let after: Vec<_> = beats.iter().filter(|(sent, _)| *sent > 300_000).collect();
     assert!(after.iter().all(|(sent, handled)| handled - sent == 5_000), "{after:?}");
-    // The other direction is as it was.
+    // The opposite direction is unaffected.
     assert!(flights(&run, 1, 0, "beat").iter().all(|(sent, handled)| handled - sent == 5_000));
     let healed = steady("at 100ms clog n1->n2\nat 150ms heal n1--n2\nend 200ms\n");
     assert!(flights(&healed, 0, 1, "heartbeat").iter().any(|flight| flight.1 == 150_000));
 }
 
 #[test]
-fn on_a_fifo_link_a_late_message_holds_up_what_comes_after_it() {
+fn on_a_fifo_link_a_late_message_delays_those_after_it() {
     let run = steady("order fifo\ndelay n1->n2 heartbeat #3 by 100ms\nend 300ms\n");
     let beats = flights(&run, 0, 1, "heartbeat");
     let late = beats[2];
@@ -60,7 +60,7 @@ fn on_a_fifo_link_a_late_message_holds_up_what_comes_after_it() {
     let behind = beats[3..].iter().filter(|(sent, _)| *sent < late.1 - 5_000);
     let behind: Vec<_> = behind.collect();
     assert!(behind.len() >= 4 && behind.iter().all(|beat| beat.1 == late.1), "{beats:?}");
-    // What is dropped holds up nobody.
+    // A dropped message does not delay later ones.
     let lines =
         "order fifo\nhold n1->n2 heartbeat #3\nat 200ms drop n1->n2 heartbeat #3\nend 300ms\n";
     let run = steady(lines);
@@ -71,8 +71,8 @@ fn on_a_fifo_link_a_late_message_holds_up_what_comes_after_it() {
 }
 
 #[test]
-fn a_thin_link_sends_one_thing_after_the_other() {
-    // 96 bytes take 9.6 ms, and they queue: what is sent every 20 ms still gets through.
+fn a_link_with_limited_bandwidth_queues_messages() {
+    // 96 bytes take 9.6 ms, so a heartbeat every 20 ms builds up no queue.
     let run = steady("bandwidth n1->n2 10KB/s\nend 300ms\n");
     let beats = flights(&run, 0, 1, "heartbeat");
     assert!(beats.iter().skip(2).all(|beat| beat.1 - beat.0 == 9_600 + 5_000), "{beats:?}");
@@ -84,7 +84,7 @@ fn a_thin_link_sends_one_thing_after_the_other() {
 }
 
 #[test]
-fn latencies_are_spread_as_said() {
+fn latencies_follow_their_configured_distribution() {
     let of = |spread: &str| {
         let run = play(&format!(
             "protocol raft\nnodes 5\nlatency 1ms..3ms {spread}\ndisk 1ms\nset heartbeat 2ms\n\
@@ -110,7 +110,7 @@ fn latencies_are_spread_as_said() {
 }
 
 #[test]
-fn what_is_reordered_is_overtaken() {
+fn a_reordered_message_is_overtaken() {
     let run = steady("reorder n1->n2 30%\nend 2s\n");
     let beats = flights(&run, 0, 1, "heartbeat");
     let late = beats.iter().filter(|beat| beat.1 - beat.0 > 5_000).count();
@@ -119,7 +119,7 @@ fn what_is_reordered_is_overtaken() {
 }
 
 #[test]
-fn a_slow_node_answers_late_and_one_after_the_other() {
+fn a_slow_node_answers_late_and_sequentially() {
     let run = steady("at 100ms slow n2 by 8ms for 200ms\nend 500ms\n");
     let beats = flights(&run, 0, 1, "heartbeat");
     let answers = flights(&run, 1, 0, "beat");
@@ -127,14 +127,14 @@ fn a_slow_node_answers_late_and_one_after_the_other() {
         let slow = (100_000..300_000).contains(&beat.1);
         assert_eq!(answer.0 - beat.1, if slow { 8_000 } else { 0 }, "{beat:?} {answer:?}");
     }
-    // A crash in between takes along what had not left.
+    // A crash loses the replies that the slow node had not sent yet.
     let run = steady("at 100ms slow n2 by 50ms\nat 130ms crash n2\nend 200ms\n");
     let sent = times(&run, TraceEventKind::Send, 1);
     assert!(!sent.iter().any(|time_us| (106_000..).contains(time_us)), "{sent:?}");
 }
 
 #[test]
-fn the_timers_of_a_suspended_machine_stand_and_those_of_a_paused_one_run_out() {
+fn timers_freeze_while_suspended_but_expire_while_paused() {
     let lines = |fault: &str| {
         format!(
             "protocol raft\nnodes 3\nlatency 5ms\ndisk 1ms\nset heartbeat 20ms\n\
@@ -148,14 +148,14 @@ fn the_timers_of_a_suspended_machine_stand_and_those_of_a_paused_one_run_out() {
         times(run, TraceEventKind::Timer, 1).into_iter().find(|at| *at > 100_000).unwrap()
     };
     assert_eq!(first(&paused), 1_100_000, "due long ago, handled when it can");
-    // Heard a leader at about 90 ms: some 190 ms of patience were left.
+    // It heard from the leader at about 90 ms, so about 190 ms of its election timeout were left.
     assert!((1_280_000..1_301_000).contains(&first(&suspended)), "{}", first(&suspended));
     let clock = |run: &Run| field(run, "n2", "clock");
     assert_eq!((clock(&paused).as_str(), clock(&suspended).as_str()), ("1.400 s", "0.400 s"));
 }
 
 #[test]
-fn a_step_moves_the_wall_clock_and_no_timer() {
+fn a_clock_step_moves_the_wall_clock_but_not_the_timers() {
     let plain = steady("end 1s\n");
     let stepped = steady("at 100ms step n1 by -5s\nat 200ms step n2 by 1s\nend 1s\n");
     let strip = |run: &Run| -> Vec<(u64, TraceEventKind)> {
@@ -179,7 +179,7 @@ fn status(run: &Run, node: usize) -> Status {
 }
 
 #[test]
-fn a_failed_sync_ends_the_process_and_a_restart_reads_what_is_there() {
+fn a_failed_sync_ends_the_process_and_a_restart_reads_what_was_stored() {
     for fault in ["fails", "full"] {
         let run = steady(&format!(
             "at 100ms disk n2 {fault} for 100ms\nat 110ms c1 put x 1\nat 130ms c1 put y 1\nend 190ms\n"
@@ -205,14 +205,14 @@ fn a_sync_that_fails_after_its_process_has_died_stores_nothing() {
 }
 
 #[test]
-fn a_lying_disk_loses_what_it_called_synced_and_a_sound_one_does_not() {
+fn a_lying_disk_loses_synced_writes_and_a_healthy_one_does_not() {
     let lines = |disk: &str| {
         format!(
             "at 100ms {disk}\nat 110ms c1 put x 1\nat 200ms crash n2\nat 201ms partition n2 | n1 n3\n\
              at 210ms restart n2\nend 300ms\n"
         )
     };
-    // Not one of these draws is looked at: whatever survives is a prefix.
+    // Which unsynced writes survive a crash is random, so do not assert on the log's contents.
     let text = lines("disk n2 lies");
     let run = steady(&text);
     let disk = &run.world().kernel.nodes[1].disk;
@@ -223,7 +223,7 @@ fn a_lying_disk_loses_what_it_called_synced_and_a_sound_one_does_not() {
 }
 
 #[test]
-fn a_torn_record_is_read_as_torn_and_a_rotten_one_keeps_the_process_from_starting() {
+fn a_torn_record_is_detected_and_a_corrupt_one_prevents_a_restart() {
     // The sync takes 30 ms: power fails in the middle of it.
     let run = steady(
         "at 90ms disk n2 tears\nat 91ms disk n2 slow by 30ms\nat 100ms c1 put x 1\nat 118ms crash n2\n\
@@ -256,7 +256,7 @@ fn a_wiped_node_starts_with_nothing() {
 }
 
 #[test]
-fn where_order_is_kept_no_more_nothing_waits_for_what_came_before() {
+fn turning_fifo_off_releases_the_messages_behind_a_held_one() {
     for ends in ["order datagram", "order n1->n2 datagram"] {
         let lines = format!("order fifo\nhold n1->n2 heartbeat #3\nat 200ms {ends}\nend 300ms\n");
         let run = steady(&lines);
@@ -266,7 +266,7 @@ fn where_order_is_kept_no_more_nothing_waits_for_what_came_before() {
 }
 
 #[test]
-fn a_link_has_nothing_of_its_own_to_heal_where_a_partition_stands() {
+fn healing_one_link_has_no_effect_on_a_partition() {
     let text = "protocol raft\nnodes 3\nat 500ms partition n1 | n2 n3\nat 600ms heal n1--n2\n";
     let mut run = Run::new(&format!("{text}end 1s\n")).expect("parses");
     run.finish();

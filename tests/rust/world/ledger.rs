@@ -1,5 +1,5 @@
-//! Orders and compaction, shown with a process that does nothing else: told to `add` it writes
-//! a record, told to `fold` it writes their sum and compacts what the sum says.
+//! Tests operator commands and log compaction with a minimal process. `add` writes a record, and
+//! `fold` writes the sum so far and compacts the records that it covers.
 
 use crate::test_seeds::random_seeds;
 use happens_before::declare::{
@@ -16,7 +16,7 @@ use happens_before::world::{Protocol, Setup, TraceEventKind};
 use std::rc::Rc;
 use std::string::ToString;
 
-/// Nobody sends one.
+/// A placeholder message type. This protocol sends no messages.
 #[derive(Clone, Debug, Hash)]
 struct Silence;
 
@@ -134,7 +134,7 @@ fn play(lines: &str) -> Run {
 }
 
 #[test]
-fn a_server_does_what_it_is_told() {
+fn a_server_executes_commands() {
     let run = play("at 1ms tell n1 add 3\nat 2ms tell all add 4\nexpect n1 sum 7\n");
     assert_eq!(run.events().iter().filter(|event| event.what == TraceEventKind::Told).count(), 2);
     play("set amounts double\nat 1ms tell n1 add 3\nexpect n1 sum 6\n");
@@ -142,7 +142,7 @@ fn a_server_does_what_it_is_told() {
 }
 
 #[test]
-fn who_is_down_hears_no_order_and_who_is_paused_hears_it_later() {
+fn a_node_that_is_down_loses_a_command_and_a_paused_one_gets_it_later() {
     play("at 1ms kill n1\nat 2ms tell n1 add 3\nat 3ms restart n1\nexpect n1 sum 0\n");
     play(
         "at 1ms pause n1 for 9ms\nat 2ms tell n1 add 3\nexpect n1 sum 0 at 9ms\nexpect n1 sum 3\n",
@@ -150,18 +150,18 @@ fn who_is_down_hears_no_order_and_who_is_paused_hears_it_later() {
 }
 
 #[test]
-fn what_is_compacted_is_gone_once_the_sum_is_on_disk() {
+fn compacted_records_are_removed_once_the_sum_is_on_disk() {
     let adds = "at 1ms tell n1 add 3\nat 20ms tell n1 add 4\nat 40ms tell n1 fold\n";
     // The sum is the third record; it is on disk after 50 ms.
     play(&std::format!(
         "{adds}at 60ms crash n1\nat 70ms restart n1\n\
          expect n1 sum 7\nexpect n1 read 1\nexpect n1 first 3\n"
     ));
-    // What is gone can't rot.
+    // Removed records cannot be corrupted.
     play(&std::format!(
         "{adds}at 60ms disk n1 corrupts 3\nat 61ms kill n1\nat 70ms restart n1\nexpect n1 sum 7 at 60ms\n"
     ));
-    // A process that dies has written it: the next boot syncs it, and it counts.
+    // A killed process's write stays in the cache, so the next boot syncs it and it counts.
     play(&std::format!(
         "{adds}at 45ms kill n1\nat 70ms restart n1\nat 80ms kill n1\nat 90ms restart n1\n\
          expect n1 sum 7\nexpect n1 read 1\n"
@@ -176,7 +176,7 @@ fn what_is_compacted_is_gone_once_the_sum_is_on_disk() {
 #[test]
 fn a_power_cut_before_the_sum_is_on_disk_removes_nothing() {
     for seed in random_seeds(0..20) {
-        // Whether the unsynced sum survives is drawn; the ledger is the same either way.
+        // Whether the unsynced sum survives is random, but the total is the same either way.
         let run = play(&std::format!(
             "seed {seed}\nat 1ms tell n1 add 3\nat 20ms tell n1 add 4\nat 40ms tell n1 fold\n\
              at 45ms crash n1\nat 70ms restart n1\nexpect n1 sum 7\n"

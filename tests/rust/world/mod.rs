@@ -1,5 +1,5 @@
-//! The world's own rules, shown with Raft: triggers between handler and release, pauses,
-//! messages held and delayed.
+//! The simulator's own semantics, tested with Raft: triggers that fire between a handler and the
+//! release of its effects, pauses, and held and delayed messages.
 
 mod adversary;
 mod clumsy;
@@ -21,8 +21,8 @@ fn times(run: &Run, what: TraceEventKind, node: u16) -> Vec<u64> {
 
 #[test]
 fn a_trigger_may_act_on_its_own_node() {
-    // Its election timer runs out while its vote has not left: a second handler, whose writes
-    // stand after those of the first, and whose term after the vote's.
+    // n2's election timer fires before its vote has been sent. The second handler's writes must
+    // follow the first one's, so its new term comes after the vote's.
     let run = play(
         "protocol raft
 nodes 3
@@ -43,7 +43,7 @@ end 120ms",
     assert!(run.steps() < 300, "an election that sets off itself ends");
 }
 
-/// What befalls n1 as soon as it leads, which is told.
+/// Applies a fault to n1 as soon as it becomes leader, with a caption on the same event.
 fn befalls_leader(fault: &str) -> Run {
     play(&std::format!(
         "protocol raft
@@ -59,7 +59,7 @@ end 100ms"
 }
 
 #[test]
-fn a_trigger_fires_before_effects_leave() {
+fn a_trigger_fires_before_effects_are_released() {
     for (fault, heard) in [("crash n1", false), ("kill n1", false), ("pause n1 for 50ms", true)] {
         let run = befalls_leader(fault);
         let beats = times(&run, TraceEventKind::Send, 0);
@@ -76,7 +76,7 @@ fn a_trigger_fires_before_effects_leave() {
 }
 
 #[test]
-fn an_event_is_told_when_it_happens_though_it_stops_its_node() {
+fn an_event_gets_its_caption_even_if_its_trigger_stops_the_node() {
     for fault in ["crash n1", "kill n1", "pause n1 for 50ms"] {
         let run = befalls_leader(fault);
         let acted = run.applied_actions().last().expect("the line acts").time;
@@ -86,7 +86,7 @@ fn an_event_is_told_when_it_happens_though_it_stops_its_node() {
 }
 
 #[test]
-fn what_comes_during_a_pause_is_handled_after_it_in_order() {
+fn inputs_during_a_pause_are_handled_afterwards_in_order() {
     let run = play(
         "protocol raft
 nodes 3
@@ -127,7 +127,7 @@ end 1200ms",
 
 #[test]
 fn a_process_that_halts_is_down_until_it_is_restarted() {
-    // n3 votes twice in term 1; the two leaders meet, and the first to hear of it halts.
+    // n3 votes twice in term 1, so there are two leaders. The first to hear from the other halts.
     let text = "protocol raft with bug forget-vote
 nodes 3
 latency 5ms

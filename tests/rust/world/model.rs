@@ -1,4 +1,4 @@
-//! The system's word about time and failures, and the core that is made whole.
+//! System models (the `timing` and `failures` lines), and healing a core for liveness checks.
 
 use super::play;
 use crate::test_seeds::random_seeds;
@@ -20,7 +20,7 @@ chaos seed=3 intensity=9 partition pause link clock
 end 6s
 ";
 
-/// How long each message that was sent in this span took, µs; none if it was lost.
+/// The latency in µs of each message sent in this interval, or `None` if it was lost.
 fn flights(run: &Run, from_us: u64, to_us: u64) -> Vec<Option<u64>> {
     let sent = run.events().iter().enumerate().filter(|(_, event)| {
         event.what == TraceEventKind::Send && event.time_us >= from_us && event.time_us < to_us
@@ -39,12 +39,12 @@ fn flights(run: &Run, from_us: u64, to_us: u64) -> Vec<Option<u64>> {
 }
 
 #[test]
-fn in_a_synchronous_system_all_arrives_within_the_bound() {
+fn in_a_synchronous_system_every_message_arrives_within_the_bound() {
     let run = play(&format!("{STORMY}timing synchronous 30ms\nexpect committed 20\n"));
     let took = flights(&run, 0, 5_900_000);
     assert!(took.len() > 300);
     assert!(took.iter().all(|took| took.is_some_and(|us| us <= 30_000)), "{took:?}");
-    // The same storm without the word.
+    // Control: the same faults without the `timing` line.
     let wild = Run::new(STORMY).map(|mut run| {
         run.finish();
         flights(&run, 0, 5_900_000)
@@ -55,7 +55,7 @@ fn in_a_synchronous_system_all_arrives_within_the_bound() {
 
 /// n2 sends its fourth heartbeat at 409 ms.
 #[test]
-fn what_is_on_its_way_is_delayed_within_the_bound() {
+fn delaying_a_message_in_flight_respects_the_bound() {
     let text = "protocol raft\nnodes 3\nseed 7\nlatency 10ms\ntiming synchronous 20ms\n\
                 at 411ms delay n2->n1 heartbeat #4 by 500ms\nend 1s\n";
     let took = flights(&play(text), 0, 900_000);
@@ -74,7 +74,7 @@ fn from_the_stabilisation_time_on_a_system_is_synchronous() {
     let after = flights(&run, 3_000_000, 5_900_000);
     assert!(after.len() > 100);
     assert!(after.iter().all(|took| took.is_some_and(|us| us <= 30_000)), "{after:?}");
-    // What was on its way then counts as sent then.
+    // A message in flight at the stabilisation time counts as sent at that time.
     let latest = run.events().iter().filter(|event| {
         event.what == TraceEventKind::Receive
             && event.time_us > 3_030_000
@@ -97,7 +97,7 @@ fn an_asynchronous_system_promises_nothing() {
 }
 
 #[test]
-fn with_crash_stop_nobody_comes_back() {
+fn with_crash_stop_a_node_never_restarts() {
     let text = "protocol raft\nnodes 3\nat 100ms crash n1\nat 300ms restart n1\nend 1s\n";
     let run = play(&format!("{text}failures crash-stop\nexpect n1 status down\n"));
     let line = run.lines()[3].clone();
@@ -110,7 +110,7 @@ fn with_crash_stop_nobody_comes_back() {
 }
 
 #[test]
-fn a_core_is_whole_and_the_rest_is_left_broken() {
+fn healing_a_core_leaves_the_other_nodes_broken() {
     let (mut rests, mut broken) = (0, 0);
     for seed in random_seeds(0..60) {
         let text = format!(
@@ -135,7 +135,7 @@ fn a_core_is_whole_and_the_rest_is_left_broken() {
 }
 
 #[test]
-fn a_core_that_cannot_be_made_is_said_so() {
+fn a_core_that_cannot_be_healed_is_reported() {
     let text = "protocol raft\nnodes 3\nfailures crash-stop\nclient c1\nat 1s crash n1 n2\n\
                 at 2s heal core\nend 3s\n";
     let mut run = Run::new(text).expect("parses");
@@ -144,7 +144,7 @@ fn a_core_that_cannot_be_made_is_said_so() {
 }
 
 #[test]
-fn whom_a_client_has_forgotten_nobody_waits_for() {
+fn progress_is_not_required_for_a_request_whose_client_has_crashed() {
     let text = "protocol raft\nnodes 3\nlatency 5ms\nclient c1\nat 1s crash n1 n2 n3\n\
                 at 1100ms c1 put x 1\nat 1200ms crash c1\nat 1300ms restart c1\n\
                 at 1400ms restart all\nat 2s heal core\nend 5s\n\
@@ -156,8 +156,8 @@ fn whom_a_client_has_forgotten_nobody_waits_for() {
 }
 
 #[test]
-fn no_progress_is_a_verdict_that_says_what_is_missing() {
-    // Nobody asks the core for anything until it is too late.
+fn a_lack_of_progress_is_reported_with_its_reason() {
+    // The healed core is partitioned again before the client's request.
     let text = "protocol raft\nnodes 3\nlatency 5ms\nclient c1\nat 1s heal core\n\
                 at 1100ms partition n1 | n2 | n3\nat 1200ms c1 put x 1\nend 4s\n\
                 expect progress within 2s of core\n";

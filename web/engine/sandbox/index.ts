@@ -1,4 +1,4 @@
-// The JavaScript sandbox. Import this module on demand: it leads to QuickJS.
+// The JavaScript sandbox. Import this module on demand, because it pulls in QuickJS.
 
 import type { Sandbox } from "../../generated/nodes_engine.js";
 import moduleUrl from "../../generated/quickjs.wasm?url";

@@ -3,7 +3,7 @@
 
 export type Names = [imports: string[], exports: string[], counters: string[]];
 
-/** Answers a call of an import, or returns nothing to end the node. */
+/** Handles a call to an import. Returning undefined terminates the node. */
 export type Answer = (caller: QuickJs, index: number, ...values: number[]) => number | undefined;
 
 export class QuickJs {
