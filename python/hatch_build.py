@@ -1,4 +1,4 @@
-"""Puts the native command and the player into the wheel.
+"""Puts the native command, the player and the skill file into the wheel.
 
 A release passes them in prebuilt. An install from git or from a clone builds them, which needs
 rustup and Node.
@@ -54,6 +54,7 @@ class Hook(BuildHookInterface):  # type: ignore[type-arg]
         (command,) = (package / "bin" / platform).iterdir()
         included = build_data["force_include"]
         included[str(command)] = f"happens_before/{command.name}"
+        included[str(package / "SKILL.md")] = "happens_before/SKILL.md"
         for path in (package / "dist").iterdir():
             if path.name not in LIBRARY:
                 included[str(path)] = f"happens_before/player/{path.name}"

@@ -18,55 +18,79 @@ const ICON = fileURLToPath(new URL("../../web/icon.svg", import.meta.url));
 const item = (text, link) => ({ text, link });
 
 const GUIDES = [
-  item("Watch and break it", "/understand"),
-  item("Design your own system", "/own-system"),
+  item("Learn and teach", "/understand"),
+  item("Design a system", "/own-system"),
   item("Put a run into your docs", "/write"),
-  item("Test your own system", "/build"),
-  item("Test a Rust library", "/library"),
-  item("Write a protocol", "/tutorial"),
+  item("Test your Rust code", "/library"),
+  item("Test any program or history", "/build"),
+];
+
+/** A group that opens by itself if it has the current page.
+ * @param {string} text @param {ReturnType<typeof item>[]} items */
+const folded = (text, items) => ({ text, items, collapsed: true });
+
+const REFERENCE = [
+  item("Protocols", "/protocols/"),
+  folded("Setup", [
+    item("Installing", "/install"),
+    item("Upgrading", "/upgrading"),
+    item("The command", "/command"),
+    item("Limits", "/limits"),
+  ]),
+  {
+    text: "Scenarios",
+    collapsed: false,
+    items: [
+      item("The scenario language", "/scenario"),
+      item("Captions and buttons", "/captions"),
+      item("Verdicts", "/verdicts"),
+      item("Searching and shrinking", "/exploring"),
+      item("Comparing protocols", "/comparing"),
+    ],
+  },
+  folded("The playground", [
+    item("Explanations", "/why"),
+    item("Systems under load", "/load"),
+    item("Offline use", "/offline"),
+    item("Assignments and grading", "/teaching"),
+  ]),
+  folded("Designs", [
+    item("The design language", "/design-language"),
+    item("The design editor", "/design-editor"),
+    item("Answers about a design", "/design-answers"),
+  ]),
+  folded("Publishing", [
+    item("Embedding", "/embedding"),
+    item("The JavaScript package", "/javascript"),
+    item("Pictures and exports", "/exports"),
+    item("Recordings", "/trace"),
+  ]),
+  folded("Programs", [
+    item("Bring your own node", "/own-node"),
+    item("Real processes", "/maelstrom"),
+    item("Virtual time", "/virtual-time"),
+    item("JavaScript nodes", "/own-node-javascript"),
+    item("WASI nodes", "/wasi"),
+    item("The Raft lab", "/raft-lab"),
+  ]),
+  folded("Histories", [
+    item("Checking histories", "/histories"),
+    item("Logs with vector clocks", "/logs"),
+  ]),
+  folded("Rust", [
+    item("Write a protocol", "/tutorial"),
+    item("Clocks", "/clocks"),
+    item("Quorums", "/quorums"),
+    item("CRDTs and Merkle trees", "/crdts"),
+    item("Fencing", "/fencing"),
+    item("Failure detectors", "/failure-detection"),
+  ]),
+];
+
+const FOR_CONTRIBUTORS = [
   item("Draw your protocol", "/diagrams"),
   item("Narrate your protocol", "/narration"),
   item("Write a lesson", "/lessons"),
-  item("Teach with the course", "/teaching"),
-  item("Use the site offline", "/offline"),
-];
-
-const LIBRARY = [
-  item("Clocks", "/clocks"),
-  item("Quorums", "/quorums"),
-  item("CRDTs and Merkle trees", "/crdts"),
-  item("Fencing", "/fencing"),
-  item("Failure detectors", "/failure-detection"),
-];
-
-const REFERENCE = [
-  item("Installing", "/install"),
-  item("Upgrading", "/upgrading"),
-  item("The command", "/command"),
-  item("The scenario language", "/scenario"),
-  item("Captions and buttons", "/captions"),
-  item("Protocols", "/protocols/"),
-  item("Embedding", "/embedding"),
-  item("Pictures and exports", "/exports"),
-  item("The JavaScript package", "/javascript"),
-  item("Explanations", "/why"),
-  item("Systems under load", "/load"),
-  item("The design language", "/design-language"),
-  item("The design editor", "/design-editor"),
-  item("Answers about a design", "/design-answers"),
-  item("Checking histories", "/histories"),
-  item("Logs with vector clocks", "/logs"),
-  item("Bring your own node", "/own-node"),
-  item("JavaScript nodes", "/own-node-javascript"),
-  item("Testing real processes", "/maelstrom"),
-  item("Testing in virtual time", "/virtual-time"),
-  item("WASI nodes", "/wasi"),
-  item("The Raft lab", "/raft-lab"),
-  item("Recordings", "/trace"),
-  item("Searching and shrinking", "/exploring"),
-  item("Comparing protocols", "/comparing"),
-  item("Verdicts", "/verdicts"),
-  item("Limits", "/limits"),
   item("What is tested", "/testing"),
   item("Making a release", "/releasing"),
 ];
@@ -104,15 +128,15 @@ const site = defineConfig({
         activeMatch: `^(${GUIDES.map(({ link }) => link).join("|")})`,
       },
       { text: "Course", items: CHAPTER_LINKS, activeMatch: "^/course/" },
-      item("Language", "/scenario"),
+      item("Reference", "/reference"),
       item("Protocols", "/protocols/"),
       { text: "Playground ↗", link: "/../", target: "_self", noIcon: true },
     ],
     sidebar: {
       "/": [
         { text: "Guides", items: GUIDES },
-        { text: "Rust library", items: LIBRARY },
-        { text: "Reference", items: REFERENCE },
+        { text: "Reference", link: "/reference", items: REFERENCE },
+        { ...folded("For contributors", FOR_CONTRIBUTORS), link: "/contributing" },
       ],
       ...COURSE_SIDEBARS,
     },

@@ -6,7 +6,8 @@ import { addresses } from "../lib/addresses.mjs";
 import { ROOT } from "../lib/stages.mjs";
 
 const PACKAGE = join(ROOT, "package");
-const CONTENTS = ["bin", "dist", "custom-elements.json", "LICENSE-APACHE", "LICENSE-MIT"];
+const LICENCES = ["LICENSE-APACHE", "LICENSE-MIT"];
+const CONTENTS = ["bin", "dist", "custom-elements.json", "SKILL.md", ...LICENCES];
 const DOCS = join(ROOT, "dist/docs");
 
 // Binaries that come from other machines lose their mode on the way.

@@ -22,6 +22,7 @@ const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) })
 
 /** What the formatter looks at; `npm run format` formats it. */
 const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
+const MANUAL = ["docs", "README.md", "SKILL.md"];
 const TSC = "node_modules/typescript/bin/tsc";
 const VITEST = "node_modules/vitest/vitest.mjs";
 const DENY = "-- --deny warnings";
@@ -138,8 +139,7 @@ export const SHORT_PARTS = [
       cargo("examples in the Rust documentation", "test --no-fail-fast --doc"),
       {
         name: "scenarios of the documentation",
-        run: () =>
-          run(testCommand(), ["test", "docs", "README.md", ...ofEachProtocol("README.md")]),
+        run: () => run(testCommand(), ["test", ...MANUAL, ...ofEachProtocol("README.md")]),
       },
       cargo("Rust lint", `clippy --workspace --all-targets ${WITHOUT_PEERS} ${DENY}`),
       node("manifests that select protocols, and released ones", "tests/selection/manifests.mjs"),

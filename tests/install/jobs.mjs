@@ -7,6 +7,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
@@ -58,6 +59,13 @@ function checkCommand(cwd, [command, ...first]) {
   assert.equal(call("digest", SCENARIO).stdout.trim(), DIGEST);
   writeFileSync(join(cwd, "stale.edn"), STALE_READ);
   assert.equal(call("check", "stale.edn").status, 1);
+}
+
+const skillIn = (folder) => readFileSync(join(folder, "SKILL.md"), "utf8");
+
+/** The package in this folder has the skill file for coding agents. */
+export function checkSkill(folder) {
+  assert.equal(skillIn(folder), skillIn(ROOT));
 }
 
 /** Runs `test` on a page with a JavaScript node that gives this reply. */
@@ -117,6 +125,7 @@ export async function checkNpm(source) {
   run(folder, "npm", "install", "--no-audit", "--no-fund", source, ...tools);
   cpSync(join(ROOT, "tests/compat/js/use.mjs"), join(folder, "use.mjs"));
   run(folder, process.execPath, "use.mjs");
+  checkSkill(join(folder, "node_modules/happens-before"));
 
   // With --no, npx never looks in a registry.
   const npx = ["npx", "--no", "--", "happens-before"];
@@ -154,6 +163,8 @@ export async function checkPip(source) {
   run(folder, "python3", "-m", "venv", "venv");
   run(folder, tool("pip"), "install", "--quiet", "mkdocs==1.6.1", source);
   checkCommand(folder, [tool("happens-before")]);
+  const [python] = readdirSync(join(folder, "venv/lib"));
+  checkSkill(join(folder, "venv/lib", python, "site-packages/happens_before"));
   // Node is not on this PATH.
   checkJavaScript(folder, [tool("happens-before")], join(folder, "venv/bin"));
   await served(folder, [tool("happens-before"), "open", SCENARIO], playsTheScenario);

@@ -7,7 +7,7 @@ import { buildCommand } from "../../scripts/build/command.mjs";
 import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
 import { LIBRARY } from "../../scripts/build/steps.mjs";
 import { ROOT, run, runStages } from "../../scripts/lib/stages.mjs";
-import { checkCargo, checkJavaScript, checkNpm, checkPip, scratch } from "./jobs.mjs";
+import { checkCargo, checkJavaScript, checkNpm, checkPip, checkSkill, scratch } from "./jobs.mjs";
 
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 const files = join(scratch, "release");
@@ -25,6 +25,8 @@ function checkCrates() {
     assert.match(read("LICENSE-MIT"), /Permission is hereby granted/, crate);
     assert.match(read("LICENSE-APACHE"), /Apache License/, crate);
   }
+  checkSkill(unpacked("happens-before"));
+  checkSkill(unpacked("happens-before-cli"));
   // The crates depend on each other by version, and are in no registry.
   const config = CRATES.slice(0, -1).flatMap((crate) => [
     "--config",

@@ -1,5 +1,5 @@
 // The links of the documentation, as a code host shows it, and the checker that finds broken ones.
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -37,6 +37,39 @@ test("the documentation has no broken link", async () => {
   const files = ["README.md", "BENCHMARKS.md", ...ofCode, ...docs.map((name) => `docs/${name}`)];
   expect(files.length).toBeGreaterThan(15);
   expect(await brokenLinks(ROOT, files)).toEqual([]);
+});
+
+const read = (file: string) => readFileSync(file, "utf8");
+
+test("every page is in the site's navigation and in an index", () => {
+  const navigation = read("docs/.vitepress/config.mjs");
+  const indexes = ["index", "reference", "contributing"].map((name) => read(`docs/${name}.md`));
+  // `npm run docs` writes javascript.md from the package's README.
+  const unlisted = ["index.md", "javascript.md"];
+  const pages = readdirSync("docs").filter(
+    (name) => name.endsWith(".md") && !unlisted.includes(name),
+  );
+  for (const page of pages) {
+    expect(navigation).toContain(`"/${page.replace(".md", "")}"`);
+    expect(indexes.join("\n")).toContain(`](${page})`);
+  }
+});
+
+/** The anchor that VitePress gives a heading. */
+function anchorOf(heading: string): string {
+  const words = heading.toLowerCase().match(/[a-z\d]+/g) ?? [];
+  return words.join("-").replace(/^\d/, "_$&");
+}
+
+test("published pages keep their anchors", () => {
+  const lines = read("tests/docs/published-anchors.txt").split("\n");
+  for (const line of lines.filter((text) => /^\w/.test(text))) {
+    const [page = "", ...published] = line.split(" ");
+    const found = [...read(`docs/${page}`).matchAll(/^#+ (.+)|<a id="(.+?)">/gm)];
+    const anchors = found.map(([, heading = "", id]) => id ?? anchorOf(heading));
+    const lost = published.filter((anchor) => !anchors.includes(anchor));
+    expect(lost, page).toEqual([]);
+  }
 });
 
 test("missing files and anchors are found, and no other server is asked", async () => {
