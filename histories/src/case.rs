@@ -1,36 +1,37 @@
-//! One history before a search, whatever it is judged against: driven in slices, and asked for
-//! what explains its verdict. Operations are given as their indexes among those that are judged.
+//! A common interface for checking one history against any model. The search advances in slices,
+//! and can then be asked to explain its verdict. Operations are identified by their index among the
+//! checked operations.
 
 use crate::models::{self, Judgement, words};
 use happens_before_consistency::linear::{
     Budget, Decided, JustInTime, Outcomes, Progress, Search, Specification, Verdict, Violation,
 };
 
-/// Steps that explaining may take, over all orders.
+/// The step budget for explaining a violation, summed over all orders.
 const EXPLAINING_STEPS: usize = 400_000;
 
-/// Orders that explaining shows.
+/// The maximum number of orders in an explanation.
 const ORDERS_SHOWN: usize = 4;
 
-/// A history that is judged.
+/// A history that is being checked.
 pub trait Case {
-    /// Goes on for about so many steps. Whether there is more to do.
+    /// Runs the search for about `steps` steps. Returns whether there is more to do.
     fn advance(&mut self, steps: u64) -> bool;
 
-    /// Allows more: what ended as unknown goes on where it stopped.
+    /// Raises the budget. A search that ended as unknown resumes where it stopped.
     fn raise(&mut self, budget: Budget);
 
-    /// Operations tried so far.
+    /// The number of search steps so far. Each step tries one operation.
     fn steps(&self) -> u64;
 
-    /// What is known; unknown as long as there is more to do.
+    /// The result so far. The verdict is unknown until the search has finished.
     fn judgement(&self) -> Judgement;
 
-    /// How many parts there are, keys for example: each is judged alone. None where there is
-    /// nothing but a judgement: then none of what follows is asked.
+    /// The number of independently checked parts, such as keys. It is 0 for a case that only has a
+    /// judgement, and the methods below are then not called.
     fn parts(&self) -> usize;
 
-    /// What is known of a part.
+    /// The result so far for one part.
     fn part(&self, _part: usize) -> Decided {
         Decided::Undecided
     }
@@ -40,57 +41,58 @@ pub trait Case {
         Vec::new()
     }
 
-    /// An order that explains all results of a part.
+    /// A linearization of a part, if one was found.
     fn order(&self, _part: usize) -> Option<Vec<usize>> {
         None
     }
 
-    /// Why it is bad, if it is.
+    /// The violation, if one was found.
     fn violation(&self) -> Option<&Violation> {
         None
     }
 
-    /// The few operations that are impossible whatever the others did.
+    /// A small set of operations whose results are impossible whatever the other operations did.
     fn shrunk(&self) -> &[usize] {
         &[]
     }
 
-    /// What the orders of the bad part have in common, and where they end.
+    /// For the part with the violation, finds the longest valid orders and their common prefix.
     fn explain(&mut self) -> Option<Explanation> {
         None
     }
 
-    /// The order that comes furthest of those that take an operation of the bad part.
+    /// The longest valid order that includes this operation of the part with the violation.
     fn furthest_with(&self, _operation: usize) -> Option<Vec<usize>> {
         None
     }
 
-    /// What was asked, and what came back if it returned, in words.
+    /// Describes an operation's input and, if it returned, its output.
     fn words(&self, _operation: usize) -> (String, Option<String>) {
         (String::new(), None)
     }
 
-    /// The states in an order, in words: before its `from`-th operation, and after that one and
-    /// each that follows.
+    /// Describes the states that `order` passes through: the state before the operation at index
+    /// `from`, and the state after that operation and each later one.
     fn states(&self, _order: &[usize], _from: usize) -> Vec<String> {
         Vec::new()
     }
 
-    /// Whether an operation can come next after an order, as far as the state is concerned.
+    /// Whether the specification allows an operation in the state after `order`. Ignores real time.
     fn fits(&self, _order: &[usize], _operation: usize) -> bool {
         false
     }
 }
 
-/// Where the orders of a bad part end.
+/// How far the operations of a non-linearizable part can be ordered.
 pub struct Explanation {
-    /// What they all begin with. Nothing where so many orders are possible that it is not known.
+    /// The length of the prefix that all valid orders share, or 0 if there are too many orders to
+    /// tell.
     pub agreed: usize,
-    /// Some of those that come furthest, the longest first.
+    /// Some of the orders that get furthest, longest first.
     pub orders: Vec<Vec<usize>>,
 }
 
-/// What is judged at once and has no parts to show.
+/// A case that was decided without an incremental search, and has no parts to show.
 pub struct Settled(pub Judgement);
 
 impl Case for Settled {
@@ -113,28 +115,29 @@ impl Case for Settled {
     }
 }
 
-/// A search, and what explains its verdict.
+/// A linearizability search, with the data needed to explain its verdict.
 pub struct Judged<S: Specification> {
     search: Search<S>,
     reached: Option<JustInTime<S>>,
-    /// What nobody said and was taken for true, a phrase each.
+    /// The assumptions made about the history, one phrase each.
     assumed: Vec<String>,
     shrinks: bool,
 }
 
 impl<S: Specification> Judged<S> {
-    /// A search that has not begun.
+    /// Wraps a search that has not started yet.
     pub fn new(search: Search<S>, assumed: Vec<String>) -> Self {
         Judged { search, reached: None, assumed, shrinks: true }
     }
 
-    /// The same for a specification that was derived from the whole history. No subset of the
-    /// operations is then impossible on its own, so none is named.
+    /// Stops reporting a shrunk counterexample. Use this when the specification was derived from
+    /// the whole history, because no subset of the operations is then impossible on its own.
     pub fn without_shrinking(self) -> Self {
         Judged { shrinks: false, ..self }
     }
 
-    /// The state after an order; none if it is none.
+    /// Applies `order` and returns the final state, or `None` if the order is illegal. Calls `each`
+    /// with every state on the way.
     fn replay(&self, order: &[usize], mut each: impl FnMut(usize, &S::State)) -> Option<S::State> {
         let specification = self.search.specification();
         let mut state = specification.start();
@@ -223,7 +226,8 @@ impl<S: Specification> Case for Judged<S> {
             let begins = |order: &Vec<usize>| order.starts_with(&reached.agreed());
             orders = violation.longest.clone();
             if !orders.iter().all(begins) {
-                // The search takes operations as early as it can: its orders begin otherwise.
+                // The main search linearizes operations as early as possible, so its orders can
+                // have a different prefix from the just-in-time ones.
                 self.reached = Some(reached);
                 return Some(Explanation { agreed: 0, orders });
             }

@@ -1,5 +1,5 @@
-//! What the circumstances of a history change about a checker's verdict: a history in which
-//! nothing succeeded proves nothing, and part of a history may look wrong when the whole is not.
+//! Adjusts a checker's verdict for incomplete evidence. A history in which nothing succeeded proves
+//! nothing, and part of a history may look wrong when the whole is correct.
 
 use crate::models::{
     Call, Consistency, Ending, Judgement, Model, Subject, Verdict, Workload, notes,
@@ -41,7 +41,7 @@ pub fn apply(judgement: &mut Judgement, calls: &[Call], has_faults: bool, asked:
     }
 }
 
-/// Whether operations that the file lacks could make a violation go away.
+/// Whether operations that are missing from the file could explain the violation.
 fn others_may_explain(judgement: &Judgement, asked: &Asked) -> bool {
     let only = |names: &[&str]| judgement.anomalies.iter().all(|it| names.contains(&it.as_str()));
     match asked.subject {
@@ -68,7 +68,8 @@ fn why_inconclusive(
         let open = calls.len() - failed;
         return Some(format!("no operation succeeded ({failed} failed, {open} indeterminate)"));
     }
-    // Counting checkers learn everything from reads, so Jepsen's call such a run unknown.
+    // Counting checkers learn everything from reads, so Jepsen reports a run without one as
+    // unknown.
     let is_blind =
         asked.consistency == Consistency::Tally && judgement.verdict == Verdict::NothingToCheck;
     let is_read = |call: &&Call| matches!(&*call.event.function, "read" | "poll");

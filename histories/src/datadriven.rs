@@ -1,28 +1,29 @@
-//! Tests as tables, as etcd's raft has them (the format of the Go package datadriven): a command
-//! with arguments, lines of input, `----`, and the output that is expected, up to an empty line.
+//! Parses table-driven tests in the format of the Go package datadriven, which etcd's raft uses.
+//! Each case has a command with arguments, input lines, `----`, and the expected output up to an
+//! empty line.
 
 use crate::formats::Unreadable;
 
 const SEPARATOR: &str = "----";
 
-/// By key.
+/// Each argument's key and values.
 type Arguments<'a> = Vec<(&'a str, Vec<&'a str>)>;
 
 /// A command and its expected output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case<'a> {
-    /// Of the command, from 1.
+    /// The 1-based line of the command.
     pub line: usize,
     pub command: &'a str,
     /// `key=value`, `key=(value,value)` or a bare `key`.
     pub arguments: Arguments<'a>,
-    /// The first line of input between the command and its output, if there is any.
+    /// The number of the first input line between the command and its output, if there is one.
     pub input: Option<usize>,
-    /// Each with its line.
+    /// The lines of expected output, each with its line number.
     pub output: Vec<(usize, &'a str)>,
 }
 
-/// The cases of a file. Lines with `#` in front are comments.
+/// Parses the cases of a file. Lines that start with `#` are comments.
 pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
     let mut lines = text.lines().enumerate().map(|(at, line)| (at + 1, line)).peekable();
     let mut cases = Vec::new();
@@ -31,7 +32,7 @@ pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
             continue;
         }
         let (command, arguments) = directive(text, line)?;
-        // What a command is given.
+        // Skip the command's input, and remember where it starts.
         let mut input = None;
         while let Some((line, text)) = lines.next_if(|(_, text)| text.trim_end() != SEPARATOR) {
             input = input.or(Some(line).filter(|_| !text.trim().is_empty()));
@@ -41,7 +42,7 @@ pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
                 format!("the command {command} must be followed by {SEPARATOR} and its output");
             return Err(Unreadable::new(line, reason));
         }
-        // Between two separators, output may have empty lines.
+        // Output that is enclosed in double separators may contain empty lines.
         let is_fenced = lines.next_if(|(_, text)| text.trim_end() == SEPARATOR).is_some();
         let mut output = Vec::new();
         let mut closed = !is_fenced;
@@ -66,7 +67,7 @@ pub fn read(text: &str) -> Result<Vec<Case<'_>>, Unreadable> {
     Ok(cases)
 }
 
-/// What a line says: command and arguments.
+/// Parses a line into a command and its arguments.
 fn directive(text: &str, line: usize) -> Result<(&str, Arguments<'_>), Unreadable> {
     let text = text.trim();
     let (command, mut rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
@@ -85,10 +86,10 @@ fn directive(text: &str, line: usize) -> Result<(&str, Arguments<'_>), Unreadabl
         };
         let values;
         if let Some(list) = value.strip_prefix('(') {
-            let Some((list, behind)) = list.split_once(')') else {
+            let Some((list, after)) = list.split_once(')') else {
                 return Err(Unreadable::new(line, format!("the list for {key} is never closed")));
             };
-            (values, rest) = (list, behind);
+            (values, rest) = (list, after);
         } else {
             let end = value.find(char::is_whitespace).unwrap_or(value.len());
             (values, rest) = value.split_at(end);

@@ -1,6 +1,6 @@
-//! Histories of a small server that now and then is wrong, written in each grammar. What the text
-//! is judged to be is compared with Lowe's just-in-time search (2017) in its plainest form, down to
-//! the place of the first return that no order explains.
+//! Differential tests on random histories of a small, occasionally buggy server, written in each
+//! format. The verdict and the position of the first unexplained return are compared with a naive
+//! implementation of Lowe's just-in-time search (2017).
 
 use crate::fuzz::{Case, Draws};
 use crate::test_seeds::random_seeds;
@@ -21,16 +21,17 @@ enum Grammar {
 impl Grammar {
     const ALL: [Grammar; 4] = [Grammar::Console, Grammar::KeyValue, Grammar::Edn, Grammar::Json];
 
-    /// Keys with strings that grow, or else one register of numbers.
+    /// Whether the object is a key-value store of appendable strings, rather than one numeric
+    /// register.
     fn has_keys(self) -> bool {
         self == Grammar::KeyValue
     }
 
-    fn at_first(self) -> &'static str {
+    fn initial_value(self) -> &'static str {
         if self.has_keys() { "" } else { "nil" }
     }
 
-    /// What a client asks: the function and its argument.
+    /// Draws a random call: its function and argument.
     fn call(self, draws: &mut Draws) -> (&'static str, String) {
         let (old, new) = (draws.below(4), draws.below(4));
         match (draws.below(4), self.has_keys()) {
@@ -43,7 +44,7 @@ impl Grammar {
         }
     }
 
-    /// A line, or a record, of what happened; none where this grammar has no words for it.
+    /// Formats an event as a line or record. Returns `None` if the format cannot express it.
     fn line(self, event: &Event) -> Option<String> {
         let Event { process, key, kind, function, value } = event;
         let end = *kind == "ok" || *kind == "invoke";
@@ -84,9 +85,9 @@ impl Grammar {
         }
     }
 
-    /// How a report names the place of an event: a line from 1, or a record from 0.
-    fn place(self, at: usize) -> u64 {
-        // Here all of JSON is in one line.
+    /// The position that a report gives for event `at`: a 1-based line or a 0-based record index.
+    fn position(self, at: usize) -> u64 {
+        // The JSON is written on a single line, so reports use record indexes.
         let from = if matches!(self, Grammar::Json) { 0 } else { 1 };
         (at + from) as u64
     }
@@ -100,7 +101,7 @@ struct Event {
     value: String,
 }
 
-/// What the object is after a call, if the call can take effect there.
+/// The state after a call, or `None` if the call cannot take effect in `state`.
 fn after(function: &str, value: &str, state: &str) -> Option<String> {
     match function {
         "write" | "put" => Some(value.into()),
@@ -113,9 +114,10 @@ fn after(function: &str, value: &str, state: &str) -> Option<String> {
     }
 }
 
-/// A history of a server that forgets a write or answers from its past, one time in `wrong`.
+/// Generates the history of a server that loses a write or serves a stale read about one time in
+/// `wrong`.
 fn history(draws: &mut Draws, grammar: Grammar, wrong: usize) -> Vec<Event> {
-    let mut past = vec![vec![grammar.at_first().to_string()]; KEYS];
+    let mut past = vec![vec![grammar.initial_value().to_string()]; KEYS];
     let mut processes: Vec<usize> = (0..CLIENTS).collect();
     let mut running: [Option<(Event, bool)>; CLIENTS] = [const { None }; CLIENTS];
     let mut events = Vec::new();
@@ -130,7 +132,7 @@ fn history(draws: &mut Draws, grammar: Grammar, wrong: usize) -> Vec<Event> {
             continue;
         };
         if done {
-            // Who does not know what became of a call is not heard of again.
+            // After an indeterminate call, the client continues as a new process, as in Jepsen.
             processes[client] += if event.kind == "info" { CLIENTS } else { 0 };
             events.push(event);
             continue;
@@ -156,7 +158,7 @@ fn history(draws: &mut Draws, grammar: Grammar, wrong: usize) -> Vec<Event> {
     events
 }
 
-/// The place of the first return that no order of the calls of this key explains.
+/// The index of the first return that no order of this key's calls can explain.
 fn first_unexplained(events: &[Event], key: usize, grammar: Grammar) -> Option<usize> {
     let ends = |at: usize| {
         let of = |event: &Event| event.process == events[at].process;
@@ -169,20 +171,21 @@ fn first_unexplained(events: &[Event], key: usize, grammar: Grammar) -> Option<u
             ("read" | "get", end) => {
                 end.filter(|end| end.kind == "ok" && end.value == state).map(|_| state.into())
             }
-            // It saw another value.
+            // A failed compare-and-set must have seen a different value.
             ("cas", Some(end)) if end.kind == "fail" => {
                 after(function, value, state).is_none().then(|| state.into())
             }
             _ => after(function, value, state),
         }
     };
-    // A failed call has not happened; a console log is of a client that says why a cas failed.
+    // A failed call had no effect. In a console log, though, a failed cas did compare the value.
     let happened = |call: usize| {
         let failed = ends(call).is_some_and(|end| events[end].kind == "fail");
         !failed || grammar == Grammar::Console && events[call].function == "cas"
     };
     let mut pending = BTreeSet::new();
-    let mut known = BTreeSet::from([(grammar.at_first().to_string(), BTreeSet::<usize>::new())]);
+    let mut known =
+        BTreeSet::from([(grammar.initial_value().to_string(), BTreeSet::<usize>::new())]);
     for at in (0..events.len()).filter(|&at| events[at].key == key) {
         if events[at].kind == "invoke" {
             pending.extend(happened(at).then_some(at));
@@ -190,7 +193,7 @@ fn first_unexplained(events: &[Event], key: usize, grammar: Grammar) -> Option<u
         }
         let call = pending.iter().copied().find(|&call| ends(call) == Some(at));
         let Some(call) = call.filter(|_| events[at].kind != "info") else { continue };
-        // Whatever can take effect does so now, in every order, until this call has.
+        // Apply the pending calls in every possible order until this call has taken effect.
         let mut open: Vec<_> = known.iter().cloned().collect();
         let mut explained = BTreeSet::new();
         while let Some((state, mut applied)) = open.pop() {
@@ -216,7 +219,7 @@ fn first_unexplained(events: &[Event], key: usize, grammar: Grammar) -> Option<u
 
 #[test]
 #[ignore = "long"]
-fn histories_are_judged_as_by_the_plainest_search() {
+fn verdicts_agree_with_a_naive_just_in_time_search() {
     const SEED: u64 = 4;
     println!("seed {SEED}");
     let mut violated = 0;
@@ -229,8 +232,8 @@ fn histories_are_judged_as_by_the_plainest_search() {
         let first = (0..KEYS).filter_map(|key| first_unexplained(&events, key, grammar)).min();
         let report = check(&grammar.text(&events), &Options::default()).unwrap();
         let verdict = if first.is_some() { "violated" } else { "ok" };
-        let place = first.map(|at| grammar.place(at));
-        assert_eq!((report.verdict, report.first_unexplained), (verdict, place));
+        let position = first.map(|at| grammar.position(at));
+        assert_eq!((report.verdict, report.first_unexplained), (verdict, position));
         violated += u64::from(first.is_some());
     }
     assert!((100..300).contains(&violated), "{violated} of 400 are violated");

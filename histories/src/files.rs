@@ -28,31 +28,33 @@ pub struct Part<'a> {
 }
 
 impl Part<'_> {
-    /// A text that stands alone.
+    /// Treats a text as the only file.
     pub fn whole(text: &str) -> [Part<'_>; 1] {
         [Part { text, lines_before: 0 }]
     }
 
-    /// Renumbers an error in this part.
-    pub fn place(&self, error: Unreadable) -> Unreadable {
+    /// Converts an error's line number from this file's numbering to the numbering across all
+    /// files.
+    pub fn renumber(&self, error: Unreadable) -> Unreadable {
         Unreadable { line: error.line + self.lines_before, ..error }
     }
 }
 
 impl Files {
-    /// How many bytes all files together may have.
+    /// The maximum total size of the files, in bytes.
     pub const BYTES_MAX: usize = limits::INPUT_BYTES_MAX;
 
     /// Decodes a file and adds it.
     ///
     /// # Errors
-    /// If it is not text, or the files are too large. The line is that of this file.
+    /// Fails if the file is not text, or the files are too large in total. The error's line number
+    /// is relative to this file.
     pub fn add(&mut self, name: &str, bytes: Vec<u8>) -> Result<(), Unreadable> {
         self.bytes = self.bytes.saturating_add(bytes.len());
         limits::check_input(self.bytes)?;
         let mut text = text::decode(bytes)?;
         if text.contains('\r') {
-            // Done here so that the readers need no second copy.
+            // Normalise line endings here, so that the readers do not need a second copy.
             text = text::plain(&text).into_owned();
         }
         let lines_before = self.lines;
@@ -61,7 +63,7 @@ impl Files {
         Ok(())
     }
 
-    /// Gives the start of the `jepsen.log` of the same run, which says what the test checked.
+    /// Supplies the start of the same run's `jepsen.log`, which records what the test checked.
     pub fn set_test_log(&mut self, text: String) {
         self.test_log = Some(text);
     }

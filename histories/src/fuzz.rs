@@ -1,5 +1,5 @@
-//! Broken files: valid ones of every kind, mutilated. Whatever is read answers, and what it
-//! refuses it names: a line that there is, and a reason.
+//! Fuzz tests that mutate valid files of every format. Each reader must either succeed or return an
+//! error with a reason and a line number that exists.
 
 use crate::causal::{self, causal};
 use crate::formats::{Format, Unreadable};
@@ -8,7 +8,7 @@ use crate::{Options, check, quorum};
 use happens_before_primitives::draw::{Purpose, below, draw};
 use std::fmt::Write;
 
-/// Draws of one case.
+/// The random number source for one test case.
 pub struct Draws {
     seed: u64,
     case: u64,
@@ -31,23 +31,23 @@ impl Draws {
 }
 
 /// One event of a client, or of the nemesis.
-struct Told {
+struct Record {
     process: Option<usize>,
     kind: &'static str,
     function: &'static str,
     value: String,
 }
 
-/// A history of a few clients on a register; lists are written in EDN.
-fn history(draws: &mut Draws) -> Vec<Told> {
+/// Generates a history of a few clients on a register. Lists are written in EDN.
+fn history(draws: &mut Draws) -> Vec<Record> {
     let mut running: [Option<(&str, String)>; 4] = [const { None }; 4];
-    let mut told = Vec::new();
+    let mut records = Vec::new();
     for _ in 0..draws.below(16) {
         let process = draws.below(5);
         let number = draws.below(4);
         let Some(runs) = running.get_mut(process) else {
             let (function, value) = (draws.pick(&["kill", "start"]), "[\"n1\"]".to_string());
-            told.push(Told { process: None, kind: "info", function, value });
+            records.push(Record { process: None, kind: "info", function, value });
             continue;
         };
         let (kind, (function, value)) = match runs.take() {
@@ -64,17 +64,17 @@ fn history(draws: &mut Draws) -> Vec<Told> {
             Some(("read", _)) => ("ok", ("read", number.to_string())),
             Some(call) => (draws.pick(&["ok", "fail", "info"]), call),
         };
-        told.push(Told { process: Some(process), kind, function, value });
+        records.push(Record { process: Some(process), kind, function, value });
     }
-    told
+    records
 }
 
-/// A history of any format.
+/// Generates a history in a random format.
 fn recorded(draws: &mut Draws) -> String {
-    let told = history(draws);
+    let records = history(draws);
     let form = draws.below(6);
-    let line = |(at, it): (usize, &Told)| {
-        let Told { kind, function, value, .. } = it;
+    let line = |(at, it): (usize, &Record)| {
+        let Record { kind, function, value, .. } = it;
         let process = it.process.map_or(":nemesis".to_string(), |it| it.to_string());
         let json = |text: &str| text.replace("nil", "null").replace(":append", "\"append\"");
         let json_value = json(value).replace(":r", "\"r\"").replace(' ', ",");
@@ -95,14 +95,14 @@ fn recorded(draws: &mut Draws) -> String {
             ),
         }
     };
-    let lines: Vec<String> = told.iter().enumerate().map(line).collect();
+    let lines: Vec<String> = records.iter().enumerate().map(line).collect();
     match form {
         5 => format!("[{}]", lines.join(",\n")),
         _ => lines.join(draws.pick(&["\n", "\r\n"])),
     }
 }
 
-/// Messages of a Maelstrom network.
+/// Generates the messages of a Maelstrom network.
 fn messages(draws: &mut Draws) -> String {
     let mut out = String::new();
     for id in 0..draws.below(10) {
@@ -128,10 +128,10 @@ fn messages(draws: &mut Draws) -> String {
     out.lines().map(|line| format!("2031/02/03 10:20:30 Sent {line}\n")).collect()
 }
 
-/// A log of three hosts that tell each other all they know.
+/// Generates a log of three hosts that exchange vector clocks.
 fn clocks(draws: &mut Draws) -> String {
-    let carries = draws.below(2) == 0;
-    let mut out = if carries {
+    let has_header = draws.below(2) == 0;
+    let mut out = if has_header {
         "(?<host>\\w+) (?<clock>{.*}) (?<event>.*)\n---(?<trace>.*)---\n".to_string()
     } else {
         String::new()
@@ -139,15 +139,15 @@ fn clocks(draws: &mut Draws) -> String {
     let mut known = [[0usize; 3]; 3];
     for _ in 0..draws.below(14) {
         let (host, from) = (draws.below(3), draws.below(3));
-        let told = known[from];
-        for (own, told) in known[host].iter_mut().zip(told) {
-            *own = told.max(*own);
+        let received = known[from];
+        for (own, other) in known[host].iter_mut().zip(received) {
+            *own = other.max(*own);
         }
         known[host][host] += 1;
         let entries =
             known[host].iter().enumerate().map(|(at, count)| format!("\"h{at}\":{count}"));
         let clock = format!("{{{}}}", entries.collect::<Vec<_>>().join(","));
-        let _ = match carries {
+        let _ = match has_header {
             true => writeln!(out, "h{host} {clock} hears h{from}"),
             false => writeln!(out, "hears h{from}\nh{host} {clock}"),
         };
@@ -155,24 +155,26 @@ fn clocks(draws: &mut Draws) -> String {
     out
 }
 
-/// A table of quorums.
+/// Generates a table of quorum tests.
 fn quorums(draws: &mut Draws) -> String {
     let mut out = String::new();
     for _ in 0..draws.below(5) {
-        let said: Vec<String> = (0..3).map(|_| (1 + draws.below(5)).to_string()).collect();
+        let indexes: Vec<String> = (0..3).map(|_| (1 + draws.below(5)).to_string()).collect();
         let joint = draws.pick(&["", " cfgj=(2,3)", " cfgj=zero"]);
         let _ = match draws.below(2) {
             0 => writeln!(
                 out,
                 "# a vote\nvote cfg=(1,2,3){joint} votes=(y,_,n)\n----\nVotePending\n"
             ),
-            _ => writeln!(out, "committed cfg=(1,2,3){joint} idx=({})\n----\n1\n", said.join(",")),
+            _ => {
+                writeln!(out, "committed cfg=(1,2,3){joint} idx=({})\n----\n1\n", indexes.join(","))
+            }
         };
     }
     out
 }
 
-/// An expression that a user may type for a parser.
+/// Generates a regular expression that a user might give as a parser.
 fn expression(draws: &mut Draws) -> String {
     let parts =
         ["(?<host>\\w+)", "(?<clock>{.*})", "(?<event>.*)", "[^ ]+", "\\n", "a{2,3}?", "(?:x|y)*"];
@@ -189,8 +191,8 @@ fn seed_text(draws: &mut Draws) -> String {
     }
 }
 
-/// Signs that mean something somewhere.
-const SIGNS: [&str; 24] = [
+/// Tokens that are special in at least one format.
+const TOKENS: [&str; 24] = [
     "(",
     ")",
     "[",
@@ -217,7 +219,7 @@ const SIGNS: [&str; 24] = [
     "\\ud800",
 ];
 
-/// One change.
+/// Applies one random mutation.
 fn mutate(text: &mut Vec<u8>, draws: &mut Draws) {
     let at = draws.below(text.len() + 1);
     let most = if draws.below(4) == 0 { text.len() } else { 12 };
@@ -236,14 +238,14 @@ fn mutate(text: &mut Vec<u8>, draws: &mut Draws) {
         }
         4 => text.truncate(at),
         5 if draws.below(20) == 0 => {
-            let bomb = draws.pick(&SIGNS).repeat(1 + draws.below(3_000));
+            let bomb = draws.pick(&TOKENS).repeat(1 + draws.below(3_000));
             text.splice(at..at, bomb.bytes());
         }
-        _ => drop(text.splice(at..at, draws.pick(&SIGNS).bytes())),
+        _ => drop(text.splice(at..at, draws.pick(&TOKENS).bytes())),
     }
 }
 
-/// A broken file.
+/// Generates a valid file and corrupts it.
 fn broken(draws: &mut Draws) -> String {
     let mut text = seed_text(draws).into_bytes();
     let changes = 1 + draws.below(4);
@@ -254,7 +256,7 @@ fn broken(draws: &mut Draws) -> String {
     String::from_utf8_lossy(&text).into_owned()
 }
 
-/// How often something was read, and how often refused.
+/// Counts the accepted and rejected inputs.
 #[derive(Debug, Default)]
 struct Answers {
     read: u64,
@@ -279,7 +281,7 @@ impl Answers {
         }
     }
 
-    /// Everything that reads, on one text.
+    /// Runs every reader on one text.
     fn read_all(&mut self, text: &str, expression: &str) {
         for format in Format::ALL {
             if let Some(reading) = self.count(format.read(text), text) {
@@ -296,7 +298,7 @@ impl Answers {
     }
 }
 
-/// Says which case was read when a test panics.
+/// Prints the number of the current case if the test panics.
 pub struct Case(pub u64);
 
 impl Drop for Case {
@@ -321,12 +323,12 @@ fn run(seed: u64, cases: std::ops::Range<u64>) {
         answers.read_all(&text, &expression);
     }
     println!("{answers:?}");
-    // Most texts are right for one or two of the ten readers that see them.
+    // Most texts are valid for only one or two of the ten readers.
     assert!(answers.read > answers.refused / 20, "what is broken beyond recognition tests little");
 }
 
 #[test]
-fn what_is_broken_is_refused_with_its_line() {
+fn corrupt_files_are_rejected_with_a_valid_line_number() {
     run(1, random_seeds(0..3_000));
 }
 
@@ -337,7 +339,7 @@ fn a_million_broken_files() {
 }
 
 #[test]
-fn what_is_not_broken_is_read() {
+fn valid_generated_files_are_accepted() {
     for case in random_seeds(0..300) {
         let _case = Case(case);
         let mut draws = Draws::new(3, case);

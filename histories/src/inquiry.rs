@@ -1,4 +1,5 @@
-//! A check that can be driven in slices, by a worker for example, and stopped, and allowed more.
+//! An incremental check that can be run in slices, stopped and resumed with a larger budget, for
+//! example by a web worker.
 
 use crate::case::Explanation;
 use crate::caveats;
@@ -11,46 +12,47 @@ use happens_before_consistency::linear::{Budget, Decided};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// How far a check is.
+/// The progress of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Progress {
-    /// Operations tried.
+    /// The number of search steps so far. Each step tries one operation.
     pub steps: u64,
-    /// How many the budget allows.
+    /// The number of steps that the budget allows.
     pub steps_max: u64,
-    /// Parts, keys for example, for which an order was found.
+    /// The number of parts, such as keys, for which a valid order was found.
     pub decided: usize,
-    /// How many parts there are.
+    /// The total number of parts.
     pub parts: usize,
-    /// Whether there is no more to do.
+    /// Whether the check has finished.
     pub done: bool,
 }
 
-/// The check of one history.
+/// An incremental check of one history.
 pub struct Inquiry {
     pub(crate) asked: Asked,
     pub(crate) opened: Opened,
-    /// What befell the system meanwhile.
+    /// The faults that were injected during the run.
     pub(crate) faults: Vec<Fault>,
-    /// The part, a key for example, of each operation.
+    /// The index of the part, such as a key, that each operation belongs to.
     pub(crate) keys: Vec<u32>,
-    /// Why it is bad, once that is known.
+    /// The explanation of the violation, once it has been computed.
     pub(crate) explanation: Option<Explanation>,
-    /// What was judged at once and stayed unknown cannot go on: with more budget it is read again.
+    /// The input of a non-incremental check that ended as unknown. Such a check cannot resume, so
+    /// it restarts from the input when the budget is raised.
     source: Option<(String, Options)>,
     done: bool,
 }
 
 impl Inquiry {
-    /// Reads a history; nothing is decided.
+    /// Reads a history and prepares to check it.
     ///
     /// # Errors
-    /// If the text cannot be read in its format, or no model knows its operations.
+    /// Fails if the text cannot be parsed, or no model supports its operations.
     pub fn new(text: &str, options: &Options) -> Result<Inquiry, Unreadable> {
         let source = Source { parts: &Part::whole(text), ..Source::default() };
         let mut inquiry = Inquiry::of(&source, options)?;
         if inquiry.asked.origin.inversion.is_some() {
-            // Whether such a history can be read at all depends on its verdicts.
+            // Such a history is rejected if file order and timestamp order give different verdicts.
             judge(&source, &Options { explanation_steps: 0, ..options.clone() })?;
         }
         let case = &inquiry.opened.case;
@@ -67,14 +69,14 @@ impl Inquiry {
         Ok(Inquiry { asked, opened, faults, keys, explanation: None, source: None, done: false })
     }
 
-    /// What is known so far.
+    /// The judgement so far, with caveats applied.
     pub(crate) fn judgement(&self) -> Judgement {
         let mut judgement = self.opened.case.judgement();
         caveats::apply(&mut judgement, &self.opened.calls, !self.faults.is_empty(), &self.asked);
         judgement
     }
 
-    /// Goes on for about so many steps. Whether there is more to do.
+    /// Runs the search for about `steps` steps. Returns whether there is more to do.
     pub fn advance(&mut self, steps: u64) -> bool {
         let allowed = self.asked.budget.steps;
         if let Some((text, options)) = self.source.take_if(|(_, then)| then.steps < allowed)
@@ -86,15 +88,15 @@ impl Inquiry {
         !self.done
     }
 
-    /// Allows so many steps in all: what ended as unknown goes on where it stopped. Where one key
-    /// is bad the others are decided, too.
+    /// Raises the total budget of steps and memory. A search that ended as unknown resumes where it
+    /// stopped. If one key already has a violation, the remaining keys are checked too.
     pub fn raise(&mut self, steps: u64, bytes: usize) {
         self.asked.budget = Budget { steps, bytes, ..self.asked.budget };
         self.opened.case.raise(self.asked.budget);
         self.done = false;
     }
 
-    /// How far it is.
+    /// The progress so far.
     pub fn progress(&self) -> Progress {
         let case = &self.opened.case;
         let parts = case.parts();
@@ -103,7 +105,7 @@ impl Inquiry {
         Progress { steps: case.steps(), steps_max, decided, parts, done: self.done }
     }
 
-    /// The verdict so far: unknown as long as there is more to do.
+    /// The report so far. Its verdict is unknown until the search has finished.
     pub fn report(&self) -> Report {
         let mut report = report(self.judgement(), &self.asked);
         let keys = self.keys();
@@ -121,8 +123,8 @@ impl Inquiry {
     }
 }
 
-/// The part of each operation. What has none, having failed or being a read that never returned,
-/// belongs where its key is judged, or else to the first.
+/// Maps each operation to its part. An operation that is not checked, such as a failed one or a
+/// read that never returned, goes to the part for its key, or else to the first part.
 fn keys(Opened { calls, judged, case, .. }: &Opened) -> Vec<u32> {
     let mut keys = vec![None; calls.len()];
     let mut named = BTreeMap::new();

@@ -1,7 +1,6 @@
-//! Histories recorded elsewhere: how other projects write them, and the verdict on each. The
-//! formats are read in `formats`; what their operations mean is said in `models`; what holds is
-//! decided by the core. The command `check` is a shell over [`check_files`], the page's checker over
-//! [`Inquiry`].
+//! Reads and checks histories recorded by other tools. The `formats` module parses them, `models`
+//! interprets their operations, and the consistency crate checks them. The `check` command wraps
+//! [`check_files`], and the web checker wraps [`Inquiry`].
 
 mod case;
 pub mod causal;

@@ -3,26 +3,26 @@
 use crate::formats::Unreadable;
 use crate::value::Value;
 
-/// Bytes of input, over all files of one history or log.
+/// The maximum input size in bytes, over all files of one history or log.
 pub const INPUT_BYTES_MAX: usize = 512 << 20;
 
-/// Bytes of one record, or of one line in a text log.
+/// The maximum size in bytes of one record, or of one line in a text log.
 pub const RECORD_BYTES_MAX: usize = 64 << 20;
 
-/// Values in one record.
+/// The maximum number of values in one record.
 pub const RECORD_VALUES_MAX: usize = 4_000_000;
 
 /// How deeply values may be nested.
 pub const DEPTH_MAX: usize = 100;
 
-/// Estimated bytes of memory for everything that is kept of the input.
+/// The limit on the estimated memory, in bytes, of the parsed input.
 const MEMORY_MAX: u64 = 2_000_000_000;
 
 /// Estimated bytes for an event without its values, and for a value without its text.
 const EVENT_BYTES: usize = 650;
 const VALUE_BYTES: usize = 48;
 
-/// How often a checker may hold the same text.
+/// How many copies of the same string a checker may hold.
 const TEXT_COPIES: usize = 3;
 
 /// Refuses input that is too large.
@@ -43,7 +43,7 @@ pub fn check_record(bytes: usize, line: usize) -> Result<(), Unreadable> {
     Err(Unreadable::new(line, reason))
 }
 
-/// Refuses the `count`-th value of a record, at this depth, if it is beyond a limit.
+/// Checks the limits on the number of values in a record and on their nesting depth.
 pub fn check_value(count: usize, depth: usize) -> Result<(), String> {
     if depth > DEPTH_MAX {
         Err(format!("values are nested more deeply than the limit of {DEPTH_MAX} levels"))
@@ -61,7 +61,8 @@ pub struct Meter {
 }
 
 impl Meter {
-    /// Counts an event that holds these values.
+    /// Adds the estimated size of an event that holds these values. Fails if that exceeds the
+    /// limit.
     pub fn event<'a>(
         &mut self,
         values: impl IntoIterator<Item = &'a Value>,
@@ -78,7 +79,7 @@ impl Meter {
         self.add(bytes, line)
     }
 
-    /// Counts bytes.
+    /// Adds `bytes` to the estimate. Fails if that exceeds the limit.
     pub fn add(&mut self, bytes: usize, line: usize) -> Result<(), Unreadable> {
         self.bytes += bytes as u64;
         if self.bytes <= MEMORY_MAX {

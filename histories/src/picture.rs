@@ -1,6 +1,6 @@
-//! What of a check is drawn: who did what from when to when, in which order it can have taken
-//! effect, and where no order goes on. What is many stands in [`Columns`], what is said once in
-//! [`Picture`], what is asked of a single operation in [`Look`]. Draws nothing.
+//! The data for drawing a check: the operations and their intervals, a linearization, and the point
+//! at which every order gets stuck. [`Columns`] holds the per-operation data, [`Picture`] the
+//! summary, and [`Look`] the details of one operation. This module does no drawing itself.
 
 mod faults;
 
@@ -14,136 +14,138 @@ use happens_before_consistency::linear::Decided;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Characters of an operation's label.
+/// The maximum length of an operation's label, in characters.
 const LABEL_MAX: usize = 80;
 
-/// Last operations of an order whose states are said.
+/// How many operations at the end of an order are shown with their states.
 const STATES_SHOWN: usize = 8;
 
-/// All operations, one a row; places are among all calls and returns of the source, from 0.
+/// All operations in columnar form, with one row per operation. Positions are 0-based indexes among
+/// all calls and returns.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Columns {
     /// Index in [`Picture::processes`].
     pub process: Vec<u32>,
     /// Index in [`Picture::keys`].
     pub key: Vec<u32>,
-    /// Where it was called.
+    /// The position of the call.
     pub call: Vec<u32>,
-    /// Where it returned; the largest number if it never did.
+    /// The position of the return, or `u32::MAX` if the operation never returned.
     pub end: Vec<u32>,
-    /// Line or index of the call in the source.
+    /// The line or record index of the call in the file.
     pub call_at: Vec<u32>,
-    /// Line or index of the return, or of the call of one that never returned.
+    /// The line or record index of the return, or of the call if the operation never returned.
     pub end_at: Vec<u32>,
-    /// What became of it: 0 it returned, 1 it never returned, 2 it failed and was not judged.
+    /// The outcome: 0 if it returned, 1 if it never returned, 2 if it failed and was not checked.
     pub fate: Vec<u32>,
-    /// What it does in a few words, one after another.
+    /// The short labels of all operations, concatenated.
     pub labels: String,
     /// Where each label ends, in bytes.
     pub label_ends: Vec<u32>,
-    /// When it was called, µs since the test began; not a number where nobody says.
+    /// The call time in µs since the test began, or NaN if it was not recorded.
     pub time: Vec<f64>,
-    /// When it returned; not a number where nobody says or it never did.
+    /// The return time in µs, or NaN if it was not recorded or the operation never returned.
     pub end_time: Vec<f64>,
 }
 
-/// One key, or all of an object without keys.
+/// The result for one key, or for the whole object if it has no keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Key {
-    /// In words; empty without keys.
+    /// The name of the key, or empty if the object has no keys.
     pub name: String,
-    /// holds, violated, or undecided.
+    /// `holds`, `violated` or `undecided`.
     pub verdict: &'static str,
-    /// How many operations are judged.
+    /// The number of operations checked.
     pub operations: usize,
 }
 
-/// An operation after which another state is left.
+/// An operation in an order, with the resulting state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Step {
-    /// Its row.
+    /// The operation's row.
     pub operation: usize,
-    /// The state after it.
+    /// The state after the operation.
     pub state: String,
 }
 
-/// An operation that could come next by its place and cannot by its result.
+/// A pending operation that cannot extend an order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Refusal {
-    /// Its row.
+    /// The operation's row.
     pub operation: usize,
-    /// Why.
+    /// Why it cannot come next.
     pub reason: String,
 }
 
-/// An order that explains as many returns as any, and what it comes to grief on.
+/// An order that explains as many returns as possible, and the operations on which it gets stuck.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Order {
     /// Rows, in order.
     pub operations: Vec<usize>,
-    /// The state before the first of `last`.
+    /// The state before the first step in `last`.
     pub before: String,
-    /// Its last operations, with the states that they leave.
+    /// The last operations of the order, with their resulting states.
     pub last: Vec<Step>,
-    /// What cannot come next.
+    /// The pending operations that cannot come next.
     pub refused: Vec<Refusal>,
 }
 
-/// Why a history is bad.
+/// The explanation of a linearizability violation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Bad {
-    /// Index of its key.
+    /// The index of the key with the violation.
     pub key: usize,
-    /// Row of the operation whose return is the first that nothing explains.
+    /// The row of the first operation whose return no order explains.
     pub operation: usize,
-    /// Why, in one sentence.
+    /// A one-sentence description of the violation.
     pub sentence: String,
-    /// With so many operations every order begins, that of each of `orders`.
+    /// The length of the prefix that all valid orders share, including those in `orders`.
     pub agreed: usize,
-    /// Some of the orders that come furthest.
+    /// Some of the orders that get furthest.
     pub orders: Vec<Order>,
-    /// Rows of the few operations that are bad whatever else happened.
+    /// The rows of a small set of operations that are impossible whatever the others did.
     pub shrunk: Vec<usize>,
 }
 
-/// What is said once.
+/// The summary of a check, without the per-operation data in [`Columns`].
 #[derive(Serialize)]
 pub struct Picture {
     /// The verdict as a heading.
     pub heading: String,
-    /// The verdict in words.
+    /// The full report.
     pub report: Report,
-    /// What places in the source are called: line or record.
+    /// How positions in the file are counted: `line` or `record`.
     pub unit: &'static str,
-    /// Names of those who called, in the order of their first calls.
+    /// The names of the processes, in order of first call.
     pub processes: Vec<String>,
     /// The keys, in the order of the parts.
     pub keys: Vec<Key>,
-    /// In the order of their begins.
+    /// The injected faults, ordered by start.
     pub faults: Vec<Band>,
-    /// Why it is bad, if it is.
+    /// The explanation of the linearizability violation, if there is one.
     pub bad: Option<Bad>,
 }
 
-/// A single operation.
+/// The details of a single operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Look {
-    /// What was asked.
+    /// A description of the request.
     pub asked: String,
-    /// What came back; none if it never returned.
+    /// A description of the result, or `None` if the operation never returned.
     pub answered: Option<String>,
-    /// An order that takes it: the one that comes furthest, for a bad key.
+    /// The rows of an order that includes the operation. For a key with a violation, this is the
+    /// order that gets furthest.
     pub order: Vec<usize>,
-    /// Its place in that order, from 1; none if no order is known that takes it.
+    /// The operation's 1-based position in that order, or `None` if no known order includes it.
     pub place: Option<usize>,
-    /// The state before it in that order.
+    /// The state before the operation in that order.
     pub before: Option<String>,
-    /// The state after it.
+    /// The state after the operation in that order.
     pub after: Option<String>,
 }
 
 impl Inquiry {
-    /// All operations.
+    /// All operations, in columnar form.
     pub fn columns(&self) -> Columns {
         let calls = &self.opened.calls;
         let processes = self.processes();
@@ -154,13 +156,13 @@ impl Inquiry {
         }
         for (call, words) in calls.iter().zip(words) {
             let end = call.end.as_ref();
-            let place = |place: usize| u32::try_from(place).unwrap_or(u32::MAX);
+            let to_u32 = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
             columns.process.push(processes[&call.event.process]);
-            columns.call.push(place(call.order as usize));
-            columns.end.push(end.map_or(u32::MAX, |(_, order)| place(*order as usize)));
-            columns.call_at.push(place(call.event.place.index));
+            columns.call.push(to_u32(call.order as usize));
+            columns.end.push(end.map_or(u32::MAX, |(_, order)| to_u32(*order as usize)));
+            columns.call_at.push(to_u32(call.event.place.index));
             let last = end.map_or(call.event.place, |(event, _)| event.place);
-            columns.end_at.push(place(last.index));
+            columns.end_at.push(to_u32(last.index));
             columns.fate.push(match call.ending() {
                 Ending::Fail if words.is_none() => 2,
                 Ending::Unknown => 1,
@@ -168,7 +170,7 @@ impl Inquiry {
             });
             let label = words.map_or_else(|| unjudged(call), label);
             columns.labels.extend(label.chars().take(LABEL_MAX));
-            columns.label_ends.push(place(columns.labels.len()));
+            columns.label_ends.push(to_u32(columns.labels.len()));
             let time_us = |event: Option<&Event>| {
                 event.and_then(|it| it.time).map_or(f64::NAN, |ns| ns as f64 / 1e3)
             };
@@ -178,8 +180,8 @@ impl Inquiry {
         columns
     }
 
-    /// What is said once. The orders that end at a violation are looked for when it is first
-    /// asked for.
+    /// The summary of the check. The first call after a violation is found also searches for the
+    /// orders that explain it.
     pub fn picture(&mut self) -> Picture {
         if self.explanation.is_none() {
             self.explanation = self.opened.case.explain();
@@ -202,13 +204,14 @@ impl Inquiry {
         }
     }
 
-    /// The rows of a key in an order that explains all its results; of the bad one in the order
-    /// that comes furthest. Nothing if none is known.
+    /// The rows of a key in linearization order or, if it has a violation, in the order that gets
+    /// furthest. Empty if no order is known.
     pub fn order(&self, key: usize) -> Vec<usize> {
         self.rows(&self.order_of(key))
     }
 
-    /// A single operation, by its row; none of one that failed.
+    /// The details of the operation in `row`, or `None` if the search does not include it, for
+    /// example because it failed.
     pub fn look(&self, row: usize) -> Option<Look> {
         let operation = self.opened.judged.binary_search(&row).ok()?;
         let case = &self.opened.case;
@@ -244,7 +247,7 @@ impl Inquiry {
         order.iter().map(|&operation| self.opened.judged[operation]).collect()
     }
 
-    /// Number of each process, in the order of their first calls.
+    /// Numbers the processes in order of first call.
     fn processes(&self) -> BTreeMap<u64, u32> {
         let mut numbers = BTreeMap::new();
         for call in &self.opened.calls {
@@ -300,7 +303,8 @@ impl Inquiry {
         })
     }
 
-    /// An order of a key with its last states, and what it refuses of what runs when it ends.
+    /// Describes an order of a key: its last states, and why each operation pending at `time`
+    /// cannot come next.
     fn ending(&self, key: usize, order: &[usize], time: u64) -> Order {
         let (case, judged) = (&self.opened.case, &self.opened.judged);
         let from = order.len().saturating_sub(STATES_SHOWN);
@@ -332,7 +336,7 @@ impl Inquiry {
     }
 }
 
-/// What an operation does, in a few words.
+/// A short label for an operation, built from its request and result.
 fn label((asked, answered): (String, Option<String>)) -> String {
     match answered.as_deref() {
         None | Some("succeeded") => asked,
@@ -344,7 +348,7 @@ fn label((asked, answered): (String, Option<String>)) -> String {
     }
 }
 
-/// What one that has no words of its own wanted and got, in those of the source.
+/// The label for an operation that no specification describes, built from its values in the file.
 fn unjudged(call: &Call) -> String {
     let key = call.event.key.as_ref().map(|key| format!("{key:#} ")).unwrap_or_default();
     let restored = call.answer().filter(|_| call.is_request_freed).map(request_of);

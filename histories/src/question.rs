@@ -1,4 +1,4 @@
-//! What a history is checked against: the options, completed by what the history itself shows.
+//! Determines what a history is checked against, from the options and from the history itself.
 
 use crate::files::Part;
 use crate::formats::{self, Event, Format, Order, Origin, Reading, Unit, Unreadable};
@@ -7,7 +7,7 @@ use crate::report::{Options, Rules};
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
 
-/// A history before it is read.
+/// The files of a history, before parsing.
 #[derive(Clone, Copy, Default)]
 pub struct Source<'a> {
     pub parts: &'a [Part<'a>],
@@ -19,7 +19,7 @@ pub struct Source<'a> {
     pub test_log: Option<&'a str>,
 }
 
-/// What is to be judged, with all guesses made.
+/// The parameters of a check, with all defaults and guesses filled in.
 pub struct Asked {
     pub format: Format,
     pub subject: Subject,
@@ -28,21 +28,21 @@ pub struct Asked {
     pub is_init_given: bool,
     pub budget: Budget,
     pub rules: Rules,
-    /// What its places are.
+    /// Whether events are identified by line number or by record index.
     pub unit: Unit,
     pub origin: Origin,
-    /// What nobody said and was taken for true, a phrase each.
+    /// The assumptions made about the history, one phrase each.
     pub assumed: Vec<String>,
 }
 
 impl Asked {
-    /// Reads a history, and guesses what is not said.
+    /// Reads a history, and guesses any options that were not given.
     pub fn of(source: &Source, options: &Options) -> Result<(Asked, Reading), Unreadable> {
         let mut texts = source.parts.iter().map(|part| part.text);
         let text = texts.find(|text| !text.trim().is_empty()).unwrap_or_default();
         let format = options.format.unwrap_or_else(|| Format::guess(text));
         let mut reading = formats::read_parts(source.parts, format, source.order)
-            .map_err(|wrong| or_a_log(wrong, text))?;
+            .map_err(|wrong| suggest_causal(wrong, text))?;
         let origin = std::mem::take(&mut reading.origin);
         let (origin, rules) =
             (Origin { is_one_client: source.is_one_client, ..origin }, source.rules);
@@ -93,15 +93,15 @@ impl Asked {
         Ok((asked, reading))
     }
 
-    /// What the checker of a model is asked.
+    /// The parameters for the checker of `model`.
     pub fn question(&self, model: Model) -> Question<'_> {
         let Asked { format, consistency, ref init, budget, rules, ref origin, .. } = *self;
         Question { format, model, consistency, init, budget, rules, origin }
     }
 }
 
-/// Who brings a log with vector clocks is told what reads it.
-fn or_a_log(mut wrong: Unreadable, text: &str) -> Unreadable {
+/// Adds a hint to a parse error if the text looks like a log with vector clocks.
+fn suggest_causal(mut wrong: Unreadable, text: &str) -> Unreadable {
     if crate::causal::has_clocks(text) {
         wrong
             .reason
@@ -121,7 +121,7 @@ fn guess(events: &[Event], origin: &Origin) -> Result<Subject, Unreadable> {
     })
 }
 
-/// Refuses options that ask a question which cannot be answered.
+/// Rejects an unsupported consistency model or an invalid initial value.
 fn check_options(subject: Subject, consistency: Consistency, init: &Value) -> Result<(), String> {
     let (name, asked) = (subject.name(), consistency.name());
     if !subject.knows(consistency) {
@@ -136,11 +136,11 @@ fn check_options(subject: Subject, consistency: Consistency, init: &Value) -> Re
     Ok(())
 }
 
-/// How the assumption begins that `--init` has no effect.
+/// The start of the note that says `--init` has no effect.
 pub const INIT_IGNORED: &str = "--init is ignored";
-/// The same for `--every-key`.
+/// The start of the note that says `--every-key` has no effect.
 pub const EVERY_KEY_IGNORED: &str = "--every-key is ignored";
-/// The same for `--allow-negative-balances`.
+/// The start of the note that says `--allow-negative-balances` has no effect.
 pub const BALANCES_IGNORED: &str = "--allow-negative-balances is ignored";
 
 /// A phrase for each option that cannot affect the verdict on this history.
@@ -170,8 +170,8 @@ fn ignored_options(
     ignored
 }
 
-/// What the object holds at first. It is given as EDN; a bare word is a string, unless the history
-/// has it as a keyword or symbol.
+/// The initial value of the object, parsed as EDN. A bare word is a string, unless it occurs in the
+/// history as a keyword or symbol.
 fn start(given: Option<&str>, subject: Subject, events: &[Event]) -> Value {
     let Some(given) = given else {
         return match subject {

@@ -1,6 +1,6 @@
-//! Tables of quorums, as etcd's raft tests its own (`quorum/testdata`): `committed` and `vote`
-//! with a configuration, or two joint ones, and what the members said. Each is computed anew by
-//! the core's quorums and compared.
+//! Runs the quorum test tables of etcd's raft (`quorum/testdata`). Each case is a `committed` or
+//! `vote` command with a simple or joint configuration and the members' responses. The result is
+//! recomputed with this project's quorums and compared with the expected output.
 
 use crate::datadriven::{self, Case};
 use crate::formats::Unreadable;
@@ -8,40 +8,40 @@ use happens_before_primitives::quorum::{Members, Outcome, Quorums};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// More voters are refused.
+/// The maximum number of voters in a case.
 const VOTERS_MAX: usize = 64;
 
-/// Larger tables are refused.
+/// The maximum size of a table, in bytes.
 const BYTES_MAX: usize = 16 << 20;
 
-/// A case whose output is another.
+/// A case whose computed output differs from the expected output.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Mismatch {
-    /// Of the output's first line that differs, from 1.
+    /// The 1-based number of the first output line that differs.
     pub line: usize,
-    /// What the table says; empty where it says nothing.
+    /// The expected line, or empty if the table's output ends earlier.
     pub table: String,
-    /// What was computed.
+    /// The computed line.
     pub computed: String,
 }
 
-/// What became of a table.
+/// The result of running a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
-    /// How many cases it has.
+    /// The total number of cases.
     pub cases: usize,
-    /// Of which so many compute what is committed.
+    /// The number of `committed` cases.
     pub committed: usize,
-    /// And so many how a vote stands.
+    /// The number of `vote` cases.
     pub votes: usize,
-    /// Where the table says something else.
+    /// The cases whose output differs.
     pub mismatches: Vec<Mismatch>,
 }
 
-/// Computes each case of a table.
+/// Runs every case of a table and compares its output.
 ///
 /// # Errors
-/// If the table has another form, or other commands.
+/// Fails if the table is malformed or has an unknown command.
 pub fn table(text: &str) -> Result<Report, Unreadable> {
     if text.len() > BYTES_MAX {
         let reason = format!("the table is larger than the limit of {} MiB", BYTES_MAX >> 20);
@@ -57,15 +57,15 @@ pub fn table(text: &str) -> Result<Report, Unreadable> {
             Some(_) => report.committed += 1,
             None => report.votes += 1,
         }
-        let mut said = case.output.iter();
+        let mut given = case.output.iter();
         let mut computed = computed.lines();
         loop {
-            let (table, computed) = (said.next(), computed.next());
+            let (table, computed) = (given.next(), computed.next());
             if table.is_none() && computed.is_none() {
                 break;
             }
             let text = table.map_or("", |(_, text)| text.trim_end());
-            if figures(text) != figures(computed.unwrap_or_default()) {
+            if without_bar(text) != without_bar(computed.unwrap_or_default()) {
                 let last = case.output.last().map_or(case.line, |(line, _)| *line);
                 report.mismatches.push(Mismatch {
                     line: table.map_or(last, |(line, _)| *line),
@@ -79,21 +79,21 @@ pub fn table(text: &str) -> Result<Report, Unreadable> {
     Ok(report)
 }
 
-/// A line without its bar, whose length is a matter of drawing: of voters with one index some
-/// versions draw only the first.
-fn figures(line: &str) -> (bool, &str) {
+/// Strips the bar from an output line. Its length is not compared, because some etcd versions draw
+/// it only for the first of several voters with the same index.
+fn without_bar(line: &str) -> (bool, &str) {
     (line.starts_with('?'), line.trim_start_matches(['x', '>', '?', ' ']))
 }
 
-/// A case, understood.
+/// A parsed case.
 struct Question {
-    /// The two halves of a configuration, or one.
+    /// The voters of the configuration: one set, or two for a joint configuration.
     halves: Vec<Vec<u64>>,
-    /// What is known of each voter's log; none if this is a vote.
+    /// Each voter's acknowledged log index, or `None` for a `vote` case.
     indexes: Option<BTreeMap<u64, u64>>,
     votes: BTreeMap<u64, bool>,
-    /// Why what was said does not fit the voters.
-    misfit: Option<String>,
+    /// The error to print if the number of responses differs from the number of voters.
+    mismatch: Option<String>,
 }
 
 impl Question {
@@ -110,7 +110,7 @@ impl Question {
             let reason = format!("the command on line {} must be followed by ----", case.line);
             return Err(Unreadable::new(line, reason));
         }
-        let (mut first, mut second, mut said) = (Vec::new(), None, Vec::new());
+        let (mut first, mut second, mut given) = (Vec::new(), None, Vec::new());
         for (key, values) in &case.arguments {
             let ids = || {
                 let number = |id: &&str| {
@@ -122,8 +122,8 @@ impl Question {
                 "cfg" => first = ids()?,
                 "cfgj" if *values == ["zero"] => second = Some(Vec::new()),
                 "cfgj" => second = Some(ids()?),
-                "idx" if !is_vote => said.clone_from(values),
-                "votes" if is_vote => said.clone_from(values),
+                "idx" if !is_vote => given.clone_from(values),
+                "votes" if is_vote => given.clone_from(values),
                 key => return Err(wrong(format!("{} has no argument {key}", case.command))),
             }
         }
@@ -137,7 +137,7 @@ impl Question {
             }
         }
         let (mut indexes, mut votes) = (BTreeMap::new(), BTreeMap::new());
-        for (&voter, &word) in voters.iter().zip(&said).filter(|(_, word)| **word != "_") {
+        for (&voter, &word) in voters.iter().zip(&given).filter(|(_, word)| **word != "_") {
             match (is_vote, word, word.parse()) {
                 (true, "y", _) => drop(votes.insert(voter, true)),
                 (true, "n", _) => drop(votes.insert(voter, false)),
@@ -150,10 +150,10 @@ impl Question {
                 }
             }
         }
-        let misfit = (voters.len() != said.len()).then(|| {
+        let mismatch = (voters.len() != given.len()).then(|| {
             let numbers: Vec<String> = voters.iter().map(u64::to_string).collect();
-            let (voters, said) = (numbers.join(" "), said.join(" "));
-            format!("error: mismatched input (explicit or _) for voters ({voters}): [{said}]")
+            let (voters, given) = (numbers.join(" "), given.join(" "));
+            format!("error: mismatched input (explicit or _) for voters ({voters}): [{given}]")
         });
         let halves = [Some(first), second].into_iter().flatten().map(|mut half| {
             half.sort_unstable();
@@ -161,19 +161,19 @@ impl Question {
             half
         });
         let indexes = (!is_vote).then_some(indexes);
-        Ok(Question { halves: halves.collect(), indexes, votes, misfit })
+        Ok(Question { halves: halves.collect(), indexes, votes, mismatch })
     }
 
-    /// The output, each line with its end.
+    /// Computes the output of the case, in etcd's format.
     fn answer(&self) -> String {
-        if let Some(misfit) = &self.misfit {
-            return misfit.clone();
+        if let Some(mismatch) = &self.mismatch {
+            return mismatch.clone();
         }
         let Some(indexes) = &self.indexes else {
             return format!("{}\n", self.outcome());
         };
         let halves = self.halves.iter().filter(|half| !half.is_empty());
-        // Of two halves both must have it; an empty one has everything.
+        // A joint configuration commits the minimum of its halves. An empty half imposes no limit.
         let committed = halves.map(|half| {
             let known: Vec<u64> =
                 half.iter().map(|id| indexes.get(id).copied().unwrap_or(0)).collect();
@@ -186,9 +186,9 @@ impl Question {
     fn outcome(&self) -> &'static str {
         let outcomes = self.halves.iter().filter(|half| !half.is_empty()).map(|half| {
             let who = |granted: bool| -> Members {
-                let said = |id: &u64| self.votes.get(id) == Some(&granted);
-                let places = half.iter().enumerate().filter(|(_, id)| said(id));
-                places.map(|(place, _)| place as u16).collect()
+                let given = |id: &u64| self.votes.get(id) == Some(&granted);
+                let members = half.iter().enumerate().filter(|(_, id)| given(id));
+                members.map(|(index, _)| index as u16).collect()
             };
             Quorums::majority(half.len() as u16).outcome(who(true), who(false))
         });
@@ -202,7 +202,7 @@ impl Question {
         }
     }
 
-    /// Each voter's index behind a bar: the longer, the more voters are behind it.
+    /// Draws a bar and the index for each voter. The bar shows how many voters have a lower index.
     fn bars(&self, indexes: &BTreeMap<u64, u64>) -> String {
         let mut voters: Vec<u64> = self.halves.concat();
         voters.sort_unstable();
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn votes_of_one_configuration_and_of_two() {
+    fn votes_in_simple_and_joint_configurations() {
         let report = agrees(
             "# nobody is asked\nvote\n----\nVoteWon\n\n\n\
              vote cfg=(5,6,7) votes=(n,_,y)\n----\nVotePending\n\
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_committed_and_how_it_is_drawn() {
+    fn committed_indexes_and_their_bars() {
         let text = "committed cfg=(1,2,9) idx=(40,_,7)\n----\n       idx\n\
             xx>     40    (id=1)\n?        0    (id=2)\nx>       7    (id=9)\n7\n\n\
             committed\n----\n<empty majority quorum>∞\n\n\
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_table() {
+    fn malformed_tables_are_rejected() {
         unreadable(
             "vote cfg=(1)\nVoteWon\n",
             1,

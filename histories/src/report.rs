@@ -1,4 +1,4 @@
-//! The verdict on a history, in words: what the command prints and the page shows.
+//! Runs a check and builds the report that the command prints and the page shows.
 
 use crate::files::{Files, Part};
 use crate::formats::{Format, Order, Unreadable};
@@ -9,25 +9,25 @@ use crate::text::one_line;
 use happens_before_consistency::linear::Budget;
 use serde::Serialize;
 
-/// What is asked of a check; what is not said is guessed from the text.
+/// Options for a check. Anything that is not set is guessed from the history.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// How it is written.
+    /// The file format.
     pub format: Option<Format>,
-    /// What it is judged against.
+    /// The model to check against.
     pub model: Option<Model>,
-    /// What it is asked to keep to.
+    /// The consistency model to check for.
     pub consistency: Option<Consistency>,
-    /// What a register, or each key, holds at first: a number, a word, or nil.
+    /// The initial value of the register, or of each key: a number, a word or nil.
     pub init: Option<String>,
     /// How many operations the search may try before the verdict is unknown.
     pub steps: u64,
-    /// About how many bytes it may hold.
+    /// The approximate memory limit of the search, in bytes.
     pub bytes: usize,
-    /// How many it may try after a refutation, to tell the first return and the few operations that
-    /// are bad. With 0 the verdict is the same, and comes sooner.
+    /// The extra steps allowed after a violation is found, to locate the first unexplained return
+    /// and shrink the counterexample. With 0 the verdict is the same, and arrives sooner.
     pub explanation_steps: u64,
-    /// Whether all keys are to be decided, though one is bad.
+    /// Whether to keep checking the other keys after one has a violation.
     pub every_key: bool,
 }
 
@@ -48,69 +48,69 @@ impl Default for Options {
     }
 }
 
-/// Choices that only some models have. Begin with [`Rules::default`] and set the fields.
+/// Options that apply only to some models. Start from [`Rules::default`] and set the fields.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct Rules {
-    /// The workload that takes the place of a model if the options name none.
+    /// The workload to check against if the options name no model.
     pub workload: Option<Workload>,
     /// Whether a bank allows overdrafts, like Jepsen's with `:negative-balances? true`.
     pub allow_negative_balances: bool,
 }
 
-/// The verdict on a history, and all that has to be said with it.
+/// The verdict on a history, with its explanation and assumptions.
 #[derive(Clone, Debug, Serialize)]
 pub struct Report {
-    /// ok, violated, or unknown.
+    /// `ok`, `violated` or `unknown`.
     pub verdict: &'static str,
-    /// Line from 1, or index of the record from 0 where several begin in one line; none if it is
-    /// not one return that is wrong.
+    /// The position of the first return that cannot be explained, if one return is to blame. It is
+    /// a 1-based line or, if any line starts several records, a 0-based record index.
     pub first_unexplained: Option<u64>,
-    /// Whether no other key has an earlier one; unknown if the budget did not last.
+    /// Whether it is certain that no other key fails earlier. False if the budget ran out first.
     pub first_is_certain: bool,
-    /// How many operations were judged.
+    /// The number of operations checked.
     pub operations: usize,
-    /// Anomalies found, as the literature names them, whether or not this consistency forbids
-    /// them: G2-item, CyclicCO, lost.
+    /// The standard names of the anomalies found, such as G2-item, CyclicCO or lost. This includes
+    /// anomalies that the requested consistency model allows.
     pub anomalies: Vec<String>,
     /// Consistency models that this history cannot have come from.
     pub ruled_out: Vec<String>,
-    /// No result says anything about the state. If the verdict is unknown, the history itself
-    /// cannot settle it, and a higher budget does not help.
+    /// Whether the history has too little information to check, for example because no result
+    /// constrains the state. A higher budget does not help.
     pub nothing_to_check: bool,
-    /// It is unknown because no memory was left: a higher budget does not help.
+    /// Whether the verdict is unknown because memory ran out, so a higher budget does not help.
     pub out_of_memory: bool,
-    /// Why, in one sentence.
+    /// The reason for the verdict, in one sentence.
     pub reason: String,
-    /// What there is to say beyond that, a line each: why each anomaly is one.
+    /// Further details, one line each, such as the explanation of each anomaly.
     pub explanation: Vec<String>,
-    /// Cycles of transactions, one for each kind of anomaly that is one.
+    /// One dependency cycle for each kind of cyclic anomaly found.
     pub cycles: Vec<Cycle>,
-    /// Where the few operations stand that are bad already.
+    /// The lines or record indexes of a small set of operations that is already a violation.
     pub shrunk: Vec<u64>,
-    /// How many keys are judged, each alone; 0 where there are none.
+    /// The number of independently checked keys, or 0 if the history was not split by key.
     pub keys: usize,
-    /// Keys of which it is known that no order explains them.
+    /// The keys that are known to have a violation.
     pub keys_violated: Vec<String>,
-    /// Keys of which nothing is known: the search ended before.
+    /// The keys that were still undecided when the search ended.
     pub keys_undecided: Vec<String>,
-    /// Operations tried.
+    /// The number of search steps taken. Each step tries one operation.
     pub steps: u64,
-    /// How it is written.
+    /// The name of the file format.
     pub format: &'static str,
-    /// What it is judged against.
+    /// The name of the model or workload.
     pub model: &'static str,
-    /// What it was asked to keep to.
+    /// The name of the consistency model that was checked.
     pub consistency: String,
-    /// What the object held at first.
+    /// The initial value of the object.
     pub init: String,
-    /// What nobody said and was taken for true, a phrase each.
+    /// The assumptions and guesses that the verdict depends on, one phrase each.
     pub assumed: Vec<String>,
 }
 
 impl Report {
-    /// Whether this kind of check can need a search, so that a budget applies. Checks that count
-    /// do not, except for a counter's possible sums.
+    /// Whether this kind of check may need a search, so that a budget applies. Counting checks do
+    /// not, except to compute a counter's possible sums.
     pub fn may_search(&self) -> bool {
         let is_counted =
             self.consistency == Consistency::Tally.name() || self.model == Model::SetFull.name();
@@ -124,7 +124,7 @@ impl Report {
         phrases.filter(move |it| starts.iter().any(|start| it.starts_with(start)))
     }
 
-    /// The verdict as a heading: not linearizable; possible under snapshot isolation.
+    /// The verdict as a heading, such as "not linearizable" or "possible under snapshot isolation".
     pub fn heading(&self) -> String {
         let consistency = self.consistency.replace('-', " ");
         match (self.verdict, consistency.as_str()) {
@@ -138,18 +138,18 @@ impl Report {
     }
 }
 
-/// Reads a history and judges it.
+/// Reads a history and checks it.
 ///
 /// # Errors
-/// If the text cannot be read in its format, or no model knows its operations.
+/// Fails if the text cannot be parsed, or no model supports its operations.
 pub fn check(text: &str, options: &Options) -> Result<Report, Unreadable> {
     judge(&Source { parts: &Part::whole(text), ..Source::default() }, options)
 }
 
-/// The same as [`check`], with the first anomaly of transactions as data.
+/// Like [`check`], but also returns the first transactional anomaly as structured data.
 ///
 /// # Errors
-/// As [`check`].
+/// Fails as [`check`] does.
 pub fn check_with_example(
     text: &str,
     options: &Options,
@@ -157,11 +157,11 @@ pub fn check_with_example(
     judge_with_example(&Source { parts: &Part::whole(text), ..Source::default() }, options)
 }
 
-/// Reads a history from one file, or from several that are merged by time, and judges it. A
-/// `workload` takes the place of a model if `options` name none.
+/// Reads a history from one file, or from several that are merged by time, and checks it.
+/// `workload` is used if `options` name no model.
 ///
 /// # Errors
-/// As [`check`]; [`Files::locate`] finds the file of the line.
+/// Fails as [`check`] does. Use [`Files::locate`] to map the error's line to a file.
 pub fn check_files(
     files: &Files,
     options: &Options,
@@ -170,10 +170,10 @@ pub fn check_files(
     check_files_with(files, options, Rules { workload, ..Rules::default() })
 }
 
-/// The same as [`check_files`], with all choices that only some models have.
+/// Like [`check_files`], with all the model-specific options in [`Rules`].
 ///
 /// # Errors
-/// As [`check_files`].
+/// Fails as [`check_files`] does.
 pub fn check_files_with(
     files: &Files,
     options: &Options,
@@ -184,8 +184,8 @@ pub fn check_files_with(
     judge(&Source { parts, rules, test_log, is_one_client, order: Order::File }, options)
 }
 
-/// Judges a history in the order of its files. If time runs backwards in one, and the order of time
-/// gives the opposite verdict, nobody can tell which is meant, so the history is refused.
+/// Checks a history in file order. If time runs backwards in a file and timestamp order gives the
+/// opposite verdict, the history is ambiguous and is rejected.
 pub fn judge(source: &Source, options: &Options) -> Result<Report, Unreadable> {
     Ok(judge_with_example(source, options)?.0)
 }
@@ -220,7 +220,7 @@ fn finish(source: &Source, options: &Options) -> Result<Inquiry, Unreadable> {
     Ok(inquiry)
 }
 
-/// The report on what was asked.
+/// Builds the report from a judgement and the parameters of the check.
 pub fn report(judgement: Judgement, asked: &Asked) -> Report {
     let Asked { format, subject, consistency, .. } = *asked;
     let unit = asked.unit.name();

@@ -1,5 +1,5 @@
-//! Small random histories of the objects that `drawn` leaves out, each judged against every order of
-//! its operations. Their server forgets or answers from its past now and then.
+//! Compares the checker with a brute-force search over all orders, on small random histories of the
+//! objects that `drawn` does not cover. The server sometimes loses a write or serves a stale read.
 
 use crate::fuzz::{Case, Draws};
 use crate::test_seeds::random_seeds;
@@ -7,16 +7,16 @@ use crate::{Consistency, Model, Options, check};
 
 const KEYS: usize = 2;
 
-/// What a queue, a stack or a set holds, or a lock, or all that each register ever held.
+/// The contents of a queue, stack, set or lock, or all values ever written to each register.
 type State = [Vec<usize>; KEYS];
 
-/// Functions with their keys and values; several of a transaction.
+/// The steps of an operation, as function, key and value. Only a transaction has several.
 type Asked = Vec<(&'static str, usize, usize)>;
 
 struct Operation {
     asked: Asked,
     answer: String,
-    /// As places among all events.
+    /// The index of the call among all events. `returned` is the index of the return.
     called: usize,
     returned: Option<usize>,
 }
@@ -45,7 +45,7 @@ fn ask(model: Model, draws: &mut Draws, fresh: usize) -> Asked {
     turns.map(|key| (functions[draws.below(functions.len())], key % KEYS, value)).collect()
 }
 
-/// What is there afterwards, and what comes back; none if it cannot happen.
+/// Applies an operation and returns the new state and the result, or `None` if it cannot run.
 fn apply(model: Model, asked: &Asked, state: &State) -> Option<(State, String)> {
     let shown = |value: Option<usize>| value.map_or_else(|| "nil".to_string(), |it| it.to_string());
     let mut after = state.clone();
@@ -60,11 +60,11 @@ fn apply(model: Model, asked: &Asked, state: &State) -> Option<(State, String)> 
     }
     let (function, key, value) = asked[0];
     let held = &mut after[key];
-    let place = held.iter().position(|it| *it == value);
-    let answer = match (function, place) {
+    let index = held.iter().position(|it| *it == value);
+    let answer = match (function, index) {
         ("acquire", _) if !held.is_empty() => return None,
         ("release", _) if held.is_empty() => return None,
-        ("contains", place) => place.is_some().to_string(),
+        ("contains", index) => index.is_some().to_string(),
         ("read", _) => {
             held.sort_unstable();
             format!("#{{{}}}", held.iter().map(usize::to_string).collect::<Vec<_>>().join(" "))
@@ -79,7 +79,7 @@ fn apply(model: Model, asked: &Asked, state: &State) -> Option<(State, String)> 
             held.clear();
             shown(None)
         }
-        ("remove", Some(place)) => shown(Some(held.remove(place))),
+        ("remove", Some(index)) => shown(Some(held.remove(index))),
         ("remove", None) | ("add", Some(_)) => shown(Some(value)),
         _ => {
             held.push(value);
@@ -89,17 +89,17 @@ fn apply(model: Model, asked: &Asked, state: &State) -> Option<(State, String)> 
     Some((after, answer))
 }
 
-/// A history of three clients, as EDN, and what happened in it.
+/// Generates a history of three clients. Returns its EDN text and its operations.
 fn history(model: Model, draws: &mut Draws, wrong: usize) -> (String, Vec<Operation>) {
     let mut states: Vec<State> = vec![State::default()];
     let mut operations: Vec<Operation> = Vec::new();
-    // Who runs which operation, and whether it has taken effect.
+    // Each client's current operation, and whether it has taken effect.
     let mut running: [Option<(usize, bool)>; 3] = [None; 3];
     let mut text = String::new();
     let mut events = 0;
     for _ in 0..10 + draws.below(15) {
         let client = draws.below(running.len());
-        let Some((place, done)) = running[client] else {
+        let Some((index, done)) = running[client] else {
             let asked = ask(model, draws, 10 + operations.len());
             let words = match (is_transaction(model), asked[0]) {
                 (true, _) => {
@@ -121,10 +121,10 @@ fn history(model: Model, draws: &mut Draws, wrong: usize) -> (String, Vec<Operat
             events += 1;
             continue;
         };
-        let operation = &mut operations[place];
+        let operation = &mut operations[index];
         if done {
             operation.returned = Some(events);
-            text += &line(model, place, "ok", operation.asked[0].0, &operation.answer);
+            text += &line(model, index, "ok", operation.asked[0].0, &operation.answer);
             running[client] = None;
             events += 1;
             continue;
@@ -135,19 +135,20 @@ fn history(model: Model, draws: &mut Draws, wrong: usize) -> (String, Vec<Operat
         let next = apply(model, &operation.asked, &states[states.len() - 1]);
         states.extend(next.filter(|_| draws.below(2 * wrong) != 0).map(|(after, _)| after));
         operation.answer = answer;
-        // Some never hear of it.
-        running[client] = if draws.below(10) == 0 { None } else { Some((place, true)) };
+        // Some operations never get a reply.
+        running[client] = if draws.below(10) == 0 { None } else { Some((index, true)) };
     }
     (text, operations)
 }
 
-/// Each operation is of a process of its own: what never returned must not be followed by others.
+/// Formats an event. Each operation has its own process, because a process cannot continue after an
+/// operation that never returned.
 fn line(model: Model, process: usize, kind: &str, function: &str, value: &str) -> String {
     let function = if is_transaction(model) { "txn" } else { function };
     format!("{{:process {process}, :type :{kind}, :f :{function}, :value {value}}}\n")
 }
 
-/// Whether some order of the operations that are left explains all that came back.
+/// Whether some order of the remaining operations explains all their results.
 fn explained(model: Model, left: &[&Operation], state: &State) -> bool {
     left.iter().all(|it| it.returned.is_none())
         || (0..left.len()).any(|next| {
@@ -163,7 +164,7 @@ fn explained(model: Model, left: &[&Operation], state: &State) -> bool {
 }
 
 #[test]
-fn small_histories_are_judged_as_by_all_orders() {
+fn small_histories_agree_with_a_brute_force_search() {
     let (mut violated, mut passed) = (0, 0);
     let models = [
         Model::Queue,

@@ -1,4 +1,4 @@
-//! Every format with a history that holds and one that does not, and what is unreadable.
+//! End-to-end tests of each format, with consistent, inconsistent and malformed histories.
 
 mod bank;
 mod console;
@@ -31,7 +31,7 @@ fn holds(text: &str, format: Format, model: Model, operations: usize) {
     assert!(!report.nothing_to_check);
 }
 
-/// The report on what is violated, if it is.
+/// Asserts that the history has a violation, and returns the report.
 #[track_caller]
 fn found(text: &str, format: Format) -> Report {
     let report = judged(text).unwrap();
@@ -58,7 +58,7 @@ INFO  jepsen.util - 3\t:invoke\t:read\tnil
 INFO  jepsen.util - 3\t:ok\t:read\t4
 ";
 
-/// Asserts that a text is refused in this line, for a reason that contains these words.
+/// Asserts that a text is rejected at `line`, with a reason that contains `words`.
 #[track_caller]
 fn refused(text: &str, line: usize, words: &str) {
     let wrong = judged(text).unwrap_err();
@@ -72,13 +72,13 @@ fn verdict(text: &str) -> &'static str {
 
 #[test]
 fn a_console_log_of_etcd() {
-    // The read that timed out has not happened; the cas that failed has.
+    // The timed-out read is ignored, but the failed cas is checked as a comparison.
     holds(ETCD, Format::Etcd, Model::CasRegister, 4);
     let stale = ETCD.to_string()
         + "INFO  jepsen.util - 3\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:ok\t:read\t3\n";
     let found = found(&stale, Format::Etcd);
     assert_eq!((found.first_unexplained, found.shrunk), (Some(12), [10, 12].to_vec()));
-    // A cas that fails although it must have found what it wanted.
+    // This cas fails although the register must have held the expected value.
     let refused = "INFO  jepsen.util - 0 :invoke :cas [nil 8]\n\
                    INFO  jepsen.util - 0 :fail :cas [nil 8]\n";
     assert_eq!(self::found(refused, Format::Etcd).first_unexplained, Some(2));
@@ -114,7 +114,7 @@ fn a_key_value_log_of_porcupine() {
 }
 
 #[test]
-fn an_edn_history_however_it_is_laid_out() {
+fn an_edn_history_is_read_in_any_layout() {
     let records = "\
 ; first a write
 {:process 0, :type :invoke, :f :write, :value 1, :index 10, :extra #{1 \\a 2.5}}
@@ -132,7 +132,7 @@ fn an_edn_history_however_it_is_laid_out() {
     let stale = records
         .replace(":read :value 1", ":read, :value 7")
         .replace(":read, :value 1}", ":read, :value 7}");
-    // The line, though records have indexes of their own.
+    // The report gives the line number, even though a record has its own `:index`.
     assert_eq!(found(&stale, Format::Edn).first_unexplained, Some(9));
     let old = "[0 :invoke :write 1]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n[1 :ok :read 1]";
     holds(old, Format::Edn, Model::CasRegister, 2);
@@ -153,7 +153,7 @@ fn a_json_history() {
 }
 
 #[test]
-fn other_objects_have_other_functions() {
+fn the_model_is_guessed_from_the_function_names() {
     let run = |f: [&str; 3], values: [&str; 3]| {
         let record = |(f, value): (&str, &str)| {
             format!("{{:process 0 :type :invoke :f {f} :value {value}}}\n")
@@ -179,7 +179,7 @@ fn other_objects_have_other_functions() {
 }
 
 #[test]
-fn what_is_unreadable_is_named_with_its_line() {
+fn parse_errors_report_their_line() {
     let line = "INFO  jepsen.util - 0 :invoke :read nil\n";
     unreadable(
         &(line.to_string() + "0] 0\t:ok\t:read\tnil"),
@@ -228,8 +228,8 @@ fn what_is_unreadable_is_named_with_its_line() {
     unreadable(&"#a ".repeat(100_000), 1, too_deep);
 }
 
-/// Calls and returns as EDN, one after another: process, function, what was asked, and what came
-/// back or how else it ended.
+/// Writes sequential operations as EDN. Each has a process, a function, an argument, and either a
+/// result or `fail` or `info`.
 fn edn(operations: &[(u64, &str, &str, &str)]) -> String {
     let mut text = String::new();
     for (process, function, asked, answer) in operations {
@@ -246,7 +246,7 @@ fn edn(operations: &[(u64, &str, &str, &str)]) -> String {
 }
 
 #[test]
-fn values_with_keys_are_of_a_register_for_each_key() {
+fn key_value_pairs_are_checked_as_one_register_per_key() {
     let text = edn(&[
         (0, "write", "[7 1]", "[7 1]"),
         (1, "write", "[8 2]", "[8 2]"),
@@ -263,7 +263,7 @@ fn values_with_keys_are_of_a_register_for_each_key() {
 }
 
 #[test]
-fn an_object_for_each_key_whatever_it_is() {
+fn registers_queues_and_sets_are_checked_per_key() {
     let keyed = |function: &str, key: u8, value: &str, answer: &str| {
         let record = |kind: &str, value: &str| {
             format!(
@@ -293,8 +293,8 @@ fn an_object_for_each_key_whatever_it_is() {
 }
 
 #[test]
-fn a_bad_key_leaves_others_undecided_until_asked() {
-    // The second key needs a long search, and the first is bad at once.
+fn a_violation_leaves_other_keys_undecided_unless_every_key_is_set() {
+    // The second key needs a long search, while the first fails immediately.
     let mut text = edn(&[(0, "write", "[1 1]", "[1 1]"), (0, "read", "[1 nil]", "[1 7]")]);
     text += &edn(&[(0, "write", "[2 1]", "[2 1]"); 500]);
     text += &edn(&[(0, "read", "[2 nil]", "[2 1]")]);
@@ -311,7 +311,7 @@ fn a_bad_key_leaves_others_undecided_until_asked() {
 
 #[test]
 fn weaker_than_linearizable() {
-    // What was written is read late, but everybody agrees on the order.
+    // One read is stale, but all processes agree on the order.
     let late = edn(&[
         (0, "write", "1", "1"),
         (1, "read", "nil", "nil"),
@@ -322,7 +322,7 @@ fn weaker_than_linearizable() {
     let sequential = asked(&late, "sequential").unwrap();
     assert_eq!((sequential.verdict, sequential.ruled_out.len()), ("ok", 0));
     assert_eq!(sequential.heading(), "possible under sequential");
-    // Back to what was there before.
+    // A process reads the initial value after its own write.
     let back = edn(&[(0, "write", "1", "1"), (0, "read", "nil", "nil")]);
     for consistency in ["sequential", "causal", "causal-memory", "pram", "read-your-writes"] {
         let report = asked(&back, consistency).unwrap();
@@ -380,8 +380,8 @@ fn transactions_on_lists() {
 }
 
 #[test]
-fn transactions_of_which_only_the_ends_are_told() {
-    // The example of Elle's own description.
+fn transactions_without_invocations() {
+    // The example from Elle's documentation.
     let text = "[{:type :ok, :value [[:append :x 1] [:r :y [1]]]}\n\
                  {:type :ok, :value [[:append :x 2] [:append :y 1]]}\n\
                  {:type :ok, :value [[:r :x [1 2]]]}]";
@@ -394,7 +394,7 @@ fn transactions_of_which_only_the_ends_are_told() {
     assert!(edges.contains(&"ww") && edges.contains(&"wr"));
     let fine = text.replace("[:r :y [1]]", "[:r :y nil]");
     holds(&fine, Format::Edn, Model::ListAppend, 3);
-    // Values are whatever they are.
+    // Values may be of any type.
     let words = text
         .replace("[:append :y 1]", "[:append :y \"one\"]")
         .replace("[:r :y [1]]", "[:r :y [\"one\"]]");
@@ -404,14 +404,14 @@ fn transactions_of_which_only_the_ends_are_told() {
 
 #[test]
 fn clients_without_numbers() {
-    // Nobody is named: an answer belongs to the call that it fits.
+    // Without processes, each reply is matched with the call that it fits.
     let text = "{:type :invoke :f :write :value 1}\n{:type :invoke :f :read}\n\
                 {:type :invoke :f :write :value 2}\n{:type :ok :f :write :value 2}\n\
                 {:type :ok :f :read :value 2}\n{:type :ok :f :write :value 1}\n\
                 {:type :invoke :f :read}\n{:type :ok :f :read :value 1}\n";
     holds(text, Format::Edn, Model::CasRegister, 4);
     assert!(judged(text).unwrap().assumed.iter().any(|it| it.starts_with("no process is named")));
-    // They have names; only who never calls is a nemesis.
+    // Processes may have names. Only one that never invokes an operation is a nemesis.
     let named = "{\"process\":\"c1\",\"type\":\"invoke\",\"f\":\"write\",\"value\":1}\n\
                  {\"process\":\"chaos\",\"type\":\"info\",\"f\":\"kill\"}\n\
                  {\"process\":\"c1\",\"type\":\"ok\",\"f\":\"write\",\"value\":1}\n\
@@ -421,7 +421,7 @@ fn clients_without_numbers() {
 }
 
 #[test]
-fn a_log_that_says_more_than_operations() {
+fn other_log_messages_are_skipped() {
     let log = "2019-05-01 10:00:01,123{GMT}\tINFO\t[main] jepsen.core: Running test:\n {:nodes [1 2]}\n\
                2019-05-01 10:00:02,001{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:write\t3\n\
                INFO [2019-05-01 10:00:02,005] jepsen worker 0 - jepsen.util 0\t:ok\t:write\t3\n\
@@ -448,7 +448,7 @@ fn transactions_on_registers() {
 }
 
 #[test]
-fn a_register_that_was_read_as_it_had_been_before() {
+fn a_stale_read_violates_only_strict_serializability() {
     let stale = edn(&[
         (0, "txn", "[[:w :x 1] [:w :y 1]]", "[[:w :x 1] [:w :y 1]]"),
         (1, "txn", "[[:w :x 2]]", "[[:w :x 2]]"),
@@ -463,8 +463,8 @@ fn a_register_that_was_read_as_it_had_been_before() {
 }
 
 #[test]
-fn transactions_whose_end_nobody_knows() {
-    // What was to be read is not said, and the client goes on.
+fn transactions_with_unknown_outcomes() {
+    // The reads omit their placeholders, and the client continues after each `info`.
     let text = edn(&[
         (0, "txn", "[[:append :x 1]]", "info"),
         (0, "txn", "[[:r :x] [:append :x 2]]", "info"),
@@ -479,7 +479,7 @@ fn transactions_whose_end_nobody_knows() {
 }
 
 #[test]
-fn a_key_that_holds_nothing_is_nil_or_empty() {
+fn an_absent_key_reads_as_nil_or_the_empty_string() {
     let text = edn(&[
         (0, "get", "[:x nil]", "[:x nil]"),
         (0, "put", "[:x \"a\"]", "[:x \"a\"]"),
@@ -491,7 +491,7 @@ fn a_key_that_holds_nothing_is_nil_or_empty() {
 }
 
 #[test]
-fn what_may_have_been_there_at_first() {
+fn a_possible_initial_value_is_suggested() {
     let hint = "0 was read before anyone wrote it: if it is the initial value, use --init 0";
     let text = edn(&[(0, "read", "nil", "0"), (0, "write", "1", "1")]);
     assert_eq!(found(&text, Format::Edn).explanation, [hint]);
@@ -501,7 +501,7 @@ fn what_may_have_been_there_at_first() {
     assert_eq!(found(&again, Format::Edn).explanation, [hint]);
     let swapped = edn(&[(0, "cas", "[7 [0 1]]", "[7 [0 1]]")]);
     assert_eq!(found(&swapped, Format::Edn).explanation, [hint]);
-    // It was written before, though in vain; or it came too late.
+    // There is no hint if a failed write had the value, or if the read came after a write.
     let aborted = edn(&[(0, "write", "0", "fail")]) + &text;
     assert_eq!(found(&aborted, Format::Edn).explanation, [""; 0]);
     let late = edn(&[(0, "write", "1", "1"), (0, "read", "nil", "0")]);
@@ -509,7 +509,7 @@ fn what_may_have_been_there_at_first() {
 }
 
 #[test]
-fn what_is_judged_by_counting() {
+fn counting_checkers_for_sets_queues_counters_and_ids() {
     let set = edn(&[(0, "add", "1", "1"), (0, "add", "2", "info"), (1, "read", "nil", "#{2 3}")]);
     let report = found(&set, Format::Edn);
     assert_eq!((report.model, report.anomalies.join(" ")), ("set", "lost unexpected".into()));
@@ -553,7 +553,7 @@ fn what_is_judged_by_counting() {
     let report = found(&edn(&counter), Format::Edn);
     assert_eq!(report.first_unexplained, Some(10));
     assert_eq!(report.reason, "line 10: read 0, but the counter was between 1 and 6");
-    // What is taken away counts, and where a read is the last only that one.
+    // Negative amounts count. If a read is marked as final, only that read is checked.
     let less = edn(&[(0, "add", "-3", "-3"), (0, "read", "nil", "-3")]);
     holds(&less, Format::Edn, Model::Counter, 2);
     assert_eq!(
@@ -600,14 +600,14 @@ fn a_bank_and_comments() {
 }
 
 #[test]
-fn who_brings_a_log_with_clocks_is_told_what_reads_it() {
+fn a_log_with_vector_clocks_suggests_the_causal_command() {
     let log = "[a] sends\na {\"a\":1}\n[b] receives\nb {\"a\":1, \"b\":1}\n";
     let wrong = check(log, &Options::default()).unwrap_err();
     assert!(wrong.reason.ends_with("so try the causal command"), "{wrong}");
 }
 
 #[test]
-fn what_is_bad_whatever_else_happened_is_bad_by_itself() {
+fn shrinking_removes_unrelated_operations() {
     let line = |(process, call): (u32, &str)| {
         format!(
             "INFO jepsen.util - {process} :invoke {call}\nINFO jepsen.util - {process} :ok {call}\n"
@@ -622,7 +622,7 @@ fn what_is_bad_whatever_else_happened_is_bad_by_itself() {
         let alone: String = text
             .lines()
             .enumerate()
-            .filter(|(place, _)| report.shrunk.contains(&(*place as u64 / 2 * 2 + 2)))
+            .filter(|(position, _)| report.shrunk.contains(&(*position as u64 / 2 * 2 + 2)))
             .map(|(_, line)| format!("{line}\n"))
             .collect();
         assert_eq!(alone, bad.map(line).concat(), "{consistency}: {:?}", report.shrunk);
@@ -640,23 +640,23 @@ fn an_operation_is_named_by_its_line_where_it_has_one() {
         record("invoke", "read", "null"),
         record("ok", "read", "2"),
     ];
-    for (text, place) in [
+    for (text, position) in [
         (records.join("\n"), "line 4: "),
         (format!("[\n{}\n]", records.join(",\n")), "line 5: "),
         (format!("[{}]", records.join(",")), "record 3: "),
     ] {
         let report = found(&text, Format::Json);
-        assert!(report.reason.starts_with(place), "{place} in {}", report.reason);
+        assert!(report.reason.starts_with(position), "{position} in {}", report.reason);
     }
 }
 
 #[test]
-fn real_time_and_versions_of_several_registers_together() {
+fn real_time_order_constrains_versions_across_registers() {
     let event = |process: u8, kind: &str, value: &str| {
         format!("{{:process {process}, :type :{kind}, :f :txn, :value {value}}}\n")
     };
     let one = |process, value: &str| event(process, "invoke", value) + &event(process, "ok", value);
-    // Who reads both may read either as it does, but not both.
+    // Each of the first transaction's two reads is valid alone, but not both together.
     let text = event(0, "invoke", "[[:r :y nil] [:r :x nil]]")
         + &one(1, "[[:w :x 1]]")
         + &one(1, "[[:w :x 2]]")
@@ -674,7 +674,7 @@ fn a_long_queue() {
     let mut event = |process: u32, kind: &str, function: &str, value: String| {
         text += &format!("{{:process {process} :type :{kind} :f :{function} :value {value}}}\n");
     };
-    // Two at a time, and what was put in later comes out first.
+    // Operations overlap in pairs, and each pair is dequeued in reverse order.
     for n in (0..10_000).step_by(2) {
         for value in [n, n + 1] {
             event(value % 2, "invoke", "enqueue", value.to_string());
@@ -696,7 +696,7 @@ fn a_long_queue() {
 
 #[test]
 fn where_memory_runs_out_no_higher_budget_is_recommended() {
-    // Values go in twice, so that a search is needed.
+    // A value is enqueued twice, so that a search is needed.
     let mut text = edn(&[(0, "enqueue", "1", "1"), (0, "enqueue", "1", "info")]);
     for process in 1..12 {
         text += &format!("{{:process {process} :type :invoke :f :enqueue :value {process}}}\n");
@@ -710,7 +710,7 @@ fn where_memory_runs_out_no_higher_budget_is_recommended() {
 }
 
 #[test]
-fn sentences_have_the_names_and_the_places_of_the_file() {
+fn explanations_use_process_names_and_line_numbers_from_the_file() {
     let one = |function: &str, asked: &str, answer: &str| {
         let record = |kind: &str, value: &str| {
             format!(
@@ -730,7 +730,7 @@ fn sentences_have_the_names_and_the_places_of_the_file() {
 }
 
 #[test]
-fn what_is_added_after_the_last_read_is_not_lost() {
+fn an_element_added_after_the_last_read_is_not_lost() {
     let text = edn(&[(0, "add", "1", "1"), (0, "read", "nil", "[1]"), (0, "add", "2", "2")]);
     let set = |text: &str| {
         check(text, &Options { model: Some(Model::Set), ..Options::default() }).unwrap()
@@ -743,7 +743,7 @@ fn what_is_added_after_the_last_read_is_not_lost() {
 }
 
 #[test]
-fn more_budget_decides_what_is_judged_at_once() {
+fn raising_the_budget_restarts_a_non_incremental_check() {
     let text = "{:process 0, :type :invoke, :f :write, :value 1}
         {:process 0, :type :ok, :f :write, :value 1}
         {:process 1, :type :invoke, :f :read, :value nil}
@@ -803,7 +803,7 @@ fn the_violated_level_is_named_once() {
 }
 
 #[test]
-fn repeated_adds_without_a_read_are_those_of_a_counter() {
+fn repeated_adds_without_a_read_imply_a_counter() {
     let report = judged(&edn(&[(0, "add", "1", "1"); 2])).unwrap();
     assert_eq!(
         (report.model, report.verdict, report.nothing_to_check),

@@ -1,4 +1,4 @@
-//! Text on its way in and out: encodings and line endings of files, and quoting in messages.
+//! Text handling: file encodings and line endings on input, and escaping in messages on output.
 
 use crate::formats::{self, Unreadable};
 use crate::{causal, limits};
@@ -8,10 +8,10 @@ use std::borrow::Cow;
 const LINE_MAX: usize = 2_000;
 
 /// Decodes the bytes of a file: UTF-8 or UTF-16, with or without a byte order mark. Jepsen's files
-/// and logs with vector clocks may also be in a code page of Windows.
+/// and logs with vector clocks may also use a Windows code page.
 ///
 /// # Errors
-/// If the file is too large, or is not text in one of these encodings.
+/// Fails if the file is too large, or is not text in one of these encodings.
 pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     limits::check_input(bytes.len())?;
     let refuse = |reason: &str| Err(Unreadable::new(1, reason));
@@ -40,9 +40,9 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, Unreadable> {
     Ok(text)
 }
 
-/// Decodes a text in an unknown code page, in which Java on Windows writes its files. The syntax is
-/// ASCII in all of them. Bytes that are not UTF-8 are read as Latin-1 instead of being replaced, so
-/// that different values stay different.
+/// Decodes text in an unknown code page, as Java writes it on Windows. The syntax is ASCII in every
+/// code page. Bytes that are not UTF-8 are read as Latin-1 instead of being replaced, so that
+/// different values stay different.
 fn in_code_page(bytes: &[u8]) -> String {
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {
@@ -72,8 +72,8 @@ fn last_line(text: &[u8]) -> usize {
     text.iter().enumerate().filter(ends_line).count() + 1
 }
 
-/// The text with `\n` for every line ending, and without the byte order marks that stand at the
-/// start of each file that went into it.
+/// Normalises line endings to `\n` and removes byte order marks, including those in the middle of
+/// concatenated files.
 pub fn plain(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if !text.contains('\r') && !text.contains('\u{feff}') {
@@ -101,7 +101,7 @@ pub fn one_line(text: &str) -> String {
     }
     let mut line = String::with_capacity(text.len());
     for character in text.chars() {
-        // Line separators, and what changes the direction of writing.
+        // Unicode line separators and bidirectional control characters.
         let is_layout = matches!(character, '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
         match character.is_control() || is_layout {
             true => line.extend(character.escape_default()),
@@ -111,7 +111,7 @@ pub fn one_line(text: &str) -> String {
     line
 }
 
-/// A line without the colour codes of a terminal.
+/// Removes terminal colour codes from a line.
 pub fn without_colours(line: &str) -> Cow<'_, str> {
     let Some((start, rest)) = line.split_once("\x1b[") else { return Cow::Borrowed(line) };
     let texts = rest.split("\x1b[").map(|piece| {

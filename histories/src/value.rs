@@ -7,34 +7,34 @@ use std::fmt::{self, Write};
 /// A printed value is cut off after this many bytes.
 const PRINTED_MAX: usize = 200;
 
-/// A value of EDN or JSON.
+/// An EDN or JSON value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
     #[default]
     Nil,
     Bool(bool),
     Int(i64),
-    /// Any other number, in a spelling that all equal numbers share.
+    /// Any other number, in a canonical spelling so that equal numbers compare equal.
     Number(String),
     Text(String),
-    /// Without its colon.
+    /// A keyword, without its colon.
     Keyword(String),
     Symbol(String),
     Char(char),
     /// A vector, list or array.
     List(Vec<Value>),
-    /// Sorted.
+    /// A set, with its elements sorted.
     Set(Vec<Value>),
-    /// Sorted by key.
+    /// A map, with its entries sorted by key.
     Map(Vec<(Value, Value)>),
     Tagged(Box<(String, Value)>),
 }
 
 impl Value {
-    /// A map of these entries.
+    /// Builds a map from these entries.
     ///
     /// # Errors
-    /// If a key occurs twice.
+    /// Fails if a key occurs twice.
     pub fn map(mut entries: Vec<(Value, Value)>) -> Result<Value, String> {
         entries.sort_by(|(one, _), (other, _)| one.cmp(other));
         entries.shrink_to_fit();
@@ -59,7 +59,7 @@ impl Value {
         }
     }
 
-    /// The entry of a map whose key is this keyword or string, in upper or lower case.
+    /// Looks up a keyword or string key in a map. Falls back to a case-insensitive match.
     pub fn get(&self, name: &str) -> Option<&Value> {
         let entries = self.entries()?;
         let exact = entries.iter().find(|(key, _)| key.word() == Some(name));
@@ -77,7 +77,7 @@ impl Value {
         if let Value::List(values) = self.untagged() { Some(values) } else { None }
     }
 
-    /// The two elements of a list that has two.
+    /// The elements of a two-element list.
     pub fn pair(&self) -> Option<(&Value, &Value)> {
         if let [first, second] = self.list()? { Some((first, second)) } else { None }
     }
@@ -99,7 +99,7 @@ impl Value {
         if let Value::Int(number) = self { Some(*number) } else { None }
     }
 
-    /// The value as the name of something, such as a key: without quotes and colons.
+    /// Formats the value for use as a name, such as a key, without quotes or colons.
     pub fn name(&self) -> String {
         format!("{self:#}")
     }
@@ -126,7 +126,7 @@ impl Value {
         }
     }
 
-    /// A value of the core.
+    /// Converts from the consistency crate's value type.
     pub fn from_core(value: &linear::Value) -> Value {
         match value {
             linear::Value::Nil => Value::Nil,
@@ -139,7 +139,7 @@ impl Value {
         }
     }
 
-    /// The nearest value of the core, which has fewer kinds.
+    /// Converts to the closest value of the consistency crate, which has fewer types.
     pub fn to_core(&self) -> linear::Value {
         let list = linear::Value::List;
         match self {
@@ -195,7 +195,7 @@ impl fmt::Display for Value {
     }
 }
 
-/// Collects a printed value, and fails once it is full.
+/// Collects a printed value, and fails when it reaches the length limit.
 struct Printer {
     text: String,
     bare: bool,

@@ -1,26 +1,28 @@
-// Which stretch of a history the picture shows: along the axis by a zoom, across the lanes by a
-// scroll. Pure numbers.
+// The visible region of a history's picture: zoom and pan along the axis, and scrolling across the
+// lanes. This file does not touch the DOM.
 
-/** What stands before the lanes (names) and after them, over and under them, CSS px. */
+/**
+ * The margins in CSS px: left of the lanes for names, right of them, and below them for the axis.
+ */
 export const BEFORE = 56;
 const AFTER = 20;
 export const AXIS = 28;
 
-/** An event takes at most so many px, and where it can be read at least so many. */
+/** The maximum spacing of events, and the spacing at which they are easy to read, in px. */
 const WIDEST_PX = 160;
 const READABLE_PX = 56;
-/** On an axis of time events may be this much closer than on average, and still be told apart. */
+/** The maximum extra zoom on a time axis, where events can be much closer than average. */
 const CROWDED = 10_000;
-/** A little smaller, if all is in sight then. */
+/** The smallest initial spacing in px, accepted if it makes the whole history fit. */
 const LEGIBLE_PX = 26;
 
-/** The camera. */
+/** Converts between scene coordinates and canvas pixels. */
 export class Camera {
-  /** What stands at the beginning of the lanes, on the axis. */
+  /** The axis position at the left edge of the lanes. */
   from = 0;
-  /** Px for each event. */
+  /** The px per unit of the axis. */
   scale = READABLE_PX;
-  /** Px that are scrolled away. */
+  /** The vertical scroll offset in px. */
   scrolled = 0;
   width = 1;
   height = 1;
@@ -28,14 +30,14 @@ export class Camera {
   #sceneHeight = 1;
   #widest = WIDEST_PX;
 
-  /** The picture's size. */
+  /** Sets the size of the canvas. */
   resize(width: number, height: number): void {
     this.width = width;
     this.height = height;
     this.#bound();
   }
 
-  /** What is to be seen; `crowding`: how much nearer than usual one may come. */
+  /** Sets the size of the scene. `crowding` multiplies the maximum zoom. */
   show(length: number, height: number, crowding = 1): void {
     this.#length = Math.max(1, length);
     this.#widest = WIDEST_PX * Math.min(CROWDED, Math.max(1, crowding));
@@ -43,12 +45,12 @@ export class Camera {
     this.#bound();
   }
 
-  /** Px from the left edge. */
+  /** Converts an axis position to px from the left edge of the canvas. */
   x(along: number): number {
     return BEFORE + (along - this.from) * this.scale;
   }
 
-  /** Px from the upper edge. */
+  /** Converts a vertical scene position to px from the top of the canvas. */
   y(across: number): number {
     return across - this.scrolled;
   }
@@ -61,7 +63,7 @@ export class Camera {
     return y + this.scrolled;
   }
 
-  /** Where the lanes end. */
+  /** The right edge of the lanes, in px. */
   get right(): number {
     return this.width - AFTER;
   }
@@ -80,7 +82,7 @@ export class Camera {
     this.#bound();
   }
 
-  /** Shows less (a factor over 1) or more around a place, px. */
+  /** Zooms in (`factor` above 1) or out, keeping the point at `x` px fixed. */
   zoom(factor: number, x = (BEFORE + this.right) / 2): void {
     const pivot = this.along(x);
     this.scale *= factor;
@@ -89,14 +91,17 @@ export class Camera {
     this.#bound();
   }
 
-  /** All of the axis. */
+  /** Zooms to fit the whole axis. */
   fit(): void {
     this.scale = this.#room / this.#length;
     this.from = 0;
     this.#bound();
   }
 
-  /** As large as can be read; all if that can. */
+  /**
+   * Sets the initial view: the whole history if it is legible, or else its start at a readable
+   * size.
+   */
   open(): void {
     const fitting = this.#room / this.#length;
     this.scale = fitting < LEGIBLE_PX ? READABLE_PX : fitting;
@@ -105,7 +110,7 @@ export class Camera {
     this.#bound();
   }
 
-  /** Moves only as far as needed to have a stretch, and a lane around `across`, in sight. */
+  /** Scrolls as little as needed to show the interval `from`..`to` and the lane at `across`. */
   reveal(from: number, to: number, across: number, margin = 60): void {
     const span = this.#room / this.scale;
     const room = Math.min(margin / this.scale, span / 4);
@@ -119,7 +124,7 @@ export class Camera {
     this.#bound();
   }
 
-  /** Has a place of the axis at a share of the way. */
+  /** Pans so that the axis position `along` is at the fraction `share` of the visible width. */
   centre(along: number, share = 0.5): void {
     this.from = along - (this.#room / this.scale) * share;
     this.#bound();

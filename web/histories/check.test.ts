@@ -1,10 +1,10 @@
 import { beforeEach, expect, test, vi } from "vitest";
 
-/** Workers that were started, and which of them still are there. */
+/** Counts the mock workers that were started and terminated. */
 const state = vi.hoisted(() => ({
   started: 0,
   gone: 0,
-  /** Lets those begin that were started. */
+  /** Callbacks that let the pending workers finish starting. */
   begin: [] as (() => void)[],
 }));
 
@@ -16,13 +16,13 @@ vi.mock("../engine/worker-client.js", () => ({
   firstWorker: async () => {
     state.started += 1;
     await new Promise<void>((resolve) => state.begin.push(resolve));
-    const hand = {
+    const worker = {
       ask: ({ kind }: { kind: string }) =>
-        // A worker that is busy for long.
+        // A `look` request is never answered, to simulate a busy worker.
         kind === "look" ? new Promise(() => undefined) : Promise.resolve({}),
       dismiss: () => void (state.gone += 1),
     };
-    return [hand, () => undefined];
+    return [worker, () => undefined];
   },
 }));
 
@@ -38,7 +38,7 @@ async function begun(): Promise<void> {
   for (const begin of state.begin.splice(0)) begin();
 }
 
-test("two files at once have one worker", async () => {
+test("two files opened at once share one worker", async () => {
   const check = new Check();
   const both = Promise.all([check.open(FILE, {}), check.open(FILE, {})]);
   await begun();
@@ -48,7 +48,7 @@ test("two files at once have one worker", async () => {
   await vi.waitFor(() => expect(state.gone).toBe(1));
 });
 
-test("a worker that comes when nobody checks any more goes again", async () => {
+test("a worker that starts after the check was dismissed is terminated", async () => {
   const check = new Check();
   const opened = check.open(FILE, {});
   check.dismiss();
@@ -57,7 +57,7 @@ test("a worker that comes when nobody checks any more goes again", async () => {
   expect(state.gone).toBe(1);
 });
 
-test("what a dismissed worker was asked keeps nobody waiting", async () => {
+test("a pending request to a dismissed worker does not block later ones", async () => {
   const check = new Check();
   const first = check.open(FILE, {});
   await begun();

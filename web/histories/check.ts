@@ -1,5 +1,5 @@
-// The check of one file after the other: asks a worker, or the page itself where there are none,
-// slice by slice, so that it can be stopped and allowed more. Decides nothing.
+// Runs checks in a worker, or on the main thread if workers are unavailable. A check runs in
+// slices, so that it can be stopped and resumed with a larger budget.
 
 import * as texts from "#texts";
 import { firstWorker, paced } from "../engine/worker-client.js";
@@ -20,16 +20,16 @@ import type { Answer, Request } from "./job.js";
 import { Rows } from "./rows.js";
 import type { Beginning } from "./worker.js";
 
-/** Operations tried before the verdict is unknown, and how many times that more is spent then. */
+/** The initial step budget, and the factor by which each `raise` multiplies it. */
 const STEPS_MAX = 20_000_000;
-const SPEND_MORE = 5;
+const RAISE_FACTOR = 5;
 const FIRST_STEPS = 20_000;
-const LONGEST_BYTES = 256 * 1024 * 1024;
+const FILE_BYTES_MAX = 256 * 1024 * 1024;
 const WORKER_SLICE_MS = 80;
 const PAGE_SLICE_MS = 12;
 
-/** Who answers. */
-interface Hand {
+/** Answers requests, either in a worker or on the main thread. */
+interface Backend {
   readonly sliceMs: number;
   ask(request: Request): Promise<Answer>;
   dismiss(): void;
@@ -41,10 +41,10 @@ export interface Found {
   readonly rows: Rows;
 }
 
-/** The file cannot be read. */
+/** The error for a file that cannot be parsed. */
 export class BadFile extends Error {
   readonly unreadable: Unreadable | undefined;
-  /** It is a log with vector clocks. */
+  /** Whether the file is a log with vector clocks. */
   readonly isLog: boolean;
 
   constructor(message: string, unreadable?: Unreadable, isLog = false) {
@@ -54,36 +54,39 @@ export class BadFile extends Error {
   }
 }
 
-/** One check at a time. */
+/** Runs one check at a time. */
 export class Check {
-  #hand: Hand | undefined;
-  /** Whoever answers, from when on it is hired until it is dismissed. */
-  #hired: Promise<Hand> | undefined;
+  #backend: Backend | undefined;
+  /** Resolves to the backend. It is set from the moment the backend starts until `dismiss`. */
+  #starting: Promise<Backend> | undefined;
   #last: Promise<unknown> = Promise.resolve();
   #stepsMax = STEPS_MAX;
   #stopped = false;
-  /** All that a history can be read as. */
+  /** The formats and models that the checker supports. */
   choices: Choices = { formats: [], models: [] };
 
-  /** Opens a file: of a log with vector clocks that is all. Throws `BadFile`. */
+  /**
+   * Opens a history for checking, or returns the recording of a log with vector clocks. Throws
+   * `BadFile`.
+   */
   async open(file: File, asking: Asking): Promise<Log | undefined> {
-    if (file.size > LONGEST_BYTES) throw new BadFile(texts.fileTooLarge(file.name));
+    if (file.size > FILE_BYTES_MAX) throw new BadFile(texts.fileTooLarge(file.name));
     this.#stepsMax = STEPS_MAX;
     const stepsMax = this.#stepsMax;
     return (await this.#read({ kind: "open", file, stepsMax, asking })).log;
   }
 
-  /** Reads a log with vector clocks in another way; throws `BadFile`. */
+  /** Reads a log with vector clocks using the given options. Throws `BadFile`. */
   async readLog(file: File, reading: LogReading): Promise<Log | undefined> {
     return (await this.#read({ kind: "log", file, reading })).log;
   }
 
   async #read(request: Request): Promise<Answer> {
-    this.#hired ??= hire();
-    const hired = this.#hired;
-    const hand = await hired;
-    if (hired !== this.#hired) throw new Error("The check was cancelled.");
-    this.#hand = hand;
+    this.#starting ??= startBackend();
+    const starting = this.#starting;
+    const backend = await starting;
+    if (starting !== this.#starting) throw new Error("The check was cancelled.");
+    this.#backend = backend;
     const answer = await this.#ask(request);
     const { unreadable, isLog } = answer;
     this.choices = answer.choices ?? this.choices;
@@ -91,39 +94,39 @@ export class Check {
     return answer;
   }
 
-  /** Goes on until it is decided, the budget is spent, or it is stopped. */
-  async run(told: (progress: Progress) => void): Promise<void> {
+  /** Runs until the history is decided, the budget runs out, or `stop` is called. */
+  async run(onProgress: (progress: Progress) => void): Promise<void> {
     this.#stopped = false;
     let most = FIRST_STEPS;
     while (!this.#stopped) {
       const begunMs = performance.now();
       const { progress } = await this.#ask({ kind: "advance", most });
       if (progress === undefined) return;
-      told(progress);
+      onProgress(progress);
       if (progress.done) return;
-      most = paced(most, performance.now() - begunMs, this.#hand?.sliceMs ?? PAGE_SLICE_MS);
+      most = paced(most, performance.now() - begunMs, this.#backend?.sliceMs ?? PAGE_SLICE_MS);
     }
   }
 
-  /** Ends the run after its slice. */
+  /** Stops the run after the current slice. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** Allows more; `run` goes on where it stopped. */
+  /** Raises the budget, so that `run` can resume where it stopped. */
   async raise(): Promise<void> {
-    this.#stepsMax *= SPEND_MORE;
+    this.#stepsMax *= RAISE_FACTOR;
     await this.#ask({ kind: "raise", stepsMax: this.#stepsMax });
   }
 
-  /** What is known. */
+  /** Fetches the results so far. */
   async found(): Promise<Found> {
     const { picture, columns } = await this.#ask({ kind: "picture" });
     if (picture === undefined) throw new Error(texts.checkerSilent);
     return { picture, rows: new Rows(columns ?? []) };
   }
 
-  /** The rows of a key in an order that explains it, or comes furthest. */
+  /** The rows of a key in linearization order, or in the order that gets furthest. */
   async order(key: number): Promise<Uint32Array> {
     return (await this.#ask({ kind: "order", key })).order ?? new Uint32Array(0);
   }
@@ -134,31 +137,31 @@ export class Check {
 
   dismiss(): void {
     this.#stopped = true;
-    // Who is still on the way goes when it comes.
-    void this.#hired?.then(
-      (hand) => hand.dismiss(),
+    // If the backend is still starting, terminate it as soon as it is ready.
+    void this.#starting?.then(
+      (backend) => backend.dismiss(),
       () => undefined,
     );
-    this.#hired = undefined;
-    this.#hand = undefined;
-    // What it was asked last has no answer.
+    this.#starting = undefined;
+    this.#backend = undefined;
+    // The last request will never be answered, so later ones must not wait for it.
     this.#last = Promise.resolve();
   }
 
-  /** One request after the other. */
+  /** Sends a request once all earlier requests have finished. */
   #ask(request: Request): Promise<Answer> {
-    const hand = this.#hand;
-    if (hand === undefined) return Promise.reject(new Error("No check is running."));
+    const backend = this.#backend;
+    if (backend === undefined) return Promise.reject(new Error("No check is running."));
     const answered = this.#last.then(
-      () => hand.ask(request),
-      () => hand.ask(request),
+      () => backend.ask(request),
+      () => backend.ask(request),
     );
     this.#last = answered;
     return answered;
   }
 }
 
-async function hire(): Promise<Hand> {
+async function startBackend(): Promise<Backend> {
   await whenBuilt();
   const { checker, init, wasmUrl } = await import("./module.js");
   const module = await compileModule(wasmUrl);

@@ -1,5 +1,5 @@
-// A cycle of transactions, drawn: each comes before the next, for the reason that stands under the
-// picture when its arrow is at hand, and the last before the first. Templates only.
+// Templates that draw a dependency cycle of transactions. The reason for the selected edge appears
+// below the drawing.
 
 import * as texts from "#texts";
 import { html, nothing, svg } from "lit";
@@ -7,26 +7,26 @@ import type { SVGTemplateResult, TemplateResult } from "lit";
 import type { Cycle } from "./interface.js";
 import { sentence } from "./words.js";
 
-/** Transactions of a cycle that can be told apart in a drawing of this size. */
+/** Longer cycles are not drawn, because they would be illegible at this size. */
 const DRAWN_MAX = 6;
 
 const WIDTH = 356;
 const HEIGHT = 216;
 const MIDDLE = { x: WIDTH / 2, y: HEIGHT / 2 };
-/** Of the ellipse on which the transactions stand, and of what the arrows bend towards. */
+/** The radii of the ellipse of transactions. `BEND` scales them for the arrows' control points. */
 const RADIUS = { x: 128, y: 72 };
 const BEND = 1.34;
-/** From the middle of a transaction to where its arrows begin and end. */
-const AROUND = 21;
+/** The gap between the centre of a transaction and the ends of its arrows. */
+const ARROW_GAP = 21;
 const HEAD = 8;
-/** Width of a letter of a name. */
+/** The approximate width of one character of a name. */
 const LETTER = 8.5;
 
-/** What is at hand, and whom the drawing tells. */
+/** The current selection, and the callbacks that change it. */
 export interface CycleHost {
-  /** Which of the cycles. */
+  /** The index of the selected cycle. */
   readonly cycle: number;
-  /** Which of its arrows. */
+  /** The index of the selected edge. */
   readonly edge: number;
   chooseCycle(cycle: number): void;
   chooseEdge(edge: number): void;
@@ -37,7 +37,7 @@ interface Point {
   readonly y: number;
 }
 
-/** The cycles of a history, one at a time. */
+/** Shows the selected cycle, with buttons for switching to the others. */
 export function cycleTemplate(
   host: CycleHost,
   cycles: readonly Cycle[],
@@ -67,7 +67,7 @@ export function cycleTemplate(
     >
       ${cycle.transactions.map((_, k) => arrow(host, cycle, k))}
       ${cycle.transactions.map(({ name }, k) => {
-        const { x, y } = place(k, cycle.transactions.length);
+        const { x, y } = pointOnEllipse(k, cycle.transactions.length);
         const wide = Math.max(34, 12 + LETTER * name.length);
         return svg`<g aria-hidden="true"><rect x=${x - wide / 2} y=${y - 13} width=${wide} height="26" rx="5" />
           <text x=${x} y=${y + 5}>${name}</text></g>`;
@@ -82,12 +82,12 @@ export function cycleTemplate(
   </section>`;
 }
 
-/** From a transaction to the next one: what the second depends on the first by. */
+/** Draws the edge from transaction `k` to the next, labelled with its dependency type. */
 function arrow(host: CycleHost, { transactions }: Cycle, k: number): SVGTemplateResult {
   const count = transactions.length;
-  const bend = place(k + 0.5, count, BEND);
-  const from = towards(place(k, count), bend, AROUND);
-  const tip = towards(place(k + 1, count), bend, AROUND);
+  const bend = pointOnEllipse(k + 0.5, count, BEND);
+  const from = towards(pointOnEllipse(k, count), bend, ARROW_GAP);
+  const tip = towards(pointOnEllipse(k + 1, count), bend, ARROW_GAP);
   const neck = towards(tip, bend, HEAD);
   const [sideX, sideY] = [(neck.y - tip.y) / 2, (tip.x - neck.x) / 2];
   const middle = {
@@ -115,8 +115,8 @@ function arrow(host: CycleHost, { transactions }: Cycle, k: number): SVGTemplate
   </g>`;
 }
 
-/** Where on the ellipse one of so many stands, the first at the left; further out by a factor. */
-function place(k: number, count: number, out = 1): Point {
+/** The `k`-th of `count` points on the ellipse, starting at the left. `out` scales the radii. */
+function pointOnEllipse(k: number, count: number, out = 1): Point {
   const angle = Math.PI + (2 * Math.PI * k) / count;
   return {
     x: MIDDLE.x + RADIUS.x * out * Math.cos(angle),

@@ -1,6 +1,6 @@
-// The custom element `<happens-before-history>`: a history from a file, the verdict on it, and the
-// picture of why. Joins the parts: the check runs in a worker, the picture is a canvas, what
-// stands beside it says the same in words.
+// The custom element `<happens-before-history>`, which checks a history file and shows the verdict
+// with a picture that explains it. The check runs in a worker, the picture is a canvas, and the
+// side panel gives the same information as text.
 
 import * as texts from "#texts";
 import { html, LitElement, nothing } from "lit";
@@ -35,7 +35,7 @@ const MARKS: Record<Tone, unknown> = {
   none: icons.pending,
 };
 
-/** A history and its picture. */
+/** Shows the check of a history: its verdict, picture and side panel. */
 export class HistoryView extends LitElement implements PanelHost, StatesHost {
   static override styles = [controlStyles, historyStyles];
 
@@ -49,8 +49,8 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   #failure: unknown;
   #view: PictureView | undefined;
   #spoken = "";
-  /** Which file is open: what is asked about another one is of no use any more. */
-  #turn = 0;
+  /** Incremented each time a file is opened, so that stale replies can be discarded. */
+  #generation = 0;
 
   row = NONE;
   pinned = false;
@@ -66,9 +66,9 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   asking: Asking = {};
   logReading: LogReading = {};
   #only = false;
-  /** Whether the axis is time; of a run's own history it is, unless chosen otherwise. */
+  /** Whether the user chose a time axis. If unset, it is used only for a simulated run. */
   #timed: boolean | undefined;
-  /** Whether processes share lanes; chosen by how many there are if not by hand. */
+  /** The user's choice of whether processes share lanes. The default depends on their number. */
   #packed: boolean | undefined;
   readonly #theme = new MutationObserver(() => this.#view?.themeChanged());
   readonly #darkSystem = window.matchMedia("(prefers-color-scheme: dark)");
@@ -86,11 +86,11 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     return this.#found?.rows ?? new Rows([]);
   }
 
-  // ---- A file -----------------------------------------------------------------------------
+  // ---- Opening a file ---------------------------------------------------------------------
 
   /**
-   * Checks a file and shows what comes of it. `ofRun`: it is what the run on stage has done, and
-   * this operation of it is chosen.
+   * Checks a file and shows the result. `ofRun` marks it as the history of the player's current
+   * run, and `operation` is the row to select.
    */
   async open(file: File, ofRun = false, operation?: number): Promise<void> {
     this.ofRun = ofRun;
@@ -102,25 +102,27 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   }
 
   async #open(file: File, opened: () => Promise<Log | undefined>): Promise<void> {
-    const turn = ++this.#turn;
+    const generation = ++this.#generation;
     this.#check.stop();
     this.#file = file;
     this.#found = undefined;
     this.#progress = undefined;
-    this.#forget();
+    this.#resetView();
     this.#state = "working";
     this.requestUpdate();
     try {
       const log = await opened();
-      if (turn !== this.#turn) return;
-      if (log === undefined) await this.#run(turn);
+      if (generation !== this.#generation) return;
+      if (log === undefined) await this.#run(generation);
       else this.#show(log);
     } catch (error: unknown) {
-      if (turn === this.#turn) this.#fail(error);
+      if (generation === this.#generation) this.#fail(error);
     }
   }
 
-  /** A log with vector clocks is no history: the player shows it as a run. */
+  /**
+   * Passes a log with vector clocks to the player, first asking which execution to show if needed.
+   */
   #show(log: Log): void {
     if (log.executions.length > 1 && this.logReading.execution === undefined) {
       this.#log = log;
@@ -156,7 +158,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     return this.#found?.picture.report;
   }
 
-  #forget(): void {
+  #resetView(): void {
     this.row = NONE;
     this.pinned = false;
     this.look = undefined;
@@ -170,7 +172,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     this.#timed = undefined;
   }
 
-  async #run(turn: number): Promise<void> {
+  async #run(generation: number): Promise<void> {
     this.#state = "working";
     this.#stopped = false;
     this.requestUpdate();
@@ -179,8 +181,8 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
       this.requestUpdate();
     });
     const found = await this.#check.found();
-    if (turn !== this.#turn) return;
-    // Lines of a run's history are nobody's but ours.
+    if (generation !== this.#generation) return;
+    // The user never sees the file of a run's history, so call its positions events, not lines.
     this.#found = this.ofRun ? { ...found, picture: { ...found.picture, unit: "event" } } : found;
     this.#state = "decided";
     const { bad } = found.picture;
@@ -195,15 +197,15 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   #fail(error: unknown): void {
     this.#state = "failed";
     this.#failure = error;
-    // What stopped is not to be trusted with another file.
+    // After a crash the checker's state is unreliable, so do not reuse it for another file.
     if (!(error instanceof BadFile)) this.#check.dismiss();
     this.requestUpdate();
   }
 
   #guarded(work: Promise<unknown>): void {
-    const turn = this.#turn;
+    const generation = this.#generation;
     work.catch((error: unknown) => {
-      if (turn === this.#turn) this.#fail(error);
+      if (generation === this.#generation) this.#fail(error);
     });
   }
 
@@ -213,9 +215,9 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   }
 
   async #spendMore(): Promise<void> {
-    // What was stopped by hand has budget left.
+    // A search that the user stopped still has budget left.
     if (!this.#stopped) await this.#check.raise();
-    await this.#run(this.#turn);
+    await this.#run(this.#generation);
   }
 
   // ---- The picture ------------------------------------------------------------------------
@@ -231,13 +233,13 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     await this.#join();
   }
 
-  /** Joins the operations of each shown key in an order. */
+  /** Draws the line through the operations of each visible key, in linearization order. */
   async #join(): Promise<void> {
     const view = this.#view;
     const scene = view?.scene;
     for (const { key } of scene?.bands ?? []) {
       const order = await this.#orderOf(key);
-      // Another picture may be shown by now.
+      // The scene may have been replaced during the await.
       if (view?.scene !== scene) return;
       view?.join(key, order);
       if (key === this.key) this.taken = order;
@@ -295,7 +297,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   async #showKey(): Promise<void> {
     await this.#choose(NONE);
     const laidOut = this.#layOut();
-    // All keys are looked at from afar.
+    // Zoom out when all keys are shown.
     if (this.key === undefined) this.#view?.fit();
     await laidOut;
   }
@@ -327,7 +329,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
   }
 
   toRun(row: number): void {
-    // A run's history has all its operations, in the order of their requests.
+    // A run's history lists all operations in request order, so the row is the operation's index.
     this.dispatchEvent(new CustomEvent("operation", { detail: row }));
   }
 
@@ -346,7 +348,7 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     this.#guarded(this.#layOut().then(() => this.#choose(bad.operation, true)));
   }
 
-  /** Undefined where the file does not say its times. */
+  /** Whether the axis is time, or undefined if the file has no timestamps. */
   get timed(): boolean | undefined {
     return hasTimes(this.rows) ? (this.#timed ?? this.ofRun) : undefined;
   }
@@ -403,7 +405,10 @@ export class HistoryView extends LitElement implements PanelHost, StatesHost {
     }
   }
 
-  /** So that keys and readers go on where the run was. */
+  /**
+   * Focuses the sheet, so that keyboard and screen reader users continue here after leaving the
+   * run.
+   */
   override focus(): void {
     this.shadowRoot?.querySelector<HTMLElement>(".sheet")?.focus({ preventScroll: true });
   }

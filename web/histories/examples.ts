@@ -1,8 +1,8 @@
 import * as texts from "#texts";
-// Small histories to try the page with, in the two grammars that are met most: a register that
-// answers with a value that was overwritten, and a key-value store that does not.
+// Small example histories: a register with a stale read, in Jepsen's EDN, and a linearizable
+// key-value store, in Porcupine's format.
 
-/** A history that comes along. */
+/** A built-in example history. */
 export interface Example {
   readonly label: string;
   readonly name: string;
@@ -45,7 +45,7 @@ const CARTS = `{:process 0, :type :invoke, :f :put, :key "ann", :value "tea"}
 {:process 1, :type :ok, :f :get, :key "ann", :value "tea+milk"}
 `;
 
-/** Histories to start from. */
+/** The examples offered on the start screen. */
 export const examples = (): readonly Example[] => [
   { label: texts.exampleStaleRead, name: "stale-read.edn", text: STALE_READ },
   { label: texts.exampleTwoKeys, name: "carts.txt", text: CARTS },

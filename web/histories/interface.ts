@@ -1,9 +1,9 @@
-// The checker of histories as the page knows it: what `wasm/checker` exports, with the shapes of
-// the plain objects that cross. A row is an operation; places are among all calls and returns.
+// The types of the history checker that `wasm/checker` exports, and of the plain objects that it
+// returns. A row is an operation, and a position is an index among all calls and returns.
 
 import type { Column } from "./rows.js";
 
-/** How far a check is. */
+/** The progress of a check. */
 export interface Progress {
   readonly steps: number;
   readonly steps_max: number;
@@ -12,22 +12,22 @@ export interface Progress {
   readonly done: boolean;
 }
 
-/** The verdict in words. */
+/** The verdict on a history, with its explanation and assumptions. */
 export interface Report {
   readonly verdict: "ok" | "violated" | "unknown";
-  /** Line from 1, or index of the record from 0. */
+  /** The 1-based line or 0-based record index of the first unexplained return. */
   readonly first_unexplained: number | null;
   readonly first_is_certain: boolean;
   readonly operations: number;
-  /** With the verdict unknown: the history cannot settle it, and `reason` says why. */
+  /** Whether the history has too little information for a verdict. `reason` says why. */
   readonly nothing_to_check: boolean;
-  /** It is unknown, and a higher budget does not help. */
+  /** Whether the verdict is unknown because memory ran out, so a higher budget does not help. */
   readonly out_of_memory: boolean;
   readonly reason: string;
-  /** What there is to say beyond that, a line each. */
+  /** Further details, one line each. */
   readonly explanation: readonly string[];
   readonly cycles: readonly Cycle[];
-  /** Names of keys of which nothing is known. */
+  /** The names of the keys that are still undecided. */
   readonly keys_undecided: readonly string[];
   readonly steps: number;
   readonly format: string;
@@ -37,61 +37,65 @@ export interface Report {
   readonly assumed: readonly string[];
 }
 
-/** Transactions of which each comes before the next, and the last before the first. */
+/**
+ * A dependency cycle: each transaction must precede the next, and the last must precede the first.
+ */
 export interface Cycle {
   readonly anomaly: string;
   readonly transactions: readonly {
     readonly name: string;
     readonly operations: string;
-    /** The dependency of the next one, and why there is one. */
+    /** The type of the edge to the next transaction. `reason` explains it. */
     readonly edge: string;
     readonly reason: string;
   }[];
 }
 
-/** One key, or all of an object without keys. */
+/** The result for one key, or for the whole object if it has no keys. */
 export interface Key {
   readonly name: string;
   readonly verdict: "holds" | "violated" | "undecided";
   readonly operations: number;
 }
 
-/** What was wrong with the system for a while. */
+/** The interval during which an injected fault was active. */
 export interface Fault {
   readonly name: string;
   readonly from: number;
   readonly to: number | null;
-  /** When it began and ended, ns since the test began, if the file says so. */
+  /** The start and end times in ns since the test began, if recorded. */
   readonly from_ns: number | null;
   readonly to_ns: number | null;
 }
 
-/** An order that comes as far as any, and what it comes to grief on. */
+/**
+ * An order that explains as many returns as possible, and the operations on which it gets stuck.
+ */
 export interface Order {
   readonly operations: readonly number[];
-  /** The state before the first of `last`. */
+  /** The state before the first step in `last`. */
   readonly before: string;
   readonly last: readonly { readonly operation: number; readonly state: string }[];
   readonly refused: readonly { readonly operation: number; readonly reason: string }[];
 }
 
-/** Why a history is bad. */
+/** The explanation of a linearizability violation. */
 export interface Bad {
   readonly key: number;
   readonly operation: number;
   readonly sentence: string;
-  /** With so many operations all orders begin. */
+  /** The length of the prefix that all valid orders share. */
   readonly agreed: number;
   readonly orders: readonly Order[];
   readonly shrunk: readonly number[];
 }
 
-/** What is said once. */
+/** The summary of a check, without the per-operation data. */
 export interface Picture {
   /** The verdict as a heading. */
   readonly heading: string;
   readonly report: Report;
-  /** What places in the source are called. */
+  /** The word for a position in the file. */
   readonly unit: "line" | "record" | "event";
   readonly processes: readonly string[];
   readonly keys: readonly Key[];
@@ -99,22 +103,22 @@ export interface Picture {
   readonly bad: Bad | null;
 }
 
-/** A single operation. */
+/** The details of a single operation. */
 export interface Look {
   readonly asked: string;
   readonly answered: string | null;
-  /** An order that takes it, and its place in it, from 1. */
+  /** The rows of an order that includes the operation. `place` is its 1-based position there. */
   readonly order: readonly number[];
   readonly place: number | null;
   readonly before: string | null;
   readonly after: string | null;
 }
 
-/** Why a text cannot be read. */
+/** An error in the input, with its line number. */
 export interface Unreadable {
   readonly line: number;
   readonly reason: string;
-  /** The line itself. */
+  /** The text of the offending line. */
   readonly text: string;
 }
 
@@ -124,22 +128,22 @@ export interface Checker {
   advance(most: number): Progress;
   raise(stepsMax: number): void;
   picture(): Picture;
-  /** As `rows.ts` names them. */
+  /** The per-operation data, in the order that the `Rows` constructor expects. */
   columns(): Column[];
   order(key: number): Uint32Array;
   look(row: number): Look | undefined;
 }
 
-/** How a history is to be read; what is not said is guessed. */
+/** Options for reading a history. Anything that is not set is guessed. */
 export interface Asking {
   readonly format?: string;
   readonly model?: string;
   readonly consistency?: string;
-  /** What the object holds at first. */
+  /** The initial value of the object. */
   readonly init?: string;
 }
 
-/** All that a history can be read as. */
+/** The formats and models that the checker supports. */
 export interface Choices {
   readonly formats: readonly string[];
   readonly models: readonly {
@@ -149,12 +153,12 @@ export interface Choices {
   }[];
 }
 
-/** How a log with vector clocks is to be read; what is not said is the log's own, or ShiViz's. */
+/** Options for reading a log with vector clocks. The defaults come from the log or from ShiViz. */
 export interface LogReading {
-  /** Regular expressions of JavaScript. */
+  /** The parser and the delimiter are JavaScript regular expressions. */
   readonly parser?: string;
   readonly delimiter?: string;
-  /** Label of the execution that is meant. */
+  /** The label of the execution to show. */
   readonly execution?: string;
 }
 
@@ -165,20 +169,20 @@ export interface Log {
   readonly executions: readonly string[];
 }
 
-/** Its constructor throws an `Unreadable`; `asking` is JSON. */
+/** The constructor takes `asking` as JSON, and throws an `Unreadable` for invalid input. */
 export interface CheckerClass {
   new (text: string, stepsMax: number, asking: string): Checker;
 }
 
-/** All that the module does. */
+/** The exports of the WebAssembly module. */
 export interface CheckerModule {
-  /** The message of the last panic, once. */
+  /** Returns and clears the message of the last panic. */
   take_panic_message(): string | undefined;
-  /** The text of a file in UTF-8 or UTF-16. Throws `Unreadable`. */
+  /** Decodes a UTF-8 or UTF-16 file. Throws `Unreadable`. */
   decode(bytes: Uint8Array): string;
   readonly Checker: CheckerClass;
   choices(): Choices;
   is_log(text: string): boolean;
-  /** Throws an `Unreadable`. */
+  /** Converts a log with vector clocks to a recording. Throws `Unreadable`. */
   read_log(text: string, parser?: string, delimiter?: string, execution?: string): Log;
 }

@@ -1,5 +1,5 @@
-// What a worker does for a check, request by request. The page does the same itself where there
-// are no workers. Keeps no time.
+// Handles the requests of a check. It runs in a worker, or on the main thread if workers are
+// unavailable. The caller decides how long each slice is.
 
 import type {
   Asking,
@@ -15,7 +15,7 @@ import type {
 } from "./interface.js";
 import type { Column } from "./rows.js";
 
-/** Asked of a worker. */
+/** A request to the checker. */
 export type Request =
   | {
       readonly kind: "open";
@@ -30,22 +30,22 @@ export type Request =
   | { readonly kind: "order"; readonly key: number }
   | { readonly kind: "look"; readonly row: number };
 
-/** What it answers. */
+/** The reply to a request. */
 export interface Answer {
   readonly unreadable?: Unreadable;
-  /** It is a log with vector clocks. */
+  /** Whether the file is a log with vector clocks. */
   readonly isLog?: boolean;
   readonly log?: Log;
   readonly choices?: Choices;
   readonly progress?: Progress;
   readonly picture?: Picture;
-  /** As `rows.ts` names them. */
+  /** The per-operation data, in the order that the `Rows` constructor expects. */
   readonly columns?: Column[];
   readonly order?: Uint32Array;
   readonly look?: Look;
 }
 
-/** Does what is asked of one check after the other. */
+/** Answers requests for one check at a time. */
 export class Job {
   readonly #module: CheckerModule;
   #checker: Checker | undefined;
@@ -95,7 +95,7 @@ export class Job {
 
 const bytesOf = async (file: Blob): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
 
-/** What is wrong with a text is an answer, too. */
+/** Calls `read`, and turns a parse error into an answer instead of throwing it. */
 function orUnreadable(otherwise: Answer, read: () => Answer): Answer {
   try {
     return read();

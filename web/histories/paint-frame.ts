@@ -1,5 +1,5 @@
-// What stands around the bars of a history: keys and processes before the lanes, lines of the source
-// under them, faults as hatched bands behind them, and how far all orders agree.
+// Paints everything around the bars of a history: key and process names, the axis, faults as
+// hatched bands, and the marker at the end of the orders' common prefix.
 
 import * as texts from "#texts";
 import { tickStep, tickText } from "../shared/ticks.js";
@@ -14,7 +14,7 @@ import { keyVerdictText } from "./words.js";
 
 const TICK_PX = 110;
 
-/** Up to where all orders that come furthest are one. */
+/** Marks the end of the prefix that all valid orders share. */
 export function agreement(ctx: Context, drawing: Drawing, band: Band): void {
   const { picture, camera, palette, threads } = drawing;
   const agreed = picture.bad?.key === band.key ? picture.bad.agreed : 0;
@@ -40,7 +40,7 @@ export function agreement(ctx: Context, drawing: Drawing, band: Band): void {
   else ctx.fillText(texts.ordersDifferFromHere, x + 8, top + 8);
 }
 
-/** The key over its lanes, and the processes before them. */
+/** Draws the key's name above its lanes, and the process names to their left. */
 export function names(ctx: Context, drawing: Drawing, band: Band): void {
   const { camera, palette, picture } = drawing;
   const key = picture.keys[band.key];
@@ -57,7 +57,7 @@ export function names(ctx: Context, drawing: Drawing, band: Band): void {
     ctx.fillText(process.slice(0, 6), BEFORE - 14, y + 0.5);
   });
   if (key === undefined || key.name === "") return;
-  // The name stays in sight as long as its band does.
+  // Keep the key's name visible for as long as its band is.
   const y = Math.max(0, Math.min(top, top + band.height - HEAD)) + HEAD / 2 - 2;
   const red = key.verdict === "violated";
   ctx.textAlign = "left";
@@ -77,15 +77,15 @@ export function names(ctx: Context, drawing: Drawing, band: Band): void {
   ctx.fillText(note, 16 + width + 10, y + 1);
 }
 
-/** What was wrong with the system: hatched bands over all lanes. */
+/** Draws the faults as hatched bands across all lanes. */
 export function faults(ctx: Context, { picture, camera, scene, palette }: Drawing): void {
-  // By the clock it stands at its own instant, else between two events.
-  const along = (place: number, ns: number | null): number =>
-    scene.alongTime(ns) ?? scene.along(place) - (scene.timed ? 0 : 0.5);
+  // On a time axis a fault is drawn at its own timestamp, and otherwise between two events.
+  const along = (position: number, ns: number | null): number =>
+    scene.alongTime(ns) ?? scene.along(position) - (scene.timed ? 0 : 0.5);
   for (const fault of picture.faults) {
     const { name, from, to } = fault;
     const x = camera.x(along(from, fault.from_ns));
-    // What was over at once still has a width.
+    // Give an instantaneous fault a minimum width.
     const end = to === null ? camera.width : Math.max(x + 3, camera.x(along(to, fault.to_ns)));
     if (end < BEFORE || x > camera.width) continue;
     ctx.save();
@@ -110,7 +110,7 @@ export function faults(ctx: Context, { picture, camera, scene, palette }: Drawin
   }
 }
 
-/** Times under the lanes. */
+/** Labels the axis with times. */
 function times(ctx: Context, { camera, scene, palette }: Drawing): void {
   ctx.font = `400 12px ${palette.mono}`;
   ctx.fillStyle = palette.ink3;
@@ -129,7 +129,7 @@ function times(ctx: Context, { camera, scene, palette }: Drawing): void {
   }
 }
 
-/** Times, or lines of the source, or indexes of its records, under the lanes. */
+/** Labels the axis with times, line numbers or record indexes. */
 export function axis(ctx: Context, drawing: Drawing): void {
   const { camera, scene, rows, palette, picture } = drawing;
   if (scene.timed) {
@@ -146,23 +146,23 @@ export function axis(ctx: Context, drawing: Drawing): void {
     const x = camera.x(along);
     if (x > camera.right) break;
     if (x < BEFORE) continue;
-    const at = sourceAt(rows, scene.placeAt(along));
+    const at = sourceAt(rows, scene.positionAt(along));
     const words = `${picture.unit} ${at ?? ""}`;
     const half = ctx.measureText(words).width / 2;
     if (at !== undefined && x + half < camera.width) ctx.fillText(words, Math.max(half + 4, x), y);
   }
 }
 
-/** Line or index of the event at a place: of a call or of a return. */
-function sourceAt(rows: Rows, place: number): number | undefined {
-  // Calls stand in the order of their places.
+/** The line or record index of the call or return at a position. */
+function sourceAt(rows: Rows, position: number): number | undefined {
+  // Calls are sorted by position, so use binary search.
   let [low, high] = [0, rows.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((rows.call[middle] ?? 0) < place) low = middle + 1;
+    if ((rows.call[middle] ?? 0) < position) low = middle + 1;
     else high = middle;
   }
-  if (rows.call[low] === place) return rows.callAt[low];
-  const row = rows.end.indexOf(place);
+  if (rows.call[low] === position) return rows.callAt[low];
+  const row = rows.end.indexOf(position);
   return row === NONE ? undefined : rows.endAt[row];
 }

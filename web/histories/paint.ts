@@ -1,6 +1,6 @@
-// Draws the picture of a history: bars from call to return, the order as a line through numbered
-// points, what no order explains in red. What stands around them is in `paint-frame.ts`. Draws
-// only what is in sight. Decides nothing; measures only texts.
+// Paints the visible part of a history: a bar from call to return for each operation, the
+// linearization as a line through numbered points, and unexplained operations in red. The labels
+// and axis around them are in `paint-frame.ts`.
 
 import * as texts from "#texts";
 import { BEFORE } from "./camera.js";
@@ -14,19 +14,19 @@ import type { Band, Lane, Role, Thread } from "./scene.js";
 
 const BAR = 24;
 const RADIUS = 10;
-/** The point's middle, below its bar's. */
+/** The distance from the middle of a bar down to the centre of its point. */
 const DROP = BAR / 2 + 8;
-/** Points closer than this have no number; closer than the second, none is drawn. */
+/** The minimum spacing at which points are numbered, and at which they are drawn at all. */
 const NUMBERED_PX = 22;
 const DOTTED_PX = 7;
 const LABEL_PX = 34;
 /** Bars wider than this have an outline. */
 const OUTLINED_PX = 3;
 
-/** Px. */
-type Place = readonly [x: number, y: number];
+/** A point on the canvas, in px. */
+type Point = readonly [x: number, y: number];
 
-/** Draws everything anew. */
+/** Repaints the whole canvas. */
 export function paint(ctx: Context, drawing: Drawing): void {
   const { camera, palette, scene } = drawing;
   ctx.clearRect(0, 0, camera.width, camera.height);
@@ -41,7 +41,7 @@ export function paint(ctx: Context, drawing: Drawing): void {
     const y = camera.y(band.top);
     if (y > camera.bottom || y + band.height < 0) continue;
     agreement(ctx, drawing, band);
-    // Bars hide the line where it would cross their words.
+    // Draw the line first, so that it does not cross the bars' labels.
     within(ctx, camera, () => {
       line(ctx, drawing, band);
       lanes(ctx, drawing, band);
@@ -56,7 +56,7 @@ export function paint(ctx: Context, drawing: Drawing): void {
   ctx.fillRect(0, camera.bottom, camera.width, 1);
 }
 
-/** Draws nothing over the names. */
+/** Runs `draw` clipped to the lanes, so that it cannot cover the process names. */
 function within(ctx: Context, camera: Camera, draw: () => void): void {
   ctx.save();
   ctx.beginPath();
@@ -74,12 +74,12 @@ function lanes(ctx: Context, drawing: Drawing, band: Band): void {
   });
 }
 
-/** The bars of a lane; where they are smaller than a px, one stands for its neighbours. */
+/** Draws the bars of a lane, skipping any that would add less than a pixel. */
 function bars(ctx: Context, drawing: Drawing, lane: Lane, y: number): void {
   const { scene, camera } = drawing;
   const { rows } = lane;
   let drawnTo = -Infinity;
-  for (let k = firstInSight(drawing, lane); k < rows.length; k++) {
+  for (let k = firstVisible(drawing, lane); k < rows.length; k++) {
     const row = rows[k] ?? 0;
     const x = camera.x(scene.from(row));
     if (x > camera.width) break;
@@ -92,8 +92,10 @@ function bars(ctx: Context, drawing: Drawing, lane: Lane, y: number): void {
   }
 }
 
-/** Operations of one process follow each other: the first that ends in sight. */
-function firstInSight({ scene, camera }: Drawing, { rows }: Lane): number {
+/**
+ * The index of a lane's first visible bar. Bars in a lane do not overlap, so binary search works.
+ */
+function firstVisible({ scene, camera }: Drawing, { rows }: Lane): number {
   const edge = camera.along(BEFORE);
   let [low, high] = [0, rows.length];
   while (low < high) {
@@ -104,12 +106,14 @@ function firstInSight({ scene, camera }: Drawing, { rows }: Lane): number {
   return low;
 }
 
-/** It is not at issue: before all orders part, or after no order goes on. */
+/**
+ * Whether a bar is faded: it is in the orders' common prefix, or was called after the violation.
+ */
 function isPale(role: Role): boolean {
   return role === "past" || role === "later";
 }
 
-/** `free`: up to where nothing else is in its lane. */
+/** Draws one bar. `free` is the x coordinate at which the next bar in the lane starts. */
 function bar(
   ctx: Context,
   drawing: Drawing,
@@ -128,7 +132,7 @@ function bar(
   ctx.roundRect(x, y - BAR / 2, width, BAR, width > 10 ? 5 : 0);
   const red = role === "culprit" || role === "refused";
   const plain = role === "failed" ? palette.stage : palette.sunken;
-  // What is too small for an outline has its colour.
+  // A bar that is too narrow for an outline is filled with the outline's colour.
   if (width <= OUTLINED_PX) ctx.fillStyle = red ? palette.bad : palette.edge;
   else ctx.fillStyle = red ? palette.badTint : plain;
   ctx.fill();
@@ -142,7 +146,10 @@ function bar(
   ring(ctx, drawing, row, x, y, width);
 }
 
-/** In the bar; or behind it, when there is much more room and the bar has none for all of it. */
+/**
+ * Draws a bar's label inside it, or after it if the label does not fit and there is more room
+ * there.
+ */
 function label(
   ctx: Context,
   { rows, palette, role, picture, scene, camera }: Drawing,
@@ -151,35 +158,35 @@ function label(
   y: number,
 ): void {
   const room = end - x - 16;
-  const behind = Math.min(free, camera.width) - end - 16;
-  if (Math.max(room, behind) < LABEL_PX - 16) return;
+  const roomAfter = Math.min(free, camera.width) - end - 16;
+  if (Math.max(room, roomAfter) < LABEL_PX - 16) return;
   ctx.font = `500 12px ${palette.mono}`;
   const its = role(row);
   ctx.fillStyle = its === "failed" || isPale(its) ? palette.ink3 : palette.ink;
   ctx.textAlign = "left";
-  // Where processes share lanes, whose it is stands in the bar.
-  const whose = scene.packed ? `${picture.processes[rows.process[row] ?? 0] ?? ""}: ` : "";
+  // When processes share lanes, the label also names the process.
+  const prefix = scene.packed ? `${picture.processes[rows.process[row] ?? 0] ?? ""}: ` : "";
   const key = picture.keys[rows.key[row] ?? 0]?.name ?? "";
-  const words = whose + withoutKey(rows.label(row), key);
-  const isBehind = behind > room + LABEL_PX && ctx.measureText(words).width > room;
-  const text = fitted(ctx, words, isBehind ? behind : room);
+  const words = prefix + withoutKey(rows.label(row), key);
+  const isAfter = roomAfter > room + LABEL_PX && ctx.measureText(words).width > room;
+  const text = fitted(ctx, words, isAfter ? roomAfter : room);
   if (text === "") return;
-  if (isBehind) {
+  if (isAfter) {
     const ink = ctx.fillStyle;
     ctx.fillStyle = palette.stage;
     ctx.fillRect(end + 4, y - 8, ctx.measureText(text).width + 8, 16);
     ctx.fillStyle = ink;
   }
-  ctx.fillText(text, (isBehind ? end : x) + 8, y + 0.5);
+  ctx.fillText(text, (isAfter ? end : x) + 8, y + 0.5);
 }
 
-/** The key stands over the band already. */
+/** Removes the key from a label, because the band's heading already shows it. */
 function withoutKey(words: string, key: string): string {
   if (key === "") return words;
   return words.replace(`(${key}, `, "(").replace(`(${key})`, "").replace(` of ${key}`, "");
 }
 
-/** What the first result is that nothing explains, over its bar. */
+/** Draws a callout above the first unexplained operation. */
 function callOut(
   ctx: Context,
   { picture, scene, camera, rows, palette }: Drawing,
@@ -205,7 +212,7 @@ function cut(text: string, most: number): string {
   return text.length <= most ? text : `${text.slice(0, most - 1)}…`;
 }
 
-/** A text, cut where there is no room for all of it; nothing where little would be left. */
+/** Truncates a text to `room` px. Returns an empty string if too little of it would remain. */
 function fitted(ctx: Context, text: string, room: number): string {
   const most = Math.floor(room / ctx.measureText("0").width);
   return most < 4 && text.length > most ? "" : cut(text, most);
@@ -227,13 +234,13 @@ function ring(
   ctx.stroke();
 }
 
-/** Px of the point of an order's k-th operation. */
-function pointAt({ camera, scene }: Drawing, band: Band, thread: Thread, k: number): Place {
+/** The canvas position of the point for an order's `k`-th operation. */
+function pointAt({ camera, scene }: Drawing, band: Band, thread: Thread, k: number): Point {
   const lane = scene.laneOf(thread.rows[k] ?? 0);
   return [camera.x(thread.along[k] ?? 0), barY(camera, band, lane) + DROP];
 }
 
-/** The lanes, and the order as a line from point to point. */
+/** Draws the lane guides, and the order as a line from point to point. */
 function line(ctx: Context, drawing: Drawing, band: Band): void {
   const { camera, palette } = drawing;
   ctx.fillStyle = palette.line;
@@ -243,8 +250,8 @@ function line(ctx: Context, drawing: Drawing, band: Band): void {
   });
   const thread = drawing.threads.get(band.key);
   if (thread === undefined) return;
-  const [first, last] = inSight(thread.along, camera);
-  // From afar the line would cover what it joins.
+  const [first, last] = visibleRange(thread.along, camera);
+  // Use a thin line when zoomed out, so that it does not hide the bars.
   ctx.lineWidth = spacing(camera, thread) < DOTTED_PX ? 0.75 : 2;
   ctx.strokeStyle = palette.epochs[0]?.line ?? palette.ink;
   for (const pale of [true, false]) {
@@ -260,13 +267,13 @@ function line(ctx: Context, drawing: Drawing, band: Band): void {
   ctx.globalAlpha = 1;
 }
 
-/** Where the operations take effect, numbered where there is room. */
+/** Draws the linearization points, with numbers if there is room. */
 function points(ctx: Context, drawing: Drawing, band: Band): void {
   const { camera, picture, threads } = drawing;
   const thread = threads.get(band.key);
   if (thread === undefined || thread.rows.length === 0) return;
   const { rows, along } = thread;
-  const [first, last] = inSight(along, camera);
+  const [first, last] = visibleRange(along, camera);
   const apart = spacing(camera, thread);
   const drawn = apart >= DOTTED_PX ? last : -1;
   for (let k = first; k <= drawn; k++) {
@@ -278,8 +285,8 @@ function points(ctx: Context, drawing: Drawing, band: Band): void {
     stop(ctx, drawing, pointAt(drawing, band, thread, last));
 }
 
-/** No order goes on from here. */
-function stop(ctx: Context, { palette }: Drawing, [x, y]: Place): void {
+/** Draws a cross where the order gets stuck. */
+function stop(ctx: Context, { palette }: Drawing, [x, y]: Point): void {
   ctx.strokeStyle = palette.bad;
   ctx.lineWidth = 2.5;
   ctx.beginPath();
@@ -293,7 +300,7 @@ function stop(ctx: Context, { palette }: Drawing, [x, y]: Place): void {
 function point(
   ctx: Context,
   { palette }: Drawing,
-  [x, y]: Place,
+  [x, y]: Point,
   number: string,
   pale: boolean,
 ): void {
@@ -318,13 +325,13 @@ function point(
   ctx.fillText(number, x, y + 0.5);
 }
 
-/** Px from point to point, about. */
+/** The average distance between points, in px. */
 function spacing(camera: Camera, { along, rows }: Thread): number {
   return camera.scale * ((along.at(-1) ?? 0) / Math.max(1, rows.length));
 }
 
-/** The first and the last of a sorted list within a stretch, one more on each side. */
-function inSight(along: Float64Array, camera: Camera): [number, number] {
+/** The indexes of the first and last visible points, extended by one on each side. */
+function visibleRange(along: Float64Array, camera: Camera): [number, number] {
   const bound = (value: number): number => {
     let [low, high] = [0, along.length];
     while (low < high) {

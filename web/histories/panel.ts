@@ -1,5 +1,5 @@
-// Beside the picture of a history: the operation at hand, where the orders end and why, the keys,
-// what was assumed, and everything once more as a list. Templates only.
+// Templates for the side panel: the current operation, the explanation of a violation, the keys,
+// the faults, the assumptions, and a list of all operations.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -14,30 +14,30 @@ import type { ReadingHost } from "./reading.js";
 import { Fate, NONE } from "./rows.js";
 import type { Rows } from "./rows.js";
 import { keysInOrder } from "./scene.js";
-import { capital, keyVerdictText, placeText, refusalOf, sentence, timeText } from "./words.js";
+import { capital, keyVerdictText, refusalOf, sentence, sourceText, timeText } from "./words.js";
 
-/** Keys, faults, and operations on one page of their lists. */
+/** The maximum numbers of keys and faults listed, and the number of operations per page. */
 const KEYS_SHOWN = 200;
 const FAULTS_SHOWN = 60;
 const LIST_PAGE = 100;
-/** Lines of an explanation. */
+/** The maximum number of explanation lines shown. */
 const REASONS_SHOWN = 40;
 
-/** What the panel shows and whom it tells. */
+/** The state that the panel shows, and the callbacks for its controls. */
 export interface PanelHost extends ReadingHost, CycleHost {
   readonly picture: Picture;
   readonly rows: Rows;
-  /** The operation at hand, or `NONE`. */
+  /** The row of the selected or hovered operation, or `NONE`. */
   readonly row: number;
   readonly pinned: boolean;
   readonly look: Look | undefined;
   readonly key: number | undefined;
-  /** Which of the orders that end at the violation is shown. */
+  /** The index of the order on display, among those that end at the violation. */
   readonly order: number;
-  /** The rows of the shown key in the shown order. */
+  /** The rows of the selected key, in the order on display. */
   readonly taken: ArrayLike<number>;
   readonly listOpen: boolean;
-  /** It is the history of the run on stage. */
+  /** Whether this is the history of the player's current run. */
   readonly ofRun: boolean;
   readonly page: number;
   choose(row: number): void;
@@ -45,7 +45,7 @@ export interface PanelHost extends ReadingHost, CycleHost {
   chooseOrder(order: number): void;
   openList(open: boolean): void;
   turn(page: number): void;
-  /** Shows the run, and in it the messages of an operation. */
+  /** Returns to the run and shows the messages of an operation. */
   toRun(row: number): void;
 }
 
@@ -70,7 +70,7 @@ function operationTemplate(host: PanelHost): TemplateResult {
       <dt>${texts.result}</dt>
       <dd class="mono">${resultText(host)}</dd>
       ${field(texts.processOf, picture.processes[rows.process[row] ?? 0])}
-      ${field(texts.sourceOf, placeText(picture, rows, row))}
+      ${field(texts.sourceOf, sourceText(picture, rows, row))}
       ${field(texts.calledAt, timeText(rows.time[row]))}${field(texts.stateBefore, look?.before)}${field(texts.stateAfter, look?.after)}
       ${look?.place ? field(texts.placeInOrder, texts.countOf(look.place, look.order.length)) : nothing}
     </dl>
@@ -146,7 +146,9 @@ function whyTemplate(host: PanelHost): TemplateResult | typeof nothing {
   </section>`;
 }
 
-/** Why, where no order has a say: of transactions, or of what was counted. */
+/**
+ * The explanation for checks that have no order to show, such as transactions and counting checks.
+ */
 function reasonsTemplate(lines: readonly string[]): TemplateResult | typeof nothing {
   if (lines.length === 0) return nothing;
   return html`<section class="part why" aria-label=${texts.whyHeading}>
@@ -241,7 +243,7 @@ function assumedTemplate({ picture }: PanelHost): TemplateResult {
   </section>`;
 }
 
-/** What befell the system, in words. */
+/** Lists the injected faults. */
 function faultsTemplate({ picture: { faults } }: PanelHost): TemplateResult | typeof nothing {
   if (faults.length === 0) return nothing;
   return html`<section class="part" aria-label=${texts.faults}>
@@ -260,7 +262,7 @@ function faultsTemplate({ picture: { faults } }: PanelHost): TemplateResult | ty
   </section>`;
 }
 
-/** Every operation of the shown key: in the order if there is one, then what is not in it. */
+/** Lists every operation of the selected key: first those in the order, then the rest. */
 function listTemplate(host: PanelHost): TemplateResult {
   const listed = host.listOpen ? listedRows(host) : [];
   const pages = Math.max(1, Math.ceil(listed.length / LIST_PAGE));
@@ -306,7 +308,7 @@ function listTemplate(host: PanelHost): TemplateResult {
 
 interface Listed {
   readonly row: number;
-  /** Its place in the order, or 0. */
+  /** The 1-based position in the order, or 0 if the operation is not in it. */
   readonly number: number;
 }
 
@@ -324,11 +326,11 @@ function listedText(host: PanelHost, row: number, number: number): string {
   const { picture, rows } = host;
   const process = picture.processes[rows.process[row] ?? 0] ?? "";
   const refusal = refusalOf(picture.bad, host.order, row);
-  const place = number > 0 ? texts.numberInTheOrder(number) : texts.notInTheOrder;
+  const position = number > 0 ? texts.numberInTheOrder(number) : texts.notInTheOrder;
   const first = picture.bad?.operation === row ? texts.theFirstUnexplained : "";
   return [
-    texts.listedOperation(rows.label(row), process, placeText(picture, rows, row)),
-    refusal ?? place,
+    texts.listedOperation(rows.label(row), process, sourceText(picture, rows, row)),
+    refusal ?? position,
     first,
   ]
     .filter((part) => part !== "")

@@ -1,5 +1,5 @@
-// The canvas of a history: what is laid out, which stretch of it is seen, and the hand on it.
-// Draws when it is told to and when a hand moves it; no frames at rest.
+// The canvas of a history, which combines the scene, the camera and pointer input. It repaints only
+// on request, so it uses no animation frames while idle.
 
 import { readPalette } from "../shared/palette.js";
 import type { Palette } from "../shared/palette.js";
@@ -12,22 +12,22 @@ import type { Rows } from "./rows.js";
 import { HEAD, PITCH, roles, Scene } from "./scene.js";
 import type { Band, Choice, Role, Thread } from "./scene.js";
 
-/** Whom the hand tells. */
+/** Receives hover and selection events from the picture. */
 export interface PictureListener {
   hover(row: number): void;
   choose(row: number): void;
 }
 
-/** What is shown. */
+/** The data and view options for a picture. */
 export interface Shown {
   readonly picture: Picture;
   readonly rows: Rows;
   readonly choice: Choice;
-  /** Which of the orders that end at the violation. */
+  /** The index of the order on display, among those that end at the violation. */
   readonly order: number;
 }
 
-/** The picture. */
+/** The interactive picture of a history. */
 export class PictureView {
   readonly camera = new Camera();
   readonly canvas: HTMLCanvasElement;
@@ -62,7 +62,7 @@ export class PictureView {
     return this.#chosen;
   }
 
-  /** Lays out anew; `keep`: what is seen stays. */
+  /** Lays out the scene again. With `keep`, the camera stays where it is. */
   show(shown: Shown, keep = false): void {
     this.#shown = shown;
     this.#scene = new Scene(shown.rows, shown.picture, shown.choice);
@@ -74,7 +74,7 @@ export class PictureView {
     this.camera.open();
   }
 
-  /** The order in which operations of a key are joined. */
+  /** Sets the order in which the line passes through a key's operations. */
   join(key: number, order: ArrayLike<number>): void {
     if (this.#scene === undefined) return;
     this.#threads.set(key, this.#scene.thread(order));
@@ -92,7 +92,7 @@ export class PictureView {
     this.#listener.choose(row);
   }
 
-  /** Shows which row is chosen, and brings it into sight. */
+  /** Highlights a row as selected and scrolls it into view. */
   mark(row: number, centred = false): void {
     this.#chosen = row;
     const scene = this.#scene;
@@ -103,7 +103,7 @@ export class PictureView {
     this.redraw();
   }
 
-  /** The row at a place of the canvas, px, or `NONE`. */
+  /** The row at a point on the canvas, in px, or `NONE`. */
   rowAt(x: number, y: number): number {
     const { scene } = this;
     if (scene === undefined || x < BEFORE || y > this.camera.bottom) return NONE;
@@ -118,7 +118,10 @@ export class PictureView {
     return hit ?? NONE;
   }
 
-  /** The operation next to the chosen one in a direction: in its lane, or in another's. */
+  /**
+   * The operation next to the selected one: left or right in its lane, or in the lane above or
+   * below.
+   */
   neighbour(right: number, down: number): number {
     const { scene } = this;
     const band = scene?.bandOf(this.#chosen);
@@ -129,7 +132,7 @@ export class PictureView {
     return rows[rows.indexOf(this.#chosen) + right] ?? this.#chosen;
   }
 
-  /** The operation of the lane above or below, beyond its band of the next one, that is nearest. */
+  /** The nearest operation in the lane above or below, which may be in the next band. */
   #across(scene: Scene, band: Band, down: number): number {
     let lane = band.lanes[scene.laneOf(this.#chosen) + down];
     if (lane === undefined) {
@@ -142,7 +145,7 @@ export class PictureView {
     return nearest ?? this.#chosen;
   }
 
-  /** The operation before or after the chosen one in the order. */
+  /** The operation before or after the selected one in the order. */
   inOrder(step: number): number {
     const band = this.#scene?.bandOf(this.#chosen) ?? this.#scene?.bands[0];
     const rows = Array.from(this.#threads.get(band?.key ?? NONE)?.rows ?? []);

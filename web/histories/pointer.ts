@@ -1,12 +1,12 @@
-// The hand on the picture of a history: a press chooses an operation, dragging moves the picture,
-// the wheel moves and zooms it, two fingers zoom; and the keys while it has the focus.
+// Input on the picture of a history. A click selects an operation, dragging pans, the wheel scrolls
+// or zooms, and pinching zooms. Keys work while the canvas has focus.
 
 import type { PictureView } from "./picture-view.js";
 import { NONE } from "./rows.js";
 
 const CLICK_PX = 5;
 const WHEEL_LINE_PX = 20;
-/** So many px of the wheel show twice as much. */
+/** The wheel distance in px that doubles or halves the zoom. */
 const WHEEL_DOUBLES = 240;
 const ZOOM = 1.4;
 
@@ -15,7 +15,7 @@ interface Finger {
   y: number;
 }
 
-/** The hand on one picture. */
+/** Handles pointer, wheel and keyboard input for one picture. */
 export class Pointer {
   readonly #view: PictureView;
   readonly #fingers = new Map<number, Finger>();
@@ -37,20 +37,20 @@ export class Pointer {
     });
   }
 
-  #place(event: MouseEvent): [number, number] {
+  #canvasPoint(event: MouseEvent): [number, number] {
     const box = this.#view.canvas.getBoundingClientRect();
     return [event.clientX - box.left, event.clientY - box.top];
   }
 
   #down(event: PointerEvent): void {
-    const [x, y] = this.#place(event);
+    const [x, y] = this.#canvasPoint(event);
     if (this.#fingers.size === 0) this.#moved = 0;
     this.#fingers.set(event.pointerId, { x, y });
     this.#view.canvas.setPointerCapture(event.pointerId);
   }
 
   #move(event: PointerEvent): void {
-    const [x, y] = this.#place(event);
+    const [x, y] = this.#canvasPoint(event);
     const finger = this.#fingers.get(event.pointerId);
     if (finger === undefined) {
       if (event.pointerType === "mouse") this.#view.hover(this.#view.rowAt(x, y));
@@ -75,7 +75,7 @@ export class Pointer {
   #up(event: PointerEvent): void {
     this.#fingers.delete(event.pointerId);
     if (this.#moved > CLICK_PX || this.#fingers.size > 0) return;
-    this.#view.choose(this.#view.rowAt(...this.#place(event)));
+    this.#view.choose(this.#view.rowAt(...this.#canvasPoint(event)));
   }
 
   #wheel(event: WheelEvent): void {
@@ -84,14 +84,14 @@ export class Pointer {
     const [dx, dy] = [event.deltaX * unit, event.deltaY * unit];
     const { camera } = this.#view;
     if (event.ctrlKey || event.metaKey) {
-      camera.zoom(2 ** (-dy / WHEEL_DOUBLES), this.#place(event)[0]);
+      camera.zoom(2 ** (-dy / WHEEL_DOUBLES), this.#canvasPoint(event)[0]);
     } else if (event.shiftKey) {
       camera.pan(dx + dy);
     } else {
       camera.pan(dx);
       const before = camera.scrolled;
       camera.scroll(dy);
-      // Where all lanes are in sight the wheel moves along them.
+      // If the lanes cannot scroll any further, the wheel pans along them instead.
       if (camera.scrolled === before) camera.pan(dy);
     }
     this.#view.redraw();
@@ -126,7 +126,7 @@ export class Pointer {
   }
 }
 
-/** Keys that choose an operation. */
+/** The keys that select an operation. */
 const CHOICES: Record<string, (view: PictureView) => number> = {
   ArrowRight: (view) => view.neighbour(1, 0),
   ArrowLeft: (view) => view.neighbour(-1, 0),

@@ -1,26 +1,26 @@
-// How a file is read: which format, model and condition were taken for it, to be chosen anew; and
-// of a log with vector clocks the expressions that find its events. Templates only.
+// Templates for the forms that control how a file is read: the format, model and consistency model
+// of a history, and the regular expressions for a log with vector clocks.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Asking, Choices, LogReading } from "./interface.js";
 
-/** How ShiViz reads its own logs. */
+/** ShiViz's default parser. */
 const PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
-/** What has been chosen, what was taken, and whom a choice tells. */
+/** The available, chosen and detected options, and the callback that changes them. */
 export interface ReadingHost {
   readonly choices: Choices;
   readonly asking: Asking;
-  /** What it was read as; nothing for what could not be read. */
+  /** The options that were actually used, or undefined if the file could not be read. */
   readonly known: Required<Asking> | undefined;
   readAs(asking: Asking): void;
 }
 
 const GUESS = "";
 
-/** Three choices, and what the object holds at first. */
+/** The controls for the format, model, consistency model and initial value. */
 export function readingTemplate(host: ReadingHost): TemplateResult {
   const { choices, asking, known } = host;
   const named = asking.model ?? known?.model;
@@ -82,13 +82,13 @@ function choice(
     </select>`;
 }
 
-/** What is asked with one choice changed; one that is taken back is not said at all. */
+/** Returns the options with one of them changed. An option set back to automatic is removed. */
 function changed(asking: Asking, name: "format" | "model" | "consistency", value: string): Asking {
-  const said = Object.entries({ ...asking, [name]: value });
-  // Another model knows other conditions, and begins otherwise.
-  const falls = (key: string): boolean =>
+  const entries = Object.entries({ ...asking, [name]: value });
+  // Changing the model resets the consistency model and the initial value, which depend on it.
+  const isReset = (key: string): boolean =>
     name === "model" && (key === "consistency" || key === "init");
-  return Object.fromEntries(said.filter(([key, it]) => it !== GUESS && !falls(key)));
+  return Object.fromEntries(entries.filter(([key, it]) => it !== GUESS && !isReset(key)));
 }
 
 function valueOf(form: HTMLFormElement, name: string): string {
@@ -96,7 +96,7 @@ function valueOf(form: HTMLFormElement, name: string): string {
   return field instanceof HTMLInputElement ? field.value : "";
 }
 
-/** The expressions of a log: fields, and a button that reads it so. */
+/** The form for a log's parser and delimiter expressions. */
 export function logReadingTemplate(
   reading: LogReading,
   read: (reading: LogReading) => void,

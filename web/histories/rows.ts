@@ -1,13 +1,13 @@
-// All operations of a history, one a row, in typed arrays as they come from the checker. Labels
-// are made into words when somebody looks at them. Never changes what it holds.
+// A read-only table of a history's operations, one per row, in the typed arrays that the checker
+// returns. Labels are decoded on demand.
 
-/** What became of an operation; numbers of the column `fate`. */
+/** The outcome of an operation, as stored in the `fate` column. */
 export const Fate = { Returned: 0, Open: 1, Failed: 2 } as const;
 
-/** The place of a return that never came. */
+/** The return position of an operation that never returned. */
 export const NEVER = 0xffff_ffff;
 
-/** Numbers of all rows, or the labels as UTF-8. */
+/** A numeric column with one entry per row, or the labels as UTF-8. */
 export type Column = Uint32Array<ArrayBuffer> | Uint8Array<ArrayBuffer> | Float64Array<ArrayBuffer>;
 
 /** No row. */
@@ -16,25 +16,25 @@ export const NONE = -1;
 const NO_ROWS = new Uint32Array(0);
 const decoder = new TextDecoder();
 
-/** The rows. */
+/** The operations of a history, in columnar form. */
 export class Rows {
   readonly process: Uint32Array;
   readonly key: Uint32Array;
-  /** Places of call and return among all events. */
+  /** The positions of the call and the return among all events. */
   readonly call: Uint32Array;
   readonly end: Uint32Array;
-  /** Lines or indexes of call and return in the source. */
+  /** The lines or record indexes of the call and the return in the file. */
   readonly callAt: Uint32Array;
   readonly endAt: Uint32Array;
   readonly fate: Uint32Array;
-  /** When it was called, µs; NaN where the file does not say. */
+  /** The call time in µs, or NaN if it was not recorded. */
   readonly time: Float64Array;
-  /** When it returned, µs; NaN where the file does not say or it never did. */
+  /** The return time in µs, or NaN if it was not recorded or the operation never returned. */
   readonly endTime: Float64Array;
   readonly #labelEnds: Uint32Array;
   readonly #labels: Uint8Array;
 
-  /** The columns in the order in which `wasm/checker` gives them. */
+  /** Takes the columns in the order in which `wasm/checker` returns them. */
   constructor(columns: readonly (Uint32Array | Uint8Array | Float64Array)[]) {
     const numbers = (index: number): Uint32Array => {
       const column = columns[index];
@@ -62,7 +62,7 @@ export class Rows {
     return this.call.length;
   }
 
-  /** What an operation does, in a few words. */
+  /** The short label of an operation. */
   label(row: number): string {
     const begin = row === 0 ? 0 : (this.#labelEnds[row - 1] ?? 0);
     return decoder.decode(this.#labels.subarray(begin, this.#labelEnds[row] ?? begin));

@@ -3,7 +3,7 @@ import type { Picture } from "./interface.js";
 import { NEVER, Rows } from "./rows.js";
 import { HEAD, keysInOrder, PITCH, roles, Scene, spread } from "./scene.js";
 
-/** Rows of (process, key, call, end). */
+/** Builds rows from (process, key, call, end) tuples. */
 function rowsOf(...rows: [number, number, number, number][]): Rows {
   return new Rows(columnsOf(...rows));
 }
@@ -13,7 +13,7 @@ function columnsOf(...rows: [number, number, number, number][]): (Uint8Array | U
   const labels = new TextEncoder().encode("é".repeat(rows.length));
   const ends = Uint32Array.from(rows, (_, k) => 2 * (k + 1));
   const [call, end] = [column(2), column(3)];
-  const fate = end.map((place) => (place === NEVER ? 1 : 0));
+  const fate = end.map((position) => (position === NEVER ? 1 : 0));
   return [column(0), column(1), call, end, call, end, fate, ends, labels];
 }
 
@@ -59,7 +59,7 @@ function pictureOf(
 const ALL = { key: undefined, only: undefined, packed: false, timed: false };
 
 describe("points of an order", () => {
-  test("stand within their bars, none before the one that it follows", () => {
+  test("lie within their bars, from left to right", () => {
     const stretches: [number, number][] = [
       [0, 9],
       [1, 4],
@@ -77,7 +77,7 @@ describe("points of an order", () => {
     });
   });
 
-  test("fall together only where nothing else is possible", () => {
+  test("coincide only when that is unavoidable", () => {
     expect([
       ...spread([
         [3, 3],
@@ -113,7 +113,7 @@ describe("a scene", () => {
     ]);
   });
 
-  test("of one key has no gaps where others act", () => {
+  test("for one key leaves no gaps for other keys' events", () => {
     const scene = new Scene(rows, pictureOf(null, "holds", "holds"), {
       ...ALL,
       key: 1,
@@ -125,7 +125,7 @@ describe("a scene", () => {
       [4, 5],
     ]);
     expect(scene.has(0)).toBe(false);
-    expect(scene.placeAt(1)).toBe(3);
+    expect(scene.positionAt(1)).toBe(3);
     const only = new Scene(rows, pictureOf(null, "holds", "holds"), {
       ...ALL,
       key: 1,
@@ -134,7 +134,7 @@ describe("a scene", () => {
     expect([only.has(2), only.has(1), only.length]).toEqual([true, false, 2]);
   });
 
-  test("by the clock, is as long as by places and keeps what time says", () => {
+  test("with a time axis, keeps its length and spaces events by timestamp", () => {
     const times = [0, 10, 10, 30].map((us) => us * 1000);
     const ends = [10, 40, 20, NaN].map((us) => us * 1000);
     const columns = columnsOf([0, 0, 0, 1], [1, 0, 2, 6], [2, 0, 3, 4], [3, 0, 5, NEVER]);
@@ -144,12 +144,12 @@ describe("a scene", () => {
     expect([scene.length, scene.timed]).toEqual([7, true]);
     expect([scene.timeAt(scene.from(3)), scene.timeAt(scene.to(1))]).toEqual([30_000, 40_000]);
     expect(scene.from(1)).toBe(scene.from(2));
-    // Without times there is no such axis.
-    const places = new Scene(timed, pictureOf(null, "holds"), { ...ALL, timed: true });
-    expect([places.timed, places.from(3)]).toEqual([false, 5]);
+    // Without timestamps, the scene falls back to evenly spaced events.
+    const untimed = new Scene(timed, pictureOf(null, "holds"), { ...ALL, timed: true });
+    expect([untimed.timed, untimed.from(3)]).toEqual([false, 5]);
   });
 
-  test("leaves out of an order what it does not show", () => {
+  test("omits hidden rows from an order", () => {
     const scene = new Scene(rows, pictureOf(null, "holds", "holds"), {
       ...ALL,
       key: 1,
@@ -162,12 +162,12 @@ describe("a scene", () => {
     ]);
   });
 
-  test("labels are read by their bytes", () => {
+  test("decodes labels by byte offset", () => {
     expect([rows.label(0), rows.label(3)]).toEqual(["é", "é"]);
   });
 });
 
-test("bars of a bad key are told by where the shown order ends", () => {
+test("the roles of bars in a violated key depend on the order on display", () => {
   const rows = rowsOf(
     [0, 0, 0, 1],
     [0, 0, 2, 3],

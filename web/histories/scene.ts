@@ -1,61 +1,60 @@
-// What of a history is drawn, and where: a band for each key, a lane in it for each process (or as
-// few lanes as the operations need, where many processes take turns), a bar for each operation,
-// and a point in the bar for its place in the order. Along the axis stand the calls and returns of
-// what is shown, one after another or by the clock. Pure numbers.
+// Lays out a history. Each key has a band, each process has a lane in it, and each operation has a
+// bar with its linearization point. Many processes can also be packed into fewer lanes. The axis
+// spaces the visible calls and returns either evenly or by time. This file does not touch the DOM.
 
 import type { Bad, Picture } from "./interface.js";
 import { Fate, NEVER } from "./rows.js";
 import type { Rows } from "./rows.js";
 
-/** Height of a lane, and of what stands over the lanes of a band, CSS px. */
+/** The height of a lane, and of the heading above a band's lanes, in CSS px. */
 export const PITCH = 50;
 export const HEAD = 34;
 
-/** With more processes than this they share lanes. */
+/** With more processes than this, they share lanes by default. */
 const MANY_PROCESSES = 12;
 
-/** Operations one after another. */
+/** A horizontal line of operations that do not overlap. */
 export interface Lane {
-  /** Whose they are: index in `Picture.processes`; none where several share the lane. */
+  /** The index in `Picture.processes`, or undefined if several processes share the lane. */
   readonly process: number | undefined;
-  /** In the order of their calls. */
+  /** The lane's rows, in call order. */
   readonly rows: readonly number[];
 }
 
-/** The order in which the operations of a band can have taken effect. */
+/** An order in which the operations of a band could have taken effect. */
 export interface Thread {
   readonly rows: ArrayLike<number>;
-  /** The place of each in the whole order, from 1. */
+  /** The 1-based position of each row in the whole order, which includes hidden rows. */
   readonly numbers: ArrayLike<number>;
-  /** Where each takes effect, on the axis. */
+  /** The axis position of each row's linearization point. */
   readonly along: Float64Array;
 }
 
-/** One key. */
+/** The lanes of one key. */
 export interface Band {
   readonly key: number;
   readonly lanes: readonly Lane[];
-  /** Px from the top of the scene. */
+  /** The distance from the top of the scene, in px. */
   readonly top: number;
   readonly height: number;
 }
 
-/** What is chosen to be drawn. */
+/** The view options that determine the layout. */
 export interface Choice {
-  /** One key; all without. */
+  /** The key to show, or undefined for all keys. */
   readonly key: number | undefined;
-  /** Only these rows; all without. */
+  /** The rows to show, or undefined for all rows. */
   readonly only: ReadonlySet<number> | undefined;
   /** Whether processes share lanes. */
   readonly packed: boolean;
-  /** Whether the axis is time; else all calls and returns stand equally far apart. */
+  /** Whether the axis is time. Otherwise, calls and returns are evenly spaced. */
   readonly timed: boolean;
 }
 
-/** A laid out history. */
+/** The layout of a history. */
 export class Scene {
   readonly bands: readonly Band[];
-  /** Length of the axis. */
+  /** The length of the axis, which is the number of visible events. */
   readonly length: number;
   readonly height: number;
   /** Whether processes share lanes. */
@@ -63,11 +62,11 @@ export class Scene {
   /** Whether the axis is time. */
   readonly timed: boolean;
   readonly #rows: Rows;
-  /** Places of all events that are shown, in order. */
-  readonly #places: Uint32Array;
-  /** Lane of each row that is shown, counted within its band, plus one. */
+  /** The sorted positions of all visible events. */
+  readonly #positions: Uint32Array;
+  /** Each row's lane within its band, plus one. Hidden rows have 0. */
   readonly #laneOf: Uint32Array;
-  /** Where each of the places stands on an axis of time, which is as long as one of places. */
+  /** The time axis, if there is one. It has the same length as the evenly spaced axis. */
   readonly #clock: Clock | undefined;
 
   constructor(rows: Rows, picture: Picture, choice: Choice) {
@@ -75,9 +74,9 @@ export class Scene {
     this.packed = choice.packed;
     this.#laneOf = new Uint32Array(rows.length);
     const shown = chosen(rows, choice);
-    this.#places = placesOf(rows, shown);
-    this.length = this.#places.length;
-    this.#clock = choice.timed ? clockOf(rows, shown, this.#places) : undefined;
+    this.#positions = positionsOf(rows, shown);
+    this.length = this.#positions.length;
+    this.#clock = choice.timed ? clockOf(rows, shown, this.#positions) : undefined;
     this.timed = this.#clock !== undefined;
     this.bands = this.#layOut(
       shown,
@@ -98,56 +97,61 @@ export class Scene {
     return this.bands.find((band) => band.key === this.#rows.key[row]);
   }
 
-  /** Its lane, within its band. */
+  /** The index of a row's lane within its band. */
   laneOf(row: number): number {
     return (this.#laneOf[row] ?? 0) - 1;
   }
 
-  /** Where a bar begins, on the axis. */
+  /** The axis position at which a row's bar starts. */
   from(row: number): number {
     return this.along(this.#rows.call[row] ?? 0);
   }
 
-  /** Where it ends: what never returned ends where all does. */
+  /** The axis position at which a row's bar ends: the end of the axis if it never returned. */
   to(row: number): number {
     const end = this.#rows.end[row] ?? NEVER;
     return end === NEVER ? this.length : this.along(end);
   }
 
-  /** Where a place among all events is on the axis. */
-  along(place: number): number {
-    const index = lowerBound(this.#places, place);
+  /** Converts an event's position among all events to an axis position. */
+  along(position: number): number {
+    const index = lowerBound(this.#positions, position);
     return this.#clock?.along[Math.min(index, this.length - 1)] ?? index;
   }
 
-  /** The place among all events that stands somewhere on the axis. */
-  placeAt(along: number): number {
-    return this.#places[Math.max(0, Math.min(this.length - 1, Math.round(along)))] ?? 0;
+  /** Converts an axis position to the position of the nearest event among all events. */
+  positionAt(along: number): number {
+    return this.#positions[Math.max(0, Math.min(this.length - 1, Math.round(along)))] ?? 0;
   }
 
-  /** Where a moment is on the axis, if the axis is time; it may lie outside of what is shown. */
+  /**
+   * Converts a timestamp to a position on the time axis, if any. It may be outside the visible
+   * range.
+   */
   alongTime(ns: number | null): number | undefined {
     if (ns === null || this.#clock === undefined) return undefined;
-    return (ns / 1e3 - this.#clock.fromUs) / this.#clock.usEach;
+    return (ns / 1e3 - this.#clock.fromUs) / this.#clock.usPerUnit;
   }
 
-  /** The time somewhere on the axis, µs, if the axis is time. */
+  /** Converts a position on the time axis, if any, to µs. */
   timeAt(along: number): number | undefined {
-    return this.#clock && this.#clock.fromUs + along * this.#clock.usEach;
+    return this.#clock && this.#clock.fromUs + along * this.#clock.usPerUnit;
   }
 
-  /** How far it must be possible to come near: so many times nearer than on an axis of places. */
+  /** The extra zoom factor needed to separate the closest events on a time axis. */
   get crowding(): number {
     return this.#clock?.crowding ?? 1;
   }
 
-  /** The middle of a row's lane, px from the top of the scene. */
+  /** The middle of a row's lane, in px from the top of the scene. */
   across(row: number): number {
     const band = this.bandOf(row);
     return band === undefined ? 0 : band.top + HEAD + (this.laneOf(row) + 0.5) * PITCH;
   }
 
-  /** An order, each operation at a point of its bar, none before the one that it follows. */
+  /**
+   * Lays out an order, giving each visible operation a point within its bar, from left to right.
+   */
   thread(order: ArrayLike<number>): Thread {
     const taken = Array.from(order, (row, k) => ({ row, number: k + 1 }));
     const shown = taken.filter(({ row }) => this.has(row));
@@ -162,15 +166,15 @@ export class Scene {
     const byKey = new Map<number, number[]>();
     for (const row of shown) {
       const key = this.#rows.key[row] ?? 0;
-      const its = byKey.get(key);
-      if (its) its.push(row);
+      const keyRows = byKey.get(key);
+      if (keyRows) keyRows.push(row);
       else byKey.set(key, [row]);
     }
     let top = 0;
     return keys.flatMap((key) => {
-      const its = byKey.get(key);
-      if (its === undefined) return [];
-      const lanes = packed ? this.#packed(its) : this.#ofProcesses(its);
+      const keyRows = byKey.get(key);
+      if (keyRows === undefined) return [];
+      const lanes = packed ? this.#packed(keyRows) : this.#ofProcesses(keyRows);
       lanes.forEach(({ rows }, index) => {
         for (const row of rows) this.#laneOf[row] = index + 1;
       });
@@ -181,9 +185,9 @@ export class Scene {
   }
 
   /** A lane for each process, in the order of their first calls. */
-  #ofProcesses(its: readonly number[]): Lane[] {
+  #ofProcesses(keyRows: readonly number[]): Lane[] {
     const lanes = new Map<number, number[]>();
-    for (const row of its) {
+    for (const row of keyRows) {
       const process = this.#rows.process[row] ?? 0;
       const lane = lanes.get(process);
       if (lane) lane.push(row);
@@ -193,11 +197,11 @@ export class Scene {
     return inOrder.map(([process, rows]) => ({ process, rows }));
   }
 
-  /** Each operation in the first lane that is free when it is called. */
-  #packed(its: readonly number[]): Lane[] {
+  /** Puts each operation in the first lane that is free when it is called. */
+  #packed(keyRows: readonly number[]): Lane[] {
     const lanes: number[][] = [];
     const ends: number[] = [];
-    for (const row of its) {
+    for (const row of keyRows) {
       const call = this.#rows.call[row] ?? 0;
       const free = ends.findIndex((end) => end < call);
       const index = free < 0 ? lanes.length : free;
@@ -208,7 +212,7 @@ export class Scene {
   }
 }
 
-/** Rows in the order of their calls, as they come. */
+/** The rows that the view options select, in call order. */
 function chosen(rows: Rows, { key, only }: Choice): number[] {
   const shown: number[] = [];
   for (let row = 0; row < rows.length; row++) {
@@ -219,53 +223,53 @@ function chosen(rows: Rows, { key, only }: Choice): number[] {
   return shown;
 }
 
-/** Bad keys first, then what is not decided, then as they come. */
+/** The keys in display order: violated first, then undecided, then the rest. */
 export function keysInOrder(picture: Picture): number[] {
   const RANKS = { violated: 0, undecided: 1, holds: 2 };
   const rank = (key: number): number => RANKS[picture.keys[key]?.verdict ?? "holds"];
   return picture.keys.map((_, key) => key).toSorted((a, b) => rank(a) - rank(b) || a - b);
 }
 
-function placesOf(rows: Rows, shown: readonly number[]): Uint32Array {
-  const places = new Uint32Array(shown.length * 2);
+function positionsOf(rows: Rows, shown: readonly number[]): Uint32Array {
+  const positions = new Uint32Array(shown.length * 2);
   let count = 0;
   for (const row of shown) {
-    places[count++] = rows.call[row] ?? 0;
+    positions[count++] = rows.call[row] ?? 0;
     const end = rows.end[row] ?? NEVER;
-    if (end !== NEVER) places[count++] = end;
+    if (end !== NEVER) positions[count++] = end;
   }
-  return places.subarray(0, count).toSorted();
+  return positions.subarray(0, count).toSorted();
 }
 
-/** An axis of time. */
+/** A time axis. */
 interface Clock {
   readonly fromUs: number;
-  /** Of one step of the axis. */
-  readonly usEach: number;
+  /** The µs per unit of the axis. */
+  readonly usPerUnit: number;
   readonly along: Float64Array;
   readonly crowding: number;
 }
 
-/** None where the file does not say the times of all that is shown. */
-function clockOf(rows: Rows, shown: readonly number[], places: Uint32Array): Clock | undefined {
-  const times = new Float64Array(places.length);
+/** Builds a time axis, or returns undefined if the visible events lack usable timestamps. */
+function clockOf(rows: Rows, shown: readonly number[], positions: Uint32Array): Clock | undefined {
+  const times = new Float64Array(positions.length);
   for (const row of shown) {
-    times[lowerBound(places, rows.call[row] ?? 0)] = rows.time[row] ?? NaN;
+    times[lowerBound(positions, rows.call[row] ?? 0)] = rows.time[row] ?? NaN;
     const end = rows.end[row] ?? NEVER;
-    if (end !== NEVER) times[lowerBound(places, end)] = rows.endTime[row] ?? NaN;
+    if (end !== NEVER) times[lowerBound(positions, end)] = rows.endTime[row] ?? NaN;
   }
   const [fromUs, toUs] = [times[0] ?? NaN, times.at(-1) ?? NaN];
   if (!times.every((time) => time >= fromUs) || !(toUs > fromUs)) return undefined;
-  const usEach = (toUs - fromUs) / Math.max(1, places.length - 1);
-  let closest = usEach;
+  const usPerUnit = (toUs - fromUs) / Math.max(1, positions.length - 1);
+  let closest = usPerUnit;
   for (let k = 1; k < times.length; k++) {
-    // Events stand in the order of the file, whatever their clocks say.
+    // Keep events in file order, even if their timestamps go backwards.
     times[k] = Math.max(times[k] ?? 0, times[k - 1] ?? 0);
     const gap = (times[k] ?? 0) - (times[k - 1] ?? 0);
     if (gap > 0) closest = Math.min(closest, gap);
   }
-  const along = times.map((time) => (time - fromUs) / usEach);
-  return { fromUs, usEach, along, crowding: usEach / closest };
+  const along = times.map((time) => (time - fromUs) / usPerUnit);
+  return { fromUs, usPerUnit, along, crowding: usPerUnit / closest };
 }
 
 /** Whether a file says when each operation was called and returned. */
@@ -277,12 +281,12 @@ export function hasTimes(rows: Rows): boolean {
   );
 }
 
-/** Rows of the few operations that are bad whatever else happened. */
+/** The rows of the shrunk counterexample, including the first unexplained operation. */
 export function onlyBad(bad: Bad): ReadonlySet<number> {
   return new Set([...bad.shrunk, bad.operation]);
 }
 
-/** Whether so many processes act on a key, or on all, that a lane for each would be mostly empty. */
+/** Whether a key, or the whole history, has too many processes to give each its own lane. */
 export function crowded(rows: Rows, key: number | undefined): boolean {
   const processes = new Set<number>();
   for (let row = 0; row < rows.length && processes.size <= MANY_PROCESSES; row++)
@@ -290,7 +294,7 @@ export function crowded(rows: Rows, key: number | undefined): boolean {
   return processes.size > MANY_PROCESSES;
 }
 
-/** How many numbers of a sorted list are smaller. */
+/** How many numbers in a sorted array are smaller than `value`. */
 function lowerBound(sorted: Uint32Array, value: number): number {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -302,8 +306,8 @@ function lowerBound(sorted: Uint32Array, value: number): number {
 }
 
 /**
- * A point in each stretch, none before the one of the stretch before: as early as that allows,
- * and those that would fall together apart as far as their stretches allow.
+ * Picks a point in each interval, in non-decreasing order. Points go as early as possible, and
+ * those that would coincide are spread out as far as their intervals allow.
  */
 export function spread(stretches: readonly (readonly [number, number])[]): Float64Array {
   const count = stretches.length;
@@ -335,7 +339,7 @@ export function spread(stretches: readonly (readonly [number, number])[]): Float
 /** How a bar is drawn. */
 export type Role = "plain" | "past" | "refused" | "culprit" | "failed" | "later";
 
-/** Says how bars are drawn: of a bad key by where the shown order ends. */
+/** Returns each row's role. For a key with a violation, it depends on the order on display. */
 export function roles(rows: Rows, picture: Picture, order: number): (row: number) => Role {
   const { bad } = picture;
   const shown = bad?.orders[order];

@@ -1,5 +1,5 @@
-// What stands on the sheet of a history as long as there is no verdict: where to drop a file, how
-// far the check is, what is wrong with the file. Templates only.
+// Templates for the screens without a verdict: the drop zone, the progress of a check, errors, and
+// the choice of an execution.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -11,9 +11,9 @@ import { logReadingTemplate, readingTemplate } from "./reading.js";
 import type { ReadingHost } from "./reading.js";
 import { progressText, unreadableText } from "./words.js";
 
-/** Whom the buttons tell. */
+/** The state and callbacks that these screens need. */
 export interface StatesHost extends ReadingHost {
-  /** How a log was read last. */
+  /** The options most recently used to read a log. */
   readonly logReading: LogReading;
   chooseFile(): void;
   readLog(reading: LogReading): void;
@@ -50,7 +50,7 @@ export function workingTemplate(host: StatesHost, progress: Progress | undefined
   </div>`;
 }
 
-/** A file that cannot be read, or a checker that stopped. */
+/** The error screen for an unreadable file or a crashed checker. */
 export function failedTemplate(host: StatesHost, name: string, failure: unknown): TemplateResult {
   const it = failure instanceof BadFile ? failure.unreadable : undefined;
   const message = failure instanceof Error ? failure.message : "";
@@ -82,7 +82,7 @@ export function failedTemplate(host: StatesHost, name: string, failure: unknown)
   </div>`;
 }
 
-/** A log of several executions: which is meant? */
+/** Asks which execution of a log to show. */
 export function executionsTemplate(host: StatesHost, name: string, log: Log): TemplateResult {
   return html`<div class="start">
     <h2 class="big">${texts.holdsExecutions(name, log.executions.length)}</h2>

@@ -1,5 +1,5 @@
-// How the sheet of a history looks: header, verdict, picture, what stands beside it. Colours are
-// the tokens that come with the drawings; none is written here.
+// Styles for the history view: header, verdict, picture and side panel. All colours come from the
+// shared design tokens.
 
 import { css } from "lit";
 

@@ -1,5 +1,4 @@
-// The buttons on the sheet of a history: what to do about the verdict, and how the picture is seen.
-// Templates only.
+// Templates for the buttons of the history view: actions on the verdict, and view controls.
 
 import * as texts from "#texts";
 import { html, nothing } from "lit";
@@ -11,11 +10,11 @@ import type { Tone } from "./words.js";
 
 const ZOOM = 1.6;
 
-/** What has been chosen, and whom the buttons beside the verdict tell. */
+/** The state and callbacks for the buttons beside the verdict. */
 export interface ToolsHost {
-  /** By hand, not by the budget. */
+  /** Whether the user stopped the search before its budget ran out. */
   readonly stopped: boolean;
-  /** Only what is bad is shown. */
+  /** Whether only the counterexample is shown. */
   readonly only: boolean;
   spendMore(): void;
   toFirstError(): void;
@@ -48,7 +47,7 @@ export function toolsTemplate(
     }`;
 }
 
-/** How the picture is laid out; `timed` is undefined where the file does not say its times. */
+/** The layout controls. `timed` is undefined if the file has no timestamps. */
 export interface ZoomHost {
   readonly timed: boolean | undefined;
   togglePacked(): void;

@@ -39,7 +39,7 @@ const BAD: Bad = {
 const wrong = { verdict: "violated", first_unexplained: 60 } as const;
 
 describe("a verdict", () => {
-  test("says the wrong result large and why under it", () => {
+  test("puts the wrong result in the headline and the reason below it", () => {
     expect(verdictOf(picture(wrong, { bad: BAD }), false)).toEqual({
       tone: "bad",
       title: "Not linearizable: get(x) returned 1 at line 60",
@@ -47,7 +47,7 @@ describe("a verdict", () => {
     });
   });
 
-  test("says a long result small, and what is not certain", () => {
+  test("keeps a long result out of the headline, and warns that another key may fail earlier", () => {
     const sentence = `get(x) returned "${"y".repeat(80)}"; every order leaves "z"`;
     const report = { ...wrong, first_is_certain: false };
     const { title, under } = verdictOf(picture(report, { bad: { ...BAD, sentence } }), false);
@@ -55,7 +55,7 @@ describe("a verdict", () => {
     expect(under).toContain(`${sentence}. Another key may fail earlier`);
   });
 
-  test("that holds says what was judged", () => {
+  test("for a linearizable history says how much was checked", () => {
     expect(verdictOf(picture({}, { keys: [KEY, KEY] }), false)).toEqual({
       tone: "good",
       title: "Linearizable",
@@ -64,7 +64,7 @@ describe("a verdict", () => {
     });
   });
 
-  test("of transactions has its own heading", () => {
+  test("for transactions has its own heading", () => {
     const report = { verdict: "violated", reason: "G2-item: a cycle" } as const;
     const heading = "impossible under snapshot isolation";
     expect(verdictOf(picture(report, { heading }), false)).toMatchObject({
@@ -74,7 +74,7 @@ describe("a verdict", () => {
     });
   });
 
-  test("is unknown by its budget or by hand, or there is nothing to check", () => {
+  test("is unknown if the search hit a limit or was stopped, or there is nothing to check", () => {
     const spent = verdictOf(picture({ verdict: "unknown" }), false);
     expect([spent.tone, spent.under.slice(0, 35)]).toEqual([
       "unknown",
@@ -90,7 +90,7 @@ describe("a verdict", () => {
   });
 });
 
-test("numbers and names stand as they are read", () => {
+test("counts, capitals and progress are formatted for reading", () => {
   expect([texts.keyCount(1), texts.keyCount(2_000)]).toEqual(["1 key", "2,000 keys"]);
   expect([capital("cas(1, 2) was refused"), capital("some order")]).toEqual([
     "cas(1, 2) was refused",

@@ -1,4 +1,4 @@
-// What the page says of a check, in sentences. Never touches the page.
+// Builds the sentences that describe a check. This file does not touch the DOM.
 
 import * as texts from "#texts";
 import { clockText } from "../shared/format.js";
@@ -6,20 +6,20 @@ import type { Bad, Look, Picture, Progress, Report, Unreadable } from "./interfa
 import { Fate } from "./rows.js";
 import type { Rows } from "./rows.js";
 
-/** Characters of a fact that can be said large. */
+/** The maximum length of a result that is quoted in the headline. */
 const LONGEST_FACT = 70;
 
-/** What the picture looks like as a whole. */
+/** The kind of verdict, which selects its colour and icon. */
 export type Tone = "good" | "bad" | "unknown" | "none";
 
-/** The verdict in big words, and what stands under it. */
+/** The headline of a verdict, and the text below it. */
 export interface Verdict {
   readonly tone: Tone;
   readonly title: string;
   readonly under: string;
 }
 
-/** The end of a check; `stopped`: by hand, not by its budget. */
+/** Describes the result of a check. `stopped` means that the user ended it, not the budget. */
 export function verdictOf(
   { heading, report, bad, unit, keys }: Picture,
   stopped: boolean,
@@ -47,7 +47,9 @@ export function verdictOf(
   };
 }
 
-/** "get(x) returned 1; every order … leaves 2": the fact is said large, the rest under it. */
+/**
+ * Splits a reason like "get(x) returned 1; every order …" into a headline and the text below it.
+ */
 function violated(reason: string, report: Report, unit: string): Verdict {
   const [fact = "", ...rest] = reason.split("; ");
   const at = `${unit} ${report.first_unexplained ?? 0}`;
@@ -60,55 +62,55 @@ function violated(reason: string, report: Report, unit: string): Verdict {
   };
 }
 
-/** How far a check is. */
+/** Describes the progress of a check. */
 export function progressText(progress: Progress | undefined): string {
   if (progress === undefined) return texts.readingTheFile;
   const { steps, decided, parts } = progress;
   return parts > 1 ? texts.stepsAndKeysExplained(steps, decided, parts) : texts.stepsSoFar(steps);
 }
 
-/** Why a file cannot be read, by its line. */
+/** The heading for an unreadable file, with the line number if it is known. */
 export function unreadableText(name: string, unreadable: Unreadable | undefined): string {
   return unreadable === undefined
     ? texts.cannotBeRead(name)
     : texts.cannotBeReadFromLine(name, unreadable.line);
 }
 
-/** With a full stop. */
+/** Adds a full stop unless the text already ends in punctuation. */
 export function sentence(text: string): string {
   return `${text}${/[.!?:]$/.test(text) ? "" : "."}`;
 }
 
-/** With a capital, but for the name of an operation. */
+/** Capitalises a text, unless it starts with an operation such as `get(x)`. */
 export function capital(text: string): string {
   return /^[a-z]+\(/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** "line 8 to 9", "line 8, never returned". */
-export function placeText({ unit }: Picture, rows: Rows, row: number): string {
+/** An operation's position in the file, such as "line 8 to 9" or "line 8, never returned". */
+export function sourceText({ unit }: Picture, rows: Rows, row: number): string {
   const [from, to] = [rows.callAt[row] ?? 0, rows.endAt[row] ?? 0];
   return rows.fate[row] === Fate.Open
     ? texts.fromNeverReturned(unit, from)
     : texts.fromTo(unit, from, to);
 }
 
-/** "1.234 s": when an operation was called, if its file says so. */
+/** Formats a call time such as "1.234 s", or returns undefined if it was not recorded. */
 export function timeText(timeUs: number | undefined): string | undefined {
   return timeUs === undefined || Number.isNaN(timeUs) ? undefined : clockText(timeUs);
 }
 
-/** What is known of the operations of one key. */
+/** The label for a key's verdict. */
 export function keyVerdictText(verdict: Picture["keys"][number]["verdict"]): string {
   if (verdict === "violated") return texts.notLinearizable;
   return verdict === "holds" ? texts.linearizable : texts.notDecided;
 }
 
-/** Why an operation is refused by the order that is shown. */
+/** Why an operation cannot extend the order on display, if that order refuses it. */
 export function refusalOf(bad: Bad | null, order: number, row: number): string | undefined {
   return bad?.orders[order]?.refused.find(({ operation }) => operation === row)?.reason;
 }
 
-/** An operation in one sentence, for those who do not see the picture. */
+/** Describes an operation in one sentence, for screen readers. */
 export function spokenText(
   picture: Picture,
   rows: Rows,
@@ -117,7 +119,7 @@ export function spokenText(
   refusal: string | undefined,
 ): string {
   const process = picture.processes[rows.process[row] ?? 0] ?? "";
-  const parts = [texts.processDoes(process, rows.label(row)), placeText(picture, rows, row)];
+  const parts = [texts.processDoes(process, rows.label(row)), sourceText(picture, rows, row)];
   if (picture.bad?.operation === row) parts.push(texts.theFirstUnexplained);
   if (refusal !== undefined) parts.push(refusal);
   else if (look?.place)

@@ -1,5 +1,5 @@
-// A worker of the check: gets the compiled module, then answers request by request. What is many
-// is handed over, not copied.
+// The checker's worker. It receives the compiled module, then answers requests one at a time.
+// Column buffers are transferred instead of copied.
 
 import init, * as exported from "../generated/checker.js";
 import type { CheckerModule } from "./interface.js";

@@ -1,21 +1,21 @@
-//! Regular expressions as JavaScript writes them, brought into the dialect of the crate `regex`.
-//! Its time is linear in the text whatever the expression: nothing a user types can hang. Hence
-//! no lookaround and no backreferences; they are refused in words.
+//! Translates JavaScript regular expressions into the syntax of the `regex` crate. That crate
+//! matches in linear time, so no user-supplied expression can hang the reader. It does not support
+//! lookaround or backreferences, which are rejected with an error message.
 
 use regex::{Regex, RegexBuilder};
 
-/// Longer expressions are refused.
+/// The maximum length of an expression, in bytes.
 const LENGTH_MAX: usize = 10_000;
 
-/// White space, in JavaScript's eyes.
+/// The characters that `\s` matches in JavaScript.
 const SPACE: &str = r"\t\n\x0B\x0C\r \u{A0}\u{1680}\u{2000}-\u{200A}\u{2028}\u{2029}\u{202F}\u{205F}\u{3000}\u{FEFF}";
 const WORD: &str = "0-9A-Za-z_";
 const DIGIT: &str = "0-9";
 
-/// An expression with JavaScript's flags `g` and `m`.
+/// Compiles an expression as JavaScript would with the flags `g` and `m`.
 ///
 /// # Errors
-/// What is wrong with it, in a sentence.
+/// Returns a message if the expression is invalid, unsupported or too large.
 pub fn compile(source: &str) -> Result<Regex, String> {
     if source.len() > LENGTH_MAX {
         return Err(format!("a regular expression can have at most {LENGTH_MAX} bytes"));
@@ -24,7 +24,7 @@ pub fn compile(source: &str) -> Result<Regex, String> {
     let compiled = RegexBuilder::new(&translated).multi_line(true).build();
     compiled.map_err(|error| match error {
         regex::Error::CompiledTooBig(_) => "the expression is too big".to_string(),
-        // The last line says what; those before show the translated expression.
+        // Keep only the last line, which has the cause. The others quote the translated expression.
         error => {
             let text = error.to_string();
             let last = text.lines().last().unwrap_or_default();
@@ -33,12 +33,12 @@ pub fn compile(source: &str) -> Result<Regex, String> {
     })
 }
 
-/// What an escape stands for.
+/// The meaning of an escape sequence.
 enum Escape {
     Char(char),
-    /// What stands between the brackets of a class, and whether it is excluded.
+    /// A character class: the text between its brackets, and whether it is negated.
     Class(&'static str, bool),
-    /// A boundary of words, or none.
+    /// A word boundary: `\b` if true, `\B` if false.
     Boundary(bool),
 }
 
@@ -55,10 +55,10 @@ impl Translator<'_> {
     }
 
     fn run(mut self) -> Result<String, String> {
-        // Whether something stands before that may be repeated.
+        // Whether the previous token can take a quantifier.
         let mut repeatable = false;
         while let Some(next) = self.take() {
-            let repeats = matches!(next, '*' | '+' | '?') || next == '{' && self.is_at_count();
+            let repeats = matches!(next, '*' | '+' | '?') || next == '{' && self.is_at_quantifier();
             if repeats {
                 if !repeatable {
                     return Err(format!("{next} has nothing to repeat"));
@@ -71,8 +71,8 @@ impl Translator<'_> {
             match next {
                 '\\' => match self.escape(false)? {
                     Escape::Char(literal) => self.literal(literal),
-                    Escape::Class(inside, excluded) => {
-                        self.out += &format!("[{}{inside}]", if excluded { "^" } else { "" });
+                    Escape::Class(inside, negated) => {
+                        self.out += &format!("[{}{inside}]", if negated { "^" } else { "" });
                     }
                     Escape::Boundary(there) => {
                         self.out += if there { r"(?-u:\b)" } else { r"(?-u:\B)" };
@@ -89,8 +89,9 @@ impl Translator<'_> {
         Ok(self.out)
     }
 
-    /// Behind a brace: whether it is one of `{2}`, `{2,}` and `{2,3}`. A bare one is itself.
-    fn is_at_count(&self) -> bool {
+    /// Called after a `{`. Returns whether it starts a quantifier such as `{2}`, `{2,}` or `{2,3}`.
+    /// Any other brace is a literal.
+    fn is_at_quantifier(&self) -> bool {
         let Some((count, _)) = self.rest.split_once('}') else { return false };
         let (low, high) = count.split_once(',').unwrap_or((count, ""));
         let digits = |text: &str| text.bytes().all(|it| it.is_ascii_digit());
@@ -110,7 +111,7 @@ impl Translator<'_> {
         }
     }
 
-    /// Behind `(`.
+    /// Translates the start of a group, after its `(`.
     fn group(&mut self) -> Result<(), String> {
         self.out.push('(');
         let Some(rest) = self.rest.strip_prefix('?') else { return Ok(()) };
@@ -136,7 +137,7 @@ impl Translator<'_> {
         Ok(())
     }
 
-    /// Behind a backslash.
+    /// Parses an escape sequence, after its backslash.
     fn escape(&mut self, in_class: bool) -> Result<Escape, String> {
         let Some(next) = self.take() else {
             return Err("the expression ends with a lone backslash".to_string());
@@ -166,7 +167,8 @@ impl Translator<'_> {
         })
     }
 
-    /// A character by so many hex digits; else the letter before stands for itself.
+    /// Parses a character code of `digits` hex digits. If there is none, the caller treats the
+    /// preceding `x` or `u` as a literal.
     fn code(&mut self, digits: usize) -> Option<char> {
         let code = self.rest.get(..digits)?;
         if !code.bytes().all(|it| it.is_ascii_hexdigit()) {
@@ -177,20 +179,20 @@ impl Translator<'_> {
         Some(code)
     }
 
-    /// Behind `[`. In JavaScript `[]` matches nothing, `[^]` everything, and inside a class no
-    /// sign but `]`, `\`, `-` and a leading `^` is special.
+    /// Translates a character class, after its `[`. In JavaScript `[]` matches nothing and `[^]`
+    /// matches everything. Inside a class, only `]`, `\`, `-` and a leading `^` are special.
     fn class(&mut self) -> Result<(), String> {
-        let excluded = self.rest.starts_with('^');
-        if excluded {
+        let negated = self.rest.starts_with('^');
+        if negated {
             self.take();
         }
         if let Some(rest) = self.rest.strip_prefix(']') {
             self.rest = rest;
-            self.out += if excluded { "(?s:.)" } else { r"[^\x00-\u{10FFFF}]" };
+            self.out += if negated { "(?s:.)" } else { r"[^\x00-\u{10FFFF}]" };
             return Ok(());
         }
-        self.out += if excluded { "[^" } else { "[" };
-        // A character that may begin a range, and whether a dash stands behind it.
+        self.out += if negated { "[^" } else { "[" };
+        // A character that may start a range, and whether a dash follows it.
         let mut pending: Option<(char, bool)> = None;
         loop {
             let Some(next) = self.take() else { return Err("a [ is never closed".to_string()) };
@@ -210,7 +212,7 @@ impl Translator<'_> {
                 }
                 (Some((low, false)), Escape::Char('-')) if next == '-' => Some((low, true)),
                 (before, item) => {
-                    self.settle(before);
+                    self.flush_pending(before);
                     match item {
                         Escape::Char(literal) => Some((literal, false)),
                         Escape::Class(inside, true) => {
@@ -226,13 +228,13 @@ impl Translator<'_> {
                 }
             };
         }
-        self.settle(pending);
+        self.flush_pending(pending);
         self.out.push(']');
         Ok(())
     }
 
-    /// What begins no range stands for itself, and so does the dash behind it.
-    fn settle(&mut self, pending: Option<(char, bool)>) {
+    /// Writes a pending character that did not start a range, and any dash after it, as literals.
+    fn flush_pending(&mut self, pending: Option<(char, bool)>) {
         if let Some((literal, dash)) = pending {
             self.literal(literal);
             if dash {
@@ -266,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn what_javascript_reads_otherwise() {
+    fn expressions_match_as_in_javascript() {
         first("{.*}", "a {\"n\": 1}", Some("{\"n\": 1}"));
         first("x{,3}", "xx{,3}", Some("x{,3}"));
         first("a{2}", "aaa", Some("aa"));
@@ -291,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_refused_says_why() {
+    fn unsupported_expressions_are_rejected_with_a_reason() {
         refused("(?=a)", "lookahead and lookbehind are not supported; match the text itself");
         refused(r"(a)\1", "backreferences are not supported");
         refused("(?i)a", "(? must be followed by : or <name>, where the name is a single word");

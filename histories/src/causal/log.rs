@@ -1,6 +1,7 @@
-//! ShiViz logs: a regular expression finds the events in a text, with the named groups `host`,
-//! `clock` (JSON: host to count) and `event`; all other named groups are fields. A second one,
-//! the delimiter, splits a text into executions; its group `trace` is the label of what follows.
+//! Reads ShiViz logs. A regular expression, the parser, matches each event with the named groups
+//! `host`, `clock` (a JSON map from host to counter) and `event`. An optional second expression,
+//! the delimiter, splits the log into executions. Its group `trace` labels the execution that
+//! follows.
 
 use super::javascript::compile;
 use crate::formats::Unreadable;
@@ -9,7 +10,7 @@ use regex::Regex;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What ShiViz takes for the parser when nothing else is said.
+/// ShiViz's default parser.
 const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// The layout that GoVector writes: an optional timestamp, the host and its clock, then the event.
@@ -35,28 +36,28 @@ const GOVECTOR_DELIMITER: &str = r"^(?:\d{10,} *\n)?=== Execution #.*===[ \t]*$"
 /// The delimiter of ShiViz's own examples.
 const SHIVIZ_DELIMITER: &str = r"^=== (?<trace>.*) ===[ \t]*$";
 
-/// Limits of a log.
+/// Size limits for a log.
 const EXECUTIONS_MAX: usize = 10_000;
 const CLOCK_BYTES_MAX: usize = 1 << 20;
 
-/// Skipped lines that are remembered because they may hold a clock.
+/// How many skipped lines that may hold a clock are remembered.
 const SUSPECTS_MAX: usize = 1_000;
 
 /// The groups that a parser must have.
 const GROUPS: [&str; 3] = ["host", "clock", "event"];
 
-/// An event as the log has it.
+/// An event as it appears in the log.
 #[derive(Clone, Debug)]
 pub struct Entry {
-    /// Where its clock stands, from 1: whatever may be wrong with it is wrong there.
+    /// The 1-based line of the event's clock. Errors about the event are reported at this line.
     pub line: usize,
     pub host: String,
-    /// Without its zeros.
+    /// The vector clock, without zero entries.
     pub clock: BTreeMap<String, u32>,
     pub text: String,
 }
 
-/// Estimated bytes of memory for an event whose clock counts so many hosts.
+/// The estimated memory, in bytes, of an event whose clock has entries for `hosts` hosts.
 pub fn event_bytes(hosts: usize) -> usize {
     600 + 90 * hosts
 }
@@ -64,20 +65,21 @@ pub fn event_bytes(hosts: usize) -> usize {
 /// One run of a system.
 #[derive(Clone, Debug)]
 pub struct Execution {
-    /// What the delimiter before it calls it; empty without one.
+    /// The label from the preceding delimiter, or empty if there is no delimiter.
     pub label: String,
-    /// Where its text begins, from 1.
+    /// The 1-based line on which the execution starts.
     pub line: usize,
     pub entries: Vec<Entry>,
-    /// So many lines hold text outside of all events; and the first of them.
+    /// The number of lines with text that belongs to no event.
     pub unmatched: usize,
     pub unmatched_first: Option<usize>,
-    /// Those of these lines that hold a vector clock: the first for each host, in order.
+    /// The unmatched lines that hold a vector clock, in order. Only the first is kept for each
+    /// host.
     pub skipped_clocks: Vec<usize>,
 }
 
 impl Execution {
-    /// Adds the same execution as another file has it.
+    /// Adds the events that another file holds for the same execution.
     pub fn absorb(&mut self, other: Execution) {
         self.entries.extend(other.entries);
         self.unmatched += other.unmatched;
@@ -86,7 +88,7 @@ impl Execution {
     }
 }
 
-/// How a log is to be read.
+/// The expressions that split a log into executions and events.
 #[derive(Clone, Debug)]
 struct Grammar {
     parser: Regex,
@@ -94,13 +96,14 @@ struct Grammar {
     /// For a standard layout, in which every line must belong to an event: the parser to suggest
     /// to a user who wants other lines skipped.
     standard: Option<&'static str>,
-    /// Whether the delimiter is GoVector's, which each process writes for itself.
+    /// Whether the delimiter is GoVector's, which each process writes to its own log.
     is_appended: bool,
 }
 
 impl Grammar {
-    /// The grammar of a log and where its events begin. What the user does not give comes from the
-    /// log's first two lines, as in files that ShiViz opens, or else from its layout.
+    /// Returns the grammar of a log and the byte offset at which its events start. An expression
+    /// that the user did not give is taken from the log's first two lines, as in ShiViz, or else
+    /// inferred from its layout.
     fn of(
         text: &str,
         parser: Option<&str>,
@@ -109,7 +112,7 @@ impl Grammar {
     ) -> Result<(Grammar, usize), Unreadable> {
         let (mut grammar, from) = match parser {
             Some(parser) => (Grammar::in_lines(parser, None, [1, 1])?, 0),
-            None if carries(text) => carried(text)?,
+            None if has_header(text) => read_header(text)?,
             None => {
                 let (parser, suggested) =
                     if is_govector(text) { (GOVECTOR, GOVECTOR_HEADER) } else { (PARSER, PARSER) };
@@ -132,7 +135,8 @@ impl Grammar {
         Ok((grammar, from))
     }
 
-    /// The delimiter for a log that names none but has `=== … ===` lines between its events.
+    /// The default delimiter for a log that has `=== … ===` lines between its events but declares
+    /// no delimiter.
     fn usual_delimiter(&self, log: &str) -> Option<&'static str> {
         if self.delimiter.is_some() || !log.contains("=== ") {
             return None;
@@ -168,12 +172,13 @@ impl Grammar {
     }
 }
 
-/// The executions of a log that follows so many lines of other files, read with the user's parser
-/// and delimiter if there are any. Lines must end with `\n`. A label may occur more than once if
-/// the text joins the logs of several processes.
+/// Reads the executions of one file, using the user's parser and delimiter if given. Line numbers
+/// are offset by `lines_before`, and lines must end with `\n`. A label may occur more than once if
+/// the text concatenates the logs of several processes.
 ///
 /// # Errors
-/// If the parser finds nothing, a clock is none, or a line of a standard layout is in no event.
+/// Fails if the parser matches nothing, a clock is invalid, or a log in a standard layout has a
+/// line that belongs to no event.
 pub fn read(
     text: &str,
     lines_before: usize,
@@ -182,10 +187,10 @@ pub fn read(
     meter: &mut Meter,
 ) -> Result<Vec<Execution>, Unreadable> {
     let mut counter = Lines { text, at: 0, line: lines_before + 1 };
-    let placed = |error: Unreadable| Unreadable { line: error.line + lines_before, ..error };
-    let (grammar, from) = Grammar::of(text, parser, delimiter, is_only_file).map_err(placed)?;
+    let renumber = |error: Unreadable| Unreadable { line: error.line + lines_before, ..error };
+    let (grammar, from) = Grammar::of(text, parser, delimiter, is_only_file).map_err(renumber)?;
     let (mut executions, mut labels) = (Vec::new(), BTreeSet::new());
-    for (label, begin, end) in pieces(text, from, grammar.delimiter.as_ref()).map_err(placed)? {
+    for (label, begin, end) in pieces(text, from, grammar.delimiter.as_ref()).map_err(renumber)? {
         let line = counter.line_of(begin);
         if !labels.insert(label.clone()) {
             let reason =
@@ -209,7 +214,7 @@ pub fn read(
     Ok(executions)
 }
 
-/// Why a log with so many lines outside of its events is refused.
+/// The error message for a log in which `count` lines belong to no event.
 fn unrecognised(count: usize, parser: &str) -> String {
     let more =
         if count > 1 { format!(" (the first of {count} such lines)") } else { String::new() };
@@ -219,8 +224,8 @@ fn unrecognised(count: usize, parser: &str) -> String {
     )
 }
 
-/// Labels the n-th execution of each process n, if each holds the events of only one process. That
-/// is what GoVector's logs look like once they are concatenated.
+/// If every execution holds the events of only one process, labels each process's executions 1, 2,
+/// 3 and so on. This matches up the executions in concatenated GoVector logs.
 fn number_by_host(executions: &mut [Execution]) {
     let has_one_host = |it: &Execution| it.entries.windows(2).all(|two| two[0].host == two[1].host);
     if !executions.iter().all(has_one_host) {
@@ -234,10 +239,10 @@ fn number_by_host(executions: &mut [Execution]) {
     }
 }
 
-/// Whether each clock stands before the text of its event, not after it.
+/// Whether each clock comes before the text of its event, as in GoVector's layout.
 fn is_govector(text: &str) -> bool {
     let is_clock = |line: &str| {
-        first_counted(line).is_some() && line.trim_end().ends_with('}') && !line.starts_with('{')
+        first_clock_host(line).is_some() && line.trim_end().ends_with('}') && !line.starts_with('{')
     };
     // GoVector's separator follows a line that is empty but for a timestamp.
     let is_filler = |line: &str| {
@@ -251,7 +256,7 @@ fn is_govector(text: &str) -> bool {
     lines.next().is_some_and(|line| is_clock(line) && names_its_host(line)) && !may_be_shiviz
 }
 
-/// Whether the word before a clock occurs in it.
+/// Whether the word before a clock also appears in the clock as a host name.
 fn names_its_host(line: &str) -> bool {
     line.split_once('{').is_some_and(|(before, clock)| {
         before
@@ -261,21 +266,21 @@ fn names_its_host(line: &str) -> bool {
     })
 }
 
-/// The first name in what begins like a clock, `{"name":1`.
-fn first_counted(line: &str) -> Option<&str> {
+/// The first host name in text that starts like a clock: `name` in `{"name":1`.
+fn first_clock_host(line: &str) -> Option<&str> {
     let (name, rest) = line.split_once('{')?.1.trim_start().strip_prefix('"')?.split_once('"')?;
     let count = rest.trim_start().strip_prefix(':')?.trim_start();
     (count.is_empty() || count.starts_with(|it: char| it.is_ascii_digit())).then_some(name)
 }
 
-/// Whether a text brings its parser in its first line.
-pub fn carries(text: &str) -> bool {
+/// Whether the first line of the text is a parser expression.
+pub fn has_header(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
     GROUPS.iter().all(|group| first.contains(&format!("(?<{group}>")))
 }
 
-/// The grammar that a log carries in its first two lines, and where the log begins then.
-fn carried(text: &str) -> Result<(Grammar, usize), Unreadable> {
+/// Reads the grammar from a log's first two lines. Also returns the byte offset of the rest.
+fn read_header(text: &str) -> Result<(Grammar, usize), Unreadable> {
     let mut lines = text.splitn(3, '\n');
     let (parser, delimiter) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
     let standard = STANDARD_HEADERS.into_iter().find(|it| *it == parser.trim_end());
@@ -286,14 +291,15 @@ fn carried(text: &str) -> Result<(Grammar, usize), Unreadable> {
     Ok((Grammar { standard, ..grammar }, text.len() - log.len()))
 }
 
-/// Makes an expression from a log's header match whole lines, whatever spaces trail it or them.
+/// Anchors an expression from a log's header to whole lines, ignoring trailing spaces in both the
+/// expression and the lines.
 fn whole_lines(source: &str) -> String {
     let trimmed = source.trim_end();
     let source = if trimmed.ends_with('\\') { source } else { trimmed };
     format!(r"^{source}[ \t]*$")
 }
 
-/// The texts between delimiters that hold more than white space: label, begin, end.
+/// Splits the text at the delimiters. Returns the label, start and end of each non-blank piece.
 fn pieces(
     text: &str,
     from: usize,
@@ -303,7 +309,7 @@ fn pieces(
     for found in delimiter.iter().flat_map(|it| it.captures_iter(&text[from..])) {
         let all = found.get(0).map_or(0..0, |it| it.range());
         let label = found.name("trace").map_or_else(
-            // Unnamed executions are counted.
+            // Executions without a label are numbered.
             || cuts.len().to_string(),
             |it| it.as_str().to_string(),
         );
@@ -319,7 +325,7 @@ fn pieces(
     Ok(pieces.filter(|&(_, begin, end)| !text[begin..end].trim().is_empty()).collect())
 }
 
-/// Counts lines of places that are asked for in order.
+/// Converts byte offsets to line numbers. Offsets must be queried in increasing order.
 struct Lines<'a> {
     text: &'a str,
     at: usize,
@@ -327,10 +333,10 @@ struct Lines<'a> {
 }
 
 impl Lines<'_> {
-    fn line_of(&mut self, place: usize) -> usize {
-        let passed = self.text.as_bytes().get(self.at..place).unwrap_or_default();
+    fn line_of(&mut self, offset: usize) -> usize {
+        let passed = self.text.as_bytes().get(self.at..offset).unwrap_or_default();
         self.line += passed.iter().filter(|&&it| it == b'\n').count();
-        self.at = self.at.max(place);
+        self.at = self.at.max(offset);
         self.line
     }
 }
@@ -345,16 +351,18 @@ fn execution(
 ) -> Result<Execution, Unreadable> {
     let line = lines.line_of(range.start);
     let (mut unmatched, mut unmatched_first) = (0, None);
-    // Skipped lines with what may be a clock: the first of each name, and whether it surely is one.
+    // For each host name, the first skipped line that may hold a clock, and whether it certainly
+    // does.
     let mut suspects: BTreeMap<&str, (usize, bool)> = BTreeMap::new();
-    // Text from here to there is no event.
+    // Records the text in `from..to` as unmatched.
     let mut skip = |lines: &mut Lines, from: usize, to: usize| {
         let mut at = from;
         for part in text[from..to].split_inclusive('\n') {
             if !part.trim().is_empty() {
                 unmatched += 1;
                 unmatched_first = unmatched_first.or(Some(lines.line_of(at)));
-                if let Some(name) = first_counted(part).filter(|_| suspects.len() < SUSPECTS_MAX) {
+                if let Some(name) = first_clock_host(part).filter(|_| suspects.len() < SUSPECTS_MAX)
+                {
                     suspects.entry(name).or_insert((lines.line_of(at), names_its_host(part)));
                 }
             }
@@ -368,8 +376,8 @@ fn execution(
         let (begin, end) = (range.start + all.start, range.start + all.end);
         skip(lines, at, begin);
         at = end;
-        let place = found.name("clock").map_or(begin, |it| range.start + it.start());
-        let line = lines.line_of(place);
+        let offset = found.name("clock").map_or(begin, |it| range.start + it.start());
+        let line = lines.line_of(offset);
         let group = |name: &str| found.name(name).map_or("", |it| it.as_str());
         let host = group("host").to_string();
         let clock = clock(group("clock"), line)?;
@@ -393,7 +401,7 @@ fn execution(
     Ok(Execution { label, line, entries, unmatched, unmatched_first, skipped_clocks })
 }
 
-/// A vector clock; TLA+ writes its quotes with backslashes.
+/// Parses a vector clock. Also accepts backslash-escaped quotes, which TLA+ writes.
 fn clock(text: &str, line: usize) -> Result<BTreeMap<String, u32>, Unreadable> {
     let wrong = |reason: String| Unreadable::new(line, reason);
     if text.len() > CLOCK_BYTES_MAX {
@@ -413,7 +421,7 @@ fn clock(text: &str, line: usize) -> Result<BTreeMap<String, u32>, Unreadable> {
     };
     let mut clock = BTreeMap::new();
     for (host, count) in entries {
-        // To JavaScript 1.0 is 1.
+        // JavaScript does not distinguish 1.0 from 1.
         let whole = |count: &f64| count.fract() == 0.0 && (0.0..1e9).contains(count);
         let rounded = || count.as_f64().filter(whole).map(|count| count as u64);
         match count.as_u64().or_else(rounded).and_then(|count| u32::try_from(count).ok()) {

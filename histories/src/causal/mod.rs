@@ -1,5 +1,5 @@
-//! Logs with vector clocks, as ShiViz reads them, and traces of etcd's raft, whose messages give
-//! them: what happened before what.
+//! Computes the happens-before relation of a log. The input is a log with vector clocks, as ShiViz
+//! reads them, or a trace of etcd's raft, whose clocks are derived from its messages.
 
 mod javascript;
 mod log;
@@ -18,96 +18,96 @@ use order::{EventId, Order};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// So many warnings are told; the others are counted.
+/// The maximum number of warnings of one kind that are listed. The rest are only counted.
 const WARNINGS_MAX: usize = 20;
 
-/// How a log is to be read, and what is asked of it.
+/// How to read a log, and what to report about it.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// A regular expression of JavaScript with the groups `host`, `clock` and `event`. Without
-    /// one the log's own first line is taken if it is one, or else GoVector's layout or ShiViz's
+    /// A JavaScript regular expression with the groups `host`, `clock` and `event`. The default is
+    /// the expression on the log's first line, if it has one, or else GoVector's layout or ShiViz's
     /// default, whichever fits. Text between events is an error in a standard layout, and a warning
-    /// with a parser of the user's own.
+    /// with a custom parser.
     pub parser: Option<String>,
-    /// Another one, which splits the log into executions; its group `trace` is a label.
+    /// A regular expression that splits the log into executions. Its group `trace` is the label.
     pub delimiter: Option<String>,
-    /// The label of the execution that is meant; else the first.
+    /// The label of the execution to report on. The default is the first execution.
     pub execution: Option<String>,
-    /// Two events, `host#n` each, whose relation is asked for.
+    /// Two events to compare, each written as `host#n`.
     pub relation: Option<(String, String)>,
 }
 
-/// A host and how many events it has.
+/// A host and its number of events.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Host {
-    /// Its name.
+    /// The name of the host.
     pub name: String,
-    /// How many.
+    /// The number of events on this host.
     pub events: usize,
 }
 
-/// What ShiViz would accept and yet is not right.
+/// A problem in a log that ShiViz would accept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Warning {
-    /// From 1.
+    /// The 1-based line number.
     pub line: usize,
     /// What is wrong, in a sentence.
     pub reason: String,
 }
 
-/// An event that was asked for.
+/// One of the two events that were compared.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Named {
-    /// `host#n`.
+    /// The name of the event, as `host#n`.
     pub name: String,
-    /// Where its clock stands, from 1.
+    /// The 1-based line of the event's clock.
     pub line: usize,
-    /// What the log says of it.
+    /// The event's text in the log.
     pub text: String,
 }
 
 /// How two events are related.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Related {
-    /// The first.
+    /// The first event.
     pub a: Named,
-    /// The second.
+    /// The second event.
     pub b: Named,
     /// `before` (a happened before b), `after`, `concurrent` or `same`.
     pub relation: &'static str,
 }
 
-/// What happened before what in one execution of a log.
+/// A summary of the happens-before relation in one execution of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
     /// The label of this execution.
     pub execution: String,
-    /// Labels of all.
+    /// The labels of all executions in the log.
     pub executions: Vec<String>,
-    /// How many events it has.
+    /// The number of events in this execution.
     pub events: usize,
-    /// Its hosts in the order in which they appear.
+    /// The hosts, in order of first appearance.
     pub hosts: Vec<Host>,
-    /// How many edges between hosts ShiViz draws: an event has one from the last event of another
-    /// host that its clock counts, if the clocks of its own host did not count that far before,
-    /// and if no other event that it has such an edge from counts just as far.
+    /// The number of edges that ShiViz draws between hosts. An event gets an edge from the latest
+    /// event of another host in its clock, unless its own host already knew of that event or
+    /// another of its incoming edges implies it.
     pub edges: usize,
-    /// How many pairs of events there are.
+    /// The number of pairs of events.
     pub pairs: u64,
-    /// Of how many neither happened before the other.
+    /// The number of pairs in which neither event happened before the other.
     pub concurrent: u64,
-    /// Lines with text that the user's own parser skipped.
+    /// The number of non-blank lines that a custom parser skipped.
     pub unmatched_lines: usize,
-    /// The relation that was asked for.
+    /// The relation between the two events in [`Options::relation`], if they were given.
     pub relation: Option<Related>,
-    /// Clocks that forget what their hosts must know; the first of them.
+    /// The first warnings about skipped lines and about clocks that go backwards.
     pub warnings: Vec<Warning>,
-    /// How many there are in all.
+    /// The total number of warnings, including those that are not listed.
     pub warnings_total: usize,
 }
 
 impl Report {
-    /// What there is in it, a sentence each.
+    /// The report as a list of sentences.
     pub fn sentences(&self) -> Vec<String> {
         let Report { events, hosts, edges, pairs, concurrent, .. } = self;
         let s = |count: usize| if count == 1 { "" } else { "s" };
@@ -136,9 +136,9 @@ impl Report {
     }
 }
 
-/// Lines and bytes looked at to tell whether a text is such a log.
-const LOOKED_AT: usize = 100;
-const LOOKED_AT_BYTES: usize = 1 << 20;
+/// How many lines and bytes are examined to detect a log with vector clocks.
+const DETECTION_LINES: usize = 100;
+const DETECTION_BYTES: usize = 1 << 20;
 
 /// Whether a text has vector clocks as ShiViz writes them, `{"host":1}`, in more than one line.
 pub fn has_clocks(text: &str) -> bool {
@@ -147,62 +147,62 @@ pub fn has_clocks(text: &str) -> bool {
         let inside = line.get(begin..=end).unwrap_or_default();
         serde_json::from_str::<BTreeMap<String, u64>>(inside).is_ok_and(|it| !it.is_empty())
     };
-    let start = &text[..text.floor_char_boundary(LOOKED_AT_BYTES)];
-    plain(start).lines().take(LOOKED_AT).filter(clock).count() > 1
+    let start = &text[..text.floor_char_boundary(DETECTION_BYTES)];
+    plain(start).lines().take(DETECTION_LINES).filter(clock).count() > 1
 }
 
-/// Reads a log and says what happened before what.
+/// Reads a log and reports on its happens-before relation.
 ///
 /// # Errors
-/// If the expressions, the log or its clocks are wrong, or if there is no such execution or
-/// event.
+/// Fails if the expressions, the log or its clocks are invalid, or if the requested execution or
+/// event does not exist.
 pub fn causal(text: &str, options: &Options) -> Result<Report, Unreadable> {
     causal_parts(&Part::whole(text), options)
 }
 
-/// As [`causal`], of a log in several files, such as one for each process.
+/// Like [`causal`], for a log in several files, such as one per process.
 ///
 /// # Errors
-/// As [`causal`]; [`Files::locate`] finds the file of the line.
+/// Fails as [`causal`] does. Use [`Files::locate`] to map the error's line to a file.
 pub fn causal_files(files: &Files, options: &Options) -> Result<Report, Unreadable> {
     causal_parts(&files.parts(), options)
 }
 
 fn causal_parts(parts: &[Part], options: &Options) -> Result<Report, Unreadable> {
-    let (executions, place) = executions(parts, options)?;
-    let order = Order::of(&executions[place])?;
-    report(&executions, place, &order, options)
+    let (executions, index) = executions(parts, options)?;
+    let order = Order::of(&executions[index])?;
+    report(&executions, index, &order, options)
 }
 
-/// Reads a log and writes it as a recording (`docs/trace.md`), with the report on it.
+/// Converts a log to a recording (`docs/trace.md`), and returns it with the log's report.
 ///
 /// # Errors
-/// As `causal`, or if there are too many hosts for a recording.
+/// Fails as `causal` does, or if there are too many hosts for a recording.
 pub fn recorded(text: &str, options: &Options) -> Result<(String, Report), Unreadable> {
     recorded_parts(&Part::whole(text), options)
 }
 
-/// As [`recorded`], of a log in several files.
+/// Like [`recorded`], for a log in several files.
 ///
 /// # Errors
-/// As [`recorded`].
+/// Fails as [`recorded`] does.
 pub fn recorded_files(files: &Files, options: &Options) -> Result<(String, Report), Unreadable> {
     recorded_parts(&files.parts(), options)
 }
 
 fn recorded_parts(parts: &[Part], options: &Options) -> Result<(String, Report), Unreadable> {
-    let (executions, place) = executions(parts, options)?;
-    let execution = &executions[place];
+    let (executions, index) = executions(parts, options)?;
+    let execution = &executions[index];
     let order = Order::of(execution)?;
-    let report = report(&executions, place, &order, options)?;
+    let report = report(&executions, index, &order, options)?;
     let recording = recording::recording(execution, &order, &report.sentences())?;
     Ok((recording, report))
 }
 
-/// Whether a text is a log that `causal` reads without being told how: it brings its parser, has
-/// vector clocks, or is a trace of etcd's raft.
+/// Whether `causal` can read a text without options: it has a parser on its first line, has vector
+/// clocks, or is a trace of etcd's raft.
 pub fn looks_so(text: &str) -> bool {
-    log::carries(text) || has_clocks(text) || raft::looks_so(&plain(text))
+    log::has_header(text) || has_clocks(text) || raft::looks_so(&plain(text))
 }
 
 /// The executions in one file.
@@ -221,15 +221,15 @@ fn read(
     log::read(text, part.lines_before, given, is_only_file, meter)
 }
 
-/// All executions of a log, and the place of the one that is meant. Executions with the same label
-/// in different files are one.
+/// Returns all executions of a log and the index of the selected one. Executions with the same
+/// label in different files are merged.
 fn executions(parts: &[Part], options: &Options) -> Result<(Vec<Execution>, usize), Unreadable> {
     let (mut executions, mut meter) = (Vec::<Execution>::new(), Meter::default());
-    let mut places = BTreeMap::new();
+    let mut indexes = BTreeMap::new();
     for part in parts {
         for execution in read(part, options, parts.len() == 1, &mut meter)? {
-            let place = *places.entry(execution.label.clone()).or_insert(executions.len());
-            match executions.get_mut(place) {
+            let index = *indexes.entry(execution.label.clone()).or_insert(executions.len());
+            match executions.get_mut(index) {
                 Some(known) => known.absorb(execution),
                 None => executions.push(execution),
             }
@@ -239,18 +239,18 @@ fn executions(parts: &[Part], options: &Options) -> Result<(Vec<Execution>, usiz
         return Err(Unreadable::new(1, "the log is empty"));
     }
     let wanted = options.execution.as_ref();
-    let meant = |it: &Execution| wanted.is_none_or(|label| *label == it.label);
-    let Some(place) = executions.iter().position(meant) else {
+    let is_selected = |it: &Execution| wanted.is_none_or(|label| *label == it.label);
+    let Some(index) = executions.iter().position(is_selected) else {
         let reason = format!("there is no such execution; choose from {:?}", labels(&executions));
         return Err(Unreadable::new(1, reason));
     };
-    // An execution that is not asked for may still be wrong.
+    // Validate the executions that were not selected, too.
     for (other, execution) in executions.iter().enumerate() {
-        if other != place {
+        if other != index {
             Order::of(execution)?;
         }
     }
-    Ok((executions, place))
+    Ok((executions, index))
 }
 
 fn labels(executions: &[Execution]) -> Vec<String> {
@@ -259,11 +259,11 @@ fn labels(executions: &[Execution]) -> Vec<String> {
 
 fn report(
     executions: &[Execution],
-    place: usize,
+    index: usize,
     order: &Order,
     options: &Options,
 ) -> Result<Report, Unreadable> {
-    let execution = &executions[place];
+    let execution = &executions[index];
     let find = |name: &str| -> Result<EventId, Unreadable> {
         order.named(name).ok_or_else(|| {
             let reason = format!(
@@ -278,7 +278,7 @@ fn report(
         Some((a, b)) => {
             let (a, b) = (find(a)?, find(b)?);
             let named = |event: EventId| {
-                let entry = order.events[event.host][event.place];
+                let entry = order.events[event.host][event.index];
                 let (name, text) = (order.name(event), entry.text.clone());
                 Named { name, line: entry.line, text }
             };
@@ -307,13 +307,13 @@ fn report(
     }
     let mut warnings_total = warnings.len();
     warnings_total += execution.skipped_clocks.len().saturating_sub(WARNINGS_MAX);
-    warnings_total += order.forgotten.len();
-    for it in order.forgotten.iter().take(WARNINGS_MAX) {
+    warnings_total += order.regressions.len();
+    for it in order.regressions.iter().take(WARNINGS_MAX) {
         let (name, of) = (order.name(it.event), order.hosts[it.host]);
         let reason = format!(
             "the clock of {name} has counter {} for {of}, but an event that precedes it already \
              had counter {}; a vector clock must not go backwards",
-            it.says, it.knows
+            it.logged, it.implied
         );
         warnings.push(Warning { line: it.line, reason });
     }

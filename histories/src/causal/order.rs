@@ -1,18 +1,18 @@
-//! Happened-before on a log with vector clocks (Fidge 1988, Mattern 1989): what the clocks say,
-//! checked, and made transitive where they forget.
+//! Builds the happens-before relation from a log's vector clocks (Fidge 1988, Mattern 1989). The
+//! clocks are validated, and transitively closed where they omit something.
 
 use super::log::{Entry, Execution};
 use crate::formats::Unreadable;
 use std::collections::BTreeMap;
 
-/// Events times hosts; more are refused. Four bytes each.
+/// The limit on events times hosts. Each entry takes four bytes.
 const ENTRIES_MAX: usize = 32_000_000;
 
-/// An event among its host's, both from 0.
+/// Identifies an event by the index of its host and its index among that host's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventId {
     pub host: usize,
-    pub place: usize,
+    pub index: usize,
 }
 
 /// How one event is related to another.
@@ -25,7 +25,7 @@ pub enum Relation {
 }
 
 impl Relation {
-    /// In a word.
+    /// The name of the relation in reports.
     pub fn word(self) -> &'static str {
         match self {
             Relation::Same => "same",
@@ -36,43 +36,45 @@ impl Relation {
     }
 }
 
-/// An event whose clock says less than follows from the clocks before it. ShiViz accepts these.
+/// An event whose clock is lower than the clock of an event that precedes it. ShiViz accepts these.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Forgotten {
+pub struct Regression {
     pub line: usize,
     pub event: EventId,
-    /// Of which host it knows more than it says, what it says, and what it knows.
+    /// The host whose counter is too low.
     pub host: usize,
-    pub says: u32,
-    pub knows: u32,
+    /// The counter in the event's clock.
+    pub logged: u32,
+    /// The counter that the preceding events imply.
+    pub implied: u32,
 }
 
-/// An execution in order.
+/// The happens-before order of an execution.
 pub struct Order<'a> {
-    /// In the order in which they first appear.
+    /// The host names, in order of first appearance.
     pub hosts: Vec<&'a str>,
-    /// By host, each in the order of its own count.
+    /// Each host's events, sorted by the host's own counter.
     pub events: Vec<Vec<&'a Entry>>,
-    /// By event, one host's behind the other's: how many of each host's events happened before
-    /// it or are it.
+    /// The transitively closed vector clocks, one row per event, grouped by host. A row gives the
+    /// number of each host's events that happened before the event, counting the event itself.
     known: Vec<u32>,
-    /// Where each host's events begin in that.
+    /// The row in `known` of each host's first event.
     first: Vec<usize>,
-    pub forgotten: Vec<Forgotten>,
+    pub regressions: Vec<Regression>,
 }
 
 impl Order<'_> {
-    /// Orders an execution.
+    /// Builds the order of an execution.
     ///
     /// # Errors
-    /// If a host does not count its events 1, 2, 3, ..., if a clock counts what is not there, or
-    /// if clocks run in a circle.
+    /// Fails if a host does not number its events 1, 2, 3, ..., if a clock refers to an event that
+    /// does not exist, or if the clocks form a cycle.
     pub fn of(execution: &Execution) -> Result<Order<'_>, Unreadable> {
         let mut hosts: Vec<&str> = Vec::new();
-        let mut place: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut host_index: BTreeMap<&str, usize> = BTreeMap::new();
         let mut events: Vec<Vec<&Entry>> = Vec::new();
         for entry in &execution.entries {
-            let host = *place.entry(&entry.host).or_insert_with(|| {
+            let host = *host_index.entry(&entry.host).or_insert_with(|| {
                 hosts.push(&entry.host);
                 events.push(Vec::new());
                 hosts.len() - 1
@@ -90,10 +92,10 @@ impl Order<'_> {
             return Err(Unreadable::new(execution.line, reason));
         }
         for (host, events) in hosts.iter().zip(&mut events) {
-            count_up(host, events)?;
+            sort_by_counter(host, events)?;
         }
         for entry in &execution.entries {
-            exist(entry, &place, &events)?;
+            check_references(entry, &host_index, &events)?;
         }
         let mut first = Vec::new();
         let mut total = 0;
@@ -102,37 +104,37 @@ impl Order<'_> {
             total += events.len();
         }
         let known = vec![0; entries];
-        let mut order = Order { hosts, events, known, first, forgotten: Vec::new() };
-        order.close(&place)?;
+        let mut order = Order { hosts, events, known, first, regressions: Vec::new() };
+        order.close(&host_index)?;
         Ok(order)
     }
 
-    /// Walks the events so that each comes after all that its clock counts, and adds to what it
-    /// counts what those know.
-    fn close(&mut self, place: &BTreeMap<&str, usize>) -> Result<(), Unreadable> {
+    /// Computes the transitive closure. Visits the events in topological order, and merges into
+    /// each clock the clocks of the events that it refers to.
+    fn close(&mut self, host_index: &BTreeMap<&str, usize>) -> Result<(), Unreadable> {
         let width = self.hosts.len();
         let mut done = vec![0usize; width];
-        // Hosts that wait until another has come so far.
+        // For each host, the hosts that are waiting for it, with the counter that it must reach.
         let mut waiting: Vec<Vec<(usize, usize)>> = vec![Vec::new(); width];
         let mut ready: Vec<usize> = (0..width).rev().collect();
         while let Some(host) = ready.pop() {
             while let Some(&entry) = self.events[host].get(done[host]) {
                 let counts =
-                    || entry.clock.iter().map(|(name, &count)| (place[name.as_str()], count));
+                    || entry.clock.iter().map(|(name, &count)| (host_index[name.as_str()], count));
                 let ahead =
                     |&(other, count): &(usize, u32)| other != host && done[other] < count as usize;
                 if let Some((other, count)) = counts().find(ahead) {
                     waiting[other].push((host, count as usize));
                     break;
                 }
-                let event = EventId { host, place: done[host] };
-                let known = self.knowledge(event, counts());
-                let says = |at: usize| entry.clock.get(self.hosts[at]).copied().unwrap_or(0);
-                let more = (0..width).find(|&at| known[at] > says(at));
+                let event = EventId { host, index: done[host] };
+                let known = self.closed_clock(event, counts());
+                let logged = |at: usize| entry.clock.get(self.hosts[at]).copied().unwrap_or(0);
+                let more = (0..width).find(|&at| known[at] > logged(at));
                 if let Some(at) = more {
-                    let (says, knows) = (says(at), known[at]);
+                    let (logged, implied) = (logged(at), known[at]);
                     let line = entry.line;
-                    self.forgotten.push(Forgotten { line, event, host: at, says, knows });
+                    self.regressions.push(Regression { line, event, host: at, logged, implied });
                 }
                 let row = self.row(event);
                 self.known[row..row + width].copy_from_slice(&known);
@@ -147,7 +149,7 @@ impl Order<'_> {
                 });
             }
         }
-        self.forgotten.sort_by_key(|it| it.line);
+        self.regressions.sort_by_key(|it| it.line);
         let stuck = (0..width).find(|&host| done[host] < self.events[host].len());
         stuck.map_or(Ok(()), |host| {
             let entry = self.events[host][done[host]];
@@ -160,8 +162,9 @@ impl Order<'_> {
         })
     }
 
-    /// What an event knows by itself, by its host's event before, and by all it counts.
-    fn knowledge(&self, event: EventId, counts: impl Iterator<Item = (usize, u32)>) -> Vec<u32> {
+    /// An event's closed clock: the pointwise maximum over its own counter, the previous event on
+    /// its host, and all events that its clock refers to.
+    fn closed_clock(&self, event: EventId, counts: impl Iterator<Item = (usize, u32)>) -> Vec<u32> {
         let mut known = vec![0u32; self.hosts.len()];
         let mut learn = |of: EventId| {
             let row = self.row(of);
@@ -169,18 +172,18 @@ impl Order<'_> {
                 *own = (*own).max(other);
             }
         };
-        if let Some(place) = event.place.checked_sub(1) {
-            learn(EventId { place, ..event });
+        if let Some(index) = event.index.checked_sub(1) {
+            learn(EventId { index, ..event });
         }
         for (host, count) in counts.filter(|&(host, _)| host != event.host) {
-            learn(EventId { host, place: count as usize - 1 });
+            learn(EventId { host, index: count as usize - 1 });
         }
-        known[event.host] = event.place as u32 + 1;
+        known[event.host] = event.index as u32 + 1;
         known
     }
 
     fn row(&self, event: EventId) -> usize {
-        (self.first[event.host] + event.place) * self.hosts.len()
+        (self.first[event.host] + event.index) * self.hosts.len()
     }
 
     /// How many events there are.
@@ -191,7 +194,7 @@ impl Order<'_> {
     /// How `a` is related to `b`.
     pub fn relation(&self, a: EventId, b: EventId) -> Relation {
         let knows = |later: EventId, earlier: EventId| {
-            self.known[self.row(later) + earlier.host] > earlier.place as u32
+            self.known[self.row(later) + earlier.host] > earlier.index as u32
         };
         match (a == b, knows(b, a), knows(a, b)) {
             (true, ..) => Relation::Same,
@@ -205,24 +208,24 @@ impl Order<'_> {
     pub fn pairs(&self) -> (u64, u64) {
         let count = self.len() as u64;
         let all = count * (count.saturating_sub(1)) / 2;
-        // Each event knows itself and all that happened before it.
+        // Each clock sums to the number of the event's predecessors, plus one for the event itself.
         let ordered = self.known.iter().map(|&it| u64::from(it)).sum::<u64>() - count;
         (all, all - ordered)
     }
 
-    /// The edges between hosts, as ShiViz draws them: an event has one from the last event of
-    /// another host that its clock counts, if the clocks of its own host did not count that far
-    /// before, and if no other event that it has such an edge from counts just as far.
+    /// The edges between hosts, as ShiViz draws them. An event gets an edge from the latest event
+    /// of another host in its clock, unless its own host already knew of that event or another of
+    /// its incoming edges implies it.
     pub fn edges(&self) -> Vec<(EventId, EventId)> {
         let mut edges = Vec::new();
-        let place: BTreeMap<&str, usize> =
+        let host_index: BTreeMap<&str, usize> =
             self.hosts.iter().enumerate().map(|(at, &name)| (name, at)).collect();
         for (host, events) in self.events.iter().enumerate() {
             let mut counted = vec![0u32; self.hosts.len()];
             for (at, entry) in events.iter().enumerate() {
                 let mut from: Vec<(usize, u32)> = Vec::new();
                 for (name, &count) in &entry.clock {
-                    let other = place[name.as_str()];
+                    let other = host_index[name.as_str()];
                     if other != host && counted[other] < count {
                         counted[other] = count;
                         from.push((other, count));
@@ -235,54 +238,54 @@ impl Order<'_> {
                     let others = from.iter().filter(|other| other.0 != one.0);
                     others.map(clock_of).any(|clock| clock.get(name) == Some(&one.1))
                 };
-                let to = EventId { host, place: at };
+                let to = EventId { host, index: at };
                 edges.extend(from.iter().filter(|one| !implied(one)).map(|&(other, count)| {
-                    (EventId { host: other, place: count as usize - 1 }, to)
+                    (EventId { host: other, index: count as usize - 1 }, to)
                 }));
             }
         }
         edges
     }
 
-    /// Of each host's events how many events the longest chain up to it has, from 1: Lamport's
-    /// clock, without ties to anything outside of the log.
+    /// The Lamport timestamp of each event, by host: the length of the longest causal chain that
+    /// ends at the event, starting at 1.
     pub fn depths(&self) -> Vec<Vec<u64>> {
         let mut depths: Vec<Vec<u64>> =
             self.events.iter().map(|events| vec![0; events.len()]).collect();
         let known = |event: EventId| &self.known[self.row(event)..][..self.hosts.len()];
         let mut all: Vec<EventId> = (0..self.hosts.len())
-            .flat_map(|host| (0..self.events[host].len()).map(move |place| EventId { host, place }))
+            .flat_map(|host| (0..self.events[host].len()).map(move |index| EventId { host, index }))
             .collect();
-        // Who happened before another knows less.
+        // Sorting by the sum of the clock gives a topological order.
         all.sort_by_key(|&event| known(event).iter().map(|&count| u64::from(count)).sum::<u64>());
         for event in all {
             let last = |(host, &count): (usize, &u32)| {
                 let own = usize::from(host == event.host);
-                let place = (count as usize).checked_sub(1 + own)?;
-                Some(depths[host][place])
+                let index = (count as usize).checked_sub(1 + own)?;
+                Some(depths[host][index])
             };
             let before = known(event).iter().enumerate().filter_map(last).max();
-            depths[event.host][event.place] = before.unwrap_or(0) + 1;
+            depths[event.host][event.index] = before.unwrap_or(0) + 1;
         }
         depths
     }
 
-    /// The event that is called `host#n`, n from 1.
+    /// Finds the event named `host#n`, where `n` starts at 1.
     pub fn named(&self, name: &str) -> Option<EventId> {
         let (host, count) = name.rsplit_once('#')?;
         let host = self.hosts.iter().position(|known| *known == host)?;
-        let place = count.parse::<usize>().ok()?.checked_sub(1)?;
-        (place < self.events[host].len()).then_some(EventId { host, place })
+        let index = count.parse::<usize>().ok()?.checked_sub(1)?;
+        (index < self.events[host].len()).then_some(EventId { host, index })
     }
 
-    /// What an event is called.
+    /// The name of an event, as `host#n`.
     pub fn name(&self, event: EventId) -> String {
-        format!("{}#{}", self.hosts[event.host], event.place + 1)
+        format!("{}#{}", self.hosts[event.host], event.index + 1)
     }
 }
 
-/// Sorts a host's events by their own count, which must be 1, 2, 3, ...
-fn count_up(host: &str, events: &mut [&Entry]) -> Result<(), Unreadable> {
+/// Sorts a host's events by its own counter, and checks that the counter runs 1, 2, 3, ...
+fn sort_by_counter(host: &str, events: &mut [&Entry]) -> Result<(), Unreadable> {
     events.sort_by_key(|entry| entry.clock[host]);
     for (expected, entry) in (1u32..).zip(events.iter()) {
         let count = entry.clock[host];
@@ -304,16 +307,16 @@ fn count_up(host: &str, events: &mut [&Entry]) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Checks that all that a clock counts is there.
-fn exist(
+/// Checks that every event that a clock refers to exists.
+fn check_references(
     entry: &Entry,
-    place: &BTreeMap<&str, usize>,
+    host_index: &BTreeMap<&str, usize>,
     events: &[Vec<&Entry>],
 ) -> Result<(), Unreadable> {
     for (name, &count) in &entry.clock {
         let wrong = |reason: String| Err(Unreadable::new(entry.line, reason));
         let host = &entry.host;
-        match place.get(name.as_str()).map(|&at| events[at].len()) {
+        match host_index.get(name.as_str()).map(|&at| events[at].len()) {
             None => {
                 return wrong(format!(
                     "the clock of host {host:?} refers to {name:?}, a host with no events; if \

@@ -1,31 +1,33 @@
-//! Interaction traces of etcd's raft (`testdata/*.txt`): who sent and received which message, so
-//! that vector clocks can be given to what has none. A line `1->2 MsgVote Term:1 ...` behind
-//! `Messages:` was sent, all together in one step of the sender; elsewhere it was received, in a
-//! step of its own. What was `dropped: ` never arrived. Where a node writes to its disk beside its
-//! other work, the threads that do so are hosts, too: they are sent what to do, and behind
-//! `Responses:` stands what they answer.
+//! Reads the interaction traces of etcd's raft (`testdata/*.txt`). They have no vector clocks, so
+//! the clocks are derived from who sent and received each message.
+//!
+//! A line such as `1->2 MsgVote Term:1 ...` is a send if it follows `Messages:`, and all sends in
+//! that block are one step. Elsewhere it is a receive, in a step of its own. A message marked
+//! `dropped: ` never arrived. With asynchronous storage writes, the storage threads count as hosts
+//! too: they receive requests, and their replies follow `Responses:`.
 
 use super::log::{Entry, Execution, event_bytes};
 use crate::formats::Unreadable;
 use crate::limits::Meter;
 use std::collections::{BTreeMap, VecDeque};
 
-/// A trace of more nodes is refused: each step has a clock of all.
+/// The maximum number of nodes. Each step stores a clock with an entry for every node.
 const NODES_MAX: usize = 100;
 
-/// Commands that only such traces have.
+/// Commands that identify an interaction trace.
 const COMMANDS: [&str; 4] = ["add-nodes", "campaign", "process-ready", "stabilize"];
 
 type Clock = BTreeMap<String, u32>;
 
-/// Whether a text is such a trace: commands with output, some of them a raft's.
+/// Whether a text is an interaction trace: commands with output, including raft commands or
+/// messages.
 pub fn looks_so(text: &str) -> bool {
     let is_command = |line: &str| COMMANDS.contains(&line.split(' ').next().unwrap_or_default());
     text.lines().any(|line| line.trim_end() == "----")
         && text.lines().any(|it| is_command(it.trim_end()) || message(it).is_some())
 }
 
-/// From, to and all of a message.
+/// Parses a message line into its sender, its receiver and its full text.
 fn message(line: &str) -> Option<(&str, &str, &str)> {
     let line = line.trim();
     let (link, what) = line.split_once(' ')?;
@@ -35,11 +37,12 @@ fn message(line: &str) -> Option<(&str, &str, &str)> {
     (is_name(from) && is_name(to) && what.starts_with("Msg")).then_some((from, to, line))
 }
 
-/// What a message in a line did.
+/// How to interpret the message lines that follow.
 enum Mode {
-    /// It was received.
+    /// The messages are received.
     Receives,
-    /// It was sent: by a thread if that is said, in this step if there was one before it.
+    /// The messages are sent, by the storage thread `thread` if set. `step` is the step of the
+    /// earlier messages in the same block.
     Sends { thread: Option<String>, step: Option<usize> },
 }
 
@@ -47,25 +50,25 @@ enum Mode {
 #[derive(Default)]
 struct Trace {
     clocks: BTreeMap<String, Clock>,
-    /// What each message under way knows, by its line.
+    /// The clocks of the messages in flight, keyed by the text of the message.
     sent: BTreeMap<String, VecDeque<Clock>>,
     entries: Vec<Entry>,
     meter: Meter,
 }
 
-/// The steps of a trace, in its order.
+/// Reads the steps of a trace, in order.
 ///
 /// # Errors
-/// If it has too many nodes or steps.
+/// Fails if the trace has too many nodes or steps.
 pub fn read(text: &str) -> Result<Execution, Unreadable> {
     let (mut trace, mut mode, mut thread) = (Trace::default(), Mode::Receives, None);
-    // Whether the lines say what a thread is to answer when it is done, and whether a command's
-    // output is what it sends.
-    let (mut in_orders, mut sends) = (false, false);
+    // `in_responses` is set inside a `Responses:[...]` list, which a storage thread only sends
+    // later. `sends` is set if the output of the current command lists sent messages.
+    let (mut in_responses, mut sends) = (false, false);
     for (index, line) in text.lines().enumerate() {
         let trimmed = line.trim();
-        if in_orders {
-            in_orders = trimmed != "]";
+        if in_responses {
+            in_responses = trimmed != "]";
             continue;
         }
         let Some((from, to, whole)) = message(line) else {
@@ -80,7 +83,7 @@ pub fn read(text: &str) -> Result<Execution, Unreadable> {
             sends = trimmed.starts_with("send-snapshot");
             continue;
         };
-        in_orders = whole.ends_with('[');
+        in_responses = whole.ends_with('[');
         let (host, other) = match (&mut mode, to.ends_with("Thread")) {
             (Mode::Receives, true) => {
                 let host = format!("{from}.{to}");
@@ -121,7 +124,7 @@ impl Trace {
         self.step(host, known, text, line).map(|_| ())
     }
 
-    /// All that is sent together is one step.
+    /// Records a send. Messages that are sent together share one step.
     fn send(
         &mut self,
         host: &str,
@@ -144,7 +147,8 @@ impl Trace {
         Ok(())
     }
 
-    /// The next step of a host, which learns what a message knew.
+    /// Adds a step on `host`, merging in the clock of the received message, if any. Returns its
+    /// index.
     fn step(
         &mut self,
         host: &str,
@@ -160,7 +164,7 @@ impl Trace {
         let own = clock.entry(host.to_string()).or_default();
         *own =
             own.checked_add(1).ok_or_else(|| Unreadable::new(line, "there are too many steps"))?;
-        // The clock is kept with the event, and with each message that it sends.
+        // The clock is stored twice: with the event, and with the message that it sends.
         self.meter.add(2 * (event_bytes(clock.len()) + text.len()), line)?;
         self.entries.push(Entry { line, host: host.to_string(), clock: clock.clone(), text });
         if self.clocks.len() > NODES_MAX {
@@ -171,7 +175,7 @@ impl Trace {
     }
 }
 
-/// The kind of a message.
+/// The type of a message, such as `MsgVote`.
 fn kind(whole: &str) -> &str {
     whole.split_whitespace().nth(1).unwrap_or_default()
 }
@@ -181,7 +185,7 @@ mod tests {
     use super::super::{Options, causal};
 
     #[test]
-    fn messages_order_what_they_connect() {
+    fn a_send_happens_before_its_receive() {
         let trace = "campaign 1\n----\nok\n\nstabilize\n----\n\
             > 1 handling Ready\n  Ready MustSync=true:\n  Messages:\n\
             \x20 1->2 MsgVote Term:1 Log:1/2\n  1->3 MsgVote Term:1 Log:1/2\n  INFO 1 waits\n\
@@ -201,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_disk_that_works_beside_its_node() {
+    fn a_storage_thread_is_a_separate_host() {
         let trace = "add-nodes 1 voters=(1) index=2\n----\nok\n\nstabilize\n----\n\
             > 1 handling Ready\n  Messages:\n\
             \x20 1->AppendThread MsgStorageAppend Term:0 Log:0/0 Responses:[\n\
@@ -222,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn a_trace_without_messages_is_one() {
+    fn a_trace_without_messages_is_accepted() {
         let alone =
             "add-nodes 1 voters=(1) index=3\n----\nINFO newRaft 1\n\ncampaign 1\n----\nok\n";
         assert_eq!(causal(alone, &Options::default()).unwrap().events, 0);

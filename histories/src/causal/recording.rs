@@ -1,6 +1,6 @@
-//! A log with vector clocks as a recording (`docs/trace.md`), so that the page can show it: a
-//! node for each host, a message for each edge between hosts. The log knows no common time, so
-//! time is Lamport's: an event stands as late as the longest chain of events before it.
+//! Converts a log with vector clocks to a recording (`docs/trace.md`) that the page can show. Each
+//! host becomes a node, and each edge between hosts becomes a message. The log has no shared clock,
+//! so events are placed by their Lamport timestamps.
 
 use super::log::Execution;
 use super::order::{EventId, Order};
@@ -8,16 +8,16 @@ use crate::formats::Unreadable;
 use serde_json::{Value, json};
 use std::fmt::Write;
 
-/// One step of Lamport's clock, virtual µs.
+/// The length of one Lamport clock tick, in virtual microseconds.
 const STEP_US: u64 = 30_000;
 
-/// As many nodes as a recording may have.
+/// The maximum number of nodes in a recording.
 const HOSTS_MAX: usize = 2_000;
 
-/// Characters of an event's text.
+/// An event's text is truncated to this many characters.
 const TEXT_MAX: usize = 400;
 
-/// The lines of a recording.
+/// Writes the lines of a recording.
 struct Writer<'a> {
     order: &'a Order<'a>,
     out: String,
@@ -25,24 +25,24 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// Writes an event; its number.
+    /// Writes an event and returns its id.
     fn event(&mut self, time_us: u64, kind: &str, node: &str, more: Value) -> u64 {
         let id = self.next;
         let mut line = json!({"id": id, "t": time_us, "kind": kind, "node": node});
         if let (Value::Object(line), Value::Object(more)) = (&mut line, more) {
             line.extend(more);
         }
-        // Writing to a text cannot fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(self.out, "{line}");
         self.next += 1;
         id
     }
 }
 
-/// The recording of an execution.
+/// Converts an execution to a recording.
 ///
 /// # Errors
-/// If it has more hosts than a recording may have nodes.
+/// Fails if the execution has more hosts than a recording allows.
 pub fn recording(
     execution: &Execution,
     order: &Order,
@@ -58,14 +58,14 @@ pub fn recording(
         order.events.iter().map(|events| vec![Vec::new(); events.len()]).collect();
     let mut leaving = arriving.clone();
     for (from, to) in order.edges() {
-        arriving[to.host][to.place].push(from);
-        leaving[from.host][from.place].push(to);
+        arriving[to.host][to.index].push(from);
+        leaving[from.host][from.index].push(to);
     }
-    let time_us = |event: EventId| times[event.host][event.place] * STEP_US;
-    let mut inside: Vec<EventId> = (0..order.hosts.len())
-        .flat_map(|host| (0..order.events[host].len()).map(move |place| EventId { host, place }))
+    let time_us = |event: EventId| times[event.host][event.index] * STEP_US;
+    let mut by_time: Vec<EventId> = (0..order.hosts.len())
+        .flat_map(|host| (0..order.events[host].len()).map(move |index| EventId { host, index }))
         .collect();
-    inside.sort_by_key(|&event| (time_us(event), order.events[event.host][event.place].line));
+    by_time.sort_by_key(|&event| (time_us(event), order.events[event.host][event.index].line));
 
     let mut writer =
         Writer { order, out: format!("{}\n", header(execution, order, about)), next: 0 };
@@ -73,23 +73,23 @@ pub fn recording(
         let now = json!({"nodes": [{"node": host, "status": "up"}]});
         writer.event(0, "face", host, json!({"name": "host", "status": "up", "now": now}));
     }
-    // Of each event the numbers of its sendings, in the order of `leaving`.
+    // For each event, the ids of its sends, in the order of `leaving`.
     let mut sent: Vec<Vec<Vec<u64>>> =
         order.events.iter().map(|events| vec![Vec::new(); events.len()]).collect();
-    for &event in &inside {
-        let causes: Vec<(EventId, u64)> = arriving[event.host][event.place]
+    for &event in &by_time {
+        let causes: Vec<(EventId, u64)> = arriving[event.host][event.index]
             .iter()
             .filter_map(|&from| {
-                let nth = leaving[from.host][from.place].iter().position(|&to| to == event)?;
-                Some((from, *sent[from.host][from.place].get(nth)?))
+                let nth = leaving[from.host][from.index].iter().position(|&to| to == event)?;
+                Some((from, *sent[from.host][from.index].get(nth)?))
             })
             .collect();
         writer.step(event, time_us(event), &causes);
         let ends: Vec<(EventId, u64)> =
-            leaving[event.host][event.place].iter().map(|&to| (to, time_us(to))).collect();
-        sent[event.host][event.place] = writer.send(event, time_us(event), &ends);
+            leaving[event.host][event.index].iter().map(|&to| (to, time_us(to))).collect();
+        sent[event.host][event.index] = writer.send(event, time_us(event), &ends);
     }
-    let end_us = inside.last().map_or(0, |&last| time_us(last)) + STEP_US;
+    let end_us = by_time.last().map_or(0, |&last| time_us(last)) + STEP_US;
     let _ = writeln!(writer.out, "{}", json!({"end": end_us}));
     Ok(writer.out)
 }
@@ -113,7 +113,7 @@ fn header(execution: &Execution, order: &Order, about: &[String]) -> Value {
 }
 
 impl Writer<'_> {
-    /// What begins an event's step, and what the log says of it.
+    /// Writes the receives that trigger an event, then a mark with the event's text and clock.
     fn step(&mut self, event: EventId, time_us: u64, causes: &[(EventId, u64)]) {
         let order = self.order;
         let host = order.hosts[event.host];
@@ -129,7 +129,7 @@ impl Writer<'_> {
         if causes.is_empty() {
             self.event(time_us, "told", host, json!({}));
         }
-        let entry = order.events[event.host][event.place];
+        let entry = order.events[event.host][event.index];
         let text: String = entry.text.trim().chars().take(TEXT_MAX).collect();
         let clock: Vec<String> =
             entry.clock.iter().map(|(host, count)| format!("{host} {count}")).collect();
@@ -143,7 +143,7 @@ impl Writer<'_> {
         self.event(time_us, "mark", host, json!({"name": "event", "text": text, "now": now}));
     }
 
-    /// The messages that leave in an event's step; their numbers.
+    /// Writes an event's outgoing messages and returns their ids.
     fn send(&mut self, event: EventId, time_us: u64, ends: &[(EventId, u64)]) -> Vec<u64> {
         let order = self.order;
         let host = order.hosts[event.host];

@@ -1,9 +1,9 @@
-//! Logs as ShiViz reads them, and what it does not say of them.
+//! Tests that logs are read as ShiViz reads them, and that problems it ignores are reported.
 
 use super::{Options, Report, causal};
 use crate::formats::Unreadable;
 
-/// Two hosts, a message each way, then both go on.
+/// Two hosts exchange one message each way, and then continue independently.
 const LOG: &str = "\
 begin
 a {\"a\": 1, \"b\": 0}
@@ -18,7 +18,7 @@ b {\"a\":1,\"b\":3}
 ";
 
 #[track_caller]
-fn told(text: &str, options: &Options) -> Report {
+fn report_of(text: &str, options: &Options) -> Report {
     causal(text, options).unwrap()
 }
 
@@ -32,13 +32,13 @@ fn asking(a: &str, b: &str) -> Options {
 }
 
 #[test]
-fn shiviz_default_and_its_numbers() {
-    let report = told(LOG, &Options::default());
+fn the_default_shiviz_layout_gives_the_right_counts_and_relations() {
+    let report = report_of(LOG, &Options::default());
     let hosts: Vec<_> = report.hosts.iter().map(|it| (it.name.as_str(), it.events)).collect();
     assert_eq!((report.events, hosts), (5, vec![("a", 2), ("b", 3)]));
     assert_eq!((report.edges, report.pairs, report.concurrent), (2, 10, 1));
     assert!(report.warnings.is_empty() && report.unmatched_lines == 0);
-    let relation = |a, b| told(LOG, &asking(a, b)).relation.unwrap().relation;
+    let relation = |a, b| report_of(LOG, &asking(a, b)).relation.unwrap().relation;
     assert_eq!(relation("a#1", "b#3"), "before");
     assert_eq!(relation("a#2", "b#1"), "after");
     assert_eq!(relation("a#2", "b#3"), "concurrent");
@@ -46,13 +46,13 @@ fn shiviz_default_and_its_numbers() {
 }
 
 #[test]
-fn an_edge_is_drawn_from_the_nearest_only() {
-    // c hears of a through b: one edge, from b.
+fn transitive_edges_are_not_drawn() {
+    // c learns of a through b, so c has only one incoming edge, from b.
     let log = "x\na {\"a\":1}\nx\nb {\"a\":1,\"b\":1}\nx\nc {\"a\":1,\"b\":1,\"c\":1}\n";
-    assert_eq!(told(log, &Options::default()).edges, 2);
-    // Clocks that do not say what b knew: ShiViz draws the same two, and so is it told.
+    assert_eq!(report_of(log, &Options::default()).edges, 2);
+    // If c's clock omits what b knew, the same two edges are drawn, and there is a warning.
     let lost = log.replace("c {\"a\":1,", "c {");
-    let report = told(&lost, &Options::default());
+    let report = report_of(&lost, &Options::default());
     assert_eq!((report.edges, report.concurrent, report.warnings_total), (2, 0, 1));
     let warning = &report.warnings[0];
     assert_eq!(warning.line, 6);
@@ -73,12 +73,12 @@ fn a_file_carries_its_parser_and_its_delimiter() {
         a now {\"a\":2} y\r\n\
         == two ==\r\n\
         c now {\\\"c\\\":1} z\r\n";
-    let report = told(file, &Options::default());
+    let report = report_of(file, &Options::default());
     assert_eq!((report.execution.as_str(), report.events, report.unmatched_lines), ("one", 2, 1));
     assert_eq!(report.executions, ["one", "two"]);
     assert_eq!((report.warnings[0].line, report.warnings_total), (5, 1));
     let two = Options { execution: Some("two".to_string()), ..Options::default() };
-    assert_eq!(told(file, &two).events, 1);
+    assert_eq!(report_of(file, &two).events, 1);
     let again = file.replace("two", "one");
     unreadable(&again, 7, "two executions have the label \"one\", but labels must be unique");
     let wrong = file.replace("=+ (?", "=+ ((?");
@@ -86,14 +86,14 @@ fn a_file_carries_its_parser_and_its_delimiter() {
 }
 
 #[test]
-fn options_stand_in_for_the_first_lines() {
+fn options_can_replace_the_header_lines() {
     let options = Options {
         parser: Some(r"(?<host>\w+) (?<clock>{.*}) (?<event>.*)".to_string()),
         delimiter: Some("^---$".to_string()),
         ..Options::default()
     };
     let log = "\n a {\"a\":1} x\n---\nb {\"b\":1} y\n---\n\n";
-    let report = told(log, &options);
+    let report = report_of(log, &options);
     assert_eq!(report.executions, ["", "1"]);
     assert_eq!(report.events, 1);
     let bare = Options { parser: Some("(?<host>.)(?<clock>.)".to_string()), ..options };
@@ -102,7 +102,7 @@ fn options_stand_in_for_the_first_lines() {
 }
 
 #[test]
-fn what_is_wrong_is_named_with_host_and_line() {
+fn errors_report_their_host_and_line() {
     let swap = |from: &str, to: &str| LOG.replacen(from, to, 1);
     unreadable("", 1, "the log is empty");
     unreadable("a\nb\n", 1, "the parser matches nothing in this log; check its regular expression");
@@ -159,7 +159,7 @@ fn govector_writes_each_clock_before_its_event() {
         log.replace("a {", "1700000000000000000 a {").replace("b {", "1700000000000000001 b {");
     let appended = format!(" \n=== Execution #Mon Feb  3 10:20:30 UTC 2031  ===\n{log}");
     for text in [log, &stamped, &appended, &log.replace('\n', "\r")] {
-        let report = told(text, &asking("a#1", "b#1"));
+        let report = report_of(text, &asking("a#1", "b#1"));
         assert_eq!((report.events, report.edges, report.warnings_total), (2, 1, 0), "{text}");
         assert_eq!(report.relation.unwrap().b.text, "hears");
     }
@@ -178,7 +178,7 @@ fn a_clock_that_the_parser_skips_is_an_error() {
 fn with_the_users_parser_a_skipped_clock_gets_a_warning() {
     let log = "> starts\na {\"a\":1}\n> listensa {\"a\":1}\n> is ready\nb {\"b\":1}\n";
     let parser = Some(r"> (?<event>.*)\n(?<host>\S*) (?<clock>{.*})".to_string());
-    let report = told(log, &Options { parser, ..Options::default() });
+    let report = report_of(log, &Options { parser, ..Options::default() });
     assert_eq!((report.events, report.warnings_total, report.warnings[0].line), (2, 1, 3));
     assert!(report.warnings[0].reason.contains("its event is left out"));
 }
@@ -201,7 +201,7 @@ fn an_unrecognised_line_is_refused_unless_the_user_gives_the_parser() {
         let (cause, parser) = wrong.reason.split_once("--parser ").unwrap();
         assert!(cause.contains("not part of any event"), "{cause}");
         let parser = Some(parser.trim_matches('\'').to_string());
-        let report = told(&text, &Options { parser, ..Options::default() });
+        let report = report_of(&text, &Options { parser, ..Options::default() });
         assert_eq!((report.hosts.len(), report.warnings_total), (2, 1), "{text}");
     }
 }
@@ -218,11 +218,11 @@ fn concatenated_govector_logs_keep_their_executions() {
             + &run("b {\"b\":1}\nidles");
         let time = if stamp.is_empty() { "" } else { r"(?<timestamp>\d+) " };
         for text in [format!("{time}{GOVECTOR_HEADER}\n\n{log}"), log] {
-            let report = told(&text, &Options::default());
+            let report = report_of(&text, &Options::default());
             assert_eq!(report.executions, ["1", "2"], "{text}");
             assert_eq!((report.events, report.edges, report.warnings_total), (2, 1, 0), "{text}");
             let second = Options { execution: Some("2".to_string()), ..Options::default() };
-            assert_eq!(told(&text, &second).edges, 0);
+            assert_eq!(report_of(&text, &second).edges, 0);
         }
     }
 }
@@ -230,15 +230,16 @@ fn concatenated_govector_logs_keep_their_executions() {
 #[test]
 fn separators_need_no_delimiter_and_are_not_confused_with_events() {
     let two = format!("=== calm ===\n{LOG}\n=== storm ===\n{LOG}");
-    assert_eq!(told(&two, &Options::default()).executions, ["calm", "storm"]);
-    let report = told(&LOG.replace("answer", "=== answer ==="), &Options::default());
+    assert_eq!(report_of(&two, &Options::default()).executions, ["calm", "storm"]);
+    let report = report_of(&LOG.replace("answer", "=== answer ==="), &Options::default());
     assert_eq!((report.executions.len(), report.events), (1, 5));
 }
 
 #[test]
 fn a_given_delimiter_keeps_the_parser_of_the_first_line() {
     let log = format!("{GOVECTOR_HEADER}\n\na {{\"a\":1}}\nx\n---\na {{\"a\":1}}\ny\n");
-    let report = told(&log, &Options { delimiter: Some("^---$".into()), ..Options::default() });
+    let report =
+        report_of(&log, &Options { delimiter: Some("^---$".into()), ..Options::default() });
     assert_eq!((report.executions.len(), report.warnings_total), (2, 0));
 }
 
@@ -248,7 +249,7 @@ fn trailing_spaces_do_not_matter_in_a_log_with_a_header() {
     let own =
         "(?<host>\\w+) (?<clock>{.*}) (?<event>\\w+)\n-- (?<trace>\\w+)\n-- one\na {\"a\":1} x\n";
     for text in [&govector, own] {
-        let report = told(&text.replace('\n', "  \n"), &Options::default());
+        let report = report_of(&text.replace('\n', "  \n"), &Options::default());
         assert_eq!((report.events, report.warnings_total), (1, 0), "{text}");
     }
 }

@@ -1,6 +1,6 @@
-//! An operation as Jepsen prints it: `PROCESS :TYPE :F VALUE [ERROR]`, with tabs or other white
-//! space between. Lines of history.txt are so, and, behind a head, those of the console. The error
-//! is not quoted, so it may continue on the following lines.
+//! Reads operations as Jepsen prints them: `PROCESS :TYPE :F VALUE [ERROR]`, separated by tabs or
+//! other white space. The lines of history.txt have this form, and so do console lines after their
+//! log prefix. The error is not quoted, so it may continue on the following lines.
 
 use super::jepsen::needs_value;
 use super::{Entry, Event, Fault, Kind, Place, Reading, Unreadable, edn};
@@ -8,12 +8,12 @@ use crate::limits;
 use crate::text::without_colours;
 use crate::value::Value;
 
-/// One operation, read.
+/// One parsed line.
 pub struct Row {
     pub entry: Entry,
-    /// Whether it states an error.
+    /// Whether the line includes an error.
     pub has_error: bool,
-    /// Whether the following lines may belong to it.
+    /// Whether the following lines may continue this one.
     pub may_continue: bool,
 }
 
@@ -32,7 +32,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Whether a line begins as such an operation does.
+/// Whether a line starts with a process and an operation type.
 pub fn looks_so(line: &str) -> bool {
     let mut columns = line.split_whitespace();
     let process = columns.next().unwrap_or_default();
@@ -40,7 +40,7 @@ pub fn looks_so(line: &str) -> bool {
     kind.is_some() && (process.starts_with(':') || process.bytes().all(|it| it.is_ascii_digit()))
 }
 
-/// Whether a line seems meant as an operation, even a damaged one. Such a line is never skipped.
+/// Whether a line looks like an operation, even a malformed one. Such a line is never skipped.
 pub fn resembles(line: &str) -> bool {
     let mut columns = line.split_whitespace();
     let mut column = || columns.next().unwrap_or_default();
@@ -54,7 +54,7 @@ pub fn resembles(line: &str) -> bool {
     is_kind || lacks_colon || kind.starts_with(':') && function.starts_with(':')
 }
 
-/// What a line says. It is counted against the limits of the reading, but not added to it.
+/// Parses a line. It counts towards the memory limit of `reading`, but is not added to it.
 pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unreadable> {
     limits::check_record(line.len(), place.line)?;
     let wrong = |what: String| Unreadable::new(place.line, what);
@@ -62,8 +62,8 @@ pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unrea
     let mut column = |what: &str| {
         let line = rest.trim_start();
         let end = line.find(char::is_whitespace).unwrap_or(line.len());
-        let (column, behind) = line.split_at(end);
-        rest = behind;
+        let (column, after) = line.split_at(end);
+        rest = after;
         if column.is_empty() { Err(wrong(format!("{what} is missing"))) } else { Ok(column) }
     };
     let process = column("the process")?;
@@ -76,7 +76,7 @@ pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unrea
     let is_bare = rest.trim().is_empty();
     let value = if is_bare { Ok((Value::Nil, "")) } else { edn::first_value(rest) };
     if let Some(process) = process.strip_prefix(':') {
-        // What a nemesis did may be told in any words.
+        // The value of a nemesis operation may be free text.
         let may_continue = value.as_ref().map_or(true, |(_, error)| is_open_ended(error));
         let value = value.map_or_else(|_| Value::Text(rest.trim().to_string()), |(value, _)| value);
         reading.meter.event([&value], place.line)?;
@@ -95,7 +95,7 @@ pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unrea
     if has_more && !failed && !error.starts_with('\t') && !error.trim_start().starts_with(':') {
         return Err(wrong(format!("unexpected {:?} after the value {value}", error.trim())));
     }
-    // In old logs the reason for a failure stands where the value would be.
+    // Old logs put the reason for a failure in the value column.
     let is_reason = failed && matches!(value, Value::Keyword(_) | Value::Symbol(_));
     let value = if is_reason { Value::Nil } else { value };
     reading.meter.event([&value], place.line)?;
@@ -107,7 +107,7 @@ pub fn row(line: &str, place: Place, reading: &mut Reading) -> Result<Row, Unrea
     })
 }
 
-/// Whether an error may go on in the next line: a keyword or a closed collection cannot.
+/// Whether an error may continue on the next line. A keyword or a closed collection cannot.
 fn is_open_ended(error: &str) -> bool {
     let error = error.trim();
     let count = |brackets: [char; 2]| error.matches(brackets).count();

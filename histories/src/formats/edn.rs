@@ -1,6 +1,6 @@
-//! As much of EDN as histories are written in, and what Clojure prints beyond it: vars, regular
-//! expressions, metadata and namespaced maps. Its own parser, because tagged records of unknown
-//! types have to be tolerated and lines be known.
+//! Parses the subset of EDN that histories use, and Clojure's extensions to it: vars, regular
+//! expressions, metadata and namespaced maps. A custom parser is needed to accept tagged records of
+//! unknown types and to track line numbers.
 
 mod atoms;
 
@@ -9,7 +9,7 @@ use crate::limits;
 use crate::value::Value;
 use atoms::atom;
 
-/// Whether a line begins as a record or a sequence of records does.
+/// Whether a line starts like an EDN record or a sequence of records.
 pub fn looks_so(line: &str) -> bool {
     match line.strip_prefix(['[', '(']).map(str::trim_start) {
         Some(rest) => {
@@ -18,7 +18,7 @@ pub fn looks_so(line: &str) -> bool {
                 || rest.starts_with(['{', '[', '#', ';', ']', ')'])
                 || second.starts_with(':')
         }
-        // A shell's prompt may be `# `.
+        // A line that starts with `# ` is probably a shell prompt.
         None => line.starts_with(['{', '#']) && !line.starts_with("# "),
     }
 }
@@ -35,18 +35,18 @@ pub fn records(text: &str) -> impl Iterator<Item = Record> {
     })
 }
 
-/// The value that a text begins with, and what follows it.
+/// Parses the first value in a text, and returns it with the remaining text.
 pub fn first_value(text: &str) -> Result<(Value, &str), Unreadable> {
     let mut reader = Reader::new(text);
     Ok((reader.value()?, reader.rest))
 }
 
-/// The value that a text consists of, if it is exactly one.
+/// Parses a text that holds exactly one value.
 pub fn whole_value(text: &str) -> Option<Value> {
     first_value(text).ok().filter(|(_, rest)| rest.trim().is_empty()).map(|(value, _)| value)
 }
 
-/// The sequence around all records: its closing bracket, and the line in which it begins.
+/// The sequence that encloses the records, if any: its closing bracket and its first line.
 type Sequence = Option<(char, usize)>;
 
 #[derive(Clone)]
@@ -54,7 +54,8 @@ struct Reader<'a> {
     rest: &'a str,
     line: usize,
     depth: usize,
-    /// Values read of the current record, and the length of `rest` where that began.
+    /// The number of values read in the current record. `start` is the length of `rest` at its
+    /// start.
     count: usize,
     start: usize,
 }
@@ -104,7 +105,8 @@ impl<'a> Reader<'a> {
         limits::check_record(self.start - self.rest.len(), self.line)
     }
 
-    /// Whether a `[process type f value]` begins here, not a vector of those.
+    /// Whether the next vector is a single `[process type f value]`, rather than a vector of
+    /// records.
     fn is_at_event(&self) -> Result<bool, Unreadable> {
         let mut ahead = self.clone();
         ahead.take();
@@ -123,7 +125,7 @@ impl<'a> Reader<'a> {
         Some(next)
     }
 
-    /// Passes over white space, commas, comments and discarded values.
+    /// Skips white space, commas, comments and values discarded with `#_`.
     fn skip(&mut self) -> Result<(), Unreadable> {
         loop {
             match self.rest.as_bytes() {
@@ -163,7 +165,7 @@ impl<'a> Reader<'a> {
             Some('"') => self.string(),
             Some('#') => self.dispatch(),
             Some('^') => {
-                // Metadata does not count when values are compared.
+                // Drop the metadata, because it does not affect equality.
                 self.take();
                 self.value()?;
                 self.value()
@@ -177,7 +179,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What begins with `#`.
+    /// Parses a form that starts with `#`.
     fn dispatch(&mut self) -> Result<Value, Unreadable> {
         self.take();
         if self.rest.starts_with('{') {
@@ -210,7 +212,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// `#<Class text>`, as Clojure printed Java objects before version 1.7.
+    /// Parses `#<Class text>`, which is how Clojure printed Java objects before version 1.7.
     fn object(&mut self) -> Result<Value, Unreadable> {
         let mut depth = 0;
         let end = self.rest.find(|it| {
@@ -225,7 +227,7 @@ impl<'a> Reader<'a> {
         Ok(Value::Symbol(format!("#{object}")))
     }
 
-    /// `\a`, `\newline`, `\u0041`.
+    /// Parses a character literal such as `\a`, `\newline` or `\u0041`.
     fn character(&mut self) -> Result<Value, Unreadable> {
         self.take();
         let Some(first) = self.take() else {
@@ -318,7 +320,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What follows `\u`: a character, or the two halves of a surrogate pair.
+    /// Parses the digits after `\u`, and the second half of a surrogate pair if one follows.
     fn unicode_escape(&mut self, string: &mut String) -> Result<(), Unreadable> {
         let unit = |text: &str| u16::from_str_radix(text.get(..4)?, 16).ok();
         let Some(first) = unit(self.rest) else {
@@ -331,7 +333,8 @@ impl<'a> Reader<'a> {
                 self.rest = &self.rest[6 * (character.len_utf16() - 1)..];
                 string.push(character);
             }
-            // Java strings may hold half a pair. Rust's may not, so it stays escaped.
+            // Java strings may hold an unpaired surrogate but Rust strings may not, so keep it
+            // escaped.
             _ => string.push_str(&format!("\\u{first:04x}")),
         }
         Ok(())

@@ -1,28 +1,28 @@
-//! The console output or `jepsen.log` of a Jepsen or Maelstrom test. The oldest form, that of the
-//! etcd test, is `INFO  jepsen.util - PROCESS :TYPE :F VALUE`; later versions write another head,
-//! and log much besides operations.
+//! Reads the console output or `jepsen.log` of a Jepsen or Maelstrom test. The oldest form, from
+//! the etcd test, is `INFO  jepsen.util - PROCESS :TYPE :F VALUE`. Later versions use a different
+//! line prefix (the "head") and log many other messages.
 
 use super::{Entry, Kind, Place, Reading, Unreadable, columns, time};
 use crate::models::Consistency;
 use crate::text::without_colours;
 
-/// What stands before an operation in the logs of the etcd test.
+/// The prefix of an operation in the logs of the etcd test.
 const ETCD_HEAD: &str = "jepsen.util - ";
 
-/// Levels of a log.
+/// The log levels.
 const LEVELS: [&str; 6] = ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "FATAL"];
 
-/// The type of an operation between the tabs that Jepsen prints around it.
+/// The operation types, with the tabs that Jepsen prints around them.
 const KINDS: [&str; 4] = ["\t:invoke\t", "\t:ok\t", "\t:fail\t", "\t:info\t"];
 
-/// The head of a line has at most this many words, and this many before its level.
+/// The maximum number of words in a line's prefix, and of words before its log level.
 const HEAD_WORDS: usize = 16;
 const WORDS_BEFORE_LEVEL: usize = 5;
 
-/// Bytes at the start of a log in which its command line is looked for.
+/// How many bytes at the start of a log are searched for the test's command line.
 const COMMAND_LINE_WITHIN: usize = 1 << 16;
 
-/// Whether a line begins as one of a log does: with a level, perhaps after a time or a CI's prefix.
+/// Whether a line starts with a log level, possibly after a timestamp or a CI prefix.
 pub fn looks_so(line: &str) -> bool {
     let line = without_colours(line);
     let mut words = line.split_whitespace().take(WORDS_BEFORE_LEVEL + 1);
@@ -41,14 +41,14 @@ pub fn has_operation(line: &str) -> bool {
         && operation(&without_colours(line)).is_some_and(columns::looks_so)
 }
 
-/// The consistency model on the command line that a log begins with, if it names exactly one.
+/// The consistency model given on the command line at the start of a log, if there is exactly one.
 pub fn asked_consistency(log: &str) -> Option<Consistency> {
     let start = &log[..log.floor_char_boundary(COMMAND_LINE_WITHIN)];
     let (_, rest) = start.split_once("--consistency-models")?;
     rest.trim_start_matches([' ', '=']).split_whitespace().next()?.parse().ok()
 }
 
-/// Where in its run a log is.
+/// The phase of the test run that the log has reached.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
     Running,
@@ -58,8 +58,8 @@ enum Phase {
     Analysing,
 }
 
-/// Reads a log; its places are lines. Messages that are no operations are passed over, with the
-/// lines that belong to them, and so is whatever a shell, the JVM or a client printed itself.
+/// Reads a log, identifying events by line number. Skips other log messages and their continuation
+/// lines, and any output from a shell, the JVM or a client.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     let (mut in_message, mut phase) = (true, Phase::Running);
     let mut foreign = Vec::new();
@@ -76,7 +76,7 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
         };
         let operation = match phase {
             Phase::Analysing => operation,
-            _ => operation.or_else(|| behind_other_output(&line)),
+            _ => operation.or_else(|| after_other_output(&line)),
         };
         if let Some(operation) = operation {
             if phase == Phase::Analysing {
@@ -88,7 +88,8 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
                 event.stamp = time::in_head(head);
                 let is_late = phase == Phase::Recovered && event.kind == Kind::Invoke;
                 event.is_final = is_late && reading.origin.is_maelstrom;
-                // Only the etcd test promises that a cas which fails without an error has compared.
+                // Only in the etcd test does a cas that fails without an error imply a failed
+                // comparison.
                 let is_failed_cas = event.kind == Kind::Fail && event.function == "cas";
                 event.is_refusal = is_failed_cas && !row.has_error && head.ends_with(ETCD_HEAD);
             }
@@ -125,30 +126,30 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     Ok(())
 }
 
-/// Whether a message shows that the test is one of Maelstrom's.
+/// Whether a log message identifies the test as a Maelstrom test.
 fn names_maelstrom(line: &str) -> bool {
     ["maelstrom.", "maelstrom test", " g-counter", " pn-counter"].iter().any(|it| line.contains(it))
 }
 
-/// The operation in a line that begins with what somebody printed without a line break.
-fn behind_other_output(line: &str) -> Option<&str> {
+/// Finds an operation that shares its line with earlier output that did not end in a line break.
+fn after_other_output(line: &str) -> Option<&str> {
     let logger = line.find("jepsen.util").or_else(|| line.find("jepsen.print"))?;
     operation(&line[logger..]).filter(|it| columns::looks_so(it))
 }
 
-/// What a line says behind its head, if that seems meant as an operation.
+/// The text after a line's prefix, if it looks like an operation.
 fn operation(line: &str) -> Option<&str> {
     let mut rest = line.trim_start();
     for _ in 0..HEAD_WORDS {
-        let (word, behind) = rest.split_once(char::is_whitespace)?;
-        rest = behind.trim_start();
-        // A head ends with the logger's name or the thread's, and perhaps a colon or a dash.
+        let (word, after) = rest.split_once(char::is_whitespace)?;
+        rest = after.trim_start();
+        // The prefix ends with the logger or thread name, possibly followed by a colon or a dash.
         let ends_head = word == "-"
             || word.ends_with([':', ']'])
             || word.starts_with("jepsen.")
             || LEVELS.contains(&word);
         let is_printer = word.starts_with("jepsen.util") || word.starts_with("jepsen.print");
-        // What Jepsen's own printer logs is an operation even if it is cut off.
+        // A line from Jepsen's operation logger counts as an operation even if it is truncated.
         let has_type = rest.split_whitespace().nth(1).is_some_and(|it| it.starts_with(':'));
         let is_printed =
             is_printer && has_type && rest.starts_with(|it: char| it == ':' || it.is_ascii_digit());

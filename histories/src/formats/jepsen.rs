@@ -1,4 +1,5 @@
-//! Jepsen's operations: maps with :process, :type, :f and :value, or vectors of these four.
+//! Reads Jepsen's operations: maps with :process, :type, :f and :value, or vectors of those four
+//! values.
 
 mod fields;
 
@@ -9,10 +10,10 @@ use crate::value::Value;
 use fields::Fields;
 pub use fields::needs_value;
 
-/// The fields of a record that matter, before its process is known.
+/// The relevant fields of a record, before its process has been resolved.
 struct Draft {
     process: Option<Value>,
-    /// The kind, or why there is none.
+    /// The parsed `:type`, or an error message if it is missing or invalid.
     kind: Result<Kind, Box<str>>,
     function: Option<Box<str>>,
     key: Option<Value>,
@@ -23,20 +24,20 @@ struct Draft {
     rebalances: Option<Box<Value>>,
 }
 
-/// What a record says about its time.
+/// The timestamp of a record.
 #[derive(Clone, Copy)]
 enum Time {
     None,
-    /// Nanoseconds, unless the file has fractions.
+    /// An integer: nanoseconds, or seconds if other timestamps in the file have fractions.
     Whole(i64),
     /// Seconds.
     Fraction(f64),
-    /// Nanoseconds of a date or a time of day.
+    /// A date or a time of day, converted to nanoseconds.
     Clock(i64),
 }
 
-/// Reads records. Their places are their lines, or where several begin in one line their indexes,
-/// those of faults counted, too.
+/// Reads records. They are identified by line number or, if any line starts several records, by
+/// record index. Fault records count towards the index.
 pub fn read(
     records: impl Iterator<Item = Record>,
     reading: &mut Reading,
@@ -66,7 +67,7 @@ pub fn read(
     for (index, draft) in drafts.into_iter().enumerate() {
         let place = place(index);
         let wrong = |what: String| match place.unit {
-            // The line is said anyway.
+            // The error already includes the line number.
             Unit::Line => Unreadable::new(place.line, what),
             Unit::Record => Unreadable::new(place.line, format!("{place}: {what}")),
         };
@@ -92,7 +93,7 @@ fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, Strin
         Some(word) => Kind::of(word.trim()).ok_or_else(|| format!("unknown :type {word}").into()),
         None => Err("this record has no :type".into()),
     };
-    // Elle's examples leave out what they do not need.
+    // Elle's examples omit `:f`, so a list value implies a transaction.
     let function = match &function {
         Some(function) => function.word(),
         None => value.as_ref().and_then(Value::list).map(|_| "txn"),
@@ -111,7 +112,7 @@ fn draft(record: Value, line: usize, fields: &mut Fields) -> Result<Draft, Strin
 }
 
 impl Time {
-    /// Larger numbers are not seconds, even since 1970.
+    /// Larger numbers cannot be seconds, even as a Unix time.
     const SECONDS_MAX: f64 = 9e9;
 
     fn of(value: &Value) -> Result<Time, String> {
@@ -142,7 +143,7 @@ impl Time {
     }
 }
 
-/// What a record says.
+/// Converts a record to a client event or a fault.
 fn entry(
     draft: Draft,
     place: Place,
@@ -156,7 +157,7 @@ fn entry(
     let time = stamp.filter(|_| !matches!(time, Time::Clock(_))).and_then(|it| it.try_into().ok());
     let process = match processes.who(named.as_ref()) {
         Who::Client(process) => process,
-        // The nemesis and its like are no clients.
+        // The nemesis and similar processes are not clients.
         Who::Nemesis(process) => {
             let function = function.unwrap_or_default().to_string();
             let kind = kind.unwrap_or(Kind::Info);

@@ -1,4 +1,4 @@
-//! Records in JSON: an array of objects, or objects one after another.
+//! Reads JSON records from an array of objects or a stream of objects.
 
 mod values;
 
@@ -6,12 +6,12 @@ pub use values::parse;
 
 use super::{Record, Unreadable};
 
-/// Whether a text begins as JSON records do: a brace and a quote, or a bracket before these.
+/// Whether a text starts like JSON records: `{"`, optionally preceded by `[`.
 pub fn looks_so(text: &str) -> bool {
     let text = text.trim_start();
     let text = text.strip_prefix('[').map_or(text, str::trim_start);
     if let Some(row) = text.strip_prefix('[') {
-        // Arrays of process, type, function and value.
+        // Each record may also be an array of process, type, function and value.
         return row.split(',').nth(1).is_some_and(|kind| kind.trim() == "\"invoke\"");
     }
     text.strip_prefix('{').is_some_and(|text| text.trim_start().starts_with('"'))
@@ -23,8 +23,7 @@ pub fn first_has(text: &str, fields: &[&str]) -> bool {
     first.is_some_and(|(_, record)| fields.iter().all(|name| record.get(name).is_some()))
 }
 
-/// The elements of an array, or the values one after another, each with the line in which it
-/// begins.
+/// Iterates over the elements of an array, or a stream of values, each with its first line.
 pub fn records(text: &str) -> impl Iterator<Item = Record> {
     let mut elements = Elements { rest: text, line: 1, state: State::Start };
     std::iter::from_fn(move || {
@@ -37,19 +36,19 @@ pub fn records(text: &str) -> impl Iterator<Item = Record> {
     })
 }
 
-/// Where in an array the reader stands.
+/// The reader's position relative to the enclosing array.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Start,
     /// There is no array around the values.
     Values,
-    /// In the array that begins in this line, before an element.
+    /// Before an element of the array that starts on the given line.
     Before(usize),
-    /// Behind an element.
-    Behind(usize),
+    /// After an element of the array that starts on the given line.
+    After(usize),
 }
 
-/// Splits a text into values without reading them.
+/// Splits a text into top-level values, so that they can be parsed one at a time.
 struct Elements<'a> {
     rest: &'a str,
     line: usize,
@@ -57,7 +56,7 @@ struct Elements<'a> {
 }
 
 impl Elements<'_> {
-    /// Passes over white space, then over this character if it stands there.
+    /// Skips white space, then consumes `wanted` if it comes next. Returns whether it did.
     fn pass(&mut self, wanted: Option<char>) -> bool {
         let rest = self.rest.trim_start();
         self.line += newlines(&self.rest[..self.rest.len() - rest.len()]);
@@ -73,7 +72,7 @@ impl Elements<'_> {
             self.state = if self.pass(Some('[')) { State::Before(line) } else { State::Values };
         }
         let mut wanted = false;
-        if let State::Behind(begin) = self.state {
+        if let State::After(begin) = self.state {
             self.state = State::Before(begin);
             wanted = self.pass(Some(','));
             if !wanted && !self.rest.is_empty() && !self.rest.starts_with(']') {
@@ -92,7 +91,7 @@ impl Elements<'_> {
                     "the collection that begins on line {begin} is never closed"
                 )));
             }
-            self.state = State::Behind(begin);
+            self.state = State::After(begin);
         }
         self.pass(None);
         (!self.rest.is_empty()).then(|| self.value())
@@ -116,24 +115,24 @@ fn newlines(text: &str) -> usize {
     text.bytes().filter(|&it| it == b'\n').count()
 }
 
-/// How many bytes the value takes that begins here; at least one.
+/// The length in bytes of the value at the start of `text`. It is at least 1.
 fn length(text: &str) -> usize {
     let (mut depth, mut in_string, mut escaped) = (0u32, false, false);
-    for (place, byte) in text.bytes().enumerate() {
+    for (offset, byte) in text.bytes().enumerate() {
         if in_string {
             in_string = escaped || byte != b'"';
             escaped = !escaped && byte == b'\\';
             if !in_string && depth == 0 {
-                return place + 1;
+                return offset + 1;
             }
             continue;
         }
         match byte {
             b'"' => in_string = true,
             b'[' | b'{' => depth += 1,
-            b']' | b'}' if depth <= 1 => return (place + usize::from(depth == 1)).max(1),
+            b']' | b'}' if depth <= 1 => return (offset + usize::from(depth == 1)).max(1),
             b']' | b'}' => depth -= 1,
-            b',' | b' ' | b'\t' | b'\r' | b'\n' if depth == 0 => return place.max(1),
+            b',' | b' ' | b'\t' | b'\r' | b'\n' if depth == 0 => return offset.max(1),
             _ => {}
         }
     }

@@ -1,6 +1,6 @@
-//! Messages of a Maelstrom network, a JSON object each: `{"src", "dest", "body"}`. What clients
-//! ask of nodes and are answered is the history; what nodes say to each other is passed over. A
-//! request stands where it was sent, a reply where it was received.
+//! Reads the messages of a Maelstrom network, each a JSON object `{"src", "dest", "body"}`. The
+//! history consists of the clients' requests and the replies to them. Messages between nodes are
+//! skipped. A request is ordered by when it was sent, and a reply by when it was received.
 
 mod bodies;
 
@@ -11,14 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The services that Maelstrom offers to nodes.
 const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
-/// Whether the first record of JSON is a message.
+/// Whether the first JSON record is a Maelstrom message.
 pub fn looks_so(text: &str) -> bool {
     json::first_has(text, &["src", "dest", "body"])
 }
 
 /// A message that may be from or to a client.
 struct Message {
-    /// Among all messages of the file.
+    /// The index among all messages in the file.
     index: usize,
     src: String,
     dest: String,
@@ -26,12 +26,12 @@ struct Message {
     body: Value,
 }
 
-/// Tells clients from servers.
+/// Distinguishes clients from servers.
 #[derive(Default)]
 struct Roles {
-    /// The nodes that `init` names.
+    /// The nodes listed in `init` messages.
     nodes: BTreeSet<String>,
-    /// Those who received a message that is not a reply.
+    /// The recipients of messages that are not replies.
     asked: BTreeSet<String>,
 }
 
@@ -40,7 +40,7 @@ impl Roles {
         is_numbered(name, 'n') || SERVICES.contains(&name) || self.nodes.contains(name)
     }
 
-    /// A client is called `c1`, `c2`, ..., or else only ever receives replies.
+    /// A client either has a name such as `c1` or only ever receives replies.
     fn is_client(&self, name: &str) -> bool {
         !self.is_server(name) && (is_numbered(name, 'c') || !self.asked.contains(name))
     }
@@ -50,7 +50,7 @@ fn is_numbered(name: &str, letter: char) -> bool {
     name.strip_prefix(letter).is_some_and(|number| number.parse::<u64>().is_ok())
 }
 
-/// Reads messages.
+/// Reads messages and adds the clients' operations to `reading`.
 pub fn read(
     records: impl Iterator<Item = Record>,
     reading: &mut Reading,
@@ -138,23 +138,24 @@ struct Request<'a> {
     is_repeated: bool,
 }
 
-/// Who waits for what.
+/// Matches replies to the clients' requests.
 #[derive(Default)]
 struct Clients<'a> {
-    /// By client and id of its message.
+    /// The requests, keyed by client and message id.
     requests: BTreeMap<(&'a str, &'a Value), Request<'a>>,
-    /// The process of a client that waits for nothing.
+    /// The process number of each client that is free to send another request.
     idle: BTreeMap<&'a str, u64>,
     processes: u64,
 }
 
-/// Whether a message belongs to what the test itself says to nodes at the beginning.
+/// Whether a message type belongs to the setup at the start of a test.
 fn is_setup(kind: &str) -> bool {
     matches!(kind, "init" | "topology" | "init_ok" | "topology_ok")
 }
 
 impl<'a> Clients<'a> {
-    /// A client that asks before it is answered goes on as another process, as in Jepsen.
+    /// Converts a request to an invocation. A client that sends a request while another is pending
+    /// continues as a new process, as in Jepsen.
     fn request(&mut self, message: &'a Message, place: Place) -> Result<Option<Event>, String> {
         let (client, kind, line) = (message.src.as_str(), message.kind()?, place.line);
         let mut request = Request { message, line, process: 0, reply: None, is_repeated: false };
@@ -186,7 +187,7 @@ impl<'a> Clients<'a> {
         Ok(Some(Event { name: Some(client.to_string()), ..event }))
     }
 
-    /// A client takes the first reply to a request and ignores further ones.
+    /// Converts a reply to a completion. Only the first reply to each request counts.
     fn reply(&mut self, message: &'a Message, place: Place) -> Result<Option<Event>, String> {
         let (client, kind, body) = (message.dest.as_str(), message.kind()?, &message.body);
         let id = message.id("in_reply_to");
@@ -204,7 +205,7 @@ impl<'a> Clients<'a> {
             return Ok(None);
         }
         if let Some(first) = request.reply {
-            if request.is_repeated && !bodies::say_the_same(first, body) {
+            if request.is_repeated && !bodies::same_content(first, body) {
                 return Err(format!(
                     "the {function} on line {line} was sent twice with the same msg_id and got \
                      two different replies; give each request its own msg_id"

@@ -4,13 +4,13 @@ use super::{Format, Reading, Unit, Unreadable, time};
 use crate::files::Part;
 use std::collections::BTreeMap;
 
-/// What orders the events of one file.
+/// How the events of one file are ordered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Order {
-    /// Their places in the file.
+    /// By their position in the file.
     #[default]
     File,
-    /// Their timestamps. They are sorted later, once they are paired into operations.
+    /// By their timestamps. They are sorted later, after being paired into operations.
     Time,
 }
 
@@ -19,7 +19,8 @@ pub fn read_parts(parts: &[Part], format: Format, order: Order) -> Result<Readin
     let mut all = Reading::default();
     let mut processes = BTreeMap::new();
     for (file, part) in parts.iter().enumerate() {
-        let mut reading = format.parse(part.text, all.meter).map_err(|error| part.place(error))?;
+        let mut reading =
+            format.parse(part.text, all.meter).map_err(|error| part.renumber(error))?;
         if parts.len() == 1 {
             reading.origin.inversion = time::first_inversion(&reading);
             return Ok(reading);
@@ -39,7 +40,7 @@ pub fn read_parts(parts: &[Part], format: Format, order: Order) -> Result<Readin
         }
         reading.origin.inversion = time::first_inversion(&reading);
         if order == Order::File || reading.origin.inversion.is_none() {
-            // Within a file its own order counts, even where its stamps jitter.
+            // Keep the order within each file, even where its timestamps jitter.
             let mut latest = None;
             for event in &mut reading.events {
                 latest = latest.max(event.stamp);

@@ -1,5 +1,5 @@
-//! Histories in the formats of other projects, read into events. What an event means to an
-//! object is decided in `models`, what is linearizable in the core.
+//! Parses other projects' history formats into events. The `models` module gives the events their
+//! meaning, and the consistency crate checks them.
 
 mod columns;
 mod edn;
@@ -26,7 +26,7 @@ use crate::text::{plain, without_colours};
 use happens_before_consistency::linear;
 use reading::Entry;
 
-/// How a history is written.
+/// The file format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
 pub enum Format {
@@ -45,7 +45,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// All of them.
+    /// All formats.
     pub const ALL: [Format; 6] = [
         Format::Etcd,
         Format::PorcupineKv,
@@ -55,7 +55,7 @@ impl Format {
         Format::Maelstrom,
     ];
 
-    /// Its name on the command line.
+    /// The name of the format on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Format::Etcd => "etcd",
@@ -67,8 +67,8 @@ impl Format {
         }
     }
 
-    /// The format that a text appears to have, judging by its first lines. An empty text is an
-    /// empty log, and anything unknown is taken for EDN.
+    /// Guesses the format of a text from its first lines. An empty text counts as an empty log, and
+    /// anything unrecognised as EDN.
     pub fn guess(text: &str) -> Format {
         let text = text.trim_start_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
         let start = plain(&text[..text.floor_char_boundary(GUESSED_BYTES)]);
@@ -95,15 +95,15 @@ impl Format {
         }
     }
 
-    /// What a text says.
+    /// Parses a history in this format.
     ///
     /// # Errors
-    /// If a record is not of this format.
+    /// Fails if a record is not valid in this format.
     pub fn read(self, text: &str) -> Result<Reading<linear::Value>, Unreadable> {
         self.parse(text, Meter::default()).map(Reading::into_core)
     }
 
-    /// Reads one file, after others that have used so much memory.
+    /// Parses one file. `meter` holds the memory already used by earlier files.
     fn parse(self, text: &str, meter: Meter) -> Result<Reading, Unreadable> {
         limits::check_input(text.len())?;
         let text = &*plain(text);
@@ -135,16 +135,16 @@ pub fn is_from_jepsen(text: &str) -> bool {
     }
 }
 
-/// How much of a text is looked at to guess its format.
+/// How many bytes are examined to guess the format.
 const GUESSED_BYTES: usize = 1 << 18;
 
-/// Lines that are looked at to tell Porcupine's maps from Jepsen's.
+/// How many lines are examined to distinguish Porcupine's maps from Jepsen's.
 const GUESSED_LINES: usize = 100;
 
-/// Whether a line is one of Porcupine's.
+/// Whether a line looks like an entry of Porcupine's key-value log.
 fn is_porcupine(line: &str) -> bool {
     line.contains(":key ") && [":get", ":put", ":append"].iter().any(|it| line.contains(it))
 }
 
-/// A record and the line in which it begins, or the reason why there is none.
+/// A parsed record with its first line, or a parse error.
 type Record = Result<(usize, crate::value::Value), Unreadable>;

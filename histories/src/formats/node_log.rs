@@ -1,14 +1,14 @@
-//! The log of a node written with Maelstrom's Go library. Among whatever else the node logs, it has
-//! `Received {c1 n0 {"type":...}}` and `Sent {"src":...}` for each message.
+//! Reads the log of a node that uses Maelstrom's Go library. Among the node's other output, the
+//! library logs each message as `Received {c1 n0 {"type":...}}` or `Sent {"src":...}`.
 
 use super::{Reading, Unreadable, json, maelstrom, time};
 use crate::value::Value;
 
 /// A message as it is logged.
 enum Logged<'a> {
-    /// All of it as JSON.
+    /// The whole message as JSON.
     Json(&'a str),
-    /// As Go prints a struct: source, destination, and the body with the closing brace.
+    /// A struct as Go prints it: the source, the destination, and the body plus the closing brace.
     Struct(&'a str, &'a str, &'a str),
 }
 
@@ -32,7 +32,7 @@ fn logged(line: &str) -> Option<Logged<'_>> {
     body.starts_with('{').then_some(Logged::Struct(src, dest, body))
 }
 
-/// Reads a log; its places are lines.
+/// Reads a node's log, identifying events by line number.
 pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     let messages = text.lines().enumerate().filter_map(|(index, line)| {
         let message = message(&logged(line)?, index + 1);

@@ -1,6 +1,7 @@
-//! Porcupine's `Operation` records in JSON: `ClientId`, `Input`, `Call`, `Output` and `Return`.
-//! Their times order them, not their lines. Input and output are those of etcd's robustness tests,
-//! of a key-value store as in Porcupine's own tests, or of one with versions as in MIT 6.5840.
+//! Reads Porcupine's `Operation` records in JSON: `ClientId`, `Input`, `Call`, `Output` and
+//! `Return`. They are ordered by time, not by line. Inputs and outputs may come from etcd's
+//! robustness tests, a key-value store as in Porcupine's own tests, or a versioned store as in MIT
+//! 6.5840.
 
 mod versioned;
 
@@ -9,7 +10,7 @@ use crate::models::Workload;
 use crate::value::Value;
 use std::collections::BTreeMap;
 
-/// Whether the first record of JSON is such an operation.
+/// Whether the first JSON record is a Porcupine operation.
 pub fn looks_so(text: &str) -> bool {
     json::first_has(text, &["Input", "Call"])
 }
@@ -21,7 +22,7 @@ struct Operation {
     function: String,
     key: Option<Value>,
     argument: Value,
-    /// How it ended, when, and with what; none if its outcome is unknown.
+    /// The outcome, return time and result, or `None` if the outcome is unknown.
     end: Option<(Kind, i64, Value)>,
     is_etcd: bool,
 }
@@ -41,8 +42,8 @@ pub fn read(text: &str, reading: &mut Reading) -> Result<(), Unreadable> {
     }
     operations.sort_by_key(|it| it.call);
     let place = Place::of_records(&lines);
-    // Each client's process, and when that is free again. A client may have several operations
-    // open, a process only one.
+    // Each client's current process, and the time at which it becomes free. A client may have
+    // several pending operations, but a process may have only one.
     let mut clients: BTreeMap<String, (u64, Option<i64>)> = BTreeMap::new();
     for (fresh, it) in (0..).zip(operations) {
         let (process, free_from) = clients.entry(it.client.clone()).or_insert((fresh, None));
@@ -104,7 +105,7 @@ fn is_set(value: &Value) -> bool {
     !matches!(value, Value::Nil | Value::Bool(false) | Value::Int(0)) && value.word() != Some("")
 }
 
-/// Whether an operation happened; none if its client never learned that.
+/// Whether an operation succeeded or failed, or `None` if its client never found out.
 fn outcome(output: &Value, returned: i64) -> Option<Kind> {
     let has = |name: &str| output.get(name).is_some_and(is_set);
     if returned == -1 || ["Error", "Unknown", "Persisted", "PartialResponse"].into_iter().any(has) {
@@ -116,7 +117,7 @@ fn outcome(output: &Value, returned: i64) -> Option<Kind> {
     }
 }
 
-/// Function, key and argument of an input with `Op`, `Key` and `Value`.
+/// Extracts the function, key and argument from an input with `Op`, `Key` and `Value`.
 fn key_value(input: &Value) -> Result<(String, Option<Value>, Value), String> {
     let unknown = || {
         format!(
@@ -139,7 +140,7 @@ fn key_value(input: &Value) -> Result<(String, Option<Value>, Value), String> {
     Ok((function, key, argument))
 }
 
-/// The result in an output that is `Value`, or the result itself.
+/// Extracts the result from an output, which is either an object with `Value` or a bare value.
 fn key_value_result(function: &str, argument: &Value, output: &Value) -> Result<Value, String> {
     only_fields(output, &["Value"])
         .map_err(|name| format!("the Output has the unknown field {name}"))?;
@@ -151,7 +152,7 @@ fn key_value_result(function: &str, argument: &Value, output: &Value) -> Result<
     }
 }
 
-/// Fails with the name of a field that is set and is not one of these.
+/// Fails with the name of the first field that is set but not in `known`.
 fn only_fields(record: &Value, known: &[&str]) -> Result<(), String> {
     let is_known = |name: &Value| known.iter().any(|it| it.eq_ignore_ascii_case(&name.name()));
     let mut fields = record.entries().unwrap_or_default().iter();

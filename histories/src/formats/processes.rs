@@ -1,28 +1,29 @@
-//! Who does what in a Jepsen history: clients go by numbers, mostly; a nemesis has a name; and
-//! some histories name nobody.
+//! Resolves the process of each record in a Jepsen history. Clients usually have numbers, a nemesis
+//! has a name, and some histories have no processes at all.
 
 use super::Kind;
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Operations that may run at once where no process is named: each reply is tried on all of them.
+/// The limit on pending operations in a history without processes, where each reply is compared
+/// with all of them.
 const UNNAMED_RUNNING_MAX: usize = 10_000;
 
-/// Who a record is about.
+/// The process that a record belongs to.
 pub enum Who {
-    /// A client, by its number.
+    /// A client, with its process number.
     Client(u64),
-    /// Somebody who does things to the system, by name.
+    /// A process that injects faults, with its name.
     Nemesis(String),
-    /// A client with a number below 0.
+    /// A negative process number, which is invalid.
     Negative,
-    /// Nobody is named in the whole history.
+    /// No record in the history has a process.
     Unnamed,
-    /// Nobody is named here.
+    /// This record has no valid process, although other records do.
     Missing,
 }
 
-/// An operation that runs, of nobody knows whom.
+/// A pending operation in a history without processes.
 struct Running {
     process: u64,
     function: String,
@@ -32,21 +33,21 @@ struct Running {
 /// The processes of a history.
 #[derive(Default)]
 pub struct Processes {
-    /// Numbers of clients that have names. A nemesis only tells what it does.
+    /// The numbers assigned to named clients. A name that only has `info` records is a nemesis.
     names: BTreeMap<String, u64>,
     /// Whether any record names a process.
     named: bool,
-    /// What each client has asked for last.
+    /// The function that each client last invoked.
     asked: BTreeMap<u64, String>,
-    /// A number that no process has.
+    /// The next unused process number.
     fresh: u64,
-    /// Of those that are nowhere named: what runs, and who is free.
+    /// For a history without processes: the pending operations, and the idle process numbers.
     running: Vec<Running>,
     free: BTreeSet<u64>,
 }
 
 impl Processes {
-    /// Of records with these processes, and whether each has a type other than `info`.
+    /// Collects the processes. Each item is a record's process and whether its type is not `info`.
     pub fn of<'a>(records: impl Iterator<Item = (Option<&'a Value>, bool)>) -> Processes {
         let mut it = Processes::default();
         let mut names: Vec<&str> = Vec::new();
@@ -69,7 +70,7 @@ impl Processes {
         it
     }
 
-    /// Who a process is.
+    /// Classifies the process field of a record.
     pub fn who(&self, process: Option<&Value>) -> Who {
         match process {
             Some(Value::Int(number)) => u64::try_from(*number).map_or(Who::Negative, Who::Client),
@@ -84,26 +85,27 @@ impl Processes {
         }
     }
 
-    /// What a client asks for, or is answered: who answers need not say it again.
-    pub fn function(&mut self, process: u64, said: Option<&str>) -> Option<String> {
-        if let Some(said) = said
-            && self.asked.get(&process).is_none_or(|asked| asked != said)
+    /// The function of a client's record. A completion that omits it inherits it from the
+    /// invocation.
+    pub fn function(&mut self, process: u64, given: Option<&str>) -> Option<String> {
+        if let Some(given) = given
+            && self.asked.get(&process).is_none_or(|asked| asked != given)
         {
-            self.asked.insert(process, said.to_string());
+            self.asked.insert(process, given.to_string());
         }
         self.asked.get(&process).cloned()
     }
 
-    /// A process for an event of which nobody says whose it is. What ends belongs to the first
-    /// that runs and asked for such a thing; what was never called has a process of its own.
+    /// Assigns a process to an event in a history without processes. A completion is matched with
+    /// the first pending invocation that fits it. If there is none, it gets a process of its own.
     pub fn unnamed(&mut self, kind: Kind, function: &str, value: &Value) -> Result<u64, String> {
         if kind != Kind::Invoke {
             let asked = |it: &Running| it.function == function;
-            let place =
+            let index =
                 self.running.iter().position(|it| asked(it) && it.value.is_completed_by(value));
-            let place = place.or_else(|| self.running.iter().position(asked));
-            if let Some(place) = place {
-                let process = self.running.remove(place).process;
+            let index = index.or_else(|| self.running.iter().position(asked));
+            if let Some(index) = index {
+                let process = self.running.remove(index).process;
                 if kind != Kind::Info {
                     self.free.insert(process);
                 }
@@ -127,7 +129,7 @@ impl Processes {
         Ok(process)
     }
 
-    /// What nobody said and was taken for true.
+    /// A note for the report if processes had to be inferred.
     pub fn assumed(&self) -> Option<String> {
         let words =
             "no process is named, so each reply is matched with the first call that it fits";

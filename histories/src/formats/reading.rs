@@ -1,4 +1,4 @@
-//! What the readers of all formats produce: events, faults, and where each stands in its file.
+//! The output of every format's reader: events, faults and their positions in the file.
 
 use super::time::Inversion;
 use crate::limits::Meter;
@@ -9,19 +9,19 @@ use happens_before_consistency::linear;
 use std::collections::BTreeSet;
 use std::fmt;
 
-/// Where an event stands.
+/// The position of an event in its file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
-    /// The line in which it begins, from 1.
+    /// The 1-based line on which the event starts.
     pub line: usize,
-    /// What reports call it: its line, or the index of its record, from 0, where several begin in
-    /// one line.
+    /// The number that identifies the event in reports: its line or, if any line starts several
+    /// records, its 0-based record index.
     pub index: usize,
-    /// Which of the two.
+    /// Whether `index` is a line number or a record index.
     pub unit: Unit,
 }
 
-/// What the places of a history are.
+/// Whether a history's events are identified by line number or by record index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
     Line,
@@ -29,7 +29,7 @@ pub enum Unit {
 }
 
 impl Unit {
-    /// As it stands before a number.
+    /// The word that precedes the number in messages, as in "line 3".
     pub fn name(self) -> &'static str {
         match self {
             Unit::Line => "line",
@@ -39,12 +39,12 @@ impl Unit {
 }
 
 impl Place {
-    /// Of an event that has its line for itself.
+    /// The position of an event that has a line to itself.
     pub(super) fn of_line(line: usize) -> Place {
         Place { line, index: line, unit: Unit::Line }
     }
 
-    /// Of the records that begin in these lines.
+    /// Returns a function from record index to position, given the first line of each record.
     pub(super) fn of_records(lines: &[usize]) -> impl Fn(usize) -> Place {
         let by_line = lines.windows(2).all(|two| two[0] < two[1]);
         move |index| match by_line {
@@ -60,20 +60,20 @@ impl fmt::Display for Place {
     }
 }
 
-/// What an event says about an operation.
+/// The type of an event: an invocation or one of three kinds of completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Invoke,
-    /// It has happened.
+    /// The operation took effect.
     Ok,
-    /// It has not happened.
+    /// The operation did not take effect.
     Fail,
-    /// It has, has not, or will happen.
+    /// The outcome is unknown: the operation may have taken effect, or may do so later or never.
     Info,
 }
 
 impl Kind {
-    /// The kind of Jepsen's `:type`.
+    /// Parses Jepsen's `:type`.
     pub(super) fn of(word: &str) -> Option<Kind> {
         let kinds = [
             ("invoke", Kind::Invoke),
@@ -90,18 +90,18 @@ impl Kind {
 pub struct Event<V = Value> {
     pub place: Place,
     pub process: u64,
-    /// What the file calls that process, if not by its number.
+    /// The name of the process in the file, if that is not its number.
     pub name: Option<String>,
     pub kind: Kind,
-    /// What is asked: read, write.
+    /// The function that was called, such as read or write.
     pub function: String,
     pub key: Option<V>,
     pub value: V,
-    /// Nanoseconds since the test began, where the file says so.
+    /// Nanoseconds since the test began, if recorded.
     pub time: Option<u64>,
-    /// Whether it says that it is of the end, when all has come to rest.
+    /// Whether the event is marked as final, meaning that the system had time to recover first.
     pub is_final: bool,
-    /// Its time in nanoseconds on whatever clock the file has.
+    /// The timestamp in nanoseconds, on whatever clock the file uses.
     pub(crate) stamp: Option<i64>,
     /// Whether it is a failed compare-and-set that is known to have found another value.
     pub(crate) is_refusal: bool,
@@ -139,37 +139,37 @@ impl<V> Event<V> {
         }
     }
 
-    /// The process as the file has it.
+    /// The name or number of the process, as it appears in the file.
     pub fn who(&self) -> String {
         self.name.clone().unwrap_or_else(|| self.process.to_string())
     }
 }
 
-/// What was done to the system and not asked of it: a line or record of the nemesis.
+/// An injected fault: a line or record from the nemesis.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault<V = Value> {
     pub place: Place,
-    /// So many events of clients stand before it.
+    /// The number of client events that precede the fault.
     pub after: usize,
-    /// Who did it: `nemesis`, mostly.
+    /// The process that injected the fault, usually `nemesis`.
     pub process: String,
-    /// Jepsen's nemeses say `info` when they begin and when they are done.
+    /// The record's type. Jepsen's nemeses use `info` for both invocation and completion.
     pub kind: Kind,
-    /// What was done: start, kill. Empty if nothing is said.
+    /// The action, such as start or kill. Empty if the record has none.
     pub function: String,
     pub value: V,
-    /// Nanoseconds since the test began, where the file says so.
+    /// Nanoseconds since the test began, if recorded.
     pub time: Option<u64>,
 }
 
-/// What a history holds, in the order of the file.
+/// The contents of a history, in file order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading<V = Value> {
-    /// What clients did.
+    /// The clients' invocations and completions.
     pub events: Vec<Event<V>>,
-    /// What befell the system meanwhile.
+    /// The faults that were injected during the run.
     pub faults: Vec<Fault<V>>,
-    /// What nobody said and was taken for true, a phrase each.
+    /// The assumptions made while reading, one phrase each.
     pub assumed: Vec<String>,
     pub(crate) origin: Origin,
     pub(super) meter: Meter,
@@ -178,9 +178,9 @@ pub struct Reading<V = Value> {
 /// What a file reveals about how it was recorded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Origin {
-    /// The events are sorted by their stamps, and those with equal stamps are concurrent.
+    /// The events are sorted by timestamp, and those with equal timestamps are concurrent.
     pub by_time: bool,
-    /// The stamps are those of a logger, not those of the operations.
+    /// The timestamps come from a logger, rather than from the operations themselves.
     pub is_log: bool,
     pub is_maelstrom: bool,
     /// The records are numbered without a gap, which confirms the order of the file.
@@ -191,7 +191,7 @@ pub struct Origin {
     pub is_versioned: bool,
     /// The file's name says that it holds the operations of only one client.
     pub is_one_client: bool,
-    /// The workload, if the records themselves say it.
+    /// The workload, if the records identify it.
     pub workload: Option<Workload>,
     /// The consistency model that the test was asked to check.
     pub consistency: Option<Consistency>,
@@ -200,14 +200,14 @@ pub struct Origin {
     pub logged: BTreeSet<String>,
 }
 
-/// A record, read.
+/// A parsed record.
 pub(super) enum Entry {
     Event(Event),
     Fault(Fault),
 }
 
 impl<V> Reading<V> {
-    /// What its places are.
+    /// Whether events are identified by line number or by record index.
     pub fn unit(&self) -> Unit {
         self.events.first().map_or(Unit::Line, |event| event.place.unit)
     }
@@ -223,7 +223,7 @@ impl Reading {
         }
     }
 
-    /// The same history with the core's values.
+    /// Converts the values to the consistency crate's value type.
     pub(super) fn into_core(self) -> Reading<linear::Value> {
         let fault = |Fault { place, after, process, kind, function, value, time }: Fault| Fault {
             place,
@@ -244,12 +244,12 @@ impl Reading {
     }
 }
 
-/// Why a text cannot be read.
+/// An error in the input, with its line number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unreadable {
-    /// From 1.
+    /// The 1-based line number.
     pub line: usize,
-    /// What is wrong, and what would be right.
+    /// What is wrong and, where possible, how to fix it.
     pub reason: String,
 }
 
@@ -258,7 +258,7 @@ impl Unreadable {
         Unreadable { line, reason: one_line(&reason.into()) }
     }
 
-    /// Of a text that is itself one line of a longer one.
+    /// Sets the line number, for an error from parsing a single line of a longer text.
     pub(super) fn in_line(mut self, line: usize) -> Unreadable {
         self.line = line;
         self

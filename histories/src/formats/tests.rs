@@ -1,16 +1,16 @@
-//! What each format may hold, read; which line is named when it cannot be.
+//! Tests of what each format accepts, and of the line that each error reports.
 
 use super::{Event, Format, Kind, Place, Reading, Unit, Unreadable};
 use happens_before_consistency::linear::Value;
 
-/// Reads a text in the format that it is guessed to have.
+/// Checks that the format of a text is guessed correctly, and reads it.
 #[track_caller]
 fn reading(text: &str, format: Format) -> Reading<Value> {
     assert_eq!(Format::guess(text), format);
     format.read(text).unwrap()
 }
 
-/// An event in a line of its own: process, kind, function, value.
+/// Formats an event's process, kind, function and value on one line.
 fn shown(event: &Event<Value>) -> String {
     let Event { process, kind, function, value, .. } = event;
     format!("{process} {kind:?} {function} {value}")
@@ -123,7 +123,7 @@ fn json_names_the_line_of_each_record() {
 }
 
 #[test]
-fn a_maelstrom_network_is_what_its_clients_saw() {
+fn only_client_messages_enter_a_maelstrom_history() {
     let text = r#"
 {"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}
 {"id":1,"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}
@@ -168,14 +168,14 @@ fn a_maelstrom_network_is_what_its_clients_saw() {
 }
 
 #[test]
-fn each_maelstrom_workload_has_its_words() {
+fn each_maelstrom_workload_maps_to_jepsen_values() {
     let pair = |request: &str, reply: &str| {
         format!(
             "{{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{{\"msg_id\":1,{request}}}}}\n\
              {{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{{\"in_reply_to\":1,{reply}}}}}\n"
         )
     };
-    let told = |request: &str, reply: &str, expected: [&str; 2]| {
+    let converts = |request: &str, reply: &str, expected: [&str; 2]| {
         let expected = [format!("0 Invoke {}", expected[0]), format!("0 Ok {}", expected[1])];
         events(
             &pair(request, reply),
@@ -183,23 +183,31 @@ fn each_maelstrom_workload_has_its_words() {
             &[expected[0].as_str(), expected[1].as_str()],
         );
     };
-    told(
+    converts(
         r#""type":"echo","echo":"hi""#,
         r#""type":"echo_ok","echo":"hi""#,
         ["echo hi", "echo [[echo hi]]"],
     );
-    told(r#""type":"generate""#, r#""type":"generate_ok","id":7"#, ["generate nil", "generate 7"]);
-    told(r#""type":"broadcast","message":5"#, r#""type":"broadcast_ok""#, ["broadcast 5"; 2]);
-    told(r#""type":"add","element":5"#, r#""type":"add_ok""#, ["add 5"; 2]);
-    told(r#""type":"add","delta":-2"#, r#""type":"add_ok""#, ["add -2"; 2]);
-    told(r#""type":"read""#, r#""type":"read_ok","messages":[1,2]"#, ["read nil", "read [1 2]"]);
-    told(r#""type":"read""#, r#""type":"read_ok","value":9"#, ["read nil", "read 9"]);
-    told(
+    converts(
+        r#""type":"generate""#,
+        r#""type":"generate_ok","id":7"#,
+        ["generate nil", "generate 7"],
+    );
+    converts(r#""type":"broadcast","message":5"#, r#""type":"broadcast_ok""#, ["broadcast 5"; 2]);
+    converts(r#""type":"add","element":5"#, r#""type":"add_ok""#, ["add 5"; 2]);
+    converts(r#""type":"add","delta":-2"#, r#""type":"add_ok""#, ["add -2"; 2]);
+    converts(
+        r#""type":"read""#,
+        r#""type":"read_ok","messages":[1,2]"#,
+        ["read nil", "read [1 2]"],
+    );
+    converts(r#""type":"read""#, r#""type":"read_ok","value":9"#, ["read nil", "read 9"]);
+    converts(
         r#""type":"txn","txn":[["r",1,null],["append",1,2]]"#,
         r#""type":"txn_ok","txn":[["r",1,[3]],["append",1,2]]"#,
         ["txn [[r 1 nil] [append 1 2]]", "txn [[r 1 [3]] [append 1 2]]"],
     );
-    told(
+    converts(
         r#""type":"send","key":"k","msg":1"#,
         r#""type":"send_ok","offset":3"#,
         ["send [[send k 1]]", "send [[send k [3 1]]]"],

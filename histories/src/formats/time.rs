@@ -8,16 +8,17 @@ pub const SECOND: i64 = 1_000_000_000;
 /// before it appends to the history.
 const SLACK: i64 = SECOND / 1_000;
 
-/// The same for a logger, which may wait for the disk, and whose stamps may be whole seconds.
+/// The jitter allowed for a logger, which may block on the disk and may log only whole seconds.
 const LOG_SLACK: i64 = SECOND;
 
-/// Bytes at the start of a log line in which its timestamp may begin.
+/// A log line's timestamp must start within this many bytes.
 const HEAD_BYTES: usize = 40;
 
-/// The first record at which time runs backwards in a file whose order nothing else confirms.
+/// Finds the first record at which time runs backwards, unless record indexes confirm the file
+/// order.
 ///
-/// That alone is no error. Jepsen stamps an invocation before it reopens the client and records it
-/// afterwards, so its times can fall back by seconds.
+/// An inversion alone is not an error. Jepsen timestamps an invocation before it reopens the client
+/// and records it afterwards, so its times can go back by seconds.
 pub fn first_inversion(reading: &Reading) -> Option<Inversion> {
     // Without invocations, the order of the records says nothing about real time.
     if reading.origin.is_indexed || reading.events.iter().all(|event| event.kind != Kind::Invoke) {
@@ -47,12 +48,12 @@ pub struct Inversion {
 }
 
 impl Inversion {
-    /// What a report says about it.
+    /// The note about this inversion in a report.
     pub fn assumed(&self) -> String {
         format!("the order of the file counts, although time runs backwards at line {}", self.line)
     }
 
-    /// The error for a history whose verdict depends on which order counts.
+    /// The error for a history whose verdict differs between file order and timestamp order.
     pub fn refusal(&self, in_file_order: &str, by_time: &str) -> Unreadable {
         let reason = format!(
             "time runs backwards: this record is {:.3} s earlier than the one in line {}, and the \
@@ -72,7 +73,7 @@ pub fn in_head(line: &str) -> Option<i64> {
     (0..line.len().min(HEAD_BYTES)).find_map(|at| date_and_time(line.get(at..)?))
 }
 
-/// Nanoseconds of a text that begins like `2031-02-03 09:00:00,007` or `2031/02/03T09:00:00+01:00`.
+/// Parses a leading `2031-02-03 09:00:00,007` or `2031/02/03T09:00:00+01:00` into nanoseconds.
 pub fn date_and_time(text: &str) -> Option<i64> {
     if !matches!(text.as_bytes().get(4..11)?, [b'-' | b'/', _, _, b'-' | b'/', _, _, b' ' | b'T']) {
         return None;
@@ -85,7 +86,7 @@ pub fn date_and_time(text: &str) -> Option<i64> {
     (days - days_to_1970).checked_mul(86_400 * SECOND)?.checked_add(time_of_day(&text[11..])?)
 }
 
-/// Nanoseconds of a text that begins like `09:00:00.007`, corrected by its zone if it has one.
+/// Parses a leading time such as `09:00:00.007` into nanoseconds, applying any time zone offset.
 pub fn time_of_day(text: &str) -> Option<i64> {
     if !matches!(text.as_bytes().get(2..6)?, [b':', _, _, b':']) {
         return None;

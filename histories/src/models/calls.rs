@@ -1,23 +1,23 @@
-//! Joins the events of a history to operations: what was called, and how it ended. What they
-//! mean is decided elsewhere.
+//! Pairs a history's invocations and completions into operations, without interpreting them.
 
 use super::Model;
 use crate::formats::{Event, Kind, Place, Unreadable};
 use crate::value::Value;
 use std::collections::BTreeMap;
 
-/// An operation before its meaning is known. Orders are places among all events.
+/// An operation that has not been interpreted yet. Each order is an index among all events.
 pub struct Call {
     /// The invocation.
     pub event: Event,
     pub order: u64,
-    /// What says that it has happened, or has not; none if nobody knows.
+    /// The `ok` or `fail` completion and its order, or `None` if the outcome is unknown.
     pub end: Option<(Event, u64)>,
-    /// The invocation's value was freed, because it is the answer with nil for each read.
+    /// Whether the invocation's value was dropped to save memory. It can be rebuilt from the reply
+    /// by replacing each read's result with nil.
     pub is_request_freed: bool,
 }
 
-/// How an operation ended, as its client knows it.
+/// The outcome of an operation, as seen by its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
     Ok,
@@ -38,36 +38,36 @@ impl Call {
         }
     }
 
-    /// What came back, if it happened.
+    /// The result, if the operation succeeded.
     pub fn answer(&self) -> Option<&Value> {
         self.end.as_ref().filter(|_| self.ending() == Ending::Ok).map(|(end, _)| &end.value)
     }
 
-    /// Where its end stands, or its invocation if it has none.
+    /// The position of the completion, or of the invocation if there is no completion.
     pub fn place(&self) -> Place {
         self.end.as_ref().map_or(self.event.place, |(end, _)| end.place)
     }
 
-    /// The number of that place.
+    /// The line number or record index of that position.
     pub fn index(&self) -> u64 {
         self.place().index as u64
     }
 
-    /// Its function is nothing that the model knows, or not with such values.
-    pub fn stranger(&self, model: Model) -> Unreadable {
-        self.unknown_to(model.name(), model.functions())
+    /// The error for a function or argument that `model` does not support.
+    pub fn unsupported(&self, model: Model) -> Unreadable {
+        self.unsupported_by(model.name(), model.functions())
     }
 
-    /// The same of a model or workload with this name and these functions.
-    pub fn unknown_to(&self, name: &str, known: &str) -> Unreadable {
+    /// The error for an unsupported operation, given the name and functions of a model or workload.
+    pub fn unsupported_by(&self, name: &str, known: &str) -> Unreadable {
         let Event { function, value, place, .. } = &self.event;
         let reason =
             format!("{name} does not support {function} of {value}; its operations are: {known}");
         Unreadable::new(place.line, reason)
     }
 
-    /// Its result does not have the expected form.
-    pub fn strange_answer(&self, expected: &str) -> Unreadable {
+    /// The error for a result that does not have the expected form.
+    pub fn malformed_reply(&self, expected: &str) -> Unreadable {
         let (Event { function, place, .. }, answer) = (&self.event, self.answer());
         let reason = format!(
             "this reply does not match the {function} on line {}: it must be {expected}, but is {}",
@@ -77,7 +77,7 @@ impl Call {
         Unreadable::new(self.place().line, reason)
     }
 
-    /// Whether it is marked as made at the end of the test.
+    /// Whether the operation is marked as final, meaning that it ran at the end of the test.
     pub fn is_final(&self) -> bool {
         self.event.is_final || self.end.as_ref().is_some_and(|(end, _)| end.is_final)
     }
@@ -88,20 +88,19 @@ impl Call {
     }
 }
 
-/// Whether a history says only how operations ended, not when they were called, as Elle's
-/// examples do.
-pub fn only_ends<V>(events: &[Event<V>]) -> bool {
+/// Whether a history has only completions and no invocations, as in Elle's examples.
+pub fn lacks_invocations<V>(events: &[Event<V>]) -> bool {
     !events.is_empty() && events.iter().all(|event| event.kind != Kind::Invoke)
 }
 
-/// The operations of such a history: each can have been called since the last one of its process
-/// ended.
+/// Builds the operations of a history without invocations. Each is assumed to start right after the
+/// previous operation of its process completed.
 pub fn ended(events: Vec<Event>) -> Vec<Call> {
     let mut free: BTreeMap<u64, (u64, usize)> = BTreeMap::new();
     let call = |(order, event): (usize, Event)| {
         let order = order as u64;
-        let behind = (order + 1, event.place.index + 1);
-        let (since, index) = free.insert(event.process, behind).unwrap_or_default();
+        let next_call = (order + 1, event.place.index + 1);
+        let (since, index) = free.insert(event.process, next_call).unwrap_or_default();
         let place = Place { index, ..event.place };
         let end = (event.kind != Kind::Info).then(|| (event.clone(), order));
         Call {
@@ -114,7 +113,7 @@ pub fn ended(events: Vec<Event>) -> Vec<Call> {
     events.into_iter().enumerate().map(call).collect()
 }
 
-/// Joins calls and returns.
+/// Pairs each invocation with its completion.
 pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
     let invoked = events.iter().filter(|event| event.kind == Kind::Invoke).count();
     let mut calls: Vec<Call> = Vec::with_capacity(invoked);
@@ -156,14 +155,14 @@ pub fn pair(events: Vec<Event>) -> Result<Vec<Call>, Unreadable> {
     Ok(calls)
 }
 
-/// Renumbers operations that are ordered by their stamps, so that at each instant all calls come
-/// before all returns: which of them was first is not known.
+/// Renumbers events that are sorted by timestamp so that calls precede returns with the same
+/// timestamp. Their real order is unknown, so the operations must count as concurrent.
 pub fn overlap_ties(calls: &mut [Call]) {
     renumber(calls, |event| (event.stamp, event.kind != Kind::Invoke));
 }
 
-/// Puts operations into the order of their stamps. An event without a stamp has that of the one
-/// before it, and no operation returns before its call.
+/// Sorts operations by timestamp. An event without a timestamp inherits that of the previous event,
+/// and no operation returns before its call.
 pub fn sort_by_time(calls: &mut [Call]) {
     let mut events = events(calls);
     events.sort_unstable_by_key(|(_, order)| **order);
@@ -179,16 +178,16 @@ pub fn sort_by_time(calls: &mut [Call]) {
     calls.sort_by_key(|call| call.order);
 }
 
-/// Numbers all events by this rank, and those of equal rank in their present order.
+/// Renumbers all events by `rank`. Events of equal rank keep their current order.
 fn renumber(calls: &mut [Call], rank: fn(&Event) -> (Option<i64>, bool)) {
     let mut events = events(calls);
     events.sort_unstable_by_key(|(event, order)| (rank(event), **order));
-    for (place, (_, order)) in (0..).zip(events) {
-        *order = place;
+    for (index, (_, order)) in (0..).zip(events) {
+        *order = index;
     }
 }
 
-/// All invocations and completions, each with its place in the order of events.
+/// All invocations and completions, each with its index in the order of events.
 fn events(calls: &mut [Call]) -> Vec<(&mut Event, &mut u64)> {
     let mut events = Vec::with_capacity(2 * calls.len());
     for Call { event, order, end, .. } in calls {

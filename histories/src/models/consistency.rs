@@ -1,23 +1,23 @@
-//! The conditions under which a history can be asked to be possible, by name.
+//! The consistency models that a history can be checked against, and their names.
 
 use happens_before_consistency::{causal, transactions};
 use std::str::FromStr;
 
-/// What a history is asked to keep to.
+/// The consistency model to check a history against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// One order of all operations that respects real time (Herlihy and Wing 1990).
+    /// A single total order of all operations that respects real time (Herlihy and Wing 1990).
     Linearizable,
-    /// Of reads and writes: sequential, causal, PRAM, the guarantees of sessions.
+    /// A model for reads and writes: sequential, causal, PRAM or a session guarantee.
     Views(causal::Model),
-    /// Of transactions: from read uncommitted to strict serializable.
+    /// A transaction isolation level, from read uncommitted to strict serializable.
     Isolation(transactions::Model),
-    /// Nothing lost, doubled, from nowhere or out of bounds, as Jepsen's checkers count it.
+    /// No value is lost, duplicated, unexpected or out of bounds, as in Jepsen's counting checkers.
     Tally,
 }
 
 impl Consistency {
-    /// All of them.
+    /// Iterates over all consistency models.
     pub fn all() -> impl Iterator<Item = Consistency> {
         let views = causal::Model::ALL.into_iter().rev().map(Consistency::Views);
         let isolation = transactions::Model::ALL.into_iter().rev().map(Consistency::Isolation);
@@ -25,7 +25,7 @@ impl Consistency {
         others.chain(views).chain(isolation)
     }
 
-    /// In words: snapshot isolation.
+    /// The name in prose, such as "snapshot isolation".
     pub fn words(self) -> &'static str {
         match self {
             Consistency::Linearizable => "linearizable",
@@ -35,7 +35,7 @@ impl Consistency {
         }
     }
 
-    /// Its name on the command line: snapshot-isolation, causal.
+    /// The name on the command line, such as `snapshot-isolation` or `causal`.
     pub fn name(self) -> String {
         self.words().trim_end_matches(" consistency").to_lowercase().replace(' ', "-")
     }

@@ -1,7 +1,7 @@
-//! Which model a history is of, told from its functions and values as Jepsen's and Maelstrom's
-//! workloads use them.
+//! Guesses the model of a history from its functions and values, following the conventions of
+//! Jepsen's and Maelstrom's workloads.
 
-use super::calls::only_ends;
+use super::calls::lacks_invocations;
 use super::{Consistency, Model, transactions};
 use crate::formats::{Event, Kind};
 use crate::value::Value;
@@ -10,7 +10,7 @@ use happens_before_consistency::transactions::Model as Isolation;
 use std::collections::BTreeSet;
 
 impl Model {
-    /// The model that has the functions of these events; none if none has.
+    /// Guesses the model from these events. Returns `None` if no model has their functions.
     pub fn guess(events: &[Event<linear::Value>]) -> Option<Model> {
         Model::guess_from(
             &events.iter().map(|it| it.convert(Value::from_core)).collect::<Vec<_>>(),
@@ -18,7 +18,7 @@ impl Model {
         )
     }
 
-    /// The same, knowing whether the events are of a Maelstrom test.
+    /// Like `guess`, but also uses whether the events come from a Maelstrom test.
     pub(crate) fn guess_from(events: &[Event], is_maelstrom: bool) -> Option<Model> {
         let any = |names: &[&str]| events.iter().any(|it| names.contains(&it.function.as_str()));
         if let Some(model) = transactions::guess(events) {
@@ -39,9 +39,9 @@ impl Model {
             return Some(*model);
         }
         if any(&["add"]) {
-            return Some(added(events));
+            return Some(guess_from_adds(events));
         }
-        if let Some(model) = only_read(events, is_maelstrom) {
+        if let Some(model) = guess_from_reads(events, is_maelstrom) {
             return Some(model);
         }
         if reads_all(events) {
@@ -50,17 +50,17 @@ impl Model {
         (events.is_empty() || any(&["read", "write", "cas"])).then_some(Model::CasRegister)
     }
 
-    /// How its histories are judged if nobody says how.
+    /// The default consistency model for these events.
     pub fn usual<V>(self, events: &[Event<V>]) -> Consistency {
         let removes = |it: &Event<V>| matches!(it.function.as_str(), "remove" | "contains");
         match self {
             Model::ListAppend | Model::RwRegister => {
-                Consistency::Isolation(match only_ends(events) {
+                Consistency::Isolation(match lacks_invocations(events) {
                     true => Isolation::Serializable,
                     false => Isolation::StrictSerializable,
                 })
             }
-            // What was taken out of a set is not counted.
+            // The counting checker does not handle removals.
             Model::Set if events.iter().any(removes) => Consistency::Linearizable,
             _ if self.knows(Consistency::Tally) => Consistency::Tally,
             _ => Consistency::Linearizable,
@@ -83,9 +83,10 @@ fn reads_all(events: &[Event]) -> bool {
         && events.iter().all(|it| it.function != "cas")
 }
 
-/// The model of a short run in which clients happened only to read: a set if they found
-/// collections, a bank if they found balances by account, and a counter if they found numbers and the run is Maelstrom's.
-fn only_read(events: &[Event], is_maelstrom: bool) -> Option<Model> {
+/// Guesses the model of a short run that only has reads. It is a set if they returned collections,
+/// a bank if they returned balances by account, and a counter if they returned numbers in a
+/// Maelstrom run.
+fn guess_from_reads(events: &[Event], is_maelstrom: bool) -> Option<Model> {
     let is_plain_read = |it: &Event| {
         it.function == "read" && it.key.is_none() && (it.kind == Kind::Ok || it.value == Value::Nil)
     };
@@ -107,15 +108,16 @@ fn is_balances(value: &Value) -> bool {
     accounts.len() > 1 && accounts.iter().all(|(_, balance)| balance.int().is_some())
 }
 
-/// Whether the same number was added successfully twice, which tests of sets never do.
+/// Whether the same number was added successfully twice, which set tests never do.
 fn repeats_an_amount(events: &[Event]) -> bool {
     let adds = events.iter().filter(|it| it.function == "add" && it.kind == Kind::Ok);
     let mut amounts = BTreeSet::new();
     adds.filter_map(|it| Some((&it.key, it.value.int()?))).any(|amount| !amounts.insert(amount))
 }
 
-/// Something is added, and read as a number or as a set; the set is read at the end or all along.
-fn added(events: &[Event]) -> Model {
+/// Guesses the model of a history with `add` operations: a counter if reads return numbers, `set`
+/// if reads only happen at the end, and `set-full` if they happen throughout.
+fn guess_from_adds(events: &[Event]) -> Model {
     let reads = || events.iter().filter(|it| it.function == "read");
     // Under Jepsen's independent keys, every request is a pair of a key and a value.
     let is_keyed = reads().any(|it| it.kind == Kind::Invoke)

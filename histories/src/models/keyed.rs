@@ -1,11 +1,12 @@
-//! One object for each key, as Jepsen's independent workloads have them: values are [key value].
+//! Supports Jepsen's independent workloads, in which values are [key value] pairs and each key is a
+//! separate object.
 
 use super::calls::{Call, Ending};
 use super::transactions::keyed_steps;
 use crate::value::Value;
 use happens_before_consistency::linear::{Effects, Outcomes, Specification};
 
-/// Takes the keys out of the values, if all of them are [key value]; whether they are.
+/// If all values are [key value] pairs, moves the keys into the events. Returns whether it did.
 pub fn separate(calls: &mut [Call]) -> bool {
     let counts = |call: &&Call| call.ending() != Ending::Fail;
     let has_keys = calls.iter().any(|call| call.event.key.is_some());
@@ -16,7 +17,7 @@ pub fn separate(calls: &mut [Call]) -> bool {
     keyed
 }
 
-/// The same for transactions, if all values are `[key [step ...]]`.
+/// Like `separate`, for transactions whose values are all `[key [step ...]]`.
 pub fn separate_steps(calls: &mut [Call]) -> bool {
     let fits = |call: &Call| call.event.key.is_none() && keyed_steps(&call.event.value).is_some();
     let keyed = !calls.is_empty() && calls.iter().all(fits);
@@ -39,7 +40,7 @@ fn take_keys(calls: &mut [Call]) {
     }
 }
 
-/// Whether all operations have such values.
+/// Whether the values of all operations are [key value] pairs.
 fn is_keyed<'a>(mut calls: impl Iterator<Item = &'a Call> + Clone) -> bool {
     let fits = |call: &Call| match call.asked() {
         ("cas", value) => value.pair().is_some_and(|(_, pair)| pair.pair().is_some()),
@@ -48,16 +49,16 @@ fn is_keyed<'a>(mut calls: impl Iterator<Item = &'a Call> + Clone) -> bool {
     calls.clone().next().is_some() && calls.all(fits)
 }
 
-/// What there is to say about that.
+/// The note for the report if values were treated as [key value] pairs.
 pub fn assumed(keyed: bool) -> Vec<String> {
     let words = "values are [key value] pairs, and each key is a separate object (guessed)";
     keyed.then(|| words.to_string()).into_iter().collect()
 }
 
-/// Objects of a kind by keys; each is a part.
+/// A specification with one independent object per key. Each key is checked as a separate part.
 pub struct Keyed<S>(pub S);
 
-/// What is asked of which object; of the only one if there is no key.
+/// An input and the key of its object. Without a key, there is only one object.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyedInput<I> {
     pub key: Option<Value>,

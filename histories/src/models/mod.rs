@@ -1,6 +1,6 @@
-//! What the operations of a history mean, and the verdict on them. Which model has which
-//! functions is said here; each way to judge has a file of its own. What holds is decided in the
-//! core.
+//! Interprets the operations of a history and dispatches them to a checker. This file defines the
+//! models and their functions, and each kind of check has its own file. The algorithms are in the
+//! consistency crate.
 
 mod calls;
 mod consistency;
@@ -32,7 +32,7 @@ use crate::report::Rules;
 use crate::value::Value;
 use happens_before_consistency::linear::Budget;
 
-/// What a history is judged against.
+/// The kind of object that a history is checked against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
 pub enum Model {
@@ -71,7 +71,7 @@ pub enum Model {
 }
 
 impl Model {
-    /// All of them.
+    /// All models.
     pub const ALL: [Model; 16] = [
         Model::Register,
         Model::CasRegister,
@@ -91,7 +91,7 @@ impl Model {
         Model::RwRegister,
     ];
 
-    /// Its name on the command line.
+    /// The name of the model on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Model::Register => "register",
@@ -113,7 +113,7 @@ impl Model {
         }
     }
 
-    /// What its operations look like.
+    /// A summary of the model's operations, for error messages.
     fn functions(self) -> &'static str {
         match self {
             Model::Register => "read, write value",
@@ -135,7 +135,7 @@ impl Model {
         }
     }
 
-    /// Whether it has something that it holds at first and that can be told.
+    /// Whether the model has a configurable initial value.
     pub fn has_start(self) -> bool {
         matches!(
             self,
@@ -154,7 +154,7 @@ impl Model {
         matches!(self, Model::MultiRegister | Model::ListAppend | Model::RwRegister)
     }
 
-    /// Whether histories of this model can be judged so.
+    /// Whether histories of this model can be checked for `consistency`.
     pub fn knows(self, consistency: Consistency) -> bool {
         let plain = matches!(self, Model::Register | Model::CasRegister | Model::Kv);
         let transactions = matches!(self, Model::ListAppend | Model::RwRegister);
@@ -179,51 +179,51 @@ impl Model {
     }
 }
 
-/// What a judge is asked.
+/// The parameters of a check.
 pub struct Question<'a> {
     pub format: Format,
     pub model: Model,
     pub consistency: Consistency,
-    /// What a register, or each key, holds at first.
+    /// The initial value of the register, or of each key.
     pub init: &'a Value,
     pub budget: Budget,
     pub rules: Rules,
     pub origin: &'a Origin,
 }
 
-/// The end of a search, in the words of the source.
+/// The result of a check, expressed in terms of the input file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Judgement {
     pub verdict: Verdict,
     pub operations: usize,
     pub steps: u64,
-    /// Names of what was found, as the literature has them, whether or not it matters here.
+    /// The standard names of the anomalies found, including those that the requested model allows.
     pub anomalies: Vec<String>,
     /// Consistency models that this history cannot have come from.
     pub ruled_out: Vec<String>,
-    /// What there is to say beyond one sentence, a line each.
+    /// Further details beyond the verdict's sentence, one line each.
     pub explanation: Vec<String>,
-    /// Cycles of transactions.
+    /// The dependency cycles between transactions.
     pub cycles: Vec<Cycle>,
-    /// The first anomaly of transactions.
+    /// The first transactional anomaly.
     pub example: Option<Example>,
-    /// What nobody said and was taken for true, a phrase each.
+    /// The assumptions made about the history, one phrase each.
     pub assumed: Vec<String>,
 }
 
-/// What a judge says.
+/// The verdict of a check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds, because.
+    /// The history is consistent, for the given reason.
     Holds(String),
-    /// It holds, as no result says anything.
+    /// The history is trivially consistent, because no result constrains the state.
     #[default]
     NothingToCheck,
-    /// It is not known, because.
+    /// The check has not finished or ran out of steps, as the message explains.
     Unknown(String),
-    /// Nobody knows, and no memory is left to find out: why, in one sentence.
+    /// The check ran out of memory, as the message explains.
     Full(String),
-    /// The history cannot settle it, however long it is searched: why, in one sentence.
+    /// The history has too little information for any budget to decide it, as the message explains.
     Inconclusive(String),
     Violated(Found),
 }
@@ -231,39 +231,40 @@ pub enum Verdict {
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
-    /// Line or index of the first return that nothing explains, if there is one such return.
+    /// The line or record index of the first unexplained return, if one return is to blame.
     pub at: Option<u64>,
-    /// Whether that is known to be the first of all keys.
+    /// Whether `at` is known to be the earliest violation across all keys.
     pub first: bool,
     pub sentence: String,
-    /// Lines or indexes of the returns (of open ones: the calls) that are bad already.
+    /// The lines or record indexes of a small set of operations that is already a violation. An
+    /// operation is identified by its return, or by its call if it never returned.
     pub shrunk: Vec<u64>,
 }
 
-/// Operations that can be judged.
+/// A history that is ready to be checked.
 pub struct Opened {
-    /// All of them.
+    /// All operations.
     pub calls: Vec<Call>,
-    /// Which of them the case is about, in its order; none where it has nothing to show.
+    /// The indexes in `calls` of the case's operations, in order. Empty if the case has no parts.
     pub judged: Vec<usize>,
-    /// What has to be decided.
+    /// The check to run.
     pub case: Box<dyn Case>,
 }
 
 impl Opened {
-    /// Operations whose judgement needs no search.
+    /// Wraps operations that were already judged without an incremental search.
     fn settled(calls: Vec<Call>, judgement: Judgement) -> Opened {
         Opened { calls, judged: Vec::new(), case: Box::new(Settled(judgement)) }
     }
 }
 
-/// Prepares to judge events.
+/// Pairs events into operations and prepares their check.
 ///
 /// # Errors
-/// If they make no operations, or if the model does not know one of those.
+/// Fails if the events cannot be paired, or if the model does not support one of the operations.
 pub fn open(events: Vec<Event>, asked: &mut Asked, order: Order) -> Result<Opened, Unreadable> {
     let transactions = matches!(asked.consistency, Consistency::Isolation(_));
-    let mut calls = match transactions && calls::only_ends(&events) {
+    let mut calls = match transactions && calls::lacks_invocations(&events) {
         true => calls::ended(events),
         false => calls::pair(events)?,
     };

@@ -1,17 +1,17 @@
-//! Values as numbers, which is what the core's checkers of whole histories tell apart.
+//! Maps values to integers, which the consistency crate's whole-history checkers require.
 
 use crate::value::Value;
 use std::collections::BTreeMap;
 
-/// Whole numbers from here on stand for themselves; those below are given out.
+/// Integers from this value up map to themselves. Lower ones are reserved for other values.
 const OWN_FROM: i64 = i64::MIN + (1 << 40);
 
-/// Numbers of values that are none.
+/// The integers assigned to values that are not integers themselves.
 #[derive(Default)]
 pub struct Names(BTreeMap<Value, i64>);
 
 impl Names {
-    /// The number of a value: its own if it is one.
+    /// The integer for a value. An integer maps to itself unless it is in the reserved range.
     pub fn number(&mut self, value: &Value) -> i64 {
         match value {
             Value::Int(own) if *own >= OWN_FROM => *own,
@@ -22,7 +22,7 @@ impl Names {
         }
     }
 
-    /// What the numbers that were given out stand for, in words.
+    /// Maps each assigned integer back to the text of its value.
     pub fn words(self) -> BTreeMap<i64, String> {
         self.0.into_iter().map(|(value, number)| (number, value.to_string())).collect()
     }

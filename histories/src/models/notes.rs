@@ -1,5 +1,5 @@
-//! What a reader should know beside a violation: an initial value that may explain it, and why
-//! Knossos, Elle or Jepsen would not report it.
+//! Notes that accompany a violation: an initial value that may explain it, and why Knossos, Elle or
+//! Jepsen might not report it.
 
 use super::calls::{Call, Ending};
 use super::transactions::micro;
@@ -7,10 +7,10 @@ use super::{Consistency, Found, Model};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The one value that was read before anything had been written, if there is exactly one: it may
-/// have been there at first.
+/// Suggests `--init` if exactly one value was read before it could have been written, because that
+/// may be the initial value.
 pub fn initial_value(calls: &[Call], model: Model) -> Option<String> {
-    // For each key when its first write returned, and when each value was first offered to it.
+    // When each key's first write returned, and when a write of each value to it was first invoked.
     let mut overwritten: BTreeMap<Option<&Value>, u64> = BTreeMap::new();
     let mut offered: BTreeMap<(Option<&Value>, &Value), u64> = BTreeMap::new();
     let mut reads = Vec::new();
@@ -55,7 +55,7 @@ fn accesses(call: &Call, model: Model) -> Vec<(bool, Option<&Value>, &Value)> {
     }
 }
 
-/// Why another checker may pass a history in which this was found.
+/// Explains why another checker may pass a history that has this violation.
 pub fn other_checkers(
     calls: &[Call],
     (model, consistency): (Model, Consistency),

@@ -1,5 +1,6 @@
-//! Whether operations on an object are linearizable. What an object does is said in the core; here
-//! is what its functions are called in histories.
+//! Checks the operations on an object for linearizability. The consistency crate has the
+//! specifications, and this module maps the function names in histories to their inputs and
+//! outputs.
 
 use super::calls::{Call, Ending};
 use super::keyed::{Keyed, KeyedInput, assumed, separate};
@@ -15,10 +16,10 @@ use happens_before_consistency::linear::{
     Set, SetInput, SetOutput, Specification, Stack, StackInput, StackOutput,
 };
 
-/// What an operation is to an object: what was asked, and what came back if it has returned.
+/// An operation in a specification's terms: its input and, if it returned, its output.
 type Meaning<S> = (<S as Specification>::Input, Option<<S as Specification>::Output>);
 
-/// Prepares to judge operations on an object.
+/// Prepares a linearizability check of the operations on an object.
 pub fn open(mut calls: Vec<Call>, question: &Question) -> Result<Opened, Unreadable> {
     let model = question.model;
     let mut assumed = assumed(model != Model::MultiRegister && separate(&mut calls));
@@ -48,7 +49,7 @@ pub fn open(mut calls: Vec<Call>, question: &Question) -> Result<Opened, Unreada
     Ok(Opened { calls, judged, case })
 }
 
-/// Operations that have no meaning yet.
+/// Paired operations that have not been translated for a specification yet.
 struct Joined<'a> {
     operations: &'a [&'a Call],
     question: &'a Question<'a>,
@@ -56,7 +57,7 @@ struct Joined<'a> {
 }
 
 impl Joined<'_> {
-    /// One such object for each key.
+    /// Builds a case with one instance of `specification` per key.
     fn keyed<S: Specification + 'static>(
         self,
         specification: S,
@@ -73,14 +74,15 @@ impl Joined<'_> {
         specification: S,
         meaning: impl Fn(&Call) -> Option<Meaning<S>>,
     ) -> Result<Box<dyn Case>, Unreadable> {
-        let meaning = |call: &Call| meaning(call).ok_or_else(|| call.stranger(self.question.model));
+        let meaning =
+            |call: &Call| meaning(call).ok_or_else(|| call.unsupported(self.question.model));
         let history = history(self.operations.iter().copied(), meaning)?;
         let search = Search::new(specification, history, self.question.budget);
         Ok(Box::new(Judged::new(search, self.assumed)))
     }
 }
 
-/// The history of these operations, given what each asked and what came back.
+/// Builds a history, using `meaning` to translate each operation to an input and an output.
 pub fn history<'a, I, O>(
     calls: impl Iterator<Item = &'a Call>,
     meaning: impl Fn(&Call) -> Result<(I, Option<O>), Unreadable>,
@@ -98,7 +100,7 @@ pub fn history<'a, I, O>(
     Ok(history)
 }
 
-/// The verdict of a search in the words of the source.
+/// Converts the verdict of a search, replacing operation indexes with positions in the file.
 pub fn words<S: Specification>(search: &Search<S>) -> Verdict {
     let operations = search.history().operations();
     let source = |&index: &usize| {
@@ -132,7 +134,7 @@ pub fn words<S: Specification>(search: &Search<S>) -> Verdict {
 }
 
 impl Call {
-    /// What an output becomes if the operation has returned.
+    /// Maps the completion's value with `output`, if the operation has returned.
     fn ended<O>(&self, output: impl FnOnce(&Value) -> O) -> Option<O> {
         self.end.as_ref().map(|(end, _)| output(&end.value))
     }
@@ -146,7 +148,7 @@ pub fn some(value: &Value) -> Option<Value> {
     (*value != Value::Nil).then(|| value.clone())
 }
 
-/// A read, write or compare-and-set.
+/// Translates a read, write or compare-and-set.
 fn register(call: &Call, model: Model) -> Option<Meaning<Register<Value>>> {
     let content = if model == Model::Kv { held } else { some };
     let input = match (call.asked(), model) {
@@ -167,7 +169,7 @@ fn register(call: &Call, model: Model) -> Option<Meaning<Register<Value>>> {
     Some((input, call.ended(|_| answer)))
 }
 
-/// Reads and writes of several registers at once. What a read returned stands in the answer.
+/// Translates a transaction on several registers. The results of its reads come from the reply.
 fn multi_register(call: &Call) -> Option<Meaning<MultiRegister<Key, Value>>> {
     let accesses = |value: &Value| {
         let Value::List(accesses) = value else { return None };
@@ -190,7 +192,7 @@ fn access(access: &Value) -> Option<(Access<Key, Value>, Option<Value>)> {
 }
 
 /// Whether the values of a key-value store cannot all be compared as strings: `7` is not `"7"`.
-/// Appends make strings of whatever they are given.
+/// This is false if there are appends, which convert every value to a string.
 fn mixes_kinds(calls: &[&Call]) -> bool {
     let has = |test: fn(&Value) -> bool| {
         let has = |call: &&Call| match call.asked() {
@@ -206,12 +208,12 @@ fn mixes_kinds(calls: &[&Call]) -> bool {
         && (has_others || has(|it| it.int().is_some()) && has_strings())
 }
 
-/// What a key holds, where nil and the empty string are both nothing.
+/// The value of a key, treating both nil and the empty string as absent.
 fn held(value: &Value) -> Option<Value> {
     some(value).filter(|value| !matches!(value, Value::Text(text) if text.is_empty()))
 }
 
-/// What a key holds. Some systems say nil of one that holds nothing, others the empty string.
+/// The value of a key as a string. Systems report an absent key as either nil or the empty string.
 fn text(value: &Value) -> String {
     match value {
         Value::Nil => String::new(),
@@ -293,7 +295,7 @@ fn set(call: &Call) -> Option<Meaning<Set<Value>>> {
     }
 }
 
-/// Histories do not say whose lock it is: anybody may give it back.
+/// Translates a lock operation. Histories do not record the owner, so any process may release it.
 fn mutex(call: &Call) -> Option<Meaning<Mutex>> {
     let input = match call.asked().0 {
         "acquire" => MutexInput::Acquire(0),

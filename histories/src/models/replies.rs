@@ -1,5 +1,5 @@
-//! Whether a completion belongs to its invocation. A pair that disagrees about its key, its value
-//! or its steps is not a result that could be judged: the history is malformed.
+//! Checks that each completion matches its invocation. If they disagree about the key, the value or
+//! the steps, the history is malformed and cannot be checked.
 
 use super::Model;
 use super::calls::{Call, Ending};
@@ -7,7 +7,8 @@ use super::transactions::micro;
 use crate::formats::Unreadable;
 use crate::value::Value;
 
-/// Checks every completion, and fills into its invocation what only the completion says.
+/// Checks every completion, and copies into its invocation any details that only the completion
+/// has.
 pub fn reconcile(calls: &mut [Call], model: Model) -> Result<(), Unreadable> {
     for call in calls {
         if !agrees(call, model) {
@@ -51,7 +52,7 @@ fn agrees(call: &mut Call, model: Model) -> bool {
             Some((key, Value::Nil)) => end.value.pair().is_some_and(|(other, _)| key == other),
             _ => true,
         },
-        // These may return the new state, or whether the element was there.
+        // These operations may return the new state, or whether the element was present.
         "add" if model == Model::Counter && end.value.int().is_some() => true,
         "add" | "remove" if matches!(end.value, Value::Bool(_)) => true,
         "write" | "put" | "cas" | "add" | "remove" | "broadcast" | "enqueue" | "push" => {
@@ -66,7 +67,7 @@ fn agrees(call: &mut Call, model: Model) -> bool {
     }
 }
 
-/// Whether an answer only says that the operation is done.
+/// Whether a reply is a plain acknowledgement that carries no value.
 fn is_acknowledgement(asked: &Value, answer: &Value) -> bool {
     let is_ok = |word: &str| ["", "ok", "done"].iter().any(|it| it.eq_ignore_ascii_case(word));
     match (asked, answer) {

@@ -1,6 +1,6 @@
-//! Sets, stacks and multi-registers whose states share memory. The core's specifications copy the
-//! whole object for each operation, which makes the check of a growing object quadratic. Here they
-//! are given only the part of the object that an operation touches.
+//! Sets, stacks and multi-registers whose states share memory. The consistency crate's
+//! specifications copy the whole object for each operation, which makes checking a growing object
+//! quadratic. The wrapper here passes them only the part of the object that an operation touches.
 
 mod tree;
 
@@ -11,23 +11,23 @@ use happens_before_consistency::linear::{
     Access, MultiRegister, Outcomes, Set, SetInput, SetOutput, Specification, Stack,
 };
 
-/// An object as numbered or named cells.
+/// An object's state as a persistent map of numbered or named cells.
 type Cells = Tree<Value, Value>;
 
 /// A specification that starts empty, and whose state can be kept in cells.
 pub trait InCells: Specification {
-    /// The whole state.
+    /// Rebuilds the whole state from the cells.
     fn whole(cells: &Cells) -> Self::State;
 
-    /// The part of the state that decides the result of an operation; none if it is already clear
-    /// that the operation cannot have this result.
+    /// The part of the state that determines an operation's result, or `None` if the operation
+    /// clearly cannot have produced `output`.
     fn touched(
         cells: &Cells,
         input: &Self::Input,
         output: Option<&Self::Output>,
     ) -> Option<Self::State>;
 
-    /// The cells after the operation has turned that part into this.
+    /// Writes the updated part, `after`, back into a copy of the cells.
     fn store(cells: &Cells, input: &Self::Input, after: Self::State) -> Cells;
 }
 
@@ -101,7 +101,7 @@ impl InCells for MultiRegister<Key, Value> {
     }
 }
 
-/// The specification with its state in cells.
+/// Wraps a specification so that its state is kept in cells.
 pub struct Shared<S>(pub S);
 
 impl<S: InCells> Specification for Shared<S> {

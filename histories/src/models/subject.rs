@@ -1,4 +1,4 @@
-//! What a history is of: a model, or a workload with a checker of its own.
+//! The subject of a history: a model, or a workload that has its own checker.
 
 use super::{Consistency, Model, Workload};
 use crate::formats::Event;
@@ -31,7 +31,7 @@ impl Subject {
         }
     }
 
-    /// What it is checked for by default.
+    /// The default consistency model for these events.
     pub fn usual(self, events: &[Event]) -> Consistency {
         match self {
             Subject::Model(model) => model.usual(events),

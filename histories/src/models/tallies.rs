@@ -1,5 +1,5 @@
-//! Sets, queues, counters, ids and a bank, judged by counting as Jepsen's checkers of the same
-//! names do.
+//! Counting checkers for sets, queues, counters, ids and a bank, modelled on Jepsen's checkers of
+//! the same names.
 
 mod bank;
 mod counter;
@@ -14,10 +14,10 @@ use crate::value::Value;
 use happens_before_consistency::tallies::{Add, Outcome};
 use std::collections::BTreeMap;
 
-/// Elements that are shown of each kind.
+/// The maximum number of elements listed for each kind of anomaly.
 const SHOWN: usize = 8;
 
-/// Judges what can be counted; each key alone.
+/// Runs the counting checker on each key separately, and combines the results.
 pub fn judge(calls: &mut [Call], question: &Question) -> Result<Judgement, Unreadable> {
     let keyed = separate(calls);
     let mut keys: BTreeMap<Option<&Value>, Vec<&Call>> = BTreeMap::new();
@@ -51,8 +51,8 @@ pub fn judge(calls: &mut [Call], question: &Question) -> Result<Judgement, Unrea
 fn judge_one(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
     match question.model {
         Model::TotalQueue => queues::total(calls),
-        Model::Set => sets::at_the_end(calls),
-        Model::SetFull => sets::all_along(calls, question),
+        Model::Set => sets::final_read(calls),
+        Model::SetFull => sets::every_read(calls, question),
         Model::Comments => sets::comments(calls),
         Model::Counter => counter::judge(calls, question),
         Model::Bank => bank::bank(calls, question),
@@ -60,7 +60,8 @@ fn judge_one(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
     }
 }
 
-/// What is to be said of two keys: the earliest that is wrong.
+/// Combines the verdicts of two keys, keeping the more severe one. Of two violations, the earlier
+/// wins.
 fn worse(one: Verdict, other: Verdict) -> Verdict {
     let at = |found: &Found| found.at.unwrap_or(u64::MAX);
     match (one, other) {
@@ -74,7 +75,7 @@ fn worse(one: Verdict, other: Verdict) -> Verdict {
     }
 }
 
-/// Values by number, so that whatever they are can be counted.
+/// Interns values as integers, so that the checkers can count values of any type.
 #[derive(Default)]
 struct Numbers {
     numbers: BTreeMap<Value, i64>,
@@ -95,7 +96,7 @@ impl Numbers {
         Some(values.iter().map(|value| self.of(value)).collect())
     }
 
-    /// The first few, in words.
+    /// Formats the first few values that these numbers stand for.
     fn words(&self, numbers: &[i64]) -> String {
         let value = |number: &i64| usize::try_from(*number).ok().and_then(|n| self.values.get(n));
         let mut words: Vec<String> =
@@ -117,8 +118,8 @@ fn add(call: &Call, numbers: &mut Numbers) -> Add {
     Add { value: numbers.of(&call.event.value), called: call.order, returned, outcome }
 }
 
-/// The judgement on kinds of elements: their name, how it is said, the elements, and whether
-/// such ones are bad.
+/// Builds a judgement from categories of elements. Each category has a name, a description, its
+/// elements, and whether they are a violation. `fine` is the reason given if there is none.
 fn kinds(numbers: &Numbers, kinds: &[(&str, &str, &[i64], bool)], fine: String) -> Judgement {
     let mut judgement = Judgement::default();
     let mut bad = Vec::new();

@@ -1,5 +1,5 @@
-//! Transactions on lists and registers, as Elle's workloads write them: `[[:append x 1] [:r x [1
-//! 2]]]` and `[[:w x 1] [:r x nil]]`. Their anomalies in words.
+//! Checks transactions on lists and registers, and describes their anomalies. They are written as
+//! in Elle's workloads: `[[:append x 1] [:r x [1 2]]]` and `[[:w x 1] [:r x nil]]`.
 
 use super::calls::{Call, Ending};
 use super::names::Names;
@@ -13,12 +13,12 @@ use happens_before_consistency::transactions::{
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Operations of a transaction that are shown where it is named.
+/// The maximum number of operations listed when a transaction is described.
 const OPS_SHOWN: usize = 6;
-/// Steps of search for each model that was not asked about.
+/// The step budget for each isolation level other than the requested one.
 const UNASKED_BUDGET: usize = 1_000_000;
 
-/// The model of transactions that these events are of; none if they are not transactions.
+/// Guesses the transactional model of these events, or returns `None` if they are not transactions.
 pub fn guess(events: &[Event]) -> Option<Model> {
     let is_filled = |it: &Event| keyed_steps(&it.value).is_some_and(|it| it.1.list() != Some(&[]));
     if events.iter().all(|it| it.kind != Kind::Invoke || keyed_steps(&it.value).is_some())
@@ -41,7 +41,7 @@ pub fn guess(events: &[Event]) -> Option<Model> {
     reads.or_else(|| transactions().then_some(Model::RwRegister))
 }
 
-/// The parts of a transaction; none if it is no transaction.
+/// The steps (micro-operations) of a transaction, or `None` if the value is not a transaction.
 pub fn micro(value: &Value) -> Option<impl Iterator<Item = (&str, &Value, &Value)>> {
     let Value::List(ops) = value else { return None };
     ops.iter().all(|op| step(op).is_some()).then(|| ops.iter().filter_map(step))
@@ -52,7 +52,7 @@ pub fn keyed_steps(value: &Value) -> Option<(&Value, &Value)> {
     value.pair().filter(|(_, steps)| micro(steps).is_some() && micro(value).is_none())
 }
 
-/// The invocation that a transaction's answer completes: the same steps, with nil for each read.
+/// Rebuilds a transaction's invocation from its reply: the same steps, with nil for each read.
 pub fn request_of(answer: &Value) -> Value {
     let blank = |step: &Value| match step.list() {
         Some([function, key, _]) if function.word() == Some("r") => {
@@ -63,12 +63,12 @@ pub fn request_of(answer: &Value) -> Value {
     Value::List(answer.list().unwrap_or_default().iter().map(blank).collect())
 }
 
-/// Function, key and value of one step.
+/// Parses one step into its function, key and value.
 pub fn step(op: &Value) -> Option<(&str, &Value, &Value)> {
     let Value::List(op) = op else { return None };
     let (function, key, value) = match op.as_slice() {
         [function, key, value] => (function.word()?, key, value),
-        // Who asks to read need not say that the answer is not known yet.
+        // The invocation of a read may omit the nil placeholder.
         [function, key] if matches!(function.word()?, "r" | "read") => {
             (function.word()?, key, &Value::Nil)
         }
@@ -78,7 +78,7 @@ pub fn step(op: &Value) -> Option<(&str, &Value, &Value)> {
     known.then_some((function, key, value))
 }
 
-/// Judges transactions.
+/// Checks transactions against the isolation level `wanted`.
 pub fn judge(
     calls: &mut [Call],
     question: &Question,
@@ -154,7 +154,7 @@ fn strongest(report: &Report) -> Vec<elle::Model> {
     allowed().filter(|it| !allowed().any(|other| other.implies().contains(it))).collect()
 }
 
-/// The transactions of a history, for the core.
+/// Converts the transactions to a history for the consistency crate.
 fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> {
     let Question { model, init, .. } = *question;
     let mut lanes = Lanes::after(calls);
@@ -167,7 +167,7 @@ fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> 
             _ => (Outcome::Info, &call.event.value),
         };
         let mut ops = Vec::with_capacity(value.list().map_or(0, <[Value]>::len));
-        for (function, key, value) in micro(value).ok_or_else(|| call.stranger(model))? {
+        for (function, key, value) in micro(value).ok_or_else(|| call.unsupported(model))? {
             let fresh = keys.len() as u32;
             let key = *keys.entry(key.clone()).or_insert_with_key(|key| {
                 history.keys.push(key.name());
@@ -191,15 +191,16 @@ fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> 
                 }
                 _ => op(model, function, key, value, &mut names),
             };
-            ops.push(op.ok_or_else(|| call.stranger(model))?);
+            ops.push(op.ok_or_else(|| call.unsupported(model))?);
         }
         let (process, called, returned) = match question.origin.by_time {
-            true => lanes.place(call),
+            true => lanes.assign(call),
             false => (call.event.process, call.event.place.index as u64, call.index()),
         };
         history.processes.extend(call.event.name.clone().map(|name| (process, name)));
         history.transactions.push(Transaction { process, called, returned, outcome, ops });
-        // The core's many small allocations reuse this memory.
+        // Free the redundant request, so that the checker's many small allocations reuse its
+        // memory.
         if call.answer().is_some_and(|answer| request_of(answer) == call.event.value) {
             (call.event.value, call.is_request_freed) = (Value::Nil, true);
         }
@@ -208,10 +209,10 @@ fn read(calls: &mut [Call], question: &Question) -> Result<History, Unreadable> 
     Ok(history)
 }
 
-/// Processes for transactions that are ordered by time. Where stamps are coarse, those of one
-/// process overlap, and the later one continues as another process.
+/// Assigns processes to transactions that are ordered by time. With coarse timestamps, two
+/// transactions of one process can overlap, and the later one then moves to a new process.
 struct Lanes {
-    /// For each process of the file: the process that it is now, and its last return.
+    /// For each process in the file: the process number now assigned to it, and its last return.
     current: BTreeMap<u64, (u64, Option<u64>)>,
     fresh: u64,
 }
@@ -222,8 +223,8 @@ impl Lanes {
         Lanes { current: BTreeMap::new(), fresh }
     }
 
-    /// The process, call and return of the next transaction.
-    fn place(&mut self, call: &Call) -> (u64, u64, u64) {
+    /// Returns the process, call time and return time for the next transaction.
+    fn assign(&mut self, call: &Call) -> (u64, u64, u64) {
         let own = call.event.process;
         let (process, last) = self.current.entry(own).or_insert((own, None));
         if *last > Some(call.order) {
@@ -250,7 +251,7 @@ fn op(model: Model, function: &str, key: u32, value: &Value, names: &mut Names) 
     }
 }
 
-/// The rule that is broken, with the transactions that break it.
+/// The error for a history that breaks a precondition of the checker, naming the transactions.
 fn broken(rule: &Broken, history: &History, calls: &[Call]) -> Unreadable {
     let (first, second) = rule.transactions;
     let [first, second] = [first, second].map(|it| &calls[it as usize].event.place);
@@ -266,13 +267,13 @@ fn broken(rule: &Broken, history: &History, calls: &[Call]) -> Unreadable {
     Unreadable::new(second.line, reason)
 }
 
-/// One instance of an anomaly of transactions.
+/// One instance of a transactional anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
     /// The anomaly's name, and how often it was found: "G1a (2 found):".
     pub heading: String,
-    /// Why it is one.
+    /// Sentences that explain the anomaly.
     pub sentences: Vec<String>,
     /// The transactions that the sentences name, each with its line or the index of its record.
     pub transactions: Vec<(String, usize)>,
@@ -294,7 +295,7 @@ fn examples(report: &Report, calls: &[Call]) -> impl Iterator<Item = Example> {
     })
 }
 
-/// The examples as lines, and which transactions those are.
+/// Formats the examples, followed by a line that identifies each transaction they mention.
 fn explain(report: &Report, calls: &[Call]) -> Vec<String> {
     let mut lines = Vec::new();
     for Example { heading, sentences, .. } in examples(report, calls) {
@@ -316,26 +317,26 @@ fn explain(report: &Report, calls: &[Call]) -> Vec<String> {
 /// A cycle of transactions: each comes before the next, and the last before the first.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cycle {
-    /// The anomaly that it is.
+    /// The name of the anomaly.
     pub anomaly: &'static str,
     /// Its transactions, in order.
     pub transactions: Vec<Member>,
 }
 
-/// A transaction of a cycle, and why it comes before the next.
+/// A transaction in a cycle, with the reason why it must precede the next one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Member {
-    /// T1, T2, ... in the order of their calls.
+    /// The transaction's name: T1, T2, ... in order of invocation.
     pub name: String,
-    /// Line or index of its end, or of its call if it has none.
+    /// The line or record index of its completion, or of its invocation if it has none.
     pub at: u64,
-    /// Whose it is.
+    /// The process that ran it.
     pub process: String,
-    /// What it did.
+    /// Its first few operations, as text.
     pub operations: String,
-    /// The dependency of the next one: ww, wr, rw, process, or rt for real time.
+    /// The type of the edge to the next transaction: ww, wr, rw, process, or rt for real time.
     pub edge: &'static str,
-    /// Why there is one, in a sentence.
+    /// A sentence that explains the edge.
     pub reason: String,
 }
 
@@ -366,7 +367,7 @@ fn cycles(report: &Report, calls: &[Call]) -> Vec<Cycle> {
     first.filter(|found| !found.cycle.is_empty()).map(cycle).collect()
 }
 
-/// The operations of a transaction, the first few of them.
+/// Formats the first few operations of a transaction.
 fn shown(value: &Value) -> String {
     let Value::List(ops) = value else { return value.to_string() };
     let words = |op: &Value| match step(op) {

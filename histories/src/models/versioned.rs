@@ -10,7 +10,7 @@ use crate::formats::Unreadable;
 use crate::value::Value;
 use happens_before_consistency::linear::{Outcomes, Search, Specification};
 
-/// Prepares to judge whether the operations are linearizable.
+/// Prepares a linearizability check of the operations.
 pub fn open(calls: Vec<Call>, question: &Question) -> Result<Opened, Unreadable> {
     if (question.model, question.consistency) != (Model::Kv, Consistency::Linearizable) {
         let reason = "these puts name versions, so they can only be checked with --model kv and \
@@ -21,7 +21,7 @@ pub fn open(calls: Vec<Call>, question: &Question) -> Result<Opened, Unreadable>
     let judged: Vec<usize> = (0..calls.len()).filter(counts).collect();
     let history = history(judged.iter().map(|&index| &calls[index]), |call| {
         let (input, output) = meaning(call).ok_or_else(|| {
-            call.unknown_to("kv with versions", "get, put with a version and a value")
+            call.unsupported_by("kv with versions", "get, put with a version and a value")
         })?;
         Ok((KeyedInput { key: call.event.key.clone(), input }, output))
     })?;

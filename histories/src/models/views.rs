@@ -1,5 +1,5 @@
-//! Reads and writes of single keys, judged against what is weaker than linearizable: sequential
-//! and causal consistency, PRAM, the guarantees of sessions.
+//! Checks single-key reads and writes against models weaker than linearizability: sequential and
+//! causal consistency, PRAM and the session guarantees.
 
 use super::calls::{Call, Ending};
 use super::keyed::{Keyed, KeyedInput, assumed, separate};
@@ -11,11 +11,12 @@ use happens_before_consistency::causal::{self, Action, History, Op};
 use happens_before_consistency::linear::{self, Budget, Register, RegisterInput, RegisterOutput};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Steps for each model that was not asked about: so many, and so many more for each operation.
+/// The step budget for each model other than the requested one: a base plus an amount per
+/// operation.
 const UNASKED_BUDGET: usize = 1_000_000;
 const UNASKED_PER_OP: usize = 100;
 
-/// Judges reads and writes.
+/// Checks reads and writes against the consistency model `wanted`.
 pub fn judge(
     calls: &mut [Call],
     question: &Question,
@@ -64,8 +65,8 @@ pub fn judge(
         }
         causal::Verdict::Violated(found) => {
             judgement.anomalies.push(found.pattern.name().to_string());
-            let few = fewest(&history, wanted, budget);
-            let shrunk: BTreeSet<u64> = few.into_iter().map(|op| kept[op].index()).collect();
+            let remaining = shrink(&history, wanted, budget);
+            let shrunk: BTreeSet<u64> = remaining.into_iter().map(|op| kept[op].index()).collect();
             let (sentence, shrunk) = (found.sentence.clone(), shrunk.into_iter().collect());
             Verdict::Violated(Found { at: None, first: true, sentence, shrunk })
         }
@@ -73,8 +74,8 @@ pub fn judge(
     Ok(judgement)
 }
 
-/// Whether the history is known to be linearizable, which implies all models here. With unique
-/// values that is decided by sorting, whereas those models cost operations times processes.
+/// Whether the history is known to be linearizable, which implies every model here. With unique
+/// values that only takes a sort, whereas the weaker models cost operations times processes.
 fn is_linearizable(history: &History, calls: &[&Call]) -> bool {
     let mut timed = linear::History::new();
     for (op, call) in history.ops.iter().zip(calls) {
@@ -94,42 +95,43 @@ fn is_linearizable(history: &History, calls: &[&Call]) -> bool {
     linear::check(Keyed(Register { start: None }), timed, budget) == linear::Verdict::Linearizable
 }
 
-/// Beyond so many operations none are left out: each takes a check.
+/// Longer histories are not shrunk, because trying to remove each operation takes a full check.
 const SHRUNK_MAX: usize = 400;
-/// Steps of a search for an order, for each.
+/// The step budget for each check while shrinking.
 const SHRUNK_BUDGET: usize = 20_000;
 
-/// Operations that are bad by themselves, none of which can be missed; none if there are too many.
-fn fewest(history: &History, wanted: causal::Model, budget: usize) -> Vec<usize> {
-    let mut few: Vec<usize> = (0..history.ops.len()).collect();
-    if few.len() > SHRUNK_MAX {
+/// Shrinks a violation by removing operations one at a time for as long as it remains a violation.
+/// Returns the remaining operations, or nothing if the history is too long to shrink.
+fn shrink(history: &History, wanted: causal::Model, budget: usize) -> Vec<usize> {
+    let mut remaining: Vec<usize> = (0..history.ops.len()).collect();
+    if remaining.len() > SHRUNK_MAX {
         return Vec::new();
     }
-    let is_bad = |few: &[usize]| {
-        let ops = few.iter().map(|&op| history.ops[op]).collect();
+    let is_bad = |remaining: &[usize]| {
+        let ops = remaining.iter().map(|&op| history.ops[op]).collect();
         let budget = budget.min(SHRUNK_BUDGET);
         let report = causal::check(&History { ops, ..History::default() }, budget);
         report.is_ok_and(|it| matches!(it.verdict(wanted), causal::Verdict::Violated(_)))
     };
-    // Whose value is still read stays, or that read would be bad for want of it.
-    let is_read = |op: usize, few: &[usize]| {
+    // Keep any write whose value is still read. Removing it would create a spurious violation.
+    let is_read = |op: usize, remaining: &[usize]| {
         let Op { key, action: Action::Write(value), .. } = history.ops[op] else { return false };
         let reads = |&other: &usize| {
             let Op { key: read, action, .. } = history.ops[other];
             read == key && action == Action::Read(Some(value))
         };
-        few.iter().any(reads)
+        remaining.iter().any(reads)
     };
-    for op in (0..few.len()).rev().chain(0..few.len()) {
-        let without: Vec<usize> = few.iter().copied().filter(|&other| other != op).collect();
-        if without.len() < few.len() && !is_read(op, &without) && is_bad(&without) {
-            few = without;
+    for op in (0..remaining.len()).rev().chain(0..remaining.len()) {
+        let without: Vec<usize> = remaining.iter().copied().filter(|&other| other != op).collect();
+        if without.len() < remaining.len() && !is_read(op, &without) && is_bad(&without) {
+            remaining = without;
         }
     }
-    few
+    remaining
 }
 
-/// The reads and writes that count, for the core, and whose they are.
+/// Converts the relevant reads and writes to a history, and returns the call behind each one.
 fn read<'a>(
     calls: &'a [Call],
     question: &Question,
@@ -168,7 +170,7 @@ fn read<'a>(
     Ok((history, kept))
 }
 
-/// What a call means; nothing if it failed, or if it read and never returned.
+/// Translates a call to a key and an action. Returns `None` if it failed or is an unanswered read.
 fn meaning(
     call: &Call,
     question: &Question,
@@ -177,7 +179,7 @@ fn meaning(
     let (function, asked) = call.asked();
     let key = call.event.key.clone().unwrap_or(Value::Nil);
     let wrong = |reason: String| Unreadable::new(call.event.place.line, reason);
-    // A key of a map that holds nothing is read as nil, too.
+    // In a key-value store, nil also stands for a key that has not been written.
     let initial = |value: &Value| {
         value == question.init || question.model == Model::Kv && *value == Value::Nil
     };

@@ -9,7 +9,7 @@ use super::{Consistency, Opened};
 use crate::formats::{Event, Unreadable};
 use crate::question::Asked;
 
-/// A workload with a checker of its own. A history's operations show which one it is of.
+/// A workload that has its own checker. It is usually recognised from the history's operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
 #[non_exhaustive]
@@ -23,7 +23,7 @@ pub enum Workload {
 }
 
 impl Workload {
-    /// Its name on the command line.
+    /// The name of the workload on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Workload::Echo => "echo",
@@ -32,7 +32,7 @@ impl Workload {
         }
     }
 
-    /// The workload that has the functions of these events.
+    /// Guesses the workload from the functions of these events.
     pub(crate) fn guess(events: &[Event]) -> Option<Workload> {
         events.iter().find_map(|event| match event.function.as_str() {
             "echo" => Some(Workload::Echo),
@@ -47,7 +47,7 @@ impl Workload {
         })
     }
 
-    /// The one way in which it is judged.
+    /// The only consistency model that the workload can be checked for.
     pub(crate) fn consistency(self) -> Consistency {
         match self {
             Workload::Echo | Workload::Kafka => Consistency::Tally,
@@ -55,7 +55,7 @@ impl Workload {
         }
     }
 
-    /// Prepares to judge its operations.
+    /// Prepares the check of the workload's operations.
     pub(crate) fn open(self, calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
         let judgement = match self {
             Workload::Echo => echo::judge(&calls)?,

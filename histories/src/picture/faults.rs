@@ -1,22 +1,22 @@
-//! What befell the system, as bands: a nemesis says when it begins something and when it is done
-//! with that, and later when it takes it back.
+//! Turns nemesis records into intervals ("bands"). A nemesis logs each action twice, at invocation
+//! and at completion, and later logs another action that undoes it.
 
 use crate::formats::Fault;
 use crate::value::Value;
 use serde::Serialize;
 
-/// What was wrong with the system for a while: a band on the axis of calls and returns.
+/// The interval during which a fault was active, on the axis of calls and returns.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Band {
-    /// What it was, and to whom.
+    /// The fault and its target.
     pub name: String,
-    /// So many calls and returns stand before it.
+    /// The number of calls and returns before the fault began.
     pub from: usize,
-    /// And before its end; none if it lasted.
+    /// The number of calls and returns before the fault ended, or `None` if it never did.
     pub to: Option<usize>,
-    /// When it began, ns since the test began, where the file says so.
+    /// The start time in ns since the test began, if recorded.
     pub from_ns: Option<u64>,
-    /// When it ended.
+    /// The end time in ns since the test began, if recorded.
     pub to_ns: Option<u64>,
 }
 
@@ -26,24 +26,24 @@ impl Band {
     }
 }
 
-/// Characters of what is said of whom it befell.
-const WHOM_MAX: usize = 40;
+/// The maximum length of a fault's target in its name, in characters.
+const TARGET_MAX: usize = 40;
 
-/// A band that may not be over.
-struct Lasting<'a> {
+/// A fault that has not been undone yet.
+struct ActiveFault<'a> {
     fault: &'a Fault,
-    /// What takes it back.
+    /// The nemesis functions that undo it.
     ends: Vec<String>,
     band: usize,
 }
 
-/// The bands, in the order of their begins.
+/// The intervals of the faults, ordered by start.
 pub fn bands(faults: &[Fault]) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
-    let mut lasting: Vec<Lasting> = Vec::new();
+    let mut active: Vec<ActiveFault> = Vec::new();
     for fault in faults {
-        // It is said twice: when it begins, and when it is done and to whom.
-        let again = lasting.iter().find(|it| {
+        // Each action is logged twice. The second record, its completion, may add the target.
+        let again = active.iter().find(|it| {
             it.fault.process == fault.process
                 && it.fault.function == fault.function
                 && (it.fault.value == fault.value || it.fault.value == Value::Nil)
@@ -52,13 +52,14 @@ pub fn bands(faults: &[Fault]) -> Vec<Band> {
             bands[it.band].name = name(fault);
             continue;
         }
-        let is_back =
-            |it: &Lasting| it.fault.process == fault.process && it.ends.contains(&fault.function);
-        let named = |it: &Lasting| it.fault.value == fault.value;
-        let any_named = lasting.iter().any(|it| is_back(it) && named(it));
-        let (over, rest): (Vec<Lasting>, Vec<Lasting>) =
-            lasting.into_iter().partition(|it| is_back(it) && (named(it) || !any_named));
-        lasting = rest;
+        let is_undone = |it: &ActiveFault| {
+            it.fault.process == fault.process && it.ends.contains(&fault.function)
+        };
+        let named = |it: &ActiveFault| it.fault.value == fault.value;
+        let any_named = active.iter().any(|it| is_undone(it) && named(it));
+        let (over, rest): (Vec<ActiveFault>, Vec<ActiveFault>) =
+            active.into_iter().partition(|it| is_undone(it) && (named(it) || !any_named));
+        active = rest;
         if !over.is_empty() {
             over.iter().for_each(|it| bands[it.band].end(fault));
             continue;
@@ -66,33 +67,33 @@ pub fn bands(faults: &[Fault]) -> Vec<Band> {
         if ENDS.contains(&fault.function.as_str()) || fault.function.starts_with("stop-") {
             continue;
         }
-        lasting.push(Lasting { fault, ends: ends_of(&fault.function), band: bands.len() });
+        active.push(ActiveFault { fault, ends: ends_of(&fault.function), band: bands.len() });
         let (from, from_ns) = (fault.after, fault.time);
         bands.push(Band { name: name(fault), from, to: None, from_ns, to_ns: None });
     }
-    // What nothing is known to take back is over when it was done: a band without a width.
-    for it in lasting.iter().filter(|it| it.ends.is_empty()) {
+    // A fault with no known undo action is treated as instantaneous.
+    for it in active.iter().filter(|it| it.ends.is_empty()) {
         bands[it.band].end(it.fault);
     }
     bands
 }
 
-/// What it was, and to whom.
+/// The name of a fault: its function and its target.
 fn name(Fault { function, value, .. }: &Fault) -> String {
-    let whom: String = value.name().chars().take(WHOM_MAX).collect();
+    let target: String = value.name().chars().take(TARGET_MAX).collect();
     let word = if function.is_empty() { "fault" } else { function };
     match value {
         Value::Nil => word.to_string(),
-        // Our own runs say it in the words of their text.
-        Value::Text(said) if said.starts_with(word) => whom,
-        _ => format!("{word} {whom}"),
+        // In the simulator's histories, the value is already the whole scenario command.
+        Value::Text(command) if command.starts_with(word) => target,
+        _ => format!("{word} {target}"),
     }
 }
 
-/// What only takes back, and is no fault if there is none.
+/// Functions that only undo a fault. They are ignored if no matching fault is active.
 const ENDS: [&str; 5] = ["stop", "restart", "recover", "resume", "heal"];
 
-/// What takes something back, as Jepsen's nemeses call it.
+/// The functions that undo `function`, following Jepsen's naming conventions.
 fn ends_of(function: &str) -> Vec<String> {
     let word = |words: &[&str]| words.iter().map(ToString::to_string).collect();
     match function {

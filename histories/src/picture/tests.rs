@@ -1,10 +1,10 @@
-//! What the page is told of histories that hold, that do not, and that are not decided.
+//! Tests of the data that the page gets for consistent, inconsistent and undecided histories.
 
 use super::*;
 use crate::inquiry::Progress;
 use crate::report::Options;
 
-/// Two keys; a read of the second that comes after a newer value was read.
+/// A history on two keys, with a stale read of the second.
 const STALE: &str = r#"
 {:process 0, :type :invoke, :f :put, :key "a", :value "1"}
 {:process 0, :type :ok, :f :put, :key "a", :value "1"}
@@ -64,35 +64,35 @@ fn clients_go_by_the_names_that_the_file_gives_them() {
 }
 
 #[test]
-fn an_operation_is_looked_at_in_the_best_order_that_takes_it() {
+fn look_shows_an_operation_in_the_longest_order_that_includes_it() {
     let mut inquiry = decided(STALE, &Options::default());
     inquiry.picture();
     let look = inquiry.look(3).unwrap();
     assert_eq!((look.place, look.order.as_slice()), (Some(3), [1, 2, 3].as_slice()));
     assert_eq!((look.before.as_deref(), look.after.as_deref()), (Some("\"2\""), Some("\"2\"")));
-    // No order takes what was refused.
+    // No order includes the refused operation.
     assert_eq!(inquiry.look(4).map(|look| (look.place, look.order)), Some((None, Vec::new())));
-    // A key that holds has an order, too.
+    // A linearizable key has an order too.
     assert_eq!(inquiry.look(0).unwrap().place, Some(1));
     assert_eq!(inquiry.order(0), [0]);
     assert!(inquiry.look(99).is_none());
 }
 
 #[test]
-fn an_order_takes_every_operation_where_its_state_allows() {
+fn a_linearization_includes_every_operation_that_did_not_fail() {
     let text = "[0 :invoke :write 1]\n[1 :invoke :read nil]\n[1 :ok :read nil]\n[0 :ok :write 1]\n\
                 [2 :invoke :cas [9 8]]\n[2 :fail :cas [9 8]]\n[1 :invoke :read nil]\n[1 :ok :read 1]";
     let mut inquiry = decided(text, &Options::default());
     assert_eq!(inquiry.picture().bad, None);
     assert_eq!(inquiry.order(0), [1, 0, 3]);
-    // What failed has a row, and is not judged.
+    // A failed operation has a row, but is not checked.
     let columns = inquiry.columns();
     assert_eq!(columns.fate, [0, 0, 2, 0]);
     assert!(columns.labels.contains("cas [9 8], failed"), "{}", columns.labels);
     assert_eq!(inquiry.look(2), None);
 }
 
-/// Values are written more than once: nothing but a search decides.
+/// A value is written twice, so only a search can decide this history.
 const TWICE: &str = "[0 :invoke :write 1]\n[1 :invoke :write 1]\n[2 :invoke :write 2]\n\
     [0 :ok :write 1]\n[1 :ok :write 1]\n[2 :ok :write 2]\n[3 :invoke :read nil]\n[3 :ok :read 1]\n\
     [3 :invoke :read nil]\n[3 :ok :read 2]";
@@ -114,7 +114,7 @@ fn a_spent_budget_is_unknown_until_it_is_raised() {
 }
 
 #[test]
-fn faults_are_bands_from_their_begin_to_what_takes_them_back() {
+fn a_fault_lasts_until_it_is_undone() {
     let text = "[:nemesis :info :start nil]\n[0 :invoke :write 1]\n\
                 [:nemesis :info :start [:isolated n1]]\n[0 :ok :write 1]\n[1 :invoke :read nil]\n\
                 [:nemesis :info :stop nil]\n[:nemesis :info :stop nil]\n[1 :ok :read 1]\n\
@@ -129,7 +129,7 @@ fn faults_are_bands_from_their_begin_to_what_takes_them_back() {
 }
 
 #[test]
-fn a_fault_has_its_own_instants() {
+fn a_fault_keeps_its_own_timestamps() {
     let text = "{:process 0, :type :invoke, :f :read, :time 100}\n\
                 {:process :nemesis, :type :info, :f :kill, :time 250}\n\
                 {:process :nemesis, :type :info, :f :restart, :time 300}\n\
@@ -159,7 +159,7 @@ fn faults_of_several_nodes_end_one_by_one_or_all_at_once() {
 }
 
 #[test]
-fn what_has_no_order_to_show_has_its_operations_and_its_reasons() {
+fn a_check_without_an_order_still_shows_operations_and_reasons() {
     let text = "[0 :invoke :txn [[:append x 1] [:r y nil]]]\n[1 :invoke :txn [[:append y 1] [:r x nil]]]\n\
                 [0 :ok :txn [[:append x 1] [:r y []]]]\n[1 :ok :txn [[:append y 1] [:r x []]]]\n\
                 [2 :invoke :txn [[:r x nil] [:r y nil]]]\n[2 :ok :txn [[:r x [1]] [:r y [1]]]]";

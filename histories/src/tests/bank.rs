@@ -1,4 +1,4 @@
-//! Which total a bank is held to, and overdrafts.
+//! Tests of how a bank's expected total is chosen, and of overdrafts.
 
 use super::{edn, judged};
 use crate::{Files, Options, Rules, check_files_with};

@@ -24,7 +24,7 @@ fn any_line_ending_will_do() {
 }
 
 #[test]
-fn what_a_terminal_adds_is_passed_over() {
+fn colour_codes_and_shell_output_are_skipped() {
     let coloured = log(&STALE).replace("INFO", "\x1b[34mINFO\x1b[0;39m");
     let analysis = log(&["jepsen.core: Run complete, writing"]) + "0\t:invoke\t:write\t1\n";
     let text =
@@ -52,7 +52,7 @@ fn an_error_may_have_several_lines() {
 }
 
 #[test]
-fn a_cas_that_states_its_error_saw_nothing() {
+fn a_cas_that_fails_with_an_error_implies_no_comparison() {
     let etcd = |error: &str| {
         let rows = [":invoke :write 2", ":ok :write 2", ":invoke :cas [2 3]"];
         let rows = rows.map(String::from).into_iter().chain([format!(":fail :cas [2 3]{error}")]);

@@ -1,4 +1,4 @@
-//! Histories that are decided within a budget of memory or steps that is linear in their length.
+//! Tests that histories are decided with memory or steps linear in their length.
 
 use super::edn;
 use crate::{Options, check};

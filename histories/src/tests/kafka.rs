@@ -74,7 +74,7 @@ fn a_poll_without_a_recorded_result_may_have_returned_anything() {
     assert_eq!(anomalies(&[poll(1, "[1 2] [5 3]"), bare(2)]), "lost-write");
 }
 
-/// A transaction of steps on the key `k`, each as it is invoked and as it ends.
+/// Writes a transaction on the key `k`. Each step is given as its invocation and its completion.
 fn txn(process: u64, steps: &[(String, String)]) -> String {
     let (asked, answer): (String, String) = steps.iter().cloned().unzip();
     edn(&[(process, "txn", &format!("[{asked}]"), &format!("[{answer}]"))])

@@ -11,7 +11,7 @@ fn exchange(client: &str, id: u8, request: &str, reply: &str) -> String {
     )
 }
 
-/// What a Go node logs of exchanges with its client, each at a second of its own choice.
+/// Writes the log of a Go node. Each exchange has a time in seconds, a request and a reply.
 fn node_log(node: &str, exchanges: &[(u8, &str, &str)]) -> String {
     let init = (0, r#""init","node_ids":["n0","n1"]"#, r#""init_ok""#);
     let lines = |(id, (second, request, reply)): (u8, &(u8, &str, &str))| {

@@ -28,7 +28,7 @@ fn times_order_the_operations_and_lines_do_not() {
     refused(&record(json!({}), (0, 1), json!({})), 1, "the Input {} is neither");
 }
 
-/// Transactions of etcd, one after another.
+/// Builds a sequential history of etcd requests and responses.
 #[derive(Clone, Default)]
 struct Etcd(Vec<(Value, Value)>);
 
@@ -37,7 +37,7 @@ impl Etcd {
         Etcd(self.0.iter().cloned().chain([(input, output)]).collect())
     }
 
-    /// A put if the key has this revision, and its response.
+    /// Adds a put that is conditional on the key's revision being `expected`.
     fn put(&self, (value, lease): (&str, i64), expected: i64, response: Value) -> Etcd {
         let put = json!({"Key": "k", "Value": {"Value": value, "Hash": 0}, "LeaseID": lease});
         let txn = json!({
@@ -52,7 +52,8 @@ impl Etcd {
         self.then(json!({"Type": kind, field: {"LeaseID": 7}}), json!({field: {}}))
     }
 
-    /// A list of all keys, which finds `k` with this value and revision or nothing.
+    /// Adds a range read over all keys, which finds either nothing or `k` with this value and
+    /// revision.
     fn list(&self, found: Option<(&str, i64)>, revision: i64) -> Etcd {
         let entry = |(value, at)| json!({"Key": "k", "Value": {"Value": value}, "ModRevision": at});
         let entries: Vec<Value> = found.into_iter().map(entry).collect();

@@ -1,10 +1,10 @@
-//! What is not understood never passes, and differences from other checkers are explained.
+//! Tests that malformed input never passes, and that differences from other checkers are explained.
 
 use super::{edn, judged, refused, verdict};
 use crate::{Options, check, quorum};
 
 #[test]
-fn a_value_in_another_field_is_named() {
+fn a_value_in_the_wrong_field_is_reported() {
     let write = "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write}\n";
     let read = |fields: &str| {
         format!(
@@ -24,7 +24,7 @@ fn a_value_in_another_field_is_named() {
 #[test]
 #[ignore = "long"]
 fn a_huge_vector_is_refused_before_its_end_is_read() {
-    // The vector is never closed, which a reader that came to its end would report instead.
+    // The vector is never closed, so a reader that reached its end would report that instead.
     let vector = format!("[{}", "1 ".repeat(crate::limits::RECORD_VALUES_MAX + 1));
     refused(&vector, 1, "more than the limit of 4000000 values");
 }
@@ -109,7 +109,7 @@ fn differences_from_knossos_and_elle_are_explained() {
 }
 
 #[test]
-fn an_element_that_no_read_held_was_not_there_and_then_gone() {
+fn lost_elements_that_were_never_read_are_reported_separately() {
     let text = edn(&[
         (0, "broadcast", "1", "1"),
         (0, "broadcast", "2", "2"),

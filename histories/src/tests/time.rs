@@ -4,7 +4,7 @@
 use super::{judged, refused, verdict};
 use crate::{Files, Inquiry, Options, check_files};
 
-/// A read of this value, and then in the file a write of 1, each with its call and return time.
+/// Writes a read that returns `found`, followed in the file by a write of 1, with the given times.
 fn history(found: &str, times: [&str; 4], indexes: Option<[u8; 4]>) -> String {
     let events = [
         ("invoke", "read", "nil"),

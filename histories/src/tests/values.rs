@@ -117,7 +117,7 @@ fn registers_in_transactions_have_an_initial_value() {
 }
 
 #[test]
-fn what_clojure_prints_beside_the_value_does_no_harm() {
+fn clojure_objects_in_other_fields_are_accepted() {
     let text = "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value nil \
                 :error [#'a.b/c! #\"\\d+\" #object[java.lang.Foo 0x1f \"x\"] #<Bar <1>> \"\\ud83d\"]}";
     assert_eq!(verdict(text), "ok");

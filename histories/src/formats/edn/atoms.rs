@@ -3,7 +3,7 @@
 
 use crate::value::Value;
 
-/// What a token stands for.
+/// Parses a token as nil, a boolean, a keyword, a number or a symbol.
 pub fn atom(token: &str) -> Value {
     match token {
         "nil" => Value::Nil,
@@ -16,7 +16,7 @@ pub fn atom(token: &str) -> Value {
     }
 }
 
-/// A key of `#:namespace{...}` with its full name.
+/// Qualifies a key of a `#:namespace{...}` map with the namespace.
 pub fn qualified(namespace: &str, key: Value) -> Value {
     let full = |name: String| match name.strip_prefix("_/") {
         Some(bare) => bare.to_string(),
@@ -63,7 +63,7 @@ fn ratio(sign: &str, numerator: u128, denominator: u128) -> Option<Value> {
     })
 }
 
-/// An exact decimal, without the zeros that do not change its value.
+/// Normalises an exact decimal by removing insignificant zeros.
 fn decimal(sign: &str, text: &str) -> Option<Value> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));

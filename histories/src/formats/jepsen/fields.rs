@@ -1,11 +1,11 @@
-//! The fields of Jepsen's records. Tests add fields of their own, which are harmless unless one of
-//! them holds what `value` or `key` should.
+//! Extracts the fields of Jepsen's records. Tests add custom fields, which are ignored unless one
+//! seems to hold data that belongs in `value` or `key`.
 
 use crate::formats::{Event, Kind};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The fields that are read; a vector has the first four.
+/// The fields that are read. A record in vector form has only the first four.
 const READ: [&str; 9] =
     ["process", "type", "f", "value", "key", "time", "final?", "index", "rebalance-log"];
 const VALUE: usize = 3;
@@ -18,24 +18,24 @@ const USUAL: [&str; 3] = ["error", "exception", "node"];
 const LIKE_VALUE: [&str; 8] =
     ["val", "v", "values", "result", "output", "ret", "return", "response"];
 
-/// How many other fields are remembered.
+/// The maximum number of unknown field names that are remembered.
 const OTHERS_MAX: usize = 64;
 
-/// Bytes in the name of a process or an operation; each event holds a copy.
+/// The maximum length in bytes of a process or function name. Each event holds a copy.
 const NAME_MAX: usize = 256;
 
-/// What has been seen of the fields of a file.
+/// Tracks which fields occur in a file.
 #[derive(Default)]
 pub struct Fields {
     has_values: bool,
     others: BTreeSet<String>,
-    /// Other fields that occur in the same record as a value.
+    /// Unknown fields that occur in the same record as a value.
     beside_value: BTreeSet<String>,
-    /// For each other field, the first line in which it has content and the value has none.
+    /// For each unknown field, the first line on which it is set while the value is missing.
     instead_of_value: BTreeMap<String, usize>,
 }
 
-/// Whether an event of this kind means nothing without a value.
+/// Whether an event of this kind and function requires a value.
 pub fn needs_value(kind: Kind, function: &str) -> bool {
     let functions: &[&str] = match kind {
         Kind::Invoke => &[
@@ -61,7 +61,7 @@ pub fn needs_value(kind: Kind, function: &str) -> bool {
 }
 
 impl Fields {
-    /// Takes a record apart into the fields that are read, in the order of [`READ`].
+    /// Extracts the known fields of a record, in the order of [`READ`].
     pub fn take(&mut self, record: Value, line: usize) -> Result<[Option<Value>; 9], String> {
         let mut fields = [const { None }; READ.len()];
         let mut others = Vec::new();
@@ -121,8 +121,8 @@ impl Fields {
         Ok(fields)
     }
 
-    /// Refuses an event whose value is missing, or seems to be in another field. A result without
-    /// a value is nil, as JSON writers that omit nulls have it.
+    /// Rejects an event whose value is missing or seems to be in another field. A result without a
+    /// value counts as nil, because some JSON writers omit nulls.
     pub fn check(&self, event: &Event, has_value: bool) -> Result<(), String> {
         if event.value != Value::Nil || !needs_value(event.kind, &event.function) {
             return Ok(());
@@ -143,7 +143,7 @@ impl Fields {
         }
     }
 
-    /// Names the fields that were not read.
+    /// A note for the report that lists the ignored fields, if there are any.
     pub fn assumed(&self) -> Option<String> {
         let names: Vec<&str> = self.others.iter().map(String::as_str).collect();
         (!names.is_empty()).then(|| format!("these fields are ignored: {}", names.join(", ")))

@@ -1,5 +1,5 @@
-//! One JSON value, read within the limits. Numbers compare by value: `1.0` is `1`, and integers of
-//! any size stay exact.
+//! Parses one JSON value, enforcing the size limits. Numbers compare by value, so `1.0` equals `1`,
+//! and integers of any size stay exact.
 
 use crate::formats::Unreadable;
 use crate::limits;
@@ -7,15 +7,15 @@ use crate::value::Value;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use std::fmt;
 
-/// The value of a text that begins in this line.
+/// Parses `text`, which starts on line `line` of its file.
 pub fn parse(text: &str, line: usize) -> Result<Value, Unreadable> {
     limits::check_record(text.len(), line)?;
     let mut parser = serde_json::Deserializer::from_str(text);
-    let mut builder = Builder { count: 0, depth: 0, unscanned: text, numbers_behind: 0 };
+    let mut builder = Builder { count: 0, depth: 0, unscanned: text, numbers_skipped: 0 };
     let value = builder.deserialize(&mut parser).and_then(|value| parser.end().map(|()| value));
     value.map_err(|error| {
         let message = error.to_string();
-        // The line is said apart, and counted from the beginning of the text.
+        // Remove serde's position, which is relative to `text`. The line is reported separately.
         let what = message.rsplit_once(" at line ").map_or(&*message, |(what, _)| what);
         let cause = if error.is_data() { "" } else { "this JSON cannot be read: " };
         Unreadable::new(line + error.line().max(1) - 1, format!("{cause}{what}"))
@@ -25,17 +25,17 @@ pub fn parse(text: &str, line: usize) -> Result<Value, Unreadable> {
 struct Builder<'a> {
     count: usize,
     depth: usize,
-    /// The parser rounds large integers, so their digits are looked up in the text: this is the
-    /// text after the last lookup, and how many numbers were parsed since.
+    /// serde rounds large integers, so their digits are looked up in the source. This is the text
+    /// after the last lookup, and `numbers_skipped` counts the numbers parsed since then.
     unscanned: &'a str,
-    numbers_behind: usize,
+    numbers_skipped: usize,
 }
 
 impl<'a> Builder<'a> {
     /// The text of the number that was just parsed.
     fn spelling(&mut self) -> &'a str {
         let mut token = "";
-        for _ in 0..=std::mem::take(&mut self.numbers_behind) {
+        for _ in 0..=std::mem::take(&mut self.numbers_skipped) {
             let (mut in_string, mut escaped) = (false, false);
             let start = self.unscanned.find(|it: char| {
                 in_string ^= it == '"' && !escaped;
@@ -79,12 +79,12 @@ impl<'de> Visitor<'de> for &mut Builder<'_> {
     }
 
     fn visit_i64<E>(self, value: i64) -> Result<Value, E> {
-        self.numbers_behind += 1;
+        self.numbers_skipped += 1;
         Ok(Value::Int(value))
     }
 
     fn visit_u64<E>(self, value: u64) -> Result<Value, E> {
-        self.numbers_behind += 1;
+        self.numbers_skipped += 1;
         Ok(i64::try_from(value).map_or_else(|_| Value::Number(value.to_string()), Value::Int))
     }
 

@@ -1,19 +1,19 @@
-//! The bodies of requests and replies, as the values that Maelstrom's own histories have for them.
+//! Converts request and reply bodies to the values that Maelstrom's own histories use.
 
 use crate::value::Value;
 
 /// The fields that every body may have.
 const ENVELOPE: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 
-/// Whether an error says that nothing has happened. All other codes, 0 (timeout) and 13 (crash)
-/// among them, leave it open.
+/// Whether an error means that the operation definitely had no effect. All other codes, including 0
+/// (timeout) and 13 (crash), are indeterminate.
 pub fn is_definite(error: &Value) -> bool {
     let code = error.get("code").and_then(Value::int);
     matches!(code, Some(1 | 10 | 11 | 12 | 14 | 20 | 21 | 22 | 30))
 }
 
 /// Whether two replies differ only in their envelopes.
-pub fn say_the_same(one: &Value, other: &Value) -> bool {
+pub fn same_content(one: &Value, other: &Value) -> bool {
     one.get("type") == other.get("type") && content(one).eq(content(other))
 }
 
@@ -74,7 +74,7 @@ fn field(body: &Value, names: &[&str], kind: &str) -> Result<Value, String> {
     value.ok_or_else(|| format!("this {kind} has no field \"{}\"", names.join("\" or \"")))
 }
 
-/// A transaction of one step, as the kafka workload writes its operations.
+/// Builds a one-step transaction, which is how the kafka workload represents operations.
 fn step<const N: usize>(name: &str, arguments: [Value; N]) -> Value {
     let step = [Value::Keyword(name.to_string())].into_iter().chain(arguments);
     Value::List(vec![Value::List(step.collect())])
@@ -85,7 +85,7 @@ fn content(body: &Value) -> impl Iterator<Item = &(Value, Value)> {
     fields.filter(|(name, _)| !name.word().is_some_and(|name| ENVELOPE.contains(&name)))
 }
 
-/// What a body of another workload holds: its one field, or a map of several.
+/// The payload of any other message type: its only field, or a map if it has several.
 fn rest(body: &Value) -> Option<Value> {
     let mut fields: Vec<(Value, Value)> = content(body).cloned().collect();
     if fields.len() > 1 { Some(Value::Map(fields)) } else { fields.pop().map(|(_, value)| value) }

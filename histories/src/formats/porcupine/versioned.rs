@@ -10,7 +10,7 @@ use crate::value::Value;
 /// Errors after which the client does not know whether its request took effect.
 const OPEN: [&str; 2] = ["ErrWrongLeader", "ErrWrongGroup"];
 
-/// Whether the operations in a text are of this kind. A writer may leave out versions of 0.
+/// Whether the operations in a text come from a versioned store. A version of 0 may be omitted.
 pub fn looks_so(text: &str) -> bool {
     let mut records = json::records(text).map_while(Result::ok);
     let has = |record: &Value, part, name| record.get(part).and_then(|it| it.get(name)).is_some();
@@ -30,7 +30,7 @@ pub fn is_open(output: &Value) -> bool {
     output.get("Err").and_then(Value::word).is_some_and(|error| OPEN.contains(&error))
 }
 
-/// Function, key and argument of an input.
+/// Extracts the function, key and argument from an input.
 pub fn request(input: &Value) -> Result<(String, Option<Value>, Value), String> {
     only_fields(input, &["Op", "Key", "Value", "Version"])
         .map_err(|name| format!("the Input has the unknown field {name}"))?;
@@ -46,7 +46,7 @@ pub fn request(input: &Value) -> Result<(String, Option<Value>, Value), String> 
     }
 }
 
-/// The result in an output.
+/// Extracts the result from an output.
 pub fn reply(function: &str, output: &Value) -> Result<Value, String> {
     only_fields(output, &["Value", "Version", "Err"])
         .map_err(|name| format!("the Output has the unknown field {name}"))?;

@@ -8,7 +8,7 @@ use std::cmp::Ordering;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
-/// Bytes that a changed copy holds for each binary digit of its length.
+/// The estimated bytes that an update allocates for each level of the tree.
 const BYTES_PER_LEVEL: usize = 240;
 
 /// The map. Cloning it takes constant time, and changing it logarithmic time.
@@ -44,7 +44,7 @@ impl<K, V> Tree<K, V> {
         self.0.as_ref().map_or(0, |node| node.len)
     }
 
-    /// About how many bytes it does not share with the map that it was made from.
+    /// The estimated number of bytes that this map does not share with the one it was derived from.
     pub fn weight(&self) -> usize {
         BYTES_PER_LEVEL * (self.len() + 1).ilog2() as usize
     }
@@ -54,7 +54,7 @@ impl<K, V> Tree<K, V> {
         self.iter_from(0)
     }
 
-    /// The same without the first `skipped` entries.
+    /// The entries in key order, without the first `skipped` of them.
     pub fn iter_from(&self, mut skipped: usize) -> impl Iterator<Item = (&K, &V)> {
         let (mut waiting, mut tree) = (Vec::new(), self);
         std::iter::from_fn(move || {
@@ -146,7 +146,7 @@ impl<K: Ord + Hash, V: Hash> Tree<K, V> {
         }
     }
 
-    /// The entries before and after a key that is not in the tree.
+    /// Splits the tree into the entries before and after a key that is not in it.
     fn split(&self, key: &K) -> (Self, Self) {
         let Some(node) = &self.0 else { return (Tree(None), Tree(None)) };
         if *key < node.entry.key {

@@ -1,4 +1,4 @@
-//! Banks: amounts that are moved between accounts.
+//! Checks the bank workload, which transfers amounts between accounts.
 
 use super::Numbers;
 use crate::formats::Unreadable;
@@ -15,29 +15,30 @@ type Balances = Vec<(i64, Option<i64>)>;
 const OVERDRAFTS: &str = "Jepsen's bank test allows overdrafts if it is run with \
     :negative-balances? true; to check only the total, use --allow-negative-balances";
 
-/// Whether reads of all accounts always find the same sum, and no debts.
+/// Checks that every read finds the same total and, unless overdrafts are allowed, no negative
+/// balance.
 pub fn bank(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
-    let (mut numbers, mut reads, mut whose) = (Numbers::default(), Vec::new(), Vec::new());
+    let (mut numbers, mut reads, mut read_calls) = (Numbers::default(), Vec::new(), Vec::new());
     for call in calls {
         match (call.event.function.as_str(), call.answer()) {
             ("transfer", _) | ("read", None) => {}
             ("read", Some(answer)) => {
                 let found = balances(answer, &mut numbers);
-                reads.push(found.ok_or_else(|| call.strange_answer("balances by account"))?);
-                whose.push(*call);
+                reads.push(found.ok_or_else(|| call.malformed_reply("balances by account"))?);
+                read_calls.push(*call);
             }
-            _ => return Err(call.stranger(Model::Bank)),
+            _ => return Err(call.unsupported(Model::Bank)),
         }
     }
-    let Some((reference, source)) = reference(calls, &reads, &whose) else {
+    let Some((reference, source)) = reference(calls, &reads, &read_calls) else {
         return Ok(Judgement::default());
     };
     let total = question.init.int().unwrap_or_else(|| sum(&reads[reference]));
-    // The core takes the accounts from the first read that it is given.
+    // The checker takes the list of accounts from the first read that it is given.
     reads.swap(0, reference);
-    whose.swap(0, reference);
+    read_calls.swap(0, reference);
     let mut wrong = tallies::bank(&reads, Some(total));
-    wrong.sort_by_key(|(read, _)| whose[*read].order);
+    wrong.sort_by_key(|(read, _)| read_calls[*read].order);
     let is_overdraft = |(_, what): &(usize, Imbalance)| matches!(what, Imbalance::NegativeValue(_));
     let allows_overdrafts = question.rules.allow_negative_balances;
     wrong.retain(|it| !(allows_overdrafts && is_overdraft(it)));
@@ -69,8 +70,8 @@ pub fn bank(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadabl
             kinds.sort_unstable();
             kinds.dedup();
             judgement.anomalies = kinds;
-            let (at, sentence) = (Some(whose[*read].index()), words(what).1);
-            let shrunk = wrong.iter().map(|(read, _)| whose[*read].index()).collect();
+            let (at, sentence) = (Some(read_calls[*read].index()), words(what).1);
+            let shrunk = wrong.iter().map(|(read, _)| read_calls[*read].index()).collect();
             Verdict::Violated(Found { at, first: true, sentence, shrunk })
         }
     };
@@ -92,16 +93,16 @@ fn sum(read: &Balances) -> i64 {
 /// The read that shows the true accounts and total, and why it was chosen. A read that returned
 /// before any transfer began cannot have seen half of one. Without such a read, the first of those
 /// with the most common total and number of accounts is taken.
-fn reference(calls: &[&Call], reads: &[Balances], whose: &[&Call]) -> Option<(usize, String)> {
+fn reference(calls: &[&Call], reads: &[Balances], read_calls: &[&Call]) -> Option<(usize, String)> {
     let is_transfer = |it: &&&Call| it.event.function == "transfer" && it.ending() != Ending::Fail;
     let first_transfer = calls.iter().find(is_transfer).map(|call| call.order);
-    let returned = whose.first()?.end.as_ref().map(|(_, order)| *order);
+    let returned = read_calls.first()?.end.as_ref().map(|(_, order)| *order);
     if returned < first_transfer {
         return Some((0, "as read before the first transfer".to_string()));
     }
     let mut kinds = BTreeMap::new();
-    for (place, read) in reads.iter().enumerate() {
-        kinds.entry((sum(read), read.len())).or_insert((0, Reverse(place))).0 += 1;
+    for (index, read) in reads.iter().enumerate() {
+        kinds.entry((sum(read), read.len())).or_insert((0, Reverse(index))).0 += 1;
     }
     let (count, Reverse(first)): (usize, _) = kinds.into_values().max()?;
     let source = match count == reads.len() {
@@ -111,19 +112,20 @@ fn reference(calls: &[&Call], reads: &[Balances], whose: &[&Call]) -> Option<(us
     Some((first, source))
 }
 
-/// Account and balance: a map, or only the balances.
+/// Parses the result of a read: a map of balances, a list of [account balance] pairs, or a list of
+/// bare balances.
 fn balances(answer: &Value, numbers: &mut Numbers) -> Option<Balances> {
     let mut balance = |account: &Value, balance: &Value| {
-        // JSON has only strings as keys, so accounts go by their names.
+        // JSON keys are always strings, so accounts are compared by name.
         let account = numbers.of(&Value::Symbol(account.name()));
         (*balance == Value::Nil || balance.int().is_some()).then_some((account, balance.int()))
     };
     if let Some(entries) = answer.entries() {
         return entries.iter().map(|(account, amount)| balance(account, amount)).collect();
     }
-    let listed = |(place, it): (i64, &Value)| match it.pair() {
+    let listed = |(index, it): (i64, &Value)| match it.pair() {
         Some((account, amount)) => balance(account, amount),
-        None => balance(&Value::Int(place), it),
+        None => balance(&Value::Int(index), it),
     };
     (0..).zip(answer.list()?).map(listed).collect()
 }

@@ -1,5 +1,6 @@
-//! Counters. Jepsen's checker holds every read between what was added and what may have been.
-//! Maelstrom's lets reads lag, and asks of the final reads that each is a possible sum.
+//! Checks counters. Jepsen's checker requires every read to lie between the acknowledged total and
+//! the attempted total. Maelstrom's lets reads lag, but requires each final read to be a possible
+//! sum.
 
 use super::{Numbers, SHOWN, add};
 use crate::formats::{Format, Unreadable};
@@ -9,36 +10,36 @@ use crate::value::Value;
 use happens_before_consistency::tallies::{self, Add, CounterOp, Outcome};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The possible sums may fall into this many separate ranges.
+/// The maximum number of disjoint ranges used to represent the possible sums.
 const RANGES_MAX: usize = 1_000_000;
 
 /// Whether the reads of a counter agree with what was added.
 pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
     let start = question.init.int().unwrap_or(0);
     let finals = final_reads(calls, question.origin.is_maelstrom);
-    let (mut ops, mut whose, mut numbers) = (Vec::new(), Vec::new(), Numbers::default());
-    for (place, call) in calls.iter().enumerate() {
-        let stranger = || call.stranger(Model::Counter);
+    let (mut ops, mut op_calls, mut numbers) = (Vec::new(), Vec::new(), Numbers::default());
+    for (index, call) in calls.iter().enumerate() {
+        let unsupported = || call.unsupported(Model::Counter);
         match (call.event.function.as_str(), call.answer(), &call.end) {
             ("add", ..) => {
-                let amount = call.event.value.int().ok_or_else(stranger)?;
+                let amount = call.event.value.int().ok_or_else(unsupported)?;
                 let Add { called, returned, outcome, .. } = add(call, &mut numbers);
                 ops.push(CounterOp::Add { amount, called, returned, outcome });
             }
             ("read", Some(answer), Some((_, returned))) => {
                 // A store answers nil for a counter that nobody has added to.
                 let value = if *answer == Value::Nil { Some(start) } else { answer.int() };
-                let value = value.ok_or_else(|| call.strange_answer("an integer"))?;
-                if finals.as_ref().is_some_and(|finals| !finals.contains(&place)) {
+                let value = value.ok_or_else(|| call.malformed_reply("an integer"))?;
+                if finals.as_ref().is_some_and(|finals| !finals.contains(&index)) {
                     continue;
                 }
                 let value = value.saturating_sub(start);
                 ops.push(CounterOp::Read { value, called: call.order, returned: *returned });
             }
             ("read", ..) => continue,
-            _ => return Err(stranger()),
+            _ => return Err(unsupported()),
         }
-        whose.push(call);
+        op_calls.push(call);
     }
     let shown = |value: i64| value.saturating_add(start);
     let mut wrong: BTreeMap<usize, (&str, String)> = BTreeMap::new();
@@ -50,7 +51,7 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
         wrong.insert(it.op, ("out-of-bounds", words));
     }
     let sums = finals.as_ref().map(|_| possible_sums(&ops, question.budget.steps));
-    for (place, op) in ops.iter().enumerate() {
+    for (index, op) in ops.iter().enumerate() {
         if let (CounterOp::Read { value, .. }, Some(Ok(sums))) = (op, &sums)
             && let Some((below, above)) = gap(sums, *value)
         {
@@ -61,7 +62,7 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
                 shown(below),
                 shown(above)
             );
-            wrong.entry(place).or_insert(("impossible-sum", words));
+            wrong.entry(index).or_insert(("impossible-sum", words));
         }
     }
     let mut judgement = Judgement::default();
@@ -69,17 +70,17 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
     judgement.verdict = match (wrong.first_key_value(), sums) {
         (Some((first, (_, sentence))), _) => {
             judgement.anomalies = wrong.values().map(|(name, _)| name.to_string()).collect();
-            // The place of the first is said with the verdict.
+            // The verdict already describes the first wrong read.
             let further = wrong.iter().skip(1).take(SHOWN);
             let line = |(op, (_, words)): (&usize, &(_, String))| {
-                format!("{}: {words}", whose[*op].place())
+                format!("{}: {words}", op_calls[*op].place())
             };
             judgement.explanation = further.map(line).collect();
             if finals.is_none() && matches!(question.format, Format::HistoryTxt | Format::Etcd) {
                 judgement.explanation.push(NO_FINAL_MARKS.to_string());
             }
-            let shrunk = wrong.keys().map(|op| whose[*op].index()).collect();
-            let at = Some(whose[*first].index());
+            let shrunk = wrong.keys().map(|op| op_calls[*op].index()).collect();
+            let at = Some(op_calls[*first].index());
             Verdict::Violated(Found { at, first: true, sentence: sentence.clone(), shrunk })
         }
         (None, Some(_)) if !has_reads && calls.iter().any(|it| it.event.function == "read") => {
@@ -103,9 +104,9 @@ pub fn judge(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadab
 const NO_FINAL_MARKS: &str = "if this is Maelstrom's g-counter or pn-counter, check its history.edn \
     instead: those workloads judge only final reads, and this file does not mark them";
 
-/// The places of the reads that count where a counter may lag, as Maelstrom's may: those that are
-/// marked as final, or else each client's last read if it came after all adds. None where all
-/// reads count.
+/// The indexes of the reads to check if the counter may lag, as Maelstrom's may. These are the
+/// reads marked as final, or else each client's last read if it came after all adds. Returns `None`
+/// if all reads must be checked.
 fn final_reads(calls: &[&Call], is_maelstrom: bool) -> Option<BTreeSet<usize>> {
     let reads = || calls.iter().enumerate().filter(|(_, it)| it.event.function == "read");
     let marked: BTreeSet<usize> = reads().filter(|it| it.1.is_final()).map(|it| it.0).collect();
@@ -115,12 +116,13 @@ fn final_reads(calls: &[&Call], is_maelstrom: bool) -> Option<BTreeSet<usize>> {
     let adds = calls.iter().filter(|it| it.event.function == "add" && it.ending() != Ending::Fail);
     let added = adds.map(|it| it.end.as_ref().map_or(it.order, |(_, order)| *order)).max();
     let after = reads().filter(|(_, it)| Some(it.order) > added);
-    let last: BTreeMap<String, usize> = after.map(|(place, it)| (it.event.who(), place)).collect();
+    let last: BTreeMap<String, usize> = after.map(|(index, it)| (it.event.who(), index)).collect();
     is_maelstrom.then(|| last.into_values().collect())
 }
 
-/// What the reads may find, as sorted ranges: the adds that were acknowledged before the first
-/// read, plus any of the others that did not fail. Fails with the verdict if that is too much work.
+/// The values that a final read may return, as sorted ranges: the adds acknowledged before the
+/// first read, plus any subset of the other adds that did not fail. Fails with a verdict if this
+/// exceeds the budget or the limit on ranges.
 fn possible_sums(ops: &[CounterOp], mut steps: u64) -> Result<Vec<(i64, i64)>, Verdict> {
     let called = |op: &CounterOp| match op {
         CounterOp::Read { called, .. } => Some(*called),
@@ -141,7 +143,7 @@ fn possible_sums(ops: &[CounterOp], mut steps: u64) -> Result<Vec<(i64, i64)>, V
             _ => {}
         }
     }
-    // Small amounts first: they close the gaps, which keeps the ranges few.
+    // Add small amounts first, because they close gaps and keep the number of ranges low.
     optional.sort_unstable_by_key(|amount| amount.unsigned_abs());
     let mut sums = vec![(certain, certain)];
     for amount in optional {
@@ -169,7 +171,7 @@ fn possible_sums(ops: &[CounterOp], mut steps: u64) -> Result<Vec<(i64, i64)>, V
     Ok(sums)
 }
 
-/// The possible sums on both sides of a value that lies between two ranges.
+/// If `value` falls between two ranges, returns the nearest possible sums below and above it.
 fn gap(sums: &[(i64, i64)], value: i64) -> Option<(i64, i64)> {
     let next = sums.partition_point(|(_, to)| *to < value);
     let (below, above) = (sums.get(next.checked_sub(1)?)?.1, sums.get(next)?.0);

@@ -1,4 +1,4 @@
-//! Queues that are emptied at the end, and ids that are handed out.
+//! Checks queues that are drained at the end of the test, and unique id generators.
 
 use super::{Numbers, add, kinds};
 use crate::formats::Unreadable;
@@ -7,7 +7,7 @@ use crate::models::{Judgement, Model, Verdict};
 use crate::value::Value;
 use happens_before_consistency::tallies::{total_queue, unique_ids};
 
-/// Whether all that went in came out.
+/// Checks that every enqueued element was dequeued, and that nothing else was.
 pub fn total(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     let (mut numbers, mut puts, mut taken) = (Numbers::default(), Vec::new(), Vec::new());
     for call in calls {
@@ -16,11 +16,12 @@ pub fn total(calls: &[&Call]) -> Result<Judgement, Unreadable> {
             ("dequeue", Some(Value::Nil)) => {}
             ("dequeue", Some(answer)) => taken.push(numbers.of(answer)),
             ("drain", Some(answer)) => {
-                let all = numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
+                let all =
+                    numbers.all(answer).ok_or_else(|| call.malformed_reply("a collection"))?;
                 taken.extend(all);
             }
             ("dequeue" | "drain", None) => {}
-            _ => return Err(call.stranger(Model::TotalQueue)),
+            _ => return Err(call.unsupported(Model::TotalQueue)),
         }
     }
     let tally = total_queue(&puts, &taken);
@@ -54,7 +55,7 @@ pub fn ids(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     let mut handed_out = Vec::new();
     for call in calls {
         if call.event.function != "generate" {
-            return Err(call.stranger(Model::UniqueIds));
+            return Err(call.unsupported(Model::UniqueIds));
         }
         handed_out.extend(call.answer().map(|id| numbers.of(id)));
     }

@@ -1,4 +1,4 @@
-//! Sets: what was added and what reads found.
+//! Checks sets by comparing the added elements with the results of reads.
 
 use super::{Numbers, add, kinds};
 use crate::formats::Unreadable;
@@ -7,23 +7,23 @@ use crate::models::{Consistency, Found, Judgement, Model, Question, Verdict};
 use happens_before_consistency::tallies::{self, Add, Gap, Outcome, SetRead, set, set_full};
 use std::collections::BTreeSet;
 
-/// What one read at the end found.
-pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
+/// Checks the final read of a set.
+pub fn final_read(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     let (mut numbers, mut adds, mut last) = (Numbers::default(), Vec::new(), None);
     for call in calls {
         match (call.event.function.as_str(), call.answer()) {
             ("add" | "broadcast", _) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer)) => {
                 let found =
-                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
+                    numbers.all(answer).ok_or_else(|| call.malformed_reply("a collection"))?;
                 last = Some((found, call));
             }
             ("read", None) => {}
-            _ => return Err(call.stranger(Model::Set)),
+            _ => return Err(call.unsupported(Model::Set)),
         }
     }
     let Some((found, read)) = last else { return Ok(never_read(&adds)) };
-    // What was added meanwhile, or later, need not be there.
+    // An element whose add had not returned when the read began may be missing.
     for add in adds.iter_mut().filter(|add| add.returned >= read.order) {
         add.outcome = Outcome::Info;
     }
@@ -43,7 +43,7 @@ pub fn at_the_end(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     Ok(judgement)
 }
 
-/// The judgement on a set that no read returned. Jepsen's checkers call that unknown too.
+/// The judgement for a set that was never read successfully. Jepsen also reports that as unknown.
 fn never_read(adds: &[Add]) -> Judgement {
     if adds.iter().all(|add| add.outcome != Outcome::Ok) {
         return Judgement::default();
@@ -53,8 +53,8 @@ fn never_read(adds: &[Add]) -> Judgement {
     Judgement { verdict: Verdict::Inconclusive(reason.to_string()), ..Judgement::default() }
 }
 
-/// What many reads found. They may be old unless the set is to be linearizable.
-pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
+/// Tracks each element through all reads. Reads may be stale unless linearizability is required.
+pub fn every_read(calls: &[&Call], question: &Question) -> Result<Judgement, Unreadable> {
     let linearizable = question.consistency == Consistency::Linearizable;
     let (mut numbers, mut adds, mut reads) = (Numbers::default(), Vec::new(), Vec::new());
     for call in calls {
@@ -62,11 +62,11 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
             ("add" | "broadcast", ..) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer), Some((_, returned))) => {
                 let values =
-                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
+                    numbers.all(answer).ok_or_else(|| call.malformed_reply("a collection"))?;
                 reads.push(SetRead { called: call.order, returned: *returned, values });
             }
             ("read", ..) => {}
-            _ => return Err(call.stranger(Model::SetFull)),
+            _ => return Err(call.unsupported(Model::SetFull)),
         }
     }
     if reads.is_empty() {
@@ -74,7 +74,7 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
     }
     let mut unordered = Vec::new();
     if linearizable {
-        // What failed has not happened.
+        // Failed adds had no effect.
         adds.retain(|add| add.outcome != Outcome::Fail);
         unordered = tallies::unordered(&adds, &reads);
     }
@@ -116,25 +116,25 @@ pub fn all_along(calls: &[&Call], question: &Question) -> Result<Judgement, Unre
     Ok(judgement)
 }
 
-/// Whether reads that find something find all that was there before it.
+/// Checks that a read that sees a write also sees every write that completed before that one began.
 pub fn comments(calls: &[&Call]) -> Result<Judgement, Unreadable> {
     let (mut numbers, mut adds) = (Numbers::default(), Vec::new());
-    let (mut reads, mut whose) = (Vec::new(), Vec::new());
+    let (mut reads, mut read_positions) = (Vec::new(), Vec::new());
     for call in calls {
         match (call.event.function.as_str(), call.answer(), &call.end) {
             ("write" | "add", ..) => adds.push(add(call, &mut numbers)),
             ("read", Some(answer), Some((_, returned))) => {
                 let values =
-                    numbers.all(answer).ok_or_else(|| call.strange_answer("a collection"))?;
+                    numbers.all(answer).ok_or_else(|| call.malformed_reply("a collection"))?;
                 reads.push(SetRead { called: call.order, returned: *returned, values });
-                whose.push(call.index());
+                read_positions.push(call.index());
             }
             ("read", ..) => {}
-            _ => return Err(call.stranger(Model::Comments)),
+            _ => return Err(call.unsupported(Model::Comments)),
         }
     }
     let written: BTreeSet<i64> = adds.iter().map(|add| add.value).collect();
-    for (read, at) in reads.iter().zip(&whose) {
+    for (read, at) in reads.iter().zip(&read_positions) {
         if let Some(value) = read.values.iter().find(|value| !written.contains(value)) {
             let sentence = format!("found {}, which nobody wrote", numbers.words(&[*value]));
             let found = Found { at: Some(*at), first: true, sentence, shrunk: vec![*at] };
@@ -150,14 +150,14 @@ pub fn comments(calls: &[&Call]) -> Result<Judgement, Unreadable> {
                 .into(),
         ),
         Some(Gap { read, found, missing }) => Verdict::Violated(Found {
-            at: Some(whose[*read]),
+            at: Some(read_positions[*read]),
             first: true,
             sentence: format!(
                 "found {} but not {}, which had been written earlier",
                 numbers.words(&[*found]),
                 numbers.words(missing)
             ),
-            shrunk: gaps.iter().map(|gap| whose[gap.read]).collect(),
+            shrunk: gaps.iter().map(|gap| read_positions[gap.read]).collect(),
         }),
     };
     let anomalies = gaps.first().map(|_| "missing".to_string()).into_iter().collect();

@@ -4,12 +4,12 @@ use crate::formats::Unreadable;
 use crate::models::calls::Call;
 use crate::models::{Found, Judgement, Verdict};
 
-/// Judges the replies.
+/// Checks that every reply repeats its request.
 pub fn judge(calls: &[Call]) -> Result<Judgement, Unreadable> {
     let (mut wrong, mut unanswered) = (Vec::new(), 0);
     for call in calls {
         let ("echo", sent) = call.asked() else {
-            return Err(call.unknown_to("echo", "echo value"));
+            return Err(call.unsupported_by("echo", "echo value"));
         };
         let Some(answer) = call.answer() else {
             unanswered += 1;

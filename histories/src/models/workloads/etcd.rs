@@ -19,17 +19,18 @@ use store::{Condition, Entry, Input, Outcome, Request, Response, Step, Store};
 const FUNCTIONS: &str = "range, txn, leaseGrant, leaseRevoke, compact and defragment, with the \
                          fields that etcd's robustness tests record";
 
-/// Steps for a first search that lets timed-out writes take any revision. It explains a violation
-/// better, but soon becomes exponential.
+/// The step budget for a first search that lets timed-out writes take any revision. That search
+/// explains a violation better, but its cost grows exponentially.
 const FIRST_SEARCH_STEPS: u64 = 20_000;
 
-/// Prepares to judge whether the operations are linearizable.
+/// Prepares a linearizability check of the operations.
 pub fn open(calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
     let counts = |index: &usize| calls[*index].ending() != Ending::Fail;
     let judged: Vec<usize> = (0..calls.len()).filter(counts).collect();
     let history = history(judged.iter().map(|&index| &calls[index]), |call| {
-        let request = request(call.asked()).ok_or_else(|| call.unknown_to("etcd", FUNCTIONS))?;
-        let unfit = || call.strange_answer("etcd's response to that request");
+        let request =
+            request(call.asked()).ok_or_else(|| call.unsupported_by("etcd", FUNCTIONS))?;
+        let unfit = || call.malformed_reply("etcd's response to that request");
         let response = call.answer().map(|answer| response(&request, answer).ok_or_else(unfit));
         let response = response.transpose()?;
         Ok((Input { request, limit: None }, response))
@@ -59,7 +60,8 @@ pub fn open(calls: Vec<Call>, asked: &Asked) -> Result<Opened, Unreadable> {
     Ok(Opened { calls, judged, case: Box::new(case) })
 }
 
-/// The search for the history as it is, or for its `limited` form if that one is needed.
+/// Searches the original history, and falls back to its `limited` form if a short first search does
+/// not decide it.
 fn search(
     history: History<Input, Response>,
     limited: Option<(Store, History<Input, Response>)>,
@@ -87,7 +89,7 @@ fn is_one_client(calls: &[Call]) -> bool {
     calls.windows(2).all(has_returned) && calls.iter().all(|call| call.event.who() != "0")
 }
 
-/// A number; Go's zero value if it is left out.
+/// Reads an integer field. A missing field is 0, Go's zero value.
 fn number(record: &Value, name: &str) -> Option<i64> {
     record.get(name).map_or(Some(0), Value::int)
 }
@@ -96,7 +98,7 @@ fn text(record: &Value, name: &str) -> Option<String> {
     record.get(name).map_or(Some(""), Value::word).map(str::to_string)
 }
 
-/// The elements of a slice, each converted; Go writes an empty one as null.
+/// Converts each element of a slice field. Go writes an empty slice as null.
 fn each<T>(record: &Value, name: &str, convert: impl Fn(&Value) -> Option<T>) -> Option<Vec<T>> {
     match record.get(name) {
         None | Some(Value::Nil) => Some(Vec::new()),
@@ -104,7 +106,7 @@ fn each<T>(record: &Value, name: &str, convert: impl Fn(&Value) -> Option<T>) ->
     }
 }
 
-/// A part of a record that must be there.
+/// Reads a field that must hold an object.
 fn part<'a>(record: &'a Value, name: &str) -> Option<&'a Value> {
     record.get(name).filter(|part| part.entries().is_some())
 }

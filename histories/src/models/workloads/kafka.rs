@@ -1,6 +1,6 @@
-//! The kafka workload of Jepsen and Maelstrom. Sends and polls reveal which message each offset of a
-//! key holds; the anomalies are those of Jepsen's checker, under its names. Offsets may have gaps.
-//! Maelstrom keeps committed offsets out of its history and never judges them, so neither do we.
+//! Checks the kafka workload of Jepsen and Maelstrom. Sends and polls reveal which message each
+//! offset of a key holds, and offsets may have gaps. Anomalies have the same names as in Jepsen's
+//! checker. Committed offsets are not checked, because Maelstrom leaves them out of its history.
 
 mod isolation;
 mod operations;
@@ -35,7 +35,7 @@ struct Message<'a> {
     is_polled: bool,
 }
 
-/// For each anomaly how often it was found, and the place and description of its first case.
+/// For each anomaly: its count, and the position and description of its first occurrence.
 #[derive(Default)]
 struct Anomalies(BTreeMap<&'static str, (usize, u64, String)>);
 
@@ -51,7 +51,7 @@ impl Anomalies {
 
 type Logs<'a> = BTreeMap<&'a str, Log<'a>>;
 
-/// Judges sends and polls.
+/// Checks sends and polls for anomalies.
 pub fn judge(calls: &[Call], format: Format) -> Result<Judgement, Unreadable> {
     let mut operations: Vec<(&Call, Operation)> = Vec::with_capacity(calls.len());
     for call in calls {
@@ -130,7 +130,7 @@ pub fn judge(calls: &[Call], format: Format) -> Result<Judgement, Unreadable> {
     Ok(judgement)
 }
 
-/// Collects which message is where, and finds those that are in a wrong place or in several.
+/// Builds each key's log of offsets, and reports conflicting, duplicated and unexpected messages.
 fn logs<'a>(operations: &'a [(&'a Call, Operation<'a>)], found: &mut Anomalies) -> Logs<'a> {
     let mut logs = Logs::new();
     for (call, operation) in operations {
@@ -143,13 +143,13 @@ fn logs<'a>(operations: &'a [(&'a Call, Operation<'a>)], found: &mut Anomalies) 
     for (call, operation) in operations {
         match operation {
             Operation::Send { key, message, offset: Some(offset) } => {
-                logs.entry(key).or_default().place(*offset, message, (call, key), found);
+                logs.entry(key).or_default().record_offset(*offset, message, (call, key), found);
             }
             Operation::Poll(batches) => {
                 for Batch { key, messages, .. } in batches {
                     let log = logs.entry(key).or_default();
                     for &(offset, message) in messages {
-                        log.place(offset, message, (call, key), found);
+                        log.record_offset(offset, message, (call, key), found);
                         log.polled(offset, message, (call, key), found);
                     }
                 }
@@ -161,7 +161,7 @@ fn logs<'a>(operations: &'a [(&'a Call, Operation<'a>)], found: &mut Anomalies) 
 }
 
 impl<'a> Log<'a> {
-    fn place(
+    fn record_offset(
         &mut self,
         offset: i64,
         message: &'a Value,
@@ -204,7 +204,7 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// The first offset from `from` and before `to` that is known to hold a message.
+    /// The first offset in `from..to` that is known to hold a message.
     fn first_within(&self, from: i64, to: i64) -> Option<i64> {
         self.offsets.range(from..).next().map(|(offset, _)| *offset).filter(|offset| *offset < to)
     }

@@ -1,27 +1,27 @@
-//! What the responses reveal about who made each revision. Exactly one write makes each revision,
-//! so a write that timed out can only have made one that a read attributes to it, or one that
-//! nobody accounts for. Without this, a search tries every subset and order of such writes.
+//! Infers from the responses which write created each revision. Exactly one write creates each
+//! revision, so a timed-out write can only have created one that a read attributes to it, or one
+//! that is unaccounted for. Without this, the search tries every subset and order of such writes.
 
 use super::store::{Input, Limit, Request, Response, Step, Store};
 use crate::value::Value;
 use happens_before_consistency::linear::{History, Operation};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A key and a value that is put there.
+/// The key and value of a put.
 type Put<'a> = (&'a str, &'a Value);
 
-/// What a history shows of its revisions.
+/// What a history reveals about its revisions.
 #[derive(Default)]
 pub struct Evidence<'a> {
     /// Revisions that were made by writes with a response.
     acknowledged: BTreeSet<i64>,
     /// The revisions at which reads found each key and value.
     found: BTreeMap<Put<'a>, BTreeSet<i64>>,
-    /// How many steps in all requests put each key and value.
+    /// How many puts of each key and value there are, over all requests.
     writers: BTreeMap<Put<'a>, usize>,
-    /// The order of each return, with the highest revision that was returned up to then.
+    /// The order of each return, with the highest revision returned so far.
     reached: Vec<(u64, i64)>,
-    /// Whether a response lacks its revision, so that there may be any number of later ones.
+    /// Whether some response has no revision, in which case the last revision is unbounded.
     is_unbounded: bool,
     /// How many requests may have made a revision that is not among the acknowledged ones.
     possible_writes: usize,
@@ -56,7 +56,7 @@ impl<'a> Evidence<'a> {
         it
     }
 
-    /// The highest revision that was returned before this place in the order of events.
+    /// The highest revision returned before the event with index `order`.
     fn reached_before(&self, order: u64) -> i64 {
         let count = self.reached.partition_point(|(returned, _)| *returned < order);
         count.checked_sub(1).map_or(1, |last| self.reached[last].1)
@@ -73,9 +73,10 @@ impl<'a> Evidence<'a> {
             .or_else(|| revisions.find(|it| !self.acknowledged.contains(it)))
     }
 
-    /// The history in which each transaction without a response is limited to the revisions that it
-    /// can have made, and the store that enforces that; none if there is no such transaction. It is
-    /// linearizable exactly if the original is, provided that reads at a given revision are right.
+    /// Restricts each unanswered transaction to the revisions that it could have created. Returns
+    /// the store that enforces this and the restricted history, or `None` if there is no such
+    /// transaction. The result is linearizable exactly if the original is, provided that reads at a
+    /// given revision are correct.
     pub fn limit_open_writes(
         &self,
         history: &History<Input, Response>,
@@ -111,7 +112,8 @@ impl<'a> Evidence<'a> {
             let free =
                 revisions.iter().filter(|it| **it > floor && !self.acknowledged.contains(it));
             limit.attributed.extend(free);
-            // If nobody else puts what was found, this request made that revision and no other.
+            // If no other request puts the value that was read, this one created exactly that
+            // revision.
             limit.may_take_unclaimed &= self.writers[&put] > 1;
         }
         limit
@@ -130,8 +132,8 @@ fn puts(request: &Request) -> impl Iterator<Item = Put<'_>> {
     })
 }
 
-/// Whether a request with this response has certainly made a new revision. A put with a lease has
-/// not if the lease was gone.
+/// Whether a request with this response certainly created a revision. A put with a lease does not
+/// count, because the lease may have expired.
 fn has_written(request: &Request, response: &Response) -> bool {
     let Request::Txn { then, otherwise, .. } = request else { return false };
     let steps = if response.failed { otherwise } else { then };

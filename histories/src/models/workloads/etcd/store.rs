@@ -1,20 +1,20 @@
-//! What one copy of etcd does: keys with revisions and leases, and transactions on them. The
-//! revision is shared by all keys, so the store is checked as a whole.
+//! The sequential specification of etcd: keys with revisions and leases, and transactions on them.
+//! All keys share one revision counter, so the store is checked as a whole.
 
 use crate::models::shared::Tree;
 use crate::value::Value;
 use happens_before_consistency::linear::{Outcomes, Specification};
 use std::collections::BTreeSet;
 
-/// Keys that are listed when a state or a response is described.
+/// The maximum number of keys listed when a state or a response is described.
 const KEYS_SHOWN: usize = 6;
 
-/// The specification.
+/// The specification of the store.
 #[derive(Default)]
 pub struct Store {
-    /// The revisions whose makers the responses reveal.
+    /// The revisions whose writers are known from the responses.
     pub claimed: BTreeSet<i64>,
-    /// The highest other revision that can matter to a response.
+    /// The highest unclaimed revision that can affect a response.
     pub last_unclaimed: i64,
 }
 
@@ -24,12 +24,12 @@ pub struct Input {
     pub limit: Option<Limit>,
 }
 
-/// The revisions that a transaction without a response can have made.
+/// The revisions that an unanswered transaction could have created.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Limit {
-    /// Those at which reads found what it puts.
+    /// The revisions at which reads found a value that the transaction puts.
     pub attributed: Vec<i64>,
-    /// Whether it can have made one that no response accounts for.
+    /// Whether it could have created a revision that no response accounts for.
     pub may_take_unclaimed: bool,
 }
 
@@ -45,9 +45,9 @@ pub struct Entry {
     pub value: Value,
     /// The revision of its last change.
     pub revision: i64,
-    /// How often it was put since it was created.
+    /// The number of puts since the key was created.
     pub version: i64,
-    /// 0 for none.
+    /// The id of the attached lease, or 0 if there is none.
     pub lease: i64,
 }
 
@@ -61,11 +61,11 @@ pub enum Request {
     },
     Grant(i64),
     Revoke(i64),
-    /// A request that changes no key and whose response is not checked, by its name.
+    /// The name of a request that changes no key and whose response is not checked.
     Unchecked(&'static str),
 }
 
-/// What a key must have; both are 0 for a key that does not exist.
+/// The revision or version that a key must have. Both are 0 for a key that does not exist.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Condition {
     Revision(String, i64),
@@ -88,7 +88,7 @@ pub enum Step {
     Delete(String),
 }
 
-/// A revision or version of 0 was not recorded, and matches any.
+/// A response. A revision or version of 0 means that it was not recorded, and matches anything.
 #[derive(Clone, Debug, Default)]
 pub struct Response {
     pub revision: i64,
@@ -108,7 +108,7 @@ pub struct Outcome {
 }
 
 impl Request {
-    /// Whether it can change a key, given its response if it has one.
+    /// Whether the request can change a key, given its response if it has one.
     pub fn may_write(&self, response: Option<&Response>) -> bool {
         let writes = |steps: &[Step]| steps.iter().any(|step| !matches!(step, Step::Range { .. }));
         match (self, response) {
@@ -202,7 +202,7 @@ impl State {
 }
 
 impl Response {
-    /// Whether this recorded response is the one that the store gives.
+    /// Whether this recorded response matches the one that the specification gives.
     fn matches(&self, given: &Response) -> bool {
         let fits = |recorded: i64, given: i64| recorded == 0 || recorded == given;
         let same_entry =

@@ -1,4 +1,4 @@
-//! Limiting timed-out writes to certain revisions changes no verdict.
+//! Tests that restricting timed-out writes to certain revisions never changes the verdict.
 
 use super::revisions::Evidence;
 use super::store::{Condition, Input, Request, Response, Step, Store};

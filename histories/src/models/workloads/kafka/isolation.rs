@@ -1,12 +1,12 @@
-//! Whether transactions poll only committed messages. One that polls its own message does not, and
-//! neither do transactions that poll each other's messages in a cycle.
+//! Checks that transactions poll only committed messages. A transaction violates this by polling
+//! its own message, and several do so by polling each other's messages in a cycle.
 
 use super::operations::Operation;
 use super::{Anomalies, Logs};
 use crate::models::calls::Call;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// That a transaction polled a message which another one sent to a key.
+/// A write-read dependency: `reader` polled a message that `writer` sent to `key`.
 struct Dependency<'a> {
     reader: &'a Call,
     writer: &'a Call,

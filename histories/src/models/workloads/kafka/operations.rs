@@ -9,13 +9,13 @@ use crate::value::Value;
 const FUNCTIONS: &str = "send, poll or txn of steps [:send key message] and [:poll], assign [keys], \
                          subscribe [keys], crash";
 
-/// What one step does. Keys are names, because JSON has only strings as keys of a map.
+/// One step of an operation. Keys are stored as strings, because JSON map keys are always strings.
 pub enum Operation<'a> {
     /// The offset is known if the send was acknowledged with one.
     Send { key: String, message: &'a Value, offset: Option<i64> },
     /// A successful poll.
     Poll(Vec<Batch<'a>>),
-    /// A successful poll whose result was not recorded. Maelstrom writes its final polls so.
+    /// A successful poll whose result was not recorded, as with Maelstrom's final polls.
     UnrecordedPoll,
     /// The client polls these keys from now on.
     Assign(Vec<String>),
@@ -30,7 +30,7 @@ pub enum Operation<'a> {
 /// What a poll returned for one key.
 pub struct Batch<'a> {
     pub key: String,
-    /// The offset that was asked for, if the file says so.
+    /// The requested start offset, if recorded.
     pub from: Option<i64>,
     pub messages: Vec<(i64, &'a Value)>,
 }
@@ -41,9 +41,9 @@ pub fn has_steps(value: &Value) -> bool {
     first.is_some_and(|(name, _)| matches!(name, "send" | "poll"))
 }
 
-/// The steps of a call.
+/// Parses a call into its steps.
 pub fn read(call: &Call) -> Result<Vec<Operation<'_>>, Unreadable> {
-    let unknown = || call.unknown_to("kafka", FUNCTIONS);
+    let unknown = || call.unsupported_by("kafka", FUNCTIONS);
     let operation = match call.asked() {
         ("poll", Value::Nil) => poll(call, &[], call.answer().map(only_step))?,
         ("send" | "poll" | "txn", asked) => return steps(call, asked.list().ok_or_else(unknown)?),
@@ -55,7 +55,7 @@ pub fn read(call: &Call) -> Result<Vec<Operation<'_>>, Unreadable> {
         ("commit_offsets", _) => Operation::Commit,
         ("list_committed_offsets", _) => match call.answer().is_none_or(is_offsets) {
             true => Operation::Commit,
-            false => return Err(call.strange_answer("a map from keys to integer offsets")),
+            false => return Err(call.malformed_reply("a map from keys to integer offsets")),
         },
         ("crash" | "debug-topic-partitions", _) => Operation::Other,
         _ => return Err(unknown()),
@@ -70,15 +70,15 @@ fn only_step(answer: &Value) -> &Value {
 fn steps<'a>(call: &'a Call, asked: &'a [Value]) -> Result<Vec<Operation<'a>>, Unreadable> {
     let answers = |answer: &'a Value| {
         let answers = answer.list().filter(|it| it.len() == asked.len());
-        answers.ok_or_else(|| call.strange_answer("a list with one result for each step"))
+        answers.ok_or_else(|| call.malformed_reply("a list with one result for each step"))
     };
     let answers = call.answer().map(answers).transpose()?;
-    let read = |(place, asked): (usize, &'a Value)| {
-        let answer = answers.map(|answers| &answers[place]);
+    let read = |(index, asked): (usize, &'a Value)| {
+        let answer = answers.map(|answers| &answers[index]);
         match step(asked) {
             Some(("send", [key, message])) => send(call, key, message, answer),
             Some(("poll", arguments)) => poll(call, arguments, answer),
-            _ => Err(call.unknown_to("kafka", FUNCTIONS)),
+            _ => Err(call.unsupported_by("kafka", FUNCTIONS)),
         }
     };
     asked.iter().enumerate().map(read).collect()
@@ -98,7 +98,7 @@ fn send<'a>(
         },
         _ => None,
     };
-    let expected = || call.strange_answer(&format!("[[:send {key} [offset {message}]]]"));
+    let expected = || call.malformed_reply(&format!("[[:send {key} [offset {message}]]]"));
     let offset = answer.map(|it| offset(it).ok_or_else(expected)).transpose()?.flatten();
     Ok(Operation::Send { key: key.name(), message, offset })
 }
@@ -114,7 +114,7 @@ fn poll<'a>(
         Some(("poll", [polled])) => batches(polled, arguments.first()).map(Operation::Poll),
         _ => None,
     };
-    operation.ok_or_else(|| call.strange_answer("[[:poll {key [[offset message] ...]}]]"))
+    operation.ok_or_else(|| call.malformed_reply("[[:poll {key [[offset message] ...]}]]"))
 }
 
 /// Whether the consumer's assignment of a key changed during a call.

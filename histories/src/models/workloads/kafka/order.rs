@@ -5,23 +5,24 @@ use super::{Anomalies, Log, Logs};
 use crate::models::calls::{Call, Ending};
 use std::collections::BTreeMap;
 
-/// Going back and skipping from one operation to the next. A rebalance can cause both.
+/// The anomalies for going back and for skipping between two operations. A rebalance can cause
+/// both.
 pub const BETWEEN_POLLS: [&str; 2] = ["nonmonotonic-poll", "poll-skip"];
-/// The same within one operation.
+/// The anomalies for going back and for skipping within one operation.
 const WITHIN_POLL: [&str; 2] = ["int-nonmonotonic-poll", "int-poll-skip"];
 
-/// Where a process is in the log of one key.
+/// A consumer's position in the log of one key.
 #[derive(Clone, Copy)]
 struct Position {
     last: i64,
-    /// The order of the call that got there.
+    /// The order of the call that reached this position.
     call: u64,
-    /// Whether it was assigned the key again since, which lets it start over.
+    /// Whether the key has been reassigned since, which allows the consumer to start over.
     may_rewind: bool,
 }
 
-/// Finds polls that skip or go back, and sends of one process that go back. If the format
-/// `hides_rebalances`, one may have come between any two steps.
+/// Finds polls that skip or go back, and sends by one process whose offsets go back. If
+/// `hides_rebalances` is set, an unrecorded rebalance may have happened between any two steps.
 pub fn check(
     operations: &[(&Call, Operation)],
     logs: &Logs,
@@ -72,8 +73,8 @@ pub fn check(
     }
 }
 
-/// Checks that a batch has no gap or inversion, and that it continues where the process was
-/// `before`; `names` are the anomalies if it does not.
+/// Checks that a batch has no gap or inversion, and that it continues from the position `before`.
+/// If it does not continue from there, the anomaly is one of `names`.
 fn check_batch(
     call: &Call,
     batch: &Batch,
