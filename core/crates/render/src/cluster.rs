@@ -1,10 +1,10 @@
-//! The figure of a protocol that has a log table and draws nothing itself, such as Raft: the
+//! The figure for a protocol that has a log table and no drawing code of its own, such as Raft: the
 //! clients, the servers in a ring with their timers, and the logs side by side.
 //!
-//! It is composed from the view, so a recording gets it too. Colour is the term or other epoch.
+//! It is built from the view, so recordings get it too. Colours show the term or other epoch.
 
 use crate::declare::{Declaration, Family, Symbol};
-use crate::rack::{COLUMNS, first_column, number, short_state};
+use crate::log_table::{COLUMNS, first_column, number, short_state};
 use crate::view::{Flight, Gone, MessageView, NodeView, Safety, StageView, Status};
 use crate::words;
 use alloc::format;
@@ -24,8 +24,8 @@ const STATE_MAX: usize = 16;
 
 type Node<'a> = (NodeId, &'a NodeView);
 
-/// Makes a diagram that asks for the ring and log table show them as a figure. It leaves any other
-/// diagram as it is, and also that of a large cluster.
+/// Converts a diagram that asks for the ring and log table into a figure. Other diagrams, and those
+/// of large clusters, are left unchanged.
 pub fn draw_logs_as_figure(view: &StageView, declaration: &Declaration, diagram: &mut Diagram) {
     let nodes = (0..).map(NodeId).zip(&view.nodes);
     let (clients, servers): (Vec<Node>, Vec<Node>) =
@@ -70,8 +70,8 @@ pub fn draw_logs_as_figure(view: &StageView, declaration: &Declaration, diagram:
     (diagram.figure, diagram.arrangement) = (figure, Arrangement::Ring);
 }
 
-/// The servers clockwise and the clients from the top, so that a straight wall can separate the sides
-/// of a partition. Servers stay where they are if each side's are next to each other.
+/// Orders the servers clockwise and the clients from the top, so that a straight wall can separate
+/// the sides of a partition. Servers keep their order if each side is already contiguous.
 fn by_side<'a>(
     view: &StageView,
     servers: &[Node<'a>],
@@ -145,7 +145,7 @@ fn plain(text: impl core::fmt::Display) -> Part {
     Part::cell(Chip::plain(text)).small()
 }
 
-/// Light words that take as much room as a cell.
+/// Faint text that is as large as a cell.
 fn faint(text: impl core::fmt::Display) -> Part {
     Part::text(text).small().as_wide_as("000")
 }
@@ -192,7 +192,7 @@ fn entry(view: &StageView, (id, node): Node, index: u64) -> Part {
                 Safety::Committed if node.status != Status::Down => Fill::Settled,
                 _ => Fill::Held,
             };
-            // Nothing is known of a node that is down, except what is on its disk.
+            // A crashed node's entries exist only on its disk, so they are drawn without colour.
             let colour = if node.status == Status::Down { 0 } else { cell.epoch };
             Chip::new(fill, number(cell.epoch, &cell.label)).colour(colour)
         }
@@ -207,7 +207,7 @@ fn entry(view: &StageView, (id, node): Node, index: u64) -> Part {
     cell.struck_if(own.is_none() && ghost.is_some()).marked_if(own.is_some() && ghost.is_some())
 }
 
-/// A note on the first entry in view that a leader has just replaced.
+/// A note on the first visible entry that a leader has just overwritten.
 fn overwritten(view: &StageView) -> Option<Note> {
     let last =
         |node: &NodeView| node.first.saturating_add(node.cells.len() as u64).saturating_sub(1);

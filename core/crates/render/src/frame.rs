@@ -1,6 +1,5 @@
-//! What moves, as numbers for the canvas: where each message flies and which timers run.
-//! The page interpolates between two calls; nothing here depends on the instant but who is
-//! on the way.
+//! Packs the messages in flight and the running timers into numbers for the page's canvas. They
+//! hold paths and times rather than positions, so the page can interpolate between two calls.
 
 use super::layout::{Layout, Shape};
 use super::route;
@@ -8,27 +7,31 @@ use crate::declare::Family;
 use crate::view::{Flight, MessageView, StageView, Status};
 use alloc::vec::Vec;
 
-/// Numbers before the first message: how many messages, how many timers.
+/// The length of a frame's header, which holds the number of messages and the number of timers.
 pub const FRAME_HEADER: usize = 2;
-/// id, sign, epoch, number, x0, y0, cx, cy, x1, y1, sent, planned, until, flight
-/// (0 arrives, 1 lost at `until`, 2 held, 3 and more: waits at the end of its link, behind
-/// so many less 3).
+/// The length of a message record: id, symbol, epoch, number, x0, y0, cx, cy, x1, y1, sent,
+/// planned, until, flight.
+///
+/// `flight` is 0 if the message arrives, 1 if it is lost at `until`, and 2 if it is held. It is 3 +
+/// n if the message is queued behind n others at the end of its link.
 pub const MESSAGE_STRIDE: usize = 14;
-/// node index, cx, cy, r, since, due
+/// The length of a timer record: node index, cx, cy, r, since, due.
 pub const TIMER_STRIDE: usize = 6;
 
-/// Messages and timers, packed: header, messages, timers. Times are virtual µs.
+/// Packs a header, then the message records, then the timer records. Times are virtual µs.
 pub fn frame(view: &StageView, shape: Shape) -> Vec<f64> {
     packed(view, &Layout::new(view, shape))
 }
 
 impl crate::Stage<'_> {
-    /// Its messages and timers, packed as by [`frame`]. A figure draws its messages itself, so each
-    /// has the sign 255, and its three points say where it can be clicked: its dot, and the upper
-    /// left and lower right corner of its label. Without a label, all three are the dot.
+    /// The stage's messages and timers, packed as by [`frame`].
+    ///
+    /// A figure draws its own messages, so each has the symbol 255 and its three points mark where
+    /// it can be clicked: its dot, then the upper left and lower right corners of its label.
+    /// Without a label, all three are the dot.
     pub fn frame(&self) -> Vec<f64> {
         let Some(figure) = &self.figure else { return packed(self.view, &self.layout) };
-        let mut messages = figure.targets().map(|(message, at)| (message, NO_SIGN, at));
+        let mut messages = figure.targets().map(|(message, at)| (message, NO_SYMBOL, at));
         pack(self.view, &self.layout, &mut messages, &self.timed_nodes())
     }
 
@@ -40,7 +43,7 @@ impl crate::Stage<'_> {
     }
 }
 
-const NO_SIGN: u8 = u8::MAX;
+const NO_SYMBOL: u8 = u8::MAX;
 
 fn packed(view: &StageView, layout: &Layout) -> Vec<f64> {
     let exists = |m: &&MessageView| usize::from(m.from.max(m.to)) < layout.spots.len();
@@ -59,15 +62,15 @@ fn pack(
     let mut out = Vec::with_capacity(FRAME_HEADER + length);
     out.extend([0.0, timers.len() as f64]);
     let mut messages = 0.0;
-    for (m, sign, [(x0, y0), (cx, cy), (x1, y1)]) in flights {
+    for (m, symbol, [(x0, y0), (cx, cy), (x1, y1)]) in flights {
         let flight = match m.flight {
             Flight::Arrives => 0.0,
             Flight::Lost => 1.0,
             Flight::Held => 2.0,
-            Flight::Waits => 3.0 + before(view, m) as f64,
+            Flight::Waits => 3.0 + queued_ahead(view, m) as f64,
         };
         let number = if layout.numbers_messages { m.number } else { 0 };
-        out.extend([f64::from(m.id), f64::from(sign), m.epoch as f64, number as f64]);
+        out.extend([f64::from(m.id), f64::from(symbol), m.epoch as f64, number as f64]);
         out.extend([x0, y0, cx, cy, x1, y1]);
         out.extend([m.sent_us as f64, m.planned_us as f64, m.until_us as f64, flight]);
         messages += 1.0;
@@ -82,21 +85,21 @@ fn pack(
 }
 
 /// How many messages wait at the end of the same link and were sent before this one.
-pub(super) fn before(view: &StageView, m: &MessageView) -> usize {
+pub(super) fn queued_ahead(view: &StageView, m: &MessageView) -> usize {
     let earlier = |other: &&MessageView| {
         (other.from, other.to) == (m.from, m.to) && other.flight == Flight::Waits && other.id < m.id
     };
     view.messages.iter().filter(earlier).count()
 }
 
-/// Nodes whose timer has an arc: not on a leader, not on a node that is down.
+/// The nodes whose timer is drawn as an arc. Leaders, clients and crashed nodes have none.
 pub(super) fn timers(view: &StageView) -> Vec<usize> {
     let runs = |i: &usize| {
         let n = &view.nodes[*i];
         let family = !matches!(n.family, Family::Leads | Family::Client);
         family && n.timer.is_some() && n.status != Status::Down
     };
-    // In a large grid a node is a dot: no room for an arc.
+    // In a large grid the nodes are dots, which have no room for an arc.
     let servers = view.nodes.iter().filter(|n| n.family != Family::Client).count();
     if servers > 100 { Vec::new() } else { (0..view.nodes.len()).filter(runs).collect() }
 }

@@ -1,21 +1,21 @@
-//! What is written beside a node: its role and votes, a name that has no room inside, a
-//! client's request. Places follow from who stands where, so labels do not wander.
+//! The text beside a node: its role and votes, its name if that does not fit inside, or a client's
+//! request. Labels are positioned relative to the nodes, so they rarely move between frames.
 
 use super::layout::{Detail, Layout, Spot};
+use super::log_table::short_state;
 use super::pen::{Anchor, Pen};
 use super::place::{self, Area, Placed};
 use super::plane::Point;
-use super::rack::short_state;
 use super::walls::Barrier;
 use crate::declare::Family;
 use crate::view::{NodeView, StageView, Status, Votes};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Pitch of the vote dots.
-const VOTE: f64 = 7.6;
+/// The distance between the centres of two vote dots, in px.
+const VOTE_PITCH: f64 = 7.6;
 
-/// How much two red rings add to a node's radius; 0 when it is not accused.
+/// How much the two red rings of a violation add to a node's radius, or 0 if it has none.
 pub(super) fn red_rings(view: &StageView, layout: &Layout, i: usize) -> f64 {
     let accused =
         view.accused.as_ref().is_some_and(|a| a.nodes.iter().any(|&n| usize::from(n) == i));
@@ -26,22 +26,23 @@ pub(super) fn red_rings(view: &StageView, layout: &Layout, i: usize) -> f64 {
     }
 }
 
-/// Whether the votes stand inside the node, under its term.
+/// Whether the vote dots are drawn inside the node, under its term.
 pub(super) fn votes_inside(layout: &Layout, node: &NodeView) -> bool {
-    layout.spots.first().is_some_and(|s| s.r >= 34.0) && seeks(node).is_some_and(|v| v.of <= 5)
+    layout.spots.first().is_some_and(|s| s.r >= 34.0)
+        && candidate_votes(node).is_some_and(|v| v.of <= 5)
 }
 
-/// Votes of a node that looks for them.
-fn seeks(node: &NodeView) -> Option<Votes> {
+/// The votes of a running candidate.
+fn candidate_votes(node: &NodeView) -> Option<Votes> {
     node.votes.filter(|_| node.family == Family::Seeks && node.status != Status::Down)
 }
 
-/// What else is wrong with a node takes at most so many lines.
-const AILS: usize = 2;
-/// Height of such a line.
+/// The maximum number of lines that list a node's faults.
+const FAULT_LINES_MAX: usize = 2;
+/// The height of a line of a label, in px.
 const LINE: f64 = 14.0;
 
-/// Role and what is wrong, line by line, votes under it, and where all stand.
+/// A positioned label: the node's role and faults, line by line, with its votes underneath.
 pub(super) struct Label {
     lines: Vec<String>,
     /// Whether the first line is the role.
@@ -51,7 +52,7 @@ pub(super) struct Label {
     placed: Placed,
 }
 
-/// The label of a server that has its name inside, clear of what is `taken`.
+/// The label of a server whose name is drawn inside it. It avoids the `taken` areas.
 fn of_server(
     view: &StageView,
     layout: &Layout,
@@ -69,11 +70,11 @@ fn of_server(
         // "leader, cannot commit" takes two lines.
         lines.extend(node.role.split(',').map(|line| line.trim_start_matches(' ').into()));
     }
-    // Around small nodes there is no room: there the badges stand alone.
+    // Small nodes have no room for a list of faults, so they show only the badges.
     if spot.r >= 34.0 {
-        ails(&mut lines, node);
+        push_faults(&mut lines, node);
     }
-    let votes = seeks(node).filter(|_| !votes_inside(layout, node));
+    let votes = candidate_votes(node).filter(|_| !votes_inside(layout, node));
     if lines.is_empty() && votes.is_none() {
         return None;
     }
@@ -117,10 +118,10 @@ fn in_slot(
     Some(Label { lines, role, votes, size: 12.0, placed })
 }
 
-/// What else is wrong with a node, in few lines.
-fn ails(lines: &mut Vec<String>, node: &NodeView) {
+/// Appends a line for each of the node's faults, or "and 2 more" if there are too many.
+fn push_faults(lines: &mut Vec<String>, node: &NodeView) {
     let more = node.ails.len();
-    let shown = if more > AILS { AILS - 1 } else { more };
+    let shown = if more > FAULT_LINES_MAX { FAULT_LINES_MAX - 1 } else { more };
     lines.extend(node.ails[..shown].iter().map(|ail| ail.words.clone()));
     if more > shown {
         let mut rest = Pen::default();
@@ -129,7 +130,7 @@ fn ails(lines: &mut Vec<String>, node: &NodeView) {
     }
 }
 
-/// The labels of all nodes, each clear of those before it; and where they stand.
+/// The labels of all nodes, and the areas that they cover. Each avoids the earlier ones.
 pub(super) fn all(
     view: &StageView,
     layout: &Layout,
@@ -145,7 +146,7 @@ pub(super) fn all(
     (labels, taken)
 }
 
-/// Writes what stands beside a node.
+/// Draws the text beside node `i`.
 pub(super) fn write(
     pen: &mut Pen,
     view: &StageView,
@@ -189,40 +190,40 @@ pub(super) fn write(
 
 /// Width of the row of votes.
 pub(super) fn votes_width(votes: Votes) -> f64 {
-    f64::from(votes.of.min(15)) * VOTE + if votes.need < votes.of { 5.0 } else { 0.0 }
+    f64::from(votes.of.min(15)) * VOTE_PITCH + if votes.need < votes.of { 5.0 } else { 0.0 }
 }
 
-/// A dot for each vote, filled when it is there, and a bar where there are enough.
+/// Draws a dot for each voter, filled for each vote received, and a bar that marks the quorum.
 pub(super) fn votes(pen: &mut Pen, votes: Votes, (x, y): Point) {
-    let left = x - votes_width(votes) / 2.0 + VOTE / 2.0;
+    let left = x - votes_width(votes) / 2.0 + VOTE_PITCH / 2.0;
     for k in 0..votes.of.min(15) {
         let class = if k < votes.have { "hb-vote hb-fl" } else { "hb-vote hb-fs" };
         let after_bar = if k >= votes.need { 5.0 } else { 0.0 };
-        pen.circle(class, (left + f64::from(k) * VOTE + after_bar, y), 2.5);
+        pen.circle(class, (left + f64::from(k) * VOTE_PITCH + after_bar, y), 2.5);
     }
     if votes.need < votes.of.min(15) {
-        let bar = left + (f64::from(votes.need) - 0.5) * VOTE + 2.5;
+        let bar = left + (f64::from(votes.need) - 0.5) * VOTE_PITCH + 2.5;
         let mut line = Pen::default();
         line.stroke((bar, y - 4.5), (bar, y + 4.5));
         pen.path("hb-need", &line.out);
     }
 }
 
-/// With a client: its last request, and how long it waits or what the answer was.
+/// Draws a client's last request, followed by its waiting time or the response.
 fn client(pen: &mut Pen, view: &StageView, layout: &Layout, taken: &[Area], i: usize) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
     if spot.r < 18.0 || node.state.is_empty() || node.status == Status::Down {
         return;
     }
     let slot = layout.regions.slot(i);
-    let above = slot.is_none() && place::speaks_above(layout, i);
+    let above = slot.is_none() && place::has_text_above(layout, i);
     let y = spot.at.1 + if above { -62.0 } else { spot.r };
     let wide = spot.r >= 20.0;
     let base = if wide { y + 17.0 } else { y + 14.0 };
     let (x, anchor, room) = if let Some([left, _, right, _]) = slot {
         (spot.at.0, Anchor::Middle, right - left - 2.0)
     } else {
-        // As much of it as has room before the next server or its label.
+        // The text may extend to the next server or label on its right.
         let beside = |other: &&Spot| other.server && (other.at.1 - base).abs() < other.r;
         let right = layout.spots.iter().filter(beside).map(|other| other.at.0 - other.r);
         let x = spot.at.0 - spot.r;

@@ -1,6 +1,5 @@
-//! Where everything stands: sizes of the two drawings, places of nodes and clients.
-//! Places depend on who is there, on where the user has put them, and on the partition in force.
-//! Nothing else that happens in a run moves a node.
+//! Computes the sizes of the two drawings and the positions of the nodes. Positions depend only on
+//! the set of nodes, on where the user has dragged them, and on the current partition.
 
 use super::place::{Area, client_area};
 use super::plane::{Point, around, direction, distance, moved as moved_by, within};
@@ -10,17 +9,17 @@ use crate::declare::Family;
 use crate::view::{MovedNode, NodeView, StageView};
 use alloc::vec::Vec;
 
-/// The shape of the stage that is drawn for.
+/// The screen format to draw for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// Ring and rack side by side, in a stage of 884 px.
+    /// The ring and the log table are side by side, 884 px wide in total.
     Wide,
-    /// Ring above rack, in 390 px.
+    /// The ring is above the log table, 390 px wide.
     Phone,
 }
 
 impl Shape {
-    /// The shape of that name; everything but "phone" is wide.
+    /// Parses a shape's name. Anything other than "phone" means [`Shape::Wide`].
     pub fn named(name: &str) -> Shape {
         if name == "phone" { Shape::Phone } else { Shape::Wide }
     }
@@ -36,7 +35,7 @@ pub struct Size {
     pub height: f64,
 }
 
-/// What a node's outline is.
+/// The shape of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outline {
     Circle,
@@ -46,88 +45,93 @@ pub(super) enum Outline {
     Store,
 }
 
-/// Where a node stands.
+/// A node's position, size and shape.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Spot {
     pub at: Point,
     /// Radius, or half the side of a square.
     pub r: f64,
-    /// From the outline to the middle of the timer's track.
+    /// The distance from the outline to the centre line of the timer's track.
     pub gap: f64,
     pub server: bool,
     pub outline: Outline,
 }
 
 impl Spot {
-    /// Radius of everything that belongs to the node.
+    /// The outer radius, including the timer's track.
     pub fn outer(&self) -> f64 {
         match self.outline {
             Outline::Circle => self.r + self.gap,
-            // Half way between the inner and the outer circle of the square.
+            // Roughly the mean of the radii of the square's inscribed and circumscribed circles.
             _ => self.r * 1.25,
         }
     }
 }
 
-/// How much of a node's text has room.
+/// How much of a node's text is shown, from most to least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
 pub(super) enum Detail {
-    /// Name and "term 1" inside.
+    /// The name and "term 1" are inside the node.
     Full,
-    /// Name and the bare number inside.
+    /// The name and the epoch number are inside.
     Short,
-    /// The number inside, the name beside.
+    /// The epoch number is inside, and the name is beside the node.
     Beside,
-    /// The number inside, the name on hover.
+    /// The epoch number is inside, and the name appears on hover.
     Number,
-    /// A square of 5 px.
+    /// The node is a 5 px square without text.
     Dot,
 }
 
-/// The places of one stage.
+/// The geometry of a stage.
 #[derive(PartialEq)]
 pub(super) struct Layout {
     pub shape: Shape,
     pub ring: Size,
+    /// The size of the second drawing, which holds the log table or the panels.
     pub rack: Size,
     pub center: Point,
-    /// Lowest y of what is at rest; a message may pass a little below.
+    /// The largest y of the static parts. A message may pass slightly below it.
     pub floor: f64,
     /// The part of the ring's drawing that belongs to the nodes.
     pub area: Area,
     pub spots: Vec<Spot>,
-    /// Servers and services.
+    /// The number of servers, including services.
     pub servers: usize,
-    /// Those among them that count for a quorum.
+    /// The number of servers that count towards a quorum.
     pub voters: usize,
     pub detail: Detail,
-    /// Servers stand in a grid, not in a ring.
+    /// Whether the servers are arranged in a grid instead of a ring.
     pub grid: bool,
-    /// Whether a message's sign shows its number. In a diagram its label says what it carries.
+    /// Whether a message's symbol shows its number. In a diagram, its label shows the content
+    /// instead.
     pub numbers_messages: bool,
     /// Whether single messages are drawn. Heavy traffic is drawn as flows instead.
     pub shows_messages: bool,
-    /// The direction from each column of nodes to the next, if the nodes stand in columns.
+    /// The direction from each column of nodes to the next, if the nodes are arranged in columns.
     pub downstream: Option<Point>,
-    /// The y of a strip that rows of nodes and their words leave free for messages, if there is one.
+    /// The y of the strip between two rows of nodes that is kept free for messages, if there is
+    /// one.
     pub corridor: Option<f64>,
-    /// The time axis, if the nodes head the lanes of a space-time view.
+    /// The time axis, if the nodes are at the starts of the lanes of a space-time view.
     pub axis: Option<crate::diagram::Axis>,
     /// Empty until `settle` finds a partition that no straight wall can show.
     pub regions: Regions,
 }
 
-/// A moved node keeps so far from another.
-const APART: f64 = 6.0;
+/// The minimum gap between a dragged node and any other, in px.
+const NODE_GAP: f64 = 6.0;
 
 fn inside_of((x, y): Point, [left, top, right, bottom]: [f64; 4]) -> Point {
     (within(x, left, right), within(y, top, bottom))
 }
 
-/// Node radius, gap to its track, ring radius and what is written, by number of servers.
+/// The node radius, the gap to the timer's track, the ring radius and the level of detail for a
+/// number of servers.
 fn scale(shape: Shape, servers: usize) -> (f64, f64, f64, Detail) {
     match (shape, servers) {
-        // Red rings around a node at six o'clock must not reach the help line.
+        // The ring is smaller so that the red rings of a node at six o'clock stay off the help
+        // text.
         (Shape::Wide, 2 | 4) => (38.0, 9.0, 138.0, Detail::Full),
         (Shape::Wide, ..=5) => (38.0, 9.0, 148.0, Detail::Full),
         (Shape::Wide, 6) => (34.0, 9.0, 142.0, Detail::Full),
@@ -150,7 +154,7 @@ impl Layout {
     pub fn new(view: &StageView, shape: Shape) -> Layout {
         let servers = view.nodes.iter().filter(|n| n.family != Family::Client).count();
         let clients = view.nodes.len() - servers;
-        // A store beside the servers does not count for a quorum.
+        // A storage service does not count towards a quorum.
         let beside = |n: &&NodeView| !matches!(n.family, Family::Client | Family::Store);
         let voters = view.nodes.iter().filter(beside).count();
         let (r, gap, radius, detail) = scale(shape, servers);
@@ -205,7 +209,7 @@ impl Layout {
         layout
     }
 
-    /// The places of the nodes of a figure, which has found them itself.
+    /// A layout for a figure, which has already positioned its nodes.
     pub fn of_figure(shape: Shape, size: Size, spots: Vec<Spot>) -> Layout {
         let servers = spots.iter().filter(|spot| spot.server).count();
         Layout {
@@ -229,29 +233,29 @@ impl Layout {
         }
     }
 
-    /// Adjusts the usual places to this instant.
+    /// Adjusts the default positions for dragged nodes and for the current partition.
     pub fn settle(&mut self, view: &StageView) {
         if !view.moved.is_empty() {
-            self.put(&view.moved);
+            self.apply_drags(&view.moved);
         }
-        if view.groups.len() >= 2 && !walls::one_suffices(view, self) {
+        if view.groups.len() >= 2 && !walls::one_wall_suffices(view, self) {
             regions::arrange(self, view);
         }
     }
 
-    /// The point of the drawing where the user has put a node.
+    /// The point in the drawing to which the user has dragged a node.
     pub fn point_of(&self, place: &MovedNode) -> Point {
         let (x, y) = (f64::from(place.x) / 1000.0, f64::from(place.y) / 1000.0);
         (x * self.ring.width, y * self.ring.height)
     }
 
-    /// Puts nodes where a hand wants them, as far as they stay inside with all that belongs to
-    /// them, and beside who stands there already.
-    fn put(&mut self, moved: &[MovedNode]) {
-        let mut stands = alloc::vec![true; self.spots.len()];
+    /// Moves nodes to where the user dragged them, while keeping each node and its text inside the
+    /// drawing and off the other nodes.
+    fn apply_drags(&mut self, moved: &[MovedNode]) {
+        let mut is_positioned = alloc::vec![true; self.spots.len()];
         for i in moved.iter().map(|place| usize::from(place.node)) {
-            if let Some(stands) = stands.get_mut(i) {
-                *stands = false;
+            if let Some(is_positioned) = is_positioned.get_mut(i) {
+                *is_positioned = false;
             }
         }
         for place in moved {
@@ -261,12 +265,12 @@ impl Layout {
             }
             let inside = self.room(i);
             let wanted = inside_of(self.point_of(place), inside);
-            self.spots[i].at = inside_of(self.beside(i, wanted, &stands), inside);
-            stands[i] = true;
+            self.spots[i].at = inside_of(self.beside(i, wanted, &is_positioned), inside);
+            is_positioned[i] = true;
         }
     }
 
-    /// Where the middle of a node may be: left, top, right, bottom.
+    /// The bounds for the centre of node `i`: left, top, right, bottom.
     fn room(&self, i: usize) -> [f64; 4] {
         let Spot { at, r, server, .. } = self.spots[i];
         let outer = self.spots[i].outer();
@@ -280,15 +284,15 @@ impl Layout {
         [x0 + left + 2.0, y0 + top + 2.0, x1 - right - 2.0, y1 - bottom - 2.0]
     }
 
-    /// The place, or the nearest one beside the node that stands there.
-    fn beside(&self, i: usize, wanted: Point, stands: &[bool]) -> Point {
+    /// Returns `wanted`, pushed away from any already positioned node that it would overlap.
+    fn beside(&self, i: usize, wanted: Point, is_positioned: &[bool]) -> Point {
         let outer = self.spots[i].outer();
         let mut at = wanted;
-        // Beside one it may be upon the next.
+        // Moving off one node may move it onto another, so repeat a few times.
         for _ in 0..4 {
             for (k, other) in self.spots.iter().enumerate() {
-                let apart = outer + other.outer() + APART;
-                if k != i && stands[k] && distance(at, other.at) < apart {
+                let apart = outer + other.outer() + NODE_GAP;
+                if k != i && is_positioned[k] && distance(at, other.at) < apart {
                     at = moved_by(other.at, direction(other.at, at), apart);
                 }
             }
@@ -296,7 +300,8 @@ impl Layout {
         at
     }
 
-    /// Node 1 at twelve o'clock, then clockwise; a single node stands in the middle.
+    /// The first server is at twelve o'clock and the rest follow clockwise. A lone server is
+    /// centred.
     fn on_ring(&self, i: usize, radius: f64) -> Point {
         if self.servers == 1 {
             return self.center;
@@ -304,12 +309,12 @@ impl Layout {
         around(self.center, radius, i as f64 / self.servers as f64)
     }
 
-    /// Row by row, with the pitch that fills the drawing beside the clients.
+    /// Fills the grid row by row, spaced to use all the width to the right of the clients.
     fn in_grid(&self, i: usize) -> Point {
         let left = if self.shape == Shape::Wide { 112.0 } else { 74.0 };
         let (width, height) = (self.ring.width - left - 16.0, self.floor - 16.0);
         let mut columns = 1;
-        // The fewest columns at which square fields for all fit the height.
+        // Find the fewest columns for which enough square cells fit in the height.
         while columns * ((columns as f64 * height / width) as usize) < self.servers {
             columns += 1;
         }
@@ -318,7 +323,8 @@ impl Layout {
         (left + (column as f64 + 0.5) * pitch, 8.0 + (row as f64 + 0.5) * pitch)
     }
 
-    /// Clients stand at the left, the first at the bottom; many become small.
+    /// Clients form a column on the left, starting at the bottom. They shrink as their number
+    /// grows.
     fn client(&self, i: usize, clients: usize) -> Spot {
         let wide = self.shape == Shape::Wide;
         let (x, half) = if wide { (54.0, 20.0) } else { (34.0, 18.0) };
@@ -342,7 +348,7 @@ impl Layout {
         Spot { at, r: half, gap: 0.0, server: false, outline: Outline::Square }
     }
 
-    /// How far a message keeps from the line between the nodes, and from their rings.
+    /// A message's offset from the line between two nodes, and its gap to their outlines, in px.
     pub fn lane(&self) -> (f64, f64) {
         match self.detail {
             Detail::Full | Detail::Short => (11.0, 8.0),

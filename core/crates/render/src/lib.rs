@@ -1,8 +1,9 @@
-//! The drawing of the stage at an instant, as SVG: layout, links, walls, nodes, rack, key,
-//! and the numbers from which the page paints what moves. One drawing in one place: the
-//! page, the poster in the HTML and a picture in a file are all made here.
+//! Draws one instant of a run as SVG: the nodes, links, partitions, log table and legend. It also
+//! computes the numbers from which the page animates messages and timers. The live page, its static
+//! poster and exported files all use this crate, so they look the same.
 //!
-//! [`Stage`] draws a protocol's diagram. The free functions draw the ring and log table.
+//! [`Stage`] draws a protocol's diagram. The free functions draw the default picture, a ring of
+//! nodes beside a table of their logs. The API calls that table the `rack`.
 #![no_std]
 #![forbid(unsafe_code)]
 extern crate alloc;
@@ -12,21 +13,21 @@ mod diagram;
 mod frame;
 mod labels;
 mod layout;
+mod log_table;
 mod moving;
 mod outlook;
 mod pen;
 mod place;
 mod places;
 mod plane;
-mod rack;
 mod regions;
 mod route;
 mod sheet;
-mod signs;
 pub mod spacetime;
 mod stage;
 mod style;
 mod svg;
+mod symbols;
 #[cfg(test)]
 #[path = "../../../../tests/rust/test_seeds.rs"]
 mod test_seeds;
@@ -39,13 +40,13 @@ pub use diagram::causes::history;
 pub use diagram::request_trace;
 pub use frame::{FRAME_HEADER, MESSAGE_STRIDE, TIMER_STRIDE, frame};
 pub use layout::{Shape, Size};
+pub use log_table::{COLUMNS, first_column, legend};
 pub use outlook::Outlook;
 pub use places::Places;
-pub use rack::{COLUMNS, first_column, legend};
 pub use sheet::{Theme, Words};
-pub use signs::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};
 pub use style::style;
 pub use svg::{document, poster};
+pub use symbols::{DOWN, HELD, LOST, Layer, PAUSED, Paint, SignDrawing, signs};
 pub use whole::{Stage, StageLayout};
 
 use alloc::string::String;
@@ -57,22 +58,24 @@ use happens_before_sim::{declare, process, view, world};
 use pen::Pen;
 use view::StageView;
 
-/// The inner markup of one `<g data-key>`; the page puts it in again when it changed.
+/// The inner markup of one `<g data-key>` element. The page replaces it only when it changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Group {
-    /// "ring" or "rack".
+    /// The drawing that the group belongs to: "ring" (the nodes) or "rack" (the log table or
+    /// panels).
     pub drawing: &'static str,
-    /// "links", "walls", "node:n1", "accused", "head", "row:n1", "key".
+    /// Identifies the group, such as "links", "walls", "node:n1", "row:n1" or "key" (the legend).
     pub key: String,
     /// Inner markup.
     pub svg: String,
-    /// Accessible name, empty for what is only decoration.
+    /// The accessible name. It is empty for a decorative group.
     pub label: String,
 }
 
 impl Group {
-    /// Takes what a pen has drawn. `prefix` and `name` make the key.
+    /// Makes a group from the pen's markup and clears the pen. The key is `prefix` followed by
+    /// `name`.
     fn of(drawing: &'static str, prefix: &str, name: &str, pen: &mut Pen, label: String) -> Group {
         let svg = pen.take();
         let key = pen.raw(prefix).raw(name).take();
@@ -80,19 +83,19 @@ impl Group {
     }
 }
 
-/// Where a node stands, for what the page lays over it.
+/// A node's position and size, so that the page can put controls over it.
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct NodePlace {
-    /// `n3`
+    /// The node's name, such as `n3`.
     pub name: String,
-    /// Its centre.
+    /// The x of its centre.
     pub x: f64,
-    /// Its centre.
+    /// The y of its centre.
     pub y: f64,
     /// Its radius, or half the side of a square.
     pub r: f64,
-    /// Not a client.
+    /// Whether it is a server rather than a client.
     pub server: bool,
 }
 
@@ -100,21 +103,21 @@ pub struct NodePlace {
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct LinkPlace {
-    /// One node.
+    /// The name of the node at the start.
     pub a: String,
-    /// The other.
+    /// The name of the node at the end.
     pub b: String,
-    /// Start, at a's ring.
+    /// The x of the start, at the edge of node `a`.
     pub x0: f64,
-    /// Start.
+    /// The y of the start.
     pub y0: f64,
-    /// Control point.
+    /// The x of the control point.
     pub cx: f64,
-    /// Control point.
+    /// The y of the control point.
     pub cy: f64,
-    /// End, at b's ring.
+    /// The x of the end, at the edge of node `b`.
     pub x1: f64,
-    /// End.
+    /// The y of the end.
     pub y1: f64,
 }
 
@@ -122,30 +125,30 @@ pub struct LinkPlace {
 #[derive(Clone, Debug, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Picture {
-    /// Size of the ring's drawing.
+    /// The size of the drawing with the nodes.
     pub ring: Size,
-    /// Size of the rack's drawing.
+    /// The size of the drawing with the log table or panels.
     pub rack: Size,
     /// Nodes in the order of the view.
     pub nodes: Vec<NodePlace>,
     /// Links that are drawn.
     pub links: Vec<LinkPlace>,
-    /// Everything at rest, from below to above.
+    /// Everything that is not animated, from back to front.
     pub groups: Vec<Group>,
 }
 
-/// Layout and all groups.
+/// Lays out and draws the ring and log table.
 pub fn picture(view: &StageView, declaration: &Declaration, shape: Shape) -> Picture {
     Stage::new(view, declaration, None, shape).picture()
 }
 
-/// All groups, from below to above.
+/// The groups of the ring and log table, from back to front.
 pub fn groups(view: &StageView, declaration: &Declaration, shape: Shape) -> Vec<Group> {
     Stage::new(view, declaration, None, shape).groups()
 }
 
-/// Those groups that may look otherwise than they did at another instant of the same run, drawn in
-/// the same shape: of a hundred nodes few change between two frames.
+/// The groups that may have changed since `before`, another instant of the same run. This saves
+/// work in a large cluster, where few nodes change between two frames.
 pub fn changes(
     before: &StageView,
     view: &StageView,
@@ -156,13 +159,14 @@ pub fn changes(
     stage(view).changes(&stage(before))
 }
 
-/// Whether a server looks as it did before. What is beside a client says how long it waits.
-fn is_still(view: &StageView, before: Option<&StageView>, i: usize) -> bool {
+/// Whether node `i` is unchanged since `before`. A client never is, because it shows a waiting
+/// time.
+fn is_unchanged(view: &StageView, before: Option<&StageView>, i: usize) -> bool {
     let (now, then) = (&view.nodes[i], before.and_then(|before| before.nodes.get(i)));
     now.family != Family::Client && then.is_some_and(|then| then.looks_like(now))
 }
 
-/// The class that carries an epoch's colours: five in a cycle, 0 is none yet.
+/// The CSS class for an epoch's colours. Five colours repeat, and 0 means no epoch yet.
 fn epoch_class(epoch: u64) -> &'static str {
     match epoch.checked_sub(1).map(|e| e % 5) {
         None => "hb-e0",

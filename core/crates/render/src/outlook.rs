@@ -1,4 +1,4 @@
-//! What a picture will have to show in the course of a run, so that its layout stays the same.
+//! Samples a whole run in advance, so that the layout can stay the same throughout it.
 
 use crate::declare::Declaration;
 use crate::diagram::{Reserved, Split};
@@ -13,35 +13,37 @@ use happens_before_sim::diagram::Diagram;
 
 /// A run is sampled at this many even intervals.
 const INTERVALS: u64 = 32;
-/// A figure with more parts than this is a crowd of nodes, which keep their places anyway.
+/// A figure with more parts than this is mostly nodes, which keep their positions anyway.
 const PARTS_MAX: usize = 400;
-/// The plans for this many rooms and figures are kept.
+/// The maximum number of cached plans.
 const PLANS_MAX: usize = 8;
 
-/// Some instants from all over a run. A stage that is laid out through it leaves each part the room
-/// that the part needs at any of them, so nodes do not move while the run plays.
+/// Samples from across a run. A stage that is laid out with them reserves for each part the most
+/// space that it needs in any sample, so nodes do not move while the run plays.
 #[derive(Default)]
 pub struct Outlook {
     instants: Vec<(StageView, Diagram)>,
     plans: RefCell<Vec<(Key, Rc<Plan>)>>,
 }
 
-/// The room, the figure's name, and whether "How it happened" is shown.
+/// A plan's cache key: the available size, the figure's name, and whether "How it happened" is
+/// shown.
 type Key = (Size, String, bool);
 
-/// How a room is used throughout a run.
+/// How the available space is divided throughout a run.
 pub(crate) struct Plan {
     pub split: Split,
     pub reserved: Option<Reserved>,
 }
 
 impl Outlook {
-    /// The even instants at which to sample a run that ends at this time, in virtual µs.
+    /// The evenly spaced times at which to sample a run that ends at `end_us`, in virtual µs.
     pub fn times_us(end_us: u64) -> impl Iterator<Item = u64> {
         (0..=INTERVALS).map(move |step| end_us - end_us / INTERVALS * (INTERVALS - step))
     }
 
-    /// Takes the view and the diagram of each instant. It stops at a diagram that is no figure.
+    /// Collects the view and diagram of each sample, stopping at the first diagram that has no
+    /// figure or a very large one.
     pub fn new(instants: impl IntoIterator<Item = (StageView, Diagram)>) -> Outlook {
         let is_useful = |(_, it): &(_, Diagram)| (1..=PARTS_MAX).contains(&it.figure.parts.len());
         Outlook {
@@ -73,7 +75,8 @@ impl Outlook {
         Stage::laid_out(view, declaration, diagram, crate::whole::fitted(diagram, room), self)
     }
 
-    /// The plan for a room. Without any sample of this figure, the instant itself divides the room.
+    /// The plan for an available size. If no sample has this figure, it is based on this instant
+    /// alone.
     pub(crate) fn plan(&self, view: &StageView, diagram: &Diagram, room: Size) -> Rc<Plan> {
         let key_of = |it: &Diagram| (room, it.figure.name.clone(), !it.causes.is_empty());
         let (key, mut plans) = (key_of(diagram), self.plans.borrow_mut());

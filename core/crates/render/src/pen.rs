@@ -1,5 +1,4 @@
-//! Writes SVG text: numbers in tenths, escaped text, the few elements that the drawing uses.
-//! Never knows what it draws.
+//! A small SVG writer: coordinates rounded to one decimal, escaped text and a few basic elements.
 
 use alloc::string::String;
 use core::fmt::Write;
@@ -12,15 +11,15 @@ pub(super) enum Anchor {
     End,
 }
 
-/// A growing piece of SVG.
+/// A buffer of SVG markup.
 #[derive(Default)]
 pub(super) struct Pen {
-    /// What has been written.
+    /// The markup so far.
     pub out: String,
 }
 
 impl Pen {
-    /// Writes markup as it is.
+    /// Appends markup without escaping it.
     pub fn raw(&mut self, markup: &str) -> &mut Self {
         self.out.push_str(markup);
         self
@@ -33,7 +32,7 @@ impl Pen {
         self
     }
 
-    /// Writes a coordinate in tenths, without a trailing zero.
+    /// Writes a coordinate rounded to one decimal, without a trailing ".0".
     pub fn num(&mut self, x: f64) -> &mut Self {
         let tenths = libm::round(x * 10.0);
         // Formatting a float is slow, and a plot has thousands of them.
@@ -54,8 +53,8 @@ impl Pen {
         self.num(x).raw(" ").num(y)
     }
 
-    /// Writes text with the five characters of XML escaped; control characters
-    /// become a space, and the two code points that XML forbids become U+FFFD.
+    /// Writes text with XML's five special characters escaped. Control characters become spaces,
+    /// and U+FFFE and U+FFFF, which XML forbids, become U+FFFD.
     pub fn text(&mut self, text: &str) -> &mut Self {
         let mut rest = 0;
         for (i, letter) in text.char_indices() {
@@ -86,12 +85,12 @@ impl Pen {
         self.raw("<").raw(element).raw(" class=\"").raw(class).raw("\"")
     }
 
-    /// A circle.
+    /// Writes a circle.
     pub fn circle(&mut self, class: &str, (x, y): (f64, f64), r: f64) -> &mut Self {
         self.open("circle", class).attribute("cx", x).attribute("cy", y).attribute("r", r).raw("/>")
     }
 
-    /// A rectangle by its centre, with round corners.
+    /// Writes a rounded rectangle, given its centre.
     pub fn rect(
         &mut self,
         class: &str,
@@ -108,12 +107,12 @@ impl Pen {
             .raw("/>")
     }
 
-    /// A path from finished path data.
+    /// Writes a path with the path data `d`.
     pub fn path(&mut self, class: &str, d: &str) -> &mut Self {
         self.open("path", class).raw(" d=\"").raw(d).raw("\"/>")
     }
 
-    /// One line of text; `y` is the base line.
+    /// Writes one line of text with its baseline at `y`.
     pub fn label(
         &mut self,
         class: &str,
@@ -125,7 +124,7 @@ impl Pen {
         self.open_label(class, (x, y), size, anchor).text(text).raw("</text>")
     }
 
-    /// The start of a line of text, for what needs more than one style in it.
+    /// Opens a `<text>` element. The caller writes its content and closes it.
     pub fn open_label(
         &mut self,
         class: &str,
@@ -151,7 +150,7 @@ impl Pen {
         self.raw("M").point(from).raw("L").point(to)
     }
 
-    /// Takes what has been written.
+    /// Returns the markup and clears the buffer.
     pub fn take(&mut self) -> String {
         core::mem::take(&mut self.out)
     }
@@ -166,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_written_in_tenths() {
+    fn numbers_are_rounded_to_one_decimal() {
         assert_eq!(written(0.0), "0");
         assert_eq!(written(-0.04), "0");
         assert_eq!(written(-0.06), "-0.1");

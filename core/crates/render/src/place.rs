@@ -1,5 +1,5 @@
-//! Finds a place for a label: outward from the ring where there is room, never over a node
-//! or another label's fixed place. Widths are estimated, as nothing here can measure text.
+//! Positions labels, preferably outside the ring, avoiding nodes and other labels. Text widths are
+//! estimated, because this crate has no font metrics.
 
 use super::layout::{Layout, Shape, Spot};
 use super::pen::Anchor;
@@ -10,12 +10,12 @@ use alloc::string::String;
 /// A rectangle: left, top, right, bottom.
 pub(super) type Area = [f64; 4];
 
-/// Whether two areas have a part in common.
+/// Whether two areas overlap.
 pub(super) fn meet(a: &Area, b: &Area) -> bool {
     a[0] < b[2] && a[2] > b[0] && a[1] < b[3] && a[3] > b[1]
 }
 
-/// Estimated width of a line of text in the sans face.
+/// The estimated width of a line of text in the sans-serif font.
 pub(super) fn width(text: &str, size: f64) -> f64 {
     text.chars().count() as f64 * size * 0.54
 }
@@ -29,7 +29,7 @@ pub(super) fn elided(text: &str, size: f64, room: f64) -> String {
     text.chars().take(length.saturating_sub(1)).chain(['…']).collect()
 }
 
-/// Where a label stands: the anchor point of its first base line.
+/// A label's position. `at` is the anchor point on its first baseline.
 #[derive(Clone, Copy)]
 pub(super) struct Placed {
     pub at: Point,
@@ -37,8 +37,8 @@ pub(super) struct Placed {
     pub area: Area,
 }
 
-/// How an area overlaps what is fixed: nodes and the edge of the layout's area. 0 is free.
-pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
+/// The penalty for overlapping nodes or leaving the layout's area. A free area scores 0.
+pub(super) fn penalty(layout: &Layout, area: &Area, own: usize) -> f64 {
     let [left, top, right, bottom] = *area;
     let mut sum = 0.0;
     let [x0, y0, x1, y1] = layout.area;
@@ -48,7 +48,7 @@ pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
             sum += 40.0 + amount;
         }
     }
-    // On a phone the page writes into the corners at the right.
+    // On a phone, the page overlays its own text on the right-hand corners.
     if layout.shape == Shape::Phone
         && right > 310.0
         && (top < 80.0 || bottom > 220.0 && top < 252.0)
@@ -61,7 +61,7 @@ pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
         if inside > 0.0 {
             sum += inside;
         }
-        // A client's request stands with it.
+        // A client's text counts as an obstacle too.
         if !spot.server && i != own && meet(area, &client_area(layout, i)) {
             sum += 12.0;
         }
@@ -69,15 +69,15 @@ pub(super) fn trouble(layout: &Layout, area: &Area, own: usize) -> f64 {
     sum
 }
 
-/// Whether what a client has asked stands above it: of one in the upper half most messages go
-/// down, and would run across it.
-pub(super) fn speaks_above(layout: &Layout, i: usize) -> bool {
+/// Whether a client's request is drawn above it. Most messages of a client in the upper half go
+/// downwards, and would cross text below it.
+pub(super) fn has_text_above(layout: &Layout, i: usize) -> bool {
     let Spot { at, r, .. } = layout.spots[i];
     let few = layout.spots.len() - layout.servers <= 3;
     few && r >= 20.0 && (layout.area[1] + r + 42.0..layout.center.1).contains(&at.1)
 }
 
-/// Where a client and what it has asked stand.
+/// The area covered by a client and its text.
 pub(super) fn client_area(layout: &Layout, i: usize) -> Area {
     if let Some(slot) = layout.regions.slot(i) {
         return slot;
@@ -91,11 +91,11 @@ pub(super) fn client_area(layout: &Layout, i: usize) -> Area {
     } else {
         (x + r, 0.0)
     };
-    let (above, below) = if speaks_above(layout, i) { (below, 0.0) } else { (0.0, below) };
+    let (above, below) = if has_text_above(layout, i) { (below, 0.0) } else { (0.0, below) };
     [x - r, y - r - above, right, y + r + below]
 }
 
-/// The place of a name right outside the ring, or of a role right inside it.
+/// The position for a name just outside the ring (`outwards`), or for a role just inside it.
 pub(super) fn radial(layout: &Layout, node: usize, outer: f64, outwards: bool) -> (Point, Anchor) {
     let at = layout.spots[node].at;
     let out = direction(layout.center, at);
@@ -108,13 +108,13 @@ pub(super) fn radial(layout: &Layout, node: usize, outer: f64, outwards: bool) -
     } else {
         Anchor::End
     };
-    // Half a line lower for the base line; above and below need that much room too.
+    // Text above or below the node needs half a line more distance. The 4.5 px reach its baseline.
     let away = outer + 4.0 + 6.0 * dy.abs();
     ((at.0 + dx * away, at.1 + dy * away + 4.5), anchor)
 }
 
-/// Places a block of `size` (width, height) for a node whose drawing ends at `outer`, not on a wall
-/// and not where something is `taken`.
+/// Positions a label of `w` by `h` beside a node of radius `outer`. It tries six positions and
+/// takes the one that least overlaps nodes, walls and the `taken` areas.
 pub(super) fn beside(
     layout: &Layout,
     barriers: &[Barrier],
@@ -127,7 +127,7 @@ pub(super) fn beside(
     let (x, y) = spot.at;
     let out = direction(layout.center, spot.at);
     let side = if out.0 < -0.2 { -1.0 } else { 1.0 };
-    // Half way up at the side; further round as the ring turns.
+    // The offset of the diagonal positions, about 30° above or below the horizontal.
     let slant = (outer * 0.86 + 7.0, outer * 0.56);
     let below = (0.0, outer + 4.0 + h / 2.0);
     let above = (0.0, -outer - 4.0 - h / 2.0);
@@ -153,18 +153,18 @@ pub(super) fn beside(
             (Anchor::End, x + dx - w)
         };
         let area = [left, y + dy - h / 2.0, left + w, y + dy + h / 2.0];
-        let mut trouble = trouble(layout, &area, node);
+        let mut penalty = penalty(layout, &area, node);
         if barriers.iter().any(|barrier| barrier.crosses(&area)) {
-            trouble += 30.0;
+            penalty += 30.0;
         }
         if taken.iter().any(|other| meet(&area, other)) {
-            trouble += 25.0;
+            penalty += 25.0;
         }
-        if best.is_none_or(|(least, _)| trouble < least) {
+        if best.is_none_or(|(least, _)| penalty < least) {
             let placed = Placed { at: (x + dx, area[1] + 11.0), anchor, area };
-            best = Some((trouble, placed));
+            best = Some((penalty, placed));
         }
-        if trouble == 0.0 {
+        if penalty == 0.0 {
             break;
         }
     }

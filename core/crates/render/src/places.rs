@@ -4,8 +4,8 @@ use super::layout::Size;
 use super::plane::Point;
 use alloc::vec::Vec;
 
-/// The sizes of the drawings and the places of the nodes. Whatever is laid over a picture has to
-/// follow when these change.
+/// The sizes of the drawings and the positions of the nodes. When these change, anything overlaid
+/// on the picture must be repositioned.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Places {
     drawings: [Size; 2],
@@ -31,14 +31,14 @@ impl crate::Stage<'_> {
         self.figure.as_ref().map(|figure| figure.boxes()).or(of_map).unwrap_or_default()
     }
 
-    /// The part of a diagram's first drawing that belongs to the nodes and not to panels: left,
-    /// top, right and bottom. The ring and log table has none.
+    /// The part of a diagram's first drawing that holds the nodes rather than panels: left, top,
+    /// right and bottom. It is `None` for the ring and log table.
     pub fn nodes_area(&self) -> Option<[f64; 4]> {
         self.is_diagram().then_some(self.layout.area)
     }
 
-    /// What a figure is about at this instant: the parts that the caption points at or that are red,
-    /// or else all that is drawn. It is left, top, right and bottom.
+    /// The bounding box (left, top, right, bottom) of a figure's highlighted and red parts, or of
+    /// the whole figure if it has none.
     pub fn subject(&self) -> Option<[f64; 4]> {
         self.figure.as_ref().map(|figure| figure.subject())
     }

@@ -1,4 +1,4 @@
-//! Plane geometry: points, directions, distances, turns. y points down, as in SVG.
+//! Plane geometry: points, directions, distances and convex hulls. y points down, as in SVG.
 
 use libm::{sincos, sqrt};
 
@@ -9,18 +9,18 @@ pub(super) fn distance(a: Point, b: Point) -> f64 {
     sqrt((a.0 - b.0) * (a.0 - b.0) + (a.1 - b.1) * (a.1 - b.1))
 }
 
-/// Unit vector from a to b; upwards when both are one point.
+/// The unit vector from `a` to `b`. It points up if the two coincide.
 pub(super) fn direction(a: Point, b: Point) -> Point {
     let length = distance(a, b);
     if length < 1e-6 { (0.0, -1.0) } else { ((b.0 - a.0) / length, (b.1 - a.1) / length) }
 }
 
-/// `from` moved by `along` times a vector.
+/// Returns `from + along * vector`.
 pub(super) fn moved(from: Point, vector: Point, along: f64) -> Point {
     (from.0 + vector.0 * along, from.1 + vector.1 * along)
 }
 
-/// The right hand of a direction.
+/// A direction rotated 90° clockwise.
 pub(super) fn right_of(d: Point) -> Point {
     (-d.1, d.0)
 }
@@ -57,18 +57,18 @@ pub(super) fn clipped(at: Point, d: Point, [left, top, right, bottom]: [f64; 4])
     (moved(at, d, from), moved(at, d, to))
 }
 
-/// The point on a circle at a share of the full turn from twelve, clockwise.
+/// The point on a circle at a fraction of a full turn, clockwise from twelve o'clock.
 pub(super) fn around(center: Point, radius: f64, share: f64) -> Point {
     let (sin, cos) = sincos(share * core::f64::consts::TAU);
     (center.0 + radius * sin, center.1 - radius * cos)
 }
 
-/// Twice the area of a triangle, positive when it turns to the right.
+/// Twice the signed area of a triangle, positive if its corners are in clockwise order.
 fn cross(o: Point, a: Point, b: Point) -> f64 {
     (a.0 - o.0) * (b.1 - o.1) - (a.1 - o.1) * (b.0 - o.0)
 }
 
-/// Convex hull: its corners in clockwise order, found by wrapping.
+/// The corners of the convex hull in clockwise order, found by gift wrapping.
 pub(super) fn hull(points: &[Point]) -> alloc::vec::Vec<Point> {
     let mut corners = alloc::vec::Vec::new();
     let first = points.iter().copied().reduce(|a, b| if b < a { b } else { a });
@@ -80,7 +80,8 @@ pub(super) fn hull(points: &[Point]) -> alloc::vec::Vec<Point> {
         for &p in points {
             let turn = cross(here, next, p);
             let further = distance(here, p) > distance(here, next);
-            // What stands left of the way, or straight on and further, is the better corner.
+            // Prefer a point to the left of the current edge, or a collinear one that is further
+            // away.
             if turn < -1e-9 || turn <= 1e-9 && further {
                 next = p;
             }
@@ -98,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn turns_agree_with_the_library() {
+    fn points_on_a_circle_match_sin_and_cos() {
         for k in 0..=1000 {
             let share = f64::from(k) / 1000.0;
             let angle = core::f64::consts::TAU * share;

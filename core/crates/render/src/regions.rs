@@ -9,7 +9,7 @@ use crate::view::StageView;
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// The regions of a layout. Empty while the nodes are at their usual places.
+/// The regions of a layout. Empty while the nodes are at their default positions.
 #[derive(Default, PartialEq)]
 pub(super) struct Regions {
     /// The rectangle of each group, in the order of the view's groups.
@@ -88,22 +88,22 @@ impl Scale {
     }
 }
 
-/// The room around the nodes of a region, in px.
+/// The spacing around the nodes of a region, in px.
 #[derive(Clone, Copy)]
 struct Spacing {
     heading: (f64, f64),
     padding: f64,
-    /// Between two frames. The wall runs down the middle.
+    /// The gap between two frames. The wall runs down its middle.
     gutter: f64,
 }
 
 const UNHEADED: Spacing = Spacing { heading: (0.0, 0.0), padding: 0.0, gutter: 6.0 };
-/// From the edge of the layout's area to the frames, in px.
+/// The gap between the edge of the layout's area and the frames, in px.
 const MARGIN: f64 = 2.0;
-/// A wall ends this far before the frames do, which leaves room for its grips.
+/// A wall is this much shorter than the frames at each end, to leave room for its drag handles.
 const WALL_INSET: f64 = 6.0;
-/// With more servers than this, routes are straight: too many of them would need a bow.
-const BOWS_UP_TO: usize = 9;
+/// With more servers than this, routes are straight, because too many would have to curve.
+const CURVED_ROUTES_UP_TO: usize = 9;
 
 /// The nodes that share a rectangle. Servers are above clients.
 #[derive(Default)]
@@ -150,7 +150,7 @@ struct Plan {
     spacing: Spacing,
     frames: Vec<Area>,
     walls: Vec<(Point, Point)>,
-    /// For the nodes that are in no group.
+    /// The area for the nodes that are in no group.
     strip: Area,
 }
 
@@ -227,7 +227,7 @@ fn choose(layout: &Layout, groups: &[Members], ungrouped: &Members) -> Plan {
             }
         }
     }
-    // Hundreds of groups in a small area: equal frames that touch, whatever they hold.
+    // Nothing fits, as with hundreds of groups. Fall back to equal frames without gaps.
     let strip =
         [area[0], area[3] - if ungrouped.is_empty() { 0.0 } else { 12.0 }, area[2], area[3]];
     let rest = [area[0], area[1], area[2], strip[1]];
@@ -236,7 +236,7 @@ fn choose(layout: &Layout, groups: &[Members], ungrouped: &Members) -> Plan {
     Plan { scale: SCALES[SCALES.len() - 1], spacing: UNHEADED, frames, walls, strip }
 }
 
-/// The ways to cut a strip off the area, below or at the left: what remains, and the strip.
+/// The options for cutting a strip off the bottom or the left: the remaining area, and the strip.
 fn strips(area: &Area, ungrouped: &Members, scale: &Scale) -> [Option<(Area, Area)>; 2] {
     const GAP: f64 = 6.0;
     if ungrouped.is_empty() {
@@ -277,7 +277,7 @@ fn divide(
             let y = y - gutter / 2.0;
             walls.push(((left + WALL_INSET, y), (right - WALL_INSET, y)));
         }
-        // Between rows a wall reaches the one that it meets.
+        // Extend a vertical wall so that it joins the horizontal wall between two rows.
         let from = if row == 0 { y + WALL_INSET } else { y - gutter * 0.2 };
         let to = y + height + if row + 1 == rows { -WALL_INSET } else { gutter * 0.2 };
         for (column, width) in widths.iter().enumerate() {
@@ -292,14 +292,14 @@ fn divide(
     Some((frames, walls))
 }
 
-/// Gives the nodes their size. Servers that were smaller than the others stay smaller.
+/// Resizes the nodes to a scale. Servers that were smaller than the others stay smaller.
 fn resize(layout: &mut Layout, scale: &Scale) {
     let factor = scale.r / largest(layout, true);
-    // Names cannot be written outside a ring that is not there.
+    // `Detail::Beside` puts names outside the ring, and regions have no ring.
     if layout.detail == Detail::Beside || scale.detail > layout.detail {
         layout.detail = scale.detail;
     }
-    layout.grid |= layout.servers > BOWS_UP_TO;
+    layout.grid |= layout.servers > CURVED_ROUTES_UP_TO;
     for spot in &mut layout.spots {
         if !spot.server {
             spot.r = spot.r.min(scale.client_r);

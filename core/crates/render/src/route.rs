@@ -1,15 +1,14 @@
-//! Ways between nodes: links and the paths of messages, as quadratic Bézier curves.
-//! A way that would run under a third node bows around it. Never depends on the instant,
-//! only on where nodes stand.
+//! Routes links and messages as quadratic Bézier curves. A path that would pass under a third node
+//! curves around it. Routes depend on the nodes' positions, not on the current time.
 
 use super::layout::{Layout, Outline};
 use super::plane::{Point, clipped, direction, distance, middle, moved, nearest, right_of};
 use libm::sqrt;
 
-/// From, control, to. Straight when the control point is the middle.
+/// The start, control point and end. The curve is straight if the control point is the midpoint.
 pub(super) type Curve = [Point; 3];
 
-/// How far a bowed way keeps from a third node.
+/// The gap that a curved path tries to keep from other nodes, in px.
 const CLEARANCE: f64 = 16.0;
 
 /// The curve's point at `u`.
@@ -17,8 +16,8 @@ pub(super) fn point_at(curve: &Curve, u: f64) -> Point {
     blend(curve, u, u)
 }
 
-/// The blossom of the curve: its point at `u` for u = v, the control point of the piece
-/// from `u` to `v` otherwise.
+/// The curve's blossom (polar form). For `u == v` it is the point at `u`. Otherwise it is the
+/// control point of the segment from `u` to `v`.
 pub(super) fn blend([a, c, b]: &Curve, u: f64, v: f64) -> Point {
     let (p, q, r) = ((1.0 - u) * (1.0 - v), u * (1.0 - v) + v * (1.0 - u), u * v);
     (p * a.0 + q * c.0 + r * b.0, p * a.1 + q * c.1 + r * b.1)
@@ -46,20 +45,21 @@ fn clearance(layout: &Layout, curve: &Curve, a: usize, b: usize) -> f64 {
 fn center_line(layout: &Layout, a: usize, b: usize) -> Curve {
     let (p, q) = (layout.spots[a].at, layout.spots[b].at);
     let straight = [p, middle(p, q), q];
-    // In a grid every way passes under others.
+    // In a grid, paths cannot avoid other nodes, so they stay straight.
     if layout.grid || layout.regions.separate(a, b) || clearance(layout, &straight, a, b) >= 2.0 {
         return straight;
     }
     let side = right_of(direction(p, q));
     let away =
         (straight[1].0 - layout.center.0) * side.0 + (straight[1].1 - layout.center.1) * side.1;
-    // A client's way bows outwards, servers keep inside their ring, if that is no detour.
+    // Prefer to bend a client's path outwards, and a path between servers into the ring.
     let outwards = !(layout.spots[a].server && layout.spots[b].server);
     let first = if (away >= 0.0) == outwards { 1.0 } else { -1.0 };
     let (mut best, mut most) = (straight, f64::MIN);
     for (sign, bonus) in [(first, 10.0), (-first, 0.0)] {
         for step in 1..=45 {
-            // Free of third nodes is good, far out is not.
+            // The score rewards clearance and penalises bending. Stop once it can no longer
+            // improve.
             let far = f64::from(step);
             if CLEARANCE - 0.35 * far + bonus < most {
                 break;
@@ -69,17 +69,17 @@ fn center_line(layout: &Layout, a: usize, b: usize) -> Curve {
             if outside(layout, a, b, point_at(&seen, 0.5)) {
                 break;
             }
-            let worth = clearance(layout, &seen, a, b).min(CLEARANCE) - 0.35 * far + bonus;
-            if worth > most {
-                (best, most) = (curve, worth);
+            let score = clearance(layout, &seen, a, b).min(CLEARANCE) - 0.35 * far + bonus;
+            if score > most {
+                (best, most) = (curve, score);
             }
         }
     }
     best
 }
 
-/// Whether a point is too near the edge for a bow that messages follow. A bow between two nodes of
-/// one region stays in that region.
+/// Whether a curve through this point would take messages too near the edge. A curve between two
+/// nodes of one region must stay in that region.
 fn outside(layout: &Layout, a: usize, b: usize, (x, y): Point) -> bool {
     const EDGE: f64 = 15.0;
     let frame = layout.regions.frame_of(a).and(layout.regions.frame_of(b));
@@ -88,7 +88,7 @@ fn outside(layout: &Layout, a: usize, b: usize, (x, y): Point) -> bool {
     x < left + 4.0 || y < top + EDGE || x > right - EDGE || y > lowest
 }
 
-/// How far from a node's centre its outline is, looking along a direction.
+/// The distance from a node's centre to its outline in direction `d`.
 fn edge(layout: &Layout, i: usize, d: Point) -> f64 {
     let spot = &layout.spots[i];
     match spot.outline {
@@ -97,13 +97,13 @@ fn edge(layout: &Layout, i: usize, d: Point) -> f64 {
     }
 }
 
-/// The centre line in the order of its nodes, whichever direction is asked for.
+/// The centre line from `from` to `to`. Both directions get the same curve, reversed.
 fn ordered(layout: &Layout, from: usize, to: usize) -> Curve {
     let [p, c, q] = center_line(layout, from.min(to), from.max(to));
     if from <= to { [p, c, q] } else { [q, c, p] }
 }
 
-/// A centre line as it is seen as a link: from ring to ring.
+/// Shortens a centre line so that it starts and ends just outside the two nodes.
 fn trimmed(layout: &Layout, [p, c, q]: &Curve, a: usize, b: usize) -> Curve {
     let (out, back) = (direction(*p, *c), direction(*q, *c));
     let (start, end) = (edge(layout, a, out) + 4.0, edge(layout, b, back) + 4.0);
@@ -116,7 +116,7 @@ pub(super) fn link(layout: &Layout, a: usize, b: usize) -> Curve {
     between_columns(layout, a, b).unwrap_or_else(|| trimmed(layout, &ordered(layout, a, b), a, b))
 }
 
-/// A straight link between the sides that two nodes turn to each other, if no third is in the way.
+/// A straight link between the facing sides of nodes in different columns, unless a node blocks it.
 fn between_columns(layout: &Layout, a: usize, b: usize) -> Option<Curve> {
     let (d, p, q) = (layout.downstream?, layout.spots[a].at, layout.spots[b].at);
     let along = (q.0 - p.0) * d.0 + (q.1 - p.1) * d.1;
@@ -139,25 +139,26 @@ pub(super) fn flight(layout: &Layout, flight: &crate::view::MessageView) -> Curv
     [start, middle(start, end), end]
 }
 
-/// The path of a message that stays in the corridor. Those that go right keep below those that go left.
+/// The path of a message through the corridor. Rightward messages travel below leftward ones.
 fn along_corridor(layout: &Layout, corridor: f64, from: usize, to: usize) -> Curve {
-    const SIGN_RADIUS: f64 = 10.0;
-    let door = |node: usize| {
+    const SYMBOL_RADIUS: f64 = 10.0;
+    let endpoint = |node: usize| {
         let spot = &layout.spots[node];
-        (spot.at.0, spot.at.1 + (corridor - spot.at.1).signum() * (spot.outer() + SIGN_RADIUS))
+        (spot.at.0, spot.at.1 + (corridor - spot.at.1).signum() * (spot.outer() + SYMBOL_RADIUS))
     };
-    let (start, end) = (door(from), door(to));
+    let (start, end) = (endpoint(from), endpoint(to));
     let (x, y) = middle(start, end);
     let lane = corridor + if start.0 < end.0 { 5.0 } else { -9.0 };
     [start, (x, 2.0 * lane - y), end]
 }
 
-/// The path of a message: edge to edge, right of the line (traffic keeps right), stopping
-/// before the ring.
+/// The path of a message. It is offset to the right of the link, so that the two directions do not
+/// overlap, and stops just short of the receiver.
 pub(super) fn message(layout: &Layout, from: usize, to: usize) -> Curve {
     let [p, c, q] = ordered(layout, from, to);
     let (lane, stop) = layout.lane();
-    // The lane cuts the circle of radius `edge + stop` a little before its foremost point.
+    // The distance along the line at which the offset path meets the circle of radius `edge +
+    // stop`.
     let reach = |i: usize, d: Point| {
         let radius = edge(layout, i, d) + stop;
         sqrt((radius * radius - lane * lane).max(0.0))
@@ -173,7 +174,7 @@ pub(super) fn message(layout: &Layout, from: usize, to: usize) -> Curve {
         return [start, middle(start, edge), edge];
     }
     let straight = distance(c, middle(p, q)) < 1e-6;
-    // A client's bow has little room: both directions stay near its line.
+    // A client's curve has little room, so both directions stay close to the link.
     let both = layout.spots[from].server && layout.spots[to].server;
     let across = if both { lane } else { 6.0 - lane };
     let control =
@@ -181,7 +182,7 @@ pub(super) fn message(layout: &Layout, from: usize, to: usize) -> Curve {
     [start, control, end]
 }
 
-/// Two margins that together leave something of the way.
+/// Scales two margins down, if necessary, so that their sum is at most `room`.
 fn fitted(a: f64, b: f64, room: f64) -> (f64, f64) {
     if a + b <= room { (a, b) } else { (room.max(0.0) * a / (a + b), room.max(0.0) * b / (a + b)) }
 }

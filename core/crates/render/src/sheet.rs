@@ -1,5 +1,5 @@
-//! A picture that stands alone: words above, a drawing below, and its own colours, so that any
-//! viewer of SVG shows it. Knows neither what the words say nor what is drawn.
+//! Wraps a drawing in a standalone SVG document, with a caption above it and its own style sheet,
+//! so that any SVG viewer can show it.
 
 use super::layout::Size;
 use super::pen::{Anchor, Pen};
@@ -7,20 +7,20 @@ use super::style;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Whose colours a picture has.
+/// The colour scheme of a picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// Those that the reader prefers, light or dark: one file for both.
+    /// Follows the reader's preference, so one file serves for both light and dark.
     #[default]
     Auto,
-    /// On white.
+    /// A light background.
     Light,
-    /// On black.
+    /// A dark background.
     Dark,
 }
 
 impl Theme {
-    /// The theme of that name: "auto", "light" or "dark".
+    /// Parses a theme's name: "auto", "light" or "dark".
     pub fn named(name: &str) -> Option<Theme> {
         match name {
             "auto" => Some(Theme::Auto),
@@ -31,35 +31,35 @@ impl Theme {
     }
 }
 
-/// What stands above a drawing, and what it says to those who do not see it.
+/// The text above a drawing, and its description for screen readers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Words {
-    /// Its name.
+    /// The picture's `<title>`.
     pub title: String,
-    /// All that is to be seen, in words.
+    /// The picture's `<desc>`: a description of everything that it shows.
     pub description: String,
-    /// What is said of the instant, in large letters.
+    /// The caption for this instant, in large type.
     pub caption: String,
-    /// What runs here, and when: in small ones.
+    /// The line in small type below the caption, which says what is running and at what time.
     pub about: String,
-    /// Room for so many lines of the caption, however many it has: pictures of one film are of
-    /// one height.
+    /// The number of caption lines to reserve, so that all frames of an animation have the same
+    /// height.
     pub lines: usize,
 }
 
-/// Sizes of the words, px.
-struct Head {
+/// The font sizes and spacing of the header, in px.
+struct Header {
     margin: f64,
     caption: f64,
     line: f64,
     first: f64,
     about: f64,
     below: f64,
-    /// Lines that a caption may have.
+    /// The maximum number of lines in the caption.
     lines: usize,
 }
 
-const WIDE: Head = Head {
+const WIDE: Header = Header {
     margin: 28.0,
     caption: 20.0,
     line: 26.0,
@@ -68,7 +68,7 @@ const WIDE: Head = Head {
     below: 22.0,
     lines: 2,
 };
-const NARROW: Head = Head {
+const NARROW: Header = Header {
     margin: 16.0,
     caption: 16.0,
     line: 21.0,
@@ -77,44 +77,45 @@ const NARROW: Head = Head {
     below: 19.0,
     lines: 4,
 };
-/// Below this width words are small.
+/// A picture narrower than this uses the smaller header.
 const NARROW_UNDER: f64 = 500.0;
-/// Estimated width of a letter, a share of its size.
+/// The estimated width of a character, as a fraction of the font size.
 const LETTER: f64 = 0.54;
 
-/// Writes a picture; `draw` gets the y at which the drawing begins.
+/// Writes a standalone picture. `draw` receives the y at which the drawing begins.
 pub(super) fn sheet(
     words: &Words,
     theme: Theme,
     body: Size,
     draw: impl FnOnce(&mut Pen, f64),
 ) -> String {
-    let head = if body.width < NARROW_UNDER { &NARROW } else { &WIDE };
-    let letters = (body.width - 2.0 * head.margin) / (head.caption * LETTER);
-    let caption = wrapped(&words.caption, letters as usize, head.lines);
-    let below = |lines: usize| head.first + (lines.max(1) - 1) as f64 * head.line + head.below;
-    let top = below(words.lines.max(caption.len())) + head.below / 2.0;
+    let header = if body.width < NARROW_UNDER { &NARROW } else { &WIDE };
+    let letters = (body.width - 2.0 * header.margin) / (header.caption * LETTER);
+    let caption = wrapped(&words.caption, letters as usize, header.lines);
+    let below =
+        |lines: usize| header.first + (lines.max(1) - 1) as f64 * header.line + header.below;
+    let top = below(words.lines.max(caption.len())) + header.below / 2.0;
     let height = top + body.height;
     let mut pen = Pen::default();
     pen.raw("<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"hb-picture\" viewBox=\"0 0 ");
     pen.num(body.width).raw(" ").num(height).raw("\"");
     pen.attribute("width", body.width).attribute("height", height);
     pen.raw(" role=\"img\"><title>").text(&words.title).raw("</title><desc>");
-    pen.text(&words.description).raw("</desc><style>").raw(&style::alone(theme));
+    pen.text(&words.description).raw("</desc><style>").raw(&style::standalone(theme));
     pen.raw("</style>");
     pen.rect("hb-fs", (body.width / 2.0, height / 2.0), (body.width, height), 0.0);
     for (k, line) in caption.iter().enumerate() {
-        let at = (head.margin, head.first + k as f64 * head.line);
-        pen.label("hb-title hb-fi", at, head.caption, Anchor::Start, line);
+        let at = (header.margin, header.first + k as f64 * header.line);
+        pen.label("hb-title hb-fi", at, header.caption, Anchor::Start, line);
     }
-    let at = (head.margin, below(caption.len()));
-    pen.label("hb-note hb-f3", at, head.about, Anchor::Start, &words.about);
+    let at = (header.margin, below(caption.len()));
+    pen.label("hb-note hb-f3", at, header.about, Anchor::Start, &words.about);
     draw(&mut pen, top);
     pen.raw("</svg>\n").take()
 }
 
-/// A text in lines of at most so many letters, parted between words; the last one that there is
-/// room for says by "…" that there was more.
+/// Wraps text at word boundaries into at most `lines_max` lines of `most` characters. The last line
+/// ends with "…" if text was cut off.
 fn wrapped(text: &str, most: usize, lines_max: usize) -> Vec<String> {
     let letters = |text: &str| text.chars().count();
     let mut lines: Vec<String> = Vec::new();
@@ -140,7 +141,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_caption_is_parted_between_words_and_says_when_it_is_cut() {
+    fn a_caption_wraps_at_spaces_and_ends_in_an_ellipsis_when_cut() {
         assert_eq!(wrapped("one two three", 7, 2), ["one two", "three"]);
         assert_eq!(wrapped("one two three four", 7, 2), ["one two", "three…"]);
         assert_eq!(wrapped("  ", 7, 2), [""; 0]);
@@ -148,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_escaped_and_pictures_of_one_film_are_of_one_height() {
+    fn text_is_escaped_and_all_frames_have_the_same_height() {
         let body = Size { width: 904.0, height: 100.0 };
         let words = |caption: &str| Words {
             title: "a < b".into(),

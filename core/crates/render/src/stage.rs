@@ -1,5 +1,5 @@
-//! The ring: links, walls, nodes and what accuses them, as SVG groups.
-//! Never draws what moves (messages, timer arcs): see `moving`.
+//! Draws the ring as SVG groups: links, walls, nodes and the marks of a violation. Messages and
+//! timer arcs are in `moving`.
 
 use super::labels::Label;
 use super::layout::{Detail, Layout, Outline, Spot};
@@ -7,14 +7,14 @@ use super::pen::{Anchor, Pen};
 use super::place;
 use super::plane::{Point, direction, distance, moved, right_of};
 use super::route;
-use super::{Group, epoch_class, labels, moving, signs, walls};
+use super::{Group, epoch_class, labels, moving, symbols, walls};
 use crate::declare::Family;
 use crate::view::{NodeView, StageView, Status};
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
 
-/// Above this many servers links at rest would be a grey veil: only cuts are drawn.
+/// With more servers than this, healthy links would fill the ring, so only faulty ones are drawn.
 const LINKS_UP_TO: usize = 15;
 
 /// Like [`groups`], with the scenario's display names before the servers' roles and the clients'
@@ -38,26 +38,26 @@ pub(super) fn named_groups(view: &StageView, layout: &Layout, diagram: &Diagram)
     groups
 }
 
-/// All groups of the ring, from below to above.
+/// The groups of the ring, from back to front. Nodes that are unchanged since `before` are omitted.
 pub(super) fn groups(view: &StageView, layout: &Layout, before: Option<&StageView>) -> Vec<Group> {
     let mut groups = Vec::with_capacity(view.nodes.len() + 3);
     let mut pen = Pen::default();
     links(&mut pen, view, layout, &pairs(view, layout));
-    link_troubles(&mut pen, view, layout);
+    link_faults(&mut pen, view, layout);
     groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
     let barriers = walls::barriers(view, layout);
     let (labels, taken) = labels::all(view, layout, &barriers);
-    // A label that makes room for another moves, though its node looks as before.
+    // A label can be displaced by another while its own node is unchanged. Then redraw all nodes.
     let moves = before.is_some_and(|before| {
         labels::all(before, layout, &walls::barriers(before, layout)).1 != taken
     });
     let before = before.filter(|_| !moves);
     walls::write(&mut pen, view, layout, &barriers, &taken);
     groups.push(Group::of("ring", "walls", "", &mut pen, String::new()));
-    // Clients first: what is written under them must not cover a server.
+    // Draw clients first, so that their text cannot cover a server.
     let (servers, clients): (Vec<usize>, Vec<usize>) =
         (0..view.nodes.len()).partition(|&i| layout.spots[i].server);
-    let changed = |i: &usize| !super::is_still(view, before, *i);
+    let changed = |i: &usize| !super::is_unchanged(view, before, *i);
     for i in clients.into_iter().chain(servers).filter(changed) {
         let node = &view.nodes[i];
         self::node(&mut pen, view, layout, labels[i].as_ref(), &taken, i);
@@ -69,8 +69,8 @@ pub(super) fn groups(view: &StageView, layout: &Layout, before: Option<&StageVie
     groups
 }
 
-/// How a link is, from its first node to its second and back.
-fn works(view: &StageView, a: usize, b: usize) -> (bool, bool) {
+/// Whether the link works from `a` to `b`, and from `b` to `a`.
+fn working_directions(view: &StageView, a: usize, b: usize) -> (bool, bool) {
     let group = |i: usize| view.groups.iter().position(|g| g.iter().any(|&m| usize::from(m) == i));
     if let (Some(x), Some(y)) = (group(a), group(b))
         && x != y
@@ -83,22 +83,22 @@ fn works(view: &StageView, a: usize, b: usize) -> (bool, bool) {
     (!cut(a, b), !cut(b, a))
 }
 
-/// Directions of links that are clogged or have laws of their own.
-fn ailing(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
+/// The directed links that are clogged or have their own link settings.
+fn degraded_links(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
     let clogs = view.clogs.iter().copied();
-    let laws = view.laws.iter().map(|law| (law.from, law.to));
-    clogs.chain(laws).map(|(from, to)| (usize::from(from), usize::from(to)))
+    let settings = view.laws.iter().map(|setting| (setting.from, setting.to));
+    clogs.chain(settings).map(|(from, to)| (usize::from(from), usize::from(to)))
 }
 
-/// Those and the ones that are cut.
+/// The directed links that are cut, are clogged or have their own link settings.
 pub(super) fn marked(view: &StageView) -> impl Iterator<Item = (usize, usize)> {
     let cuts = view.cuts.iter().map(|&(from, to)| (usize::from(from), usize::from(to)));
-    ailing(view).chain(cuts)
+    degraded_links(view).chain(cuts)
 }
 
 /// Every pair of nodes whose link is drawn.
 pub(super) fn pairs(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
-    let talking = talking(view, layout);
+    let traffic = client_traffic(view, layout);
     let mut pairs = Vec::new();
     for a in 0..layout.spots.len() {
         for b in a + 1..layout.spots.len() {
@@ -108,8 +108,8 @@ pub(super) fn pairs(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
                         || marked(view).any(|(x, y)| (x, y) == (a, b) || (x, y) == (b, a))
                 }
                 (true, false) => {
-                    talks(view, &talking, b, a)
-                        || ailing(view).any(|(x, y)| (x, y) == (a, b) || (x, y) == (b, a))
+                    has_client_link(view, &traffic, b, a)
+                        || degraded_links(view).any(|(x, y)| (x, y) == (a, b) || (x, y) == (b, a))
                 }
                 _ => false,
             };
@@ -121,8 +121,8 @@ pub(super) fn pairs(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
     pairs
 }
 
-/// The client and the other end of each message that a client sends or is sent.
-fn talking(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
+/// The client and its peer for each message in flight to or from a client.
+fn client_traffic(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
     let flying = view.messages.iter().filter(|m| moving::flies(m, view.time_us));
     let ends = flying.flat_map(|m| {
         let (from, to) = (usize::from(m.from), usize::from(m.to));
@@ -133,10 +133,15 @@ fn talking(view: &StageView, layout: &Layout) -> Vec<(usize, usize)> {
     ends.filter(of_client).collect()
 }
 
-/// Whether a client is seen to deal with a server: a message between them is on the way,
-/// or it waits, nothing of it is on the way, and there is one leader.
-fn talks(view: &StageView, talking: &[(usize, usize)], client: usize, server: usize) -> bool {
-    let mut of_client = talking.iter().filter(|ends| ends.0 == client).peekable();
+/// Whether to draw a link between a client and a server. That is so if a message is in flight
+/// between them, or if the client is waiting with none in flight and the server is the only leader.
+fn has_client_link(
+    view: &StageView,
+    traffic: &[(usize, usize)],
+    client: usize,
+    server: usize,
+) -> bool {
+    let mut of_client = traffic.iter().filter(|ends| ends.0 == client).peekable();
     if of_client.peek().is_some() {
         return of_client.any(|ends| ends.1 == server);
     }
@@ -144,7 +149,7 @@ fn talks(view: &StageView, talking: &[(usize, usize)], client: usize, server: us
     view.nodes[client].waiting_since_us.is_some()
         && leads(&&view.nodes[server])
         && view.nodes.iter().filter(leads).count() == 1
-        && works(view, client, server).0
+        && working_directions(view, client, server).0
 }
 
 fn curve(pen: &mut Pen, [a, c, b]: &route::Curve) {
@@ -156,12 +161,12 @@ pub(super) fn links(pen: &mut Pen, view: &StageView, layout: &Layout, pairs: &[(
         (Pen::default(), Pen::default(), Pen::default(), Pen::default());
     for &(a, b) in pairs {
         let way = route::link(layout, a, b);
-        let (to, back) = works(view, a, b);
+        let (to, back) = working_directions(view, a, b);
         curve(if to && back { &mut whole } else { &mut cut }, &way);
         if to == back {
             continue;
         }
-        // One way works: a bar across, then an open arrow the way that works.
+        // A one-way cut gets a bar across the link, and an arrowhead in the direction that works.
         let (from, until) = if to { (way[0], way[2]) } else { (way[2], way[0]) };
         let (d, at) = (direction(from, until), route::point_at(&way, 0.5));
         let across = right_of(d);
@@ -178,28 +183,28 @@ pub(super) fn links(pen: &mut Pen, view: &StageView, layout: &Layout, pairs: &[(
     }
 }
 
-/// Clogged links and those with laws of their own: a heavier line, words nearer to the sender,
-/// a funnel at the receiver's end.
-pub(super) fn link_troubles(pen: &mut Pen, view: &StageView, layout: &Layout) {
+/// Marks each link that has its own settings with a heavier line and a label near the sender, and
+/// each clogged link with a funnel at the receiver's end.
+pub(super) fn link_faults(pen: &mut Pen, view: &StageView, layout: &Layout) {
     let way = |from: u16, to: u16| -> Option<route::Curve> {
         let (from, to) = (usize::from(from), usize::from(to));
         (from.max(to) < layout.spots.len()).then(|| route::link(layout, from, to))
     };
-    for law in &view.laws {
-        let Some(way) = way(law.from, law.to) else { continue };
+    for setting in &view.laws {
+        let Some(way) = way(setting.from, setting.to) else { continue };
         let mut d = Pen::default();
         curve(&mut d, &[way[0], route::blend(&way, 0.0, 0.5), route::point_at(&way, 0.5)]);
         pen.path("hb-own", &d.out);
         if layout.detail <= Detail::Short {
             let (x, y) = route::point_at(&way, 0.3);
-            pen.label("hb-run hb-halo hb-f2", (x, y + 4.3), 12.0, Anchor::Middle, &law.words);
+            pen.label("hb-run hb-halo hb-f2", (x, y + 4.3), 12.0, Anchor::Middle, &setting.words);
         }
     }
     for &(from, to) in &view.clogs {
         let Some(way) = way(from, to) else { continue };
         let length = distance(way[0], way[1]) + distance(way[1], way[2]);
         let u = 1.0 - 12.0 / length.max(24.0);
-        signs::write(pen, signs::CLOGGED, route::point_at(&way, u), 0.8, 0);
+        symbols::write(pen, symbols::CLOGGED, route::point_at(&way, u), 0.8, 0);
     }
 }
 
@@ -215,7 +220,7 @@ fn node(
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
     pen.raw("<g class=\"").raw(epoch_class(node.epoch)).raw("\">");
     if layout.detail <= Detail::Number && spot.r < 16.0 || !spot.server && spot.r < 14.0 {
-        // Too small to be read: the pointer tells.
+        // The node is too small for readable text, so add a tooltip.
         pen.raw("<title>").text(&super::words::node(node)).raw("</title>");
     }
     labels::write(pen, view, layout, label, taken, i);
@@ -236,7 +241,8 @@ fn square(half: f64) -> (f64, f64) {
     (2.0 * half, 2.0 * half)
 }
 
-/// The class of a node's outline, and of a plate or text on it.
+/// The CSS classes of a node's outline and of the backing behind its text, and whether it is
+/// filled.
 fn classes(node: &NodeView) -> (&'static str, &'static str, bool) {
     if node.status == Status::Down {
         return ("hb-node hb-off", "hb-fs", false);
@@ -252,7 +258,7 @@ fn classes(node: &NodeView) -> (&'static str, &'static str, bool) {
 
 fn body(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
-    let (class, ground, on_fill) = classes(node);
+    let (class, background, on_fill) = classes(node);
     let (at, r) = (spot.at, spot.r);
     let small = r < 16.0 && spot.server;
     if spot.outline == Outline::Circle {
@@ -271,7 +277,7 @@ fn body(pen: &mut Pen, view: &StageView, layout: &Layout, i: usize) {
         }
     }
     if layout.detail != Detail::Dot || !spot.server {
-        inner_text(pen, view, layout, i, ground, on_fill);
+        inner_text(pen, view, layout, i, background, on_fill);
     }
     if r >= 12.0 {
         badges(pen, node, spot);
@@ -291,31 +297,32 @@ pub(super) fn outline(pen: &mut Pen, class: &str, &Spot { at, r, outline, .. }: 
     };
 }
 
-/// Paused or down at the upper right; what is slow, a clock, a disk at the other corners.
+/// Draws the status badge at the upper right, and the slow, clock and disk badges at the other
+/// corners.
 pub(super) fn badges(pen: &mut Pen, node: &NodeView, spot: &Spot) {
     let (at, r) = (spot.at, spot.r);
-    // Not quite at a square's corners, for above or below a client stands what it has asked.
+    // On a square, badges are moved in vertically to stay off the client's text above or below it.
     let out = if spot.outline == Outline::Circle { (r * 0.74, r * 0.74) } else { (r, r * 0.7) };
     let scale = if r < 18.0 { 0.7 } else { 1.0 };
-    let mut badge = |sign: usize, x: f64, y: f64| {
-        signs::write(pen, sign, (at.0 + x * out.0, at.1 + y * out.1), scale, 0);
+    let mut badge = |symbol: usize, x: f64, y: f64| {
+        symbols::write(pen, symbol, (at.0 + x * out.0, at.1 + y * out.1), scale, 0);
     };
     match node.status {
         Status::Up => {}
-        Status::Paused if node.suspended() => badge(signs::SUSPENDED, 1.0, -1.0),
-        Status::Paused => badge(signs::PAUSED, 1.0, -1.0),
-        Status::Down => badge(signs::DOWN, 1.0, -1.0),
+        Status::Paused if node.suspended() => badge(symbols::SUSPENDED, 1.0, -1.0),
+        Status::Paused => badge(symbols::PAUSED, 1.0, -1.0),
+        Status::Down => badge(symbols::DOWN, 1.0, -1.0),
     }
-    for (sign, x, y) in
-        [(signs::SLOW, -1.0, -1.0), (signs::CLOCK, -1.0, 1.0), (signs::DISK, 1.0, 1.0)]
+    for (symbol, x, y) in
+        [(symbols::SLOW, -1.0, -1.0), (symbols::CLOCK, -1.0, 1.0), (symbols::DISK, 1.0, 1.0)]
     {
-        if node.ails.iter().any(|ail| signs::of_fault(ail.fault) == Some(sign)) {
-            badge(sign, x, y);
+        if node.ails.iter().any(|ail| symbols::of_fault(ail.fault) == Some(symbol)) {
+            badge(symbol, x, y);
         }
     }
 }
 
-/// Lines at 45 degrees within the outline, or across those.
+/// Hatches a node with lines at 45°. `across` draws them along the other diagonal.
 pub(super) fn hatching(
     pen: &mut Pen,
     outline: Outline,
@@ -334,7 +341,7 @@ pub(super) fn hatching(
         let half = if outline == Outline::Circle {
             libm::sqrt((inner * inner - off * off).max(0.0))
         } else {
-            // A square's diagonal lines are as long as its corner is far.
+            // In a square, half a diagonal line is as long as its distance from the corner.
             (inner * core::f64::consts::SQRT_2 - off.abs()).max(0.0)
         };
         let s = core::f64::consts::FRAC_1_SQRT_2;
@@ -346,26 +353,26 @@ pub(super) fn hatching(
     pen.path(if on_fill { "hb-hatch hb-so" } else { "hb-hatch hb-sl" }, &lines.out);
 }
 
-/// The name of a client that is large enough for it.
-fn client_name(pen: &mut Pen, node: &NodeView, spot: &Spot, ground: &str, class: &str) {
+/// Draws a client's name inside it, if the client is large enough.
+fn client_name(pen: &mut Pen, node: &NodeView, spot: &Spot, background: &str, class: &str) {
     if spot.r < 10.0 {
         return;
     }
     let size = if spot.r >= 18.0 { 14.0 } else { 12.0 };
     if node.status == Status::Paused {
-        pen.rect(ground, spot.at, (spot.r * 1.5, 16.0), 3.0);
+        pen.rect(background, spot.at, (spot.r * 1.5, 16.0), 3.0);
     }
     let base = (spot.at.0, spot.at.1 + size * 0.36);
     pen.label(class, base, size, Anchor::Middle, &node.name);
 }
 
-/// Name, and under it "term 1" or "down"; on a plate where hatching would run through it.
+/// Draws a node's name with "term 1" or "down" under it. On a hatched node the text gets a backing.
 fn inner_text(
     pen: &mut Pen,
     view: &StageView,
     layout: &Layout,
     i: usize,
-    ground: &str,
+    background: &str,
     on_fill: bool,
 ) {
     let (node, spot) = (&view.nodes[i], &layout.spots[i]);
@@ -379,7 +386,7 @@ fn inner_text(
         ("hb-name hb-fi", "hb-sub hb-f2")
     };
     if !spot.server {
-        return client_name(pen, node, spot, ground, name_class);
+        return client_name(pen, node, spot, background, name_class);
     }
     let number = |pen: &mut Pen, y: f64| {
         if down {
@@ -398,12 +405,12 @@ fn inner_text(
     };
     let plate = |pen: &mut Pen, height: f64, wide: f64| {
         if node.status == Status::Paused {
-            pen.rect(ground, spot.at, (wide, height), 4.0);
+            pen.rect(background, spot.at, (wide, height), 4.0);
         }
     };
     let learner = node.family == Family::Learns;
-    // Where "incarnation 1" has no room, the number stands alone: the outline is narrow there. The
-    // word decides, so that ten looks like nine.
+    // If a label such as "incarnation 1" does not fit, show only the number. Only the word is
+    // measured, so that the style does not change between 9 and 10.
     let word = node.epoch_label.split(' ').next().unwrap_or("");
     let fits = down || place::width(word, 12.0) <= 2.4 * spot.r - 38.0;
     match layout.detail {
@@ -411,7 +418,7 @@ fn inner_text(
             let sub = if down { "down" } else { node.epoch_label.as_str() };
             plate(pen, 2.0 * size + 2.0, (place::width(sub, 13.0) + 4.0).max(2.0 * size));
             let lift = if labels::votes_inside(layout, node) { 6.0 } else { 0.0 };
-            // Alone, the name stands in the middle.
+            // Without a second line, the name is centred vertically.
             let up = if sub.is_empty() { -size * 0.36 } else { 1.0 + lift };
             pen.label(name_class, (x, y - up), size, Anchor::Middle, &node.name);
             if !sub.is_empty() {
@@ -436,7 +443,7 @@ fn inner_text(
     }
 }
 
-/// Red arrows of the messages that did it.
+/// Draws a red arrow for each message involved in the violation.
 pub(super) fn accused(pen: &mut Pen, view: &StageView, layout: &Layout) {
     let Some(accused) = &view.accused else { return };
     let mut d = Pen::default();

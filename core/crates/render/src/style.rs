@@ -1,13 +1,14 @@
-//! Colours and strokes of the drawing as one style sheet: the tokens of light and dark, and
-//! a class for each part. The page, the poster and every picture in a file include it.
-//! Colours stand here and nowhere else; nothing here has a meaning that only colour carries.
+//! The style sheet of all drawings: colour tokens for the light and dark themes, and a class for
+//! each part. The page, the poster and every exported picture include it.
+//!
+//! All colours are defined here. No meaning is conveyed by colour alone.
 
 use super::pen::Pen;
 use super::sheet::Theme;
 use super::spacetime::MEASURES;
 use alloc::string::String;
 
-/// Names of the tokens, then their light and their dark values.
+/// Each token's name, light value and dark value.
 const TOKENS: [(&str, &str, &str); 32] = [
     ("bg", "#FAF8F4", "#0F1217"),
     ("stage", "#FFFFFF", "#14171D"),
@@ -43,8 +44,8 @@ const TOKENS: [(&str, &str, &str); 32] = [
     ("e5-tint", "#E9DDE5", "#392B38"),
 ];
 
-/// Everything but the tokens. `--hb-f`, `-o`, `-l`, `-t` are fill, on, line and tint of the
-/// epoch of the group that a part stands in.
+/// The class rules. `--hb-f`, `-o`, `-l` and `-t` are the fill, on-fill, line and tint colours of
+/// the enclosing group's epoch.
 const CLASSES: &str = r#"
 .hb-e0{--hb-f:var(--hb-ink-3);--hb-o:var(--hb-stage);--hb-l:var(--hb-edge);--hb-t:var(--hb-sunken)}
 .hb-ei{--hb-f:var(--hb-ink);--hb-o:var(--hb-stage);--hb-l:var(--hb-ink);--hb-t:var(--hb-sunken)}
@@ -114,8 +115,9 @@ const CLASSES: &str = r#"
 .hb-call{fill:none;stroke:transparent;stroke-width:16px}.hb-clear{fill:transparent}.hb-offer,.hb-hint{display:none}
 "#;
 
-/// What only a picture that plays needs. Print must not catch a colour on its way; and Chromium prints
-/// what is cleared of a canvas as white, over the nodes, unless it is asked for pixels.
+/// Rules for animated pictures only. Transitions are limited to screens, so that a printout never
+/// catches a colour mid-change. The canvas is printed as pixels, because Chromium would otherwise
+/// print its cleared areas as white over the nodes.
 const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.hb-node{transition:fill .16s cubic-bezier(.2,0,0,1),stroke .16s cubic-bezier(.2,0,0,1)}.hb-part{transition:transform .16s cubic-bezier(.2,0,0,1)}}
 [data-still] :is(.hb-node,.hb-part),:host([data-still]) :is(.hb-node,.hb-part){transition:none}
 [data-key^="part:"],[data-key=links],[data-key=arrows],[data-key=paths],[data-key=traffic],[data-key=accused]{pointer-events:none}
@@ -126,7 +128,7 @@ const LIVE: &str = r#"@media screen and (prefers-reduced-motion:no-preference){.
 @media print{canvas{image-rendering:pixelated}}
 "#;
 
-/// What only the space-time diagram needs besides; its measures come from its own table.
+/// Extra rules for the space-time diagram. Its dimensions come from `spacetime::MEASURES`.
 const DIAGRAM: &str = r#"
 .hb-picture .hb-sent,.hb-picture .hb-butt{stroke-linecap:butt;stroke-linejoin:miter}
 .hb-s2{stroke:var(--hb-ink-2)}.hb-fg{fill:var(--hb-bg)}.hb-one{stroke-width:1px}.hb-two{stroke-width:2px}
@@ -150,7 +152,7 @@ fn diagram(pen: &mut Pen) {
     pen.num(MEASURES.band).raw("}");
 }
 
-/// System colours: no fills, so what is safe for good gets a heavier outline.
+/// Rules for forced-colours mode. It has no fills, so committed entries get a heavier outline.
 const FORCED: &str = "@media (forced-colors:active){.hb-picture text{forced-color-adjust:none}.hb-cell.hb-committed,.hb-cell .hb-committed{stroke-width:4px}:root,:host{";
 
 fn tokens(pen: &mut Pen, selector: &str, dark: bool) {
@@ -162,7 +164,7 @@ fn tokens(pen: &mut Pen, selector: &str, dark: bool) {
     pen.raw("}");
 }
 
-/// The colours of each epoch's group.
+/// Writes the class that sets each epoch's colours.
 fn epochs(pen: &mut Pen) {
     for e in 1..=5 {
         pen.raw(".hb-e").int(e).raw("{");
@@ -173,8 +175,8 @@ fn epochs(pen: &mut Pen) {
     }
 }
 
-/// The style sheet of a picture that stands alone: nobody around it chooses a theme.
-pub(super) fn alone(theme: Theme) -> String {
+/// The style sheet of a standalone picture, which has no host page to choose its theme.
+pub(super) fn standalone(theme: Theme) -> String {
     let mut pen = Pen::default();
     tokens(&mut pen, ":root", theme == Theme::Dark);
     if theme == Theme::Auto {

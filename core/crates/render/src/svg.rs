@@ -1,5 +1,5 @@
-//! Whole SVG pictures: the poster in the HTML, which the page takes over group by group,
-//! and a file that stands alone.
+//! Complete SVG pictures: standalone files, and the poster, which is the static picture in the HTML
+//! that the page later updates group by group.
 
 use super::layout::{Shape, Size};
 use super::pen::Pen;
@@ -29,8 +29,9 @@ pub fn document(
 }
 
 impl Stage<'_> {
-    /// Both drawings as inline `<svg>` elements with the page's own groups, and what moves in
-    /// the groups "timers" and "messages", so that a script can take over with no jump.
+    /// Both drawings as inline `<svg>` elements, with the same groups as the live page. The
+    /// animated parts are in the groups "timers" and "messages", so a script can take over
+    /// seamlessly.
     pub fn poster(&self) -> String {
         let (mut pen, groups) = (Pen::default(), self.groups());
         for (drawing, size) in [("ring", self.layout.ring), ("rack", self.layout.rack)] {
@@ -66,7 +67,7 @@ impl Stage<'_> {
         }
     }
 
-    /// A picture that stands alone: both drawings under some words.
+    /// A standalone SVG document with both drawings under a caption.
     pub fn document(&self, words: &Words, theme: Theme) -> String {
         let (ring, rack, shape) = (self.layout.ring, self.layout.rack, self.layout.shape);
         let has_rack = self.is_diagram() || !self.view.rack.is_empty() || self.causes.is_some();

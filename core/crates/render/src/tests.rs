@@ -1,4 +1,4 @@
-//! The drawing as a whole: nodes within it and apart, groups, labels, packing.
+//! Tests of the ring and log table: layout, groups, labels, packed frames and partitions.
 
 use super::layout::{Layout, Outline};
 use super::*;
@@ -70,7 +70,7 @@ pub(crate) fn message(from: u16, to: u16) -> MessageView {
 const SHAPES: [Shape; 2] = [Shape::Wide, Shape::Phone];
 
 #[test]
-fn nodes_stand_apart_and_inside_for_any_number() {
+fn any_number_of_nodes_fit_without_overlapping() {
     let counts = (1..=100).map(|n| (n, 3)).chain([(1000, 2), (5, 0), (5, 7), (3, 9), (5, 40)]);
     for ((servers, clients), shape) in counts.flat_map(|c| SHAPES.map(|s| (c, s))) {
         let layout = Layout::new(&stage(servers, clients), shape);
@@ -92,7 +92,7 @@ fn nodes_stand_apart_and_inside_for_any_number() {
 }
 
 #[test]
-fn node_one_stands_at_twelve_and_the_rest_clockwise() {
+fn the_first_node_is_at_the_top_and_the_rest_follow_clockwise() {
     let layout = Layout::new(&stage(5, 1), Shape::Wide);
     assert_eq!(layout.spots[0].at, (318.0, 58.0));
     assert!(layout.spots[1].at.0 > 318.0 && layout.spots[4].at.0 < 318.0);
@@ -100,7 +100,7 @@ fn node_one_stands_at_twelve_and_the_rest_clockwise() {
 }
 
 #[test]
-fn a_hand_puts_a_node_elsewhere_and_all_follows() {
+fn a_dragged_node_moves_with_its_messages_and_stays_inside() {
     for shape in SHAPES {
         let mut view = stage(5, 1);
         let put = |node, x, y| MovedNode { node, x, y };
@@ -115,14 +115,14 @@ fn a_hand_puts_a_node_elsewhere_and_all_follows() {
             assert!(x >= spot.outer() && x + spot.outer() <= layout.ring.width, "{i} {shape:?}");
             assert!(y >= spot.outer() && y + spot.outer() <= layout.floor, "{i} {shape:?}");
         }
-        // One that is put upon another stands beside it.
+        // A node that is dropped onto another ends up beside it.
         view.moved.push(put(3, 900, 750));
         let beside = Layout::new(&view, shape);
         assert_eq!(beside.spots[2].at, n3.at);
         let apart = plane::distance(beside.spots[3].at, n3.at);
         assert!(apart >= 2.0 * n3.outer(), "{shape:?}: {apart}");
         view.moved.pop();
-        // Who was not moved stands where it stood.
+        // The other nodes keep their positions.
         assert_eq!(layout.spots[3].at, before.spots[3].at);
         let way = route::message(&layout, 2, 1);
         assert_eq!(frame(&view, shape)[FRAME_HEADER + 4..][..2], [way[0].0, way[0].1]);
@@ -152,8 +152,8 @@ fn a_message_keeps_right_and_stops_before_the_ring() {
 }
 
 #[test]
-fn a_way_bows_around_a_third_node() {
-    // In a ring of nine the way from n1 to n3 would run under n2.
+fn a_link_curves_around_a_third_node() {
+    // In a ring of nine, a straight path from n1 to n3 would pass under n2.
     let layout = Layout::new(&stage(9, 0), Shape::Wide);
     let free = |way: &route::Curve, other: usize| {
         (0..=40)
@@ -162,7 +162,7 @@ fn a_way_bows_around_a_third_node() {
             .fold(f64::MAX, f64::min)
     };
     assert!(free(&route::link(&layout, 0, 2), 1) >= 15.0);
-    // The client at the bottom left, n4 between it and n3; the drawing ends below n4.
+    // The client is at the bottom left, with n4 between it and n3. The drawing ends just below n4.
     let layout = Layout::new(&stage(5, 1), Shape::Wide);
     let way = route::link(&layout, 5, 2);
     let low = (0..=40).map(|k| route::point_at(&way, f64::from(k) / 40.0).1).fold(0.0, f64::max);
@@ -194,7 +194,7 @@ fn labels_say_role_epoch_and_status() {
 }
 
 #[test]
-fn on_a_phone_no_label_stands_where_the_page_writes() {
+fn on_a_phone_labels_are_wrapped_or_shortened_to_fit() {
     let mut view = stage(3, 2);
     view.nodes[1].role = "proposing, cannot commit".into();
     view.nodes[1].epoch_label = "ballot 4".into();
@@ -205,7 +205,7 @@ fn on_a_phone_no_label_stands_where_the_page_writes() {
     assert!(n2.contains(">proposing<") && n2.contains(">cannot commit<"), "two lines: {n2}");
     assert!(n2.contains(">1<") && !n2.contains("ballot"), "the number alone fits: {n2}");
     assert!(svg("node:c1").contains(">edit file two<"));
-    // With a fourth server there is one beside the client in the middle.
+    // With four servers, one of them is level with the middle client.
     let mut view = stage(4, 3);
     view.nodes[5].state = "edit file two".into();
     let drawn = groups(&view, &declaration(), Shape::Phone);
@@ -214,7 +214,7 @@ fn on_a_phone_no_label_stands_where_the_page_writes() {
 }
 
 #[test]
-fn the_frame_is_packed_as_its_strides_say() {
+fn the_frame_layout_matches_the_strides() {
     let mut view = stage(3, 1);
     view.messages = vec![message(0, 1), message(1, 3), message(9, 1)];
     view.messages[1].flight = Flight::Lost;
@@ -222,7 +222,7 @@ fn the_frame_is_packed_as_its_strides_say() {
     view.nodes[2].timer = view.nodes[1].timer;
     view.nodes[2].family = Family::Leads;
     let frame = frame(&view, Shape::Wide);
-    assert_eq!(frame[..FRAME_HEADER], [2.0, 1.0], "what names no node is left out");
+    assert_eq!(frame[..FRAME_HEADER], [2.0, 1.0], "a message from an unknown node is omitted");
     assert_eq!(frame.len(), FRAME_HEADER + 2 * MESSAGE_STRIDE + TIMER_STRIDE);
     assert_eq!(frame[2..6], [7.0, 3.0, 2.0, 5.0]);
     assert_eq!(frame[12..16], [1000.0, 3000.0, 3000.0, 0.0]);
@@ -290,7 +290,7 @@ fn declaration() -> Declaration {
 }
 
 #[test]
-fn the_key_names_each_sign_once() {
+fn the_legend_lists_each_symbol_once() {
     let groups = groups(&stage(3, 0), &declaration(), Shape::Wide);
     let key = groups.iter().find(|g| g.key == "key").map_or("", |g| g.svg.as_str());
     assert_eq!(key.matches("entry").count(), 1);
@@ -299,26 +299,27 @@ fn the_key_names_each_sign_once() {
 }
 
 #[test]
-fn what_is_wrong_is_drawn_said_and_in_the_key() {
-    let ail = |fault, words: &str| NodeFault { fault, words: words.to_string() };
+fn faults_are_drawn_described_and_in_the_legend() {
+    let node_fault = |fault, words: &str| NodeFault { fault, words: words.to_string() };
     let mut view = stage(5, 1);
     let svg = |view: &StageView, key: &str| {
         let groups = groups(view, &declaration(), Shape::Wide);
         groups.into_iter().find(|group| group.key == key).map(|g| (g.svg, g.label)).unwrap()
     };
-    let sound = svg(&view, "node:n2").0;
+    let healthy = svg(&view, "node:n2").0;
     let key = svg(&view, "key").0;
-    view.nodes[1].ails = vec![ail("disk full", "disk full"), ail("slow", "slow by 5ms")];
+    view.nodes[1].ails =
+        vec![node_fault("disk full", "disk full"), node_fault("slow", "slow by 5ms")];
     view.nodes[2].status = Status::Paused;
     let paused = svg(&view, "node:n3").0;
-    view.nodes[2].ails = vec![ail("suspend", "suspended")];
-    let (drawn, said) = svg(&view, "node:n2");
-    assert!(drawn.len() > sound.len() && drawn.contains("disk full"));
-    assert!(said.ends_with("running, disk full, slow by 5ms"), "{said}");
+    view.nodes[2].ails = vec![node_fault("suspend", "suspended")];
+    let (drawn, label) = svg(&view, "node:n2");
+    assert!(drawn.len() > healthy.len() && drawn.contains("disk full"));
+    assert!(label.ends_with("running, disk full, slow by 5ms"), "{label}");
     assert_ne!(svg(&view, "node:n3").0, paused, "suspended is not paused");
-    let told = svg(&view, "key").0;
+    let legend = svg(&view, "key").0;
     for word in ["suspended", "slow"] {
-        assert!(told.contains(word) && !key.contains(word), "{word}");
+        assert!(legend.contains(word) && !key.contains(word), "{word}");
     }
 }
 
@@ -331,7 +332,7 @@ fn messages_queue_at_the_end_of_a_clogged_link() {
     let numbers = frame(&view, Shape::Wide);
     let flights: Vec<f64> =
         (0..2).map(|k| numbers[FRAME_HEADER + k * MESSAGE_STRIDE + 13]).collect();
-    assert_eq!(flights, [4.0, 3.0], "the one sent first stands first");
+    assert_eq!(flights, [4.0, 3.0], "the earliest message is first in the queue");
 }
 
 fn group(view: &StageView, key: &str) -> Group {
@@ -340,7 +341,7 @@ fn group(view: &StageView, key: &str) -> Group {
 }
 
 #[test]
-fn what_is_gone_is_drawn_said_and_in_the_key_while_it_is_seen() {
+fn removed_entries_are_drawn_described_and_in_the_legend() {
     let ghost = |index, gone| Ghost { node: 1, index, epoch: 1, label: "x = 3".into(), gone };
     let cell = |epoch| Cell { epoch, safety: Safety::OnDisk, label: "x = 3".into() };
     let mut view = stage(3, 0);
@@ -351,13 +352,16 @@ fn what_is_gone_is_drawn_said_and_in_the_key_while_it_is_seen() {
     assert!(lost.svg.contains("hb-lost") && lost.label.ends_with("entries 1 to 2, 3 lost"));
     view.ghosts = vec![ghost(2, Gone::Overwritten), ghost(3, Gone::Overwritten)];
     let struck = group(&view, "row:n2");
-    assert_eq!(struck.svg.matches("hb-strike").count(), 2, "in the cell that came, and alone");
+    assert_eq!(struck.svg.matches("hb-strike").count(), 2, "one in the new cell, one by itself");
     assert_eq!(struck.svg.matches("hb-struck").count(), 1);
     assert!(struck.label.ends_with(", 2 3 overwritten"), "{}", struck.label);
-    assert!(group(&view, "row:n1").svg == group(&stage(3, 0), "row:n1").svg, "nobody else's");
-    let told = group(&view, "key").svg;
-    assert!(told.contains("overwritten") && !told.contains("lost in crash"));
-    assert!(!key.contains("overwritten") && told.starts_with(&key[..key.len() - 4]), "none moves");
+    assert!(group(&view, "row:n1").svg == group(&stage(3, 0), "row:n1").svg, "other rows");
+    let legend = group(&view, "key").svg;
+    assert!(legend.contains("overwritten") && !legend.contains("lost in crash"));
+    assert!(
+        !key.contains("overwritten") && legend.starts_with(&key[..key.len() - 4]),
+        "the existing entries do not move"
+    );
     assert!(!bare.svg.contains("hb-strike"));
 }
 
@@ -373,9 +377,9 @@ fn the_log_of_a_node_that_is_down_has_no_colour() {
     assert!(down.label.ends_with("as stored on its disk"), "{}", down.label);
 }
 
-/// What `changes` leaves out looks as it did: over random runs with crashes, ghosts, violations.
+/// The groups that `changes` omits are unchanged, over random runs with crashes and violations.
 #[test]
-fn what_is_not_drawn_again_looks_the_same() {
+fn groups_that_are_not_redrawn_are_unchanged() {
     let bug = ["commit-earlier-term".to_string()];
     for (seed, bugs) in [(3, &[][..]), (4, &bug[..])] {
         let text = crate::explore::random_text_of("raft", seed, bugs);
@@ -401,7 +405,7 @@ fn what_is_not_drawn_again_looks_the_same() {
     }
 }
 
-/// Points of all path data of a class.
+/// The points of each path with this CSS class.
 fn points_of(svg: &str, class: &str) -> Vec<Vec<plane::Point>> {
     let start = format!("class=\"{class}\" d=\"");
     let paths = svg.split(&start).skip(1);
@@ -413,14 +417,14 @@ fn points_of(svg: &str, class: &str) -> Vec<Vec<plane::Point>> {
     data.map(|d| d.split(['M', 'L', 'Z']).filter_map(point).collect()).collect()
 }
 
-/// Walls separate the groups and run through no node. Nodes, counts and slots are within the area
-/// and do not overlap.
-fn assert_layout_parted(view: &StageView, layout: &Layout, said: &str) {
-    let said = format!("{said} {:?}", &view.groups[..view.groups.len().min(4)]);
+/// Asserts that walls separate the groups and run through no node, and that nodes, counts and slots
+/// are within the area and do not overlap.
+fn assert_layout_partitioned(view: &StageView, layout: &Layout, context: &str) {
+    let context = format!("{context} {:?}", &view.groups[..view.groups.len().min(4)]);
     let barriers = walls::barriers(view, layout);
     let (mut pen, (_, labels)) = (Pen::default(), labels::all(view, layout, &barriers));
     let counts = walls::write(&mut pen, view, layout, &barriers, &labels);
-    assert_eq!(barriers.is_empty(), view.groups.len() < 2, "{said}");
+    assert_eq!(barriers.is_empty(), view.groups.len() < 2, "{context}");
     let free = |p: plane::Point| {
         let apart = |spot: &layout::Spot| match spot.outline {
             Outline::Circle => plane::distance(p, spot.at) - spot.r,
@@ -431,43 +435,43 @@ fn assert_layout_parted(view: &StageView, layout: &Layout, said: &str) {
     let [x0, y0, x1, y1] = layout.area;
     let inside = |(x, y): plane::Point| x >= x0 && x <= x1 && y >= y0 && y <= y1;
     for corners in points_of(&pen.out, "hb-wall") {
-        assert!(corners.iter().all(|&corner| inside(corner)), "{said}: a wall at {corners:?}");
+        assert!(corners.iter().all(|&corner| inside(corner)), "{context}: a wall at {corners:?}");
         let (from, to) =
             (plane::middle(corners[0], corners[3]), plane::middle(corners[1], corners[2]));
         for k in 0..=100 {
             let along = plane::distance(from, to) * f64::from(k) / 100.0;
             let p = plane::moved(from, plane::direction(from, to), along);
-            assert!(free(p) > 0.5, "{said}: a wall at {p:?}");
+            assert!(free(p) > 0.5, "{context}: a wall at {p:?}");
         }
     }
     let slots = (0..layout.spots.len()).filter_map(|node| layout.regions.slot(node));
     let shrunk = |[left, top, right, bottom]: place::Area| [left, top, right - 0.01, bottom - 0.01];
     let areas: Vec<place::Area> = slots.chain(counts.iter().copied()).map(shrunk).collect();
     for (k, area) in areas.iter().enumerate() {
-        assert!(inside((area[0], area[1])) && inside((area[2], area[3])), "{said}: {area:?}");
-        assert!(!areas[..k].iter().any(|other| place::meet(area, other)), "{said}: {area:?}");
+        assert!(inside((area[0], area[1])) && inside((area[2], area[3])), "{context}: {area:?}");
+        assert!(!areas[..k].iter().any(|other| place::meet(area, other)), "{context}: {area:?}");
     }
     for count in &counts {
-        assert!(free(plane::middle((count[0], count[1]), (count[2], count[3]))) > 0.0, "{said}");
-        assert!(!labels.iter().any(|label| place::meet(count, label)), "{said}: {count:?}");
+        assert!(free(plane::middle((count[0], count[1]), (count[2], count[3]))) > 0.0, "{context}");
+        assert!(!labels.iter().any(|label| place::meet(count, label)), "{context}: {count:?}");
     }
     for (group, [left, top, right, bottom]) in view.groups.iter().zip(&layout.regions.frames) {
         for spot in group.iter().map(|&node| layout.spots[usize::from(node)]) {
             let ((x, y), r) = (spot.at, spot.r - 0.01);
             assert!(
                 x - r >= *left && x + r <= *right && y - r >= *top && y + r <= *bottom,
-                "{said}"
+                "{context}"
             );
         }
     }
 }
 
-fn assert_parted(view: &StageView, shape: Shape, said: &str) {
-    assert_layout_parted(view, &Layout::new(view, shape), said);
+fn assert_partition_drawn(view: &StageView, shape: Shape, context: &str) {
+    assert_layout_partitioned(view, &Layout::new(view, shape), context);
 }
 
-/// Deals the first `nodes` nodes out to so many groups, like cards.
-fn dealt(nodes: usize, groups: usize) -> Vec<Vec<u16>> {
+/// Assigns the first `nodes` nodes to `groups` groups, round-robin.
+fn round_robin(nodes: usize, groups: usize) -> Vec<Vec<u16>> {
     (0..groups as u16).map(|first| (first..nodes as u16).step_by(groups).collect()).collect()
 }
 
@@ -499,10 +503,10 @@ fn regions_fit_any_area_and_any_number_of_nodes() {
         for (area, ungrouped) in areas.into_iter().flat_map(|area| [(area, 0), (area, 1)]) {
             let mut view = stage(servers, clients);
             let mut layout = Layout::new(&view, Shape::Wide);
-            view.groups = dealt(servers + clients - ungrouped, groups);
+            view.groups = round_robin(servers + clients - ungrouped, groups);
             layout.area = area;
             regions::arrange(&mut layout, &view);
-            assert_layout_parted(&view, &layout, &format!("{servers}+{clients} {area:?}"));
+            assert_layout_partitioned(&view, &layout, &format!("{servers}+{clients} {area:?}"));
         }
     }
 }
@@ -510,13 +514,13 @@ fn regions_fit_any_area_and_any_number_of_nodes() {
 #[test]
 fn a_moved_node_stays_in_its_region() {
     let mut view = stage(5, 1);
-    view.groups = dealt(6, 3);
+    view.groups = round_robin(6, 3);
     let usual = Layout::new(&view, Shape::Wide).spots[0].at;
     for (x, y) in [(0, 0), (1000, 1000), (200, 700), (500, 500)] {
         view.moved = vec![MovedNode { node: 0, x, y }, MovedNode { node: 5, x: y, y: x }];
         assert_ne!(Layout::new(&view, Shape::Wide).spots[0].at, usual);
         for shape in SHAPES {
-            assert_parted(&view, shape, "moved");
+            assert_partition_drawn(&view, shape, "moved");
         }
     }
 }
@@ -539,7 +543,7 @@ fn no_partition_is_drawn_through_a_node() {
         groups.retain(|group| !group.is_empty());
         view.groups = groups;
         for shape in SHAPES {
-            assert_parted(&view, shape, &format!("{round} {shape:?} {servers}+{clients}"));
+            assert_partition_drawn(&view, shape, &format!("{round} {shape:?} {servers}+{clients}"));
         }
     }
 }
@@ -569,7 +573,7 @@ fn both_sides_of_a_wall_are_counted() {
 }
 
 #[test]
-fn a_straight_wall_halves_a_ring_of_any_size_and_cuts_one_off_a_small_one() {
+fn a_straight_wall_halves_any_ring_and_isolates_one_node_of_a_small_ring() {
     let mut moved = Vec::new();
     let halves = (2..=30).map(|servers: u16| (servers, servers / 2));
     for (servers, cut) in halves.chain((2..=5).map(|servers| (servers, 1))) {
@@ -595,7 +599,7 @@ fn no_partition_of_the_catalogue_is_drawn_through_a_node() {
             if run.world().kernel.links.groups != groups {
                 groups.clone_from(&run.world().kernel.links.groups);
                 for shape in SHAPES {
-                    assert_parted(&run.stage(), shape, entry.name);
+                    assert_partition_drawn(&run.stage(), shape, entry.name);
                 }
             }
         }

@@ -1,10 +1,9 @@
-//! Draws a partition: one straight hatched wall where that separates two groups, or else the walls
+//! Draws a partition: one straight hatched wall if that can separate two groups, or else the walls
 //! and frames of the layout's regions. Each group is labelled with its size, such as "2 of 5".
-//! Never decides who reaches whom; the view says that.
 
 use super::layout::{Layout, Outline, Spot};
 use super::pen::{Anchor, Pen};
-use super::place::{Area, client_area, meet, trouble};
+use super::place::{Area, client_area, meet, penalty};
 use super::plane::{
     Point, clipped, direction, distance, hull, middle, moved, nearest, right_of, within,
 };
@@ -32,14 +31,14 @@ impl Wall {
     }
 }
 
-/// The wall with the largest margin: it halves the shortest way between the two hulls.
-/// None when the hulls meet.
+/// The separating line with the largest margin: the perpendicular bisector of the shortest segment
+/// between the two convex hulls. Returns `None` if the hulls touch or overlap.
 pub(super) fn separate(group: &[Point], rest: &[Point]) -> Option<Wall> {
     let (g, r) = (hull(group), hull(rest));
     let mut best: Option<(f64, Point, Point)> = None;
     let mut offer = |p: Point, q: Point| {
         let length = distance(p, q);
-        // A hair's difference is not a reason to choose: the first of equals stays.
+        // Ignore rounding differences, so that the first of equal candidates wins.
         if best.is_none_or(|(least, _, _)| length < least - 1e-6) {
             best = Some((length, p, q));
         }
@@ -72,7 +71,7 @@ pub(super) struct Barrier {
 }
 
 impl Barrier {
-    /// Whether what is written there would lie on the wall.
+    /// Whether an area overlaps the wall.
     pub fn crosses(&self, [left, top, right, bottom]: &Area) -> bool {
         let Barrier { wall, from, to, .. } = self;
         let (half, at) = (
@@ -88,7 +87,7 @@ impl Barrier {
     }
 }
 
-/// The wall between exactly two groups at their present places, if it runs through no node and
+/// The wall between exactly two groups at their current positions, if it runs through no node and
 /// through no client's text. It may cross the track of a timer.
 fn straight(view: &StageView, layout: &Layout) -> Option<Barrier> {
     let [rest, group] = view.groups.as_slice() else { return None };
@@ -115,7 +114,7 @@ fn straight(view: &StageView, layout: &Layout) -> Option<Barrier> {
 }
 
 /// Whether one straight wall shows the partition, with room for a count on each side.
-pub(super) fn one_suffices(view: &StageView, layout: &Layout) -> bool {
+pub(super) fn one_wall_suffices(view: &StageView, layout: &Layout) -> bool {
     straight(view, layout).is_some_and(|barrier| {
         let has_room = |(n, normal)| count_places(layout, &barrier, n, normal).next().is_some();
         sides(view, layout, &barrier).into_iter().all(has_room)
@@ -128,7 +127,7 @@ fn sides(view: &StageView, layout: &Layout, barrier: &Barrier) -> [(usize, Point
     [(servers(layout, &view.groups[1]), (x, y)), (servers(layout, &view.groups[0]), (-x, -y))]
 }
 
-/// The walls of the partition in force, in a layout that has been settled.
+/// The walls of the current partition. `Layout::settle` must have been called.
 pub(super) fn barriers(view: &StageView, layout: &Layout) -> Vec<Barrier> {
     if layout.regions.frames.is_empty() {
         return straight(view, layout).into_iter().collect();
@@ -172,7 +171,7 @@ pub(super) fn write(
                 if taken.iter().chain(&written).any(|other| meet(&area, other)) {
                     continue;
                 }
-                let cost = trouble(layout, &area, usize::MAX) + detour / 64.0;
+                let cost = penalty(layout, &area, usize::MAX) + detour / 64.0;
                 if best.is_none_or(|(least, _)| cost < least) {
                     best = Some((cost, at));
                 }
@@ -202,7 +201,7 @@ fn count_area(layout: &Layout, n: usize, (x, y): Point) -> Area {
     [x - half, y - 6.0, x + half, y + 6.0]
 }
 
-/// Writes "3 of 5", in ink when it is a majority, and returns its area.
+/// Writes "3 of 5", emphasised if that is a majority, and returns its area.
 fn count(pen: &mut Pen, layout: &Layout, n: usize, at: Point) -> Area {
     let class =
         if 2 * n > layout.voters { "hb-count hb-halo hb-fi" } else { "hb-count hb-halo hb-f2" };
@@ -237,8 +236,9 @@ fn ends(layout: &Layout, wall: &Wall) -> (Point, Point) {
     (shortened(from, d), shortened(to, (-d.0, -d.1)))
 }
 
-/// The places for the count of the side that `normal` points to, each with its distance from the
-/// ideal place at the wall's right end. All are within the layout's area and clear of the nodes.
+/// Candidate positions for the count on the side that `normal` points to, each with its distance
+/// from the ideal one at the wall's right end. All are within the layout's area and clear of the
+/// nodes.
 fn count_places<'a>(
     layout: &'a Layout,
     &Barrier { from, to, .. }: &Barrier,
@@ -273,13 +273,13 @@ fn is_vacant(layout: &Layout, area: &Area) -> bool {
     inside && layout.spots.iter().enumerate().all(is_clear)
 }
 
-/// Where nodes stand close a wall is thinner than the way between their rings.
+/// The wall's thickness, reduced if necessary to fit between the nodes on either side.
 fn thickness(layout: &Layout, wall: &Wall) -> f64 {
     let reach = layout.spots.iter().filter(|s| s.server).map(Spot::outer).fold(0.0, f64::max);
     within(2.0 * (wall.margin - reach - 1.0), 4.0, THICK)
 }
 
-/// What a hand takes hold of at the ends of the only wall, each with a target for a finger.
+/// Draws the drag handles at both ends of a single wall, each with a larger touch target.
 pub(super) fn grips(pen: &mut Pen, from: Point, to: Point) {
     for end in [from, to] {
         pen.circle("hb-reach", end, 22.0).circle("hb-grip", end, 7.0);

@@ -5,26 +5,27 @@ use crate::diagram::{self, CausePanel, MapScene, Placed, Scene, Setting, Split};
 use crate::layout::{Layout, Shape, Size};
 use crate::pen::Pen;
 use crate::view::StageView;
-use crate::{Group, LinkPlace, NodePlace, Outlook, Picture, cluster, rack, route, stage};
+use crate::{Group, LinkPlace, NodePlace, Outlook, Picture, cluster, log_table, route, stage};
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Arrangement, Causes, Diagram};
 
-/// A run's stage, ready to draw.
+/// One instant of a run, laid out and ready to draw.
 pub struct Stage<'a> {
     pub(crate) view: &'a StageView,
     declaration: &'a Declaration,
     diagram: Option<&'a Diagram>,
     pub(crate) layout: Layout,
-    /// A diagram without a figure. With none of the three, the picture is the ring and log table.
+    /// Set for a diagram without a figure. If this, `figure` and `map` are all `None`, the picture
+    /// is the ring and log table.
     pub(crate) placed: Option<Placed<'a>>,
     pub(crate) figure: Option<Scene<'a>>,
     pub(crate) map: Option<MapScene<'a>>,
-    /// "How it happened", with its drawing and its upper left corner there.
+    /// The "How it happened" panel, the drawing that holds it, and its upper left corner there.
     pub(crate) causes: Option<(CausePanel<'a>, &'static str, [f64; 2])>,
 }
 
-/// The rooms that a figure has unless it is given one.
+/// The default sizes of a figure.
 const WIDE_FIGURE: Size = Size { width: 904.0, height: 520.0 };
 const PHONE_FIGURE: Size = Size { width: 390.0, height: 560.0 };
 
@@ -43,13 +44,13 @@ impl<'a> Stage<'a> {
         Outlook::default().stage(view, declaration, diagram, shape)
     }
 
-    /// Like [`new`](Stage::new), for a room of this size in px.
+    /// Like [`new`](Stage::new), but fits the stage to `room`, the available size in px.
     ///
     /// The drawing is as wide as the room, from 320 px up, and taller only if it cannot be made to
-    /// fit. In a large room it is smaller by some factor, so that scaling it to the room's width
-    /// enlarges its text. Below 700 px of width a figure is upright, and a diagram without one has
-    /// its nodes above its panels. A length that is not positive counts as unknown. The ring and
-    /// log table keep their sizes.
+    /// fit. In a large room it is laid out smaller, so that scaling it to the room's width enlarges
+    /// its text. Below 700 px of width a figure uses its portrait layout, and a diagram without one
+    /// has its nodes above its panels. A length that is not positive counts as unknown. The ring
+    /// and log table keep their sizes.
     pub fn sized(
         view: &'a StageView,
         declaration: &'a Declaration,
@@ -104,7 +105,8 @@ impl<'a> Stage<'a> {
         self.diagram.map(|it| &it.causes).filter(|it| !it.is_empty())
     }
 
-    /// Extends a drawing by "How it happened". Panels that have a drawing of their own come first.
+    /// Appends the "How it happened" panel to the second drawing, or to the first if there is no
+    /// second.
     fn with_causes(mut self, split: Split) -> Stage<'a> {
         let Some(causes) = self.shown_causes() else { return self };
         let Layout { ring, rack, .. } = &mut self.layout;
@@ -154,7 +156,7 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// All groups, from below to above.
+    /// All groups, from back to front.
     pub fn groups(&self) -> Vec<Group> {
         self.groups_since(None)
     }
@@ -235,7 +237,7 @@ impl<'a> Stage<'a> {
             Some(diagram) => stage::named_groups(self.view, &self.layout, diagram),
             None => stage::groups(self.view, &self.layout, before),
         };
-        groups.extend(rack::groups(
+        groups.extend(log_table::groups(
             self.view,
             self.declaration,
             self.kinds(),
@@ -245,7 +247,7 @@ impl<'a> Stage<'a> {
         groups
     }
 
-    /// The kinds of message that have been sent, if that is known.
+    /// The kinds of message that have been sent, if known.
     fn kinds(&self) -> Option<&[u8]> {
         self.diagram.map(|diagram| &diagram.kinds[..])
     }
@@ -254,15 +256,14 @@ impl<'a> Stage<'a> {
     pub fn legend(&self) -> (String, Size) {
         match self.diagram.filter(|_| self.is_diagram()) {
             Some(it) if it.figure.name == cluster::NAME => {
-                rack::legend_of(self.view, self.declaration, Some(&it.figure.quiet))
+                log_table::legend_of(self.view, self.declaration, Some(&it.figure.quiet))
             }
             Some(diagram) => diagram::legend(diagram, self.declaration),
-            None => rack::legend_of(self.view, self.declaration, self.kinds()),
+            None => log_table::legend_of(self.view, self.declaration, self.kinds()),
         }
     }
 
-    /// Its figure and each of its panels as text, its flows if it has any, and how a violation came
-    /// about.
+    /// Text descriptions of the figure, each panel, any flows, and the causes of a violation.
     pub fn describe(&self) -> Vec<String> {
         let panels = self.diagram.map(|it| diagram::describe(self.view, it)).unwrap_or_default();
         let map = self.map.iter().map(MapScene::describe);
@@ -286,14 +287,14 @@ impl<'a> Stage<'a> {
         }
     }
 
-    /// What the figure asks for but could not be drawn, such as a label without room or an arrow
-    /// to a part that does not exist. Each is one sentence.
+    /// One sentence for each thing in the figure that could not be drawn, such as a label without
+    /// room or an arrow to a part that does not exist.
     pub fn problems(&self) -> &[String] {
         self.figure.as_ref().map_or(&[], |figure| &figure.problems)
     }
 }
 
-/// Whether a diagram is laid out for all of its room, and not for a smaller one that is then enlarged.
+/// Whether a diagram is laid out at the full available size, rather than smaller and scaled up.
 fn fills_room(diagram: Option<&Diagram>) -> bool {
     diagram.is_some_and(|it| it.has_lead() || !it.causes.is_empty())
 }

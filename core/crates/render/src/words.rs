@@ -1,16 +1,16 @@
-//! What the drawing says to those who do not see it.
+//! Text descriptions of the drawing, for screen readers.
 
 use super::pen::Pen;
 use crate::declare::Family;
 use crate::view::{Ghost, Gone, NodeView, Safety, StageView, Status};
 use alloc::string::String;
 
-/// "n3, leader of term 1, running"
+/// Describes a node, such as "n3, leader of term 1, running".
 pub(super) fn node(node: &NodeView) -> String {
     let mut pen = Pen::default();
     pen.raw(&node.name).raw(", ");
     if node.status == Status::Down {
-        ails(pen.raw("down"), node);
+        faults(pen.raw("down"), node);
         return pen.take();
     }
     if node.family == Family::Client {
@@ -39,24 +39,24 @@ pub(super) fn node(node: &NodeView) -> String {
         Status::Paused => "paused",
         _ => "running",
     });
-    ails(&mut pen, node);
+    faults(&mut pen, node);
     pen.take()
 }
 
-/// ", disk full"
-fn ails(pen: &mut Pen, node: &NodeView) {
+/// Appends a node's faults, such as ", disk full".
+fn faults(pen: &mut Pen, node: &NodeView) {
     for ail in &node.ails {
         pen.raw(", ").raw(&ail.words);
     }
 }
 
-/// The whole stage in a sentence: time and every node.
+/// Describes the whole stage in one sentence: the time, then every node.
 pub(super) fn stage(view: &StageView) -> String {
     let mut pen = Pen::default();
     let ms = view.time_us / 1000;
     pen.raw("At ").int(ms / 1000).raw(".");
-    for place in [100, 10, 1] {
-        pen.int(ms / place % 10);
+    for unit in [100, 10, 1] {
+        pen.int(ms / unit % 10);
     }
     pen.raw(" s: ");
     for (i, each) in view.nodes.iter().enumerate() {
@@ -65,7 +65,7 @@ pub(super) fn stage(view: &StageView) -> String {
     pen.raw(".").take()
 }
 
-/// "Logs, really committed: 1 to 4"
+/// Describes the log table's header, such as "Logs, committed in the cluster: entries 1 to 4".
 pub(super) fn head(view: &StageView) -> String {
     let mut pen = Pen::default();
     pen.raw(&view.rack);
@@ -75,8 +75,9 @@ pub(super) fn head(view: &StageView) -> String {
     pen.take()
 }
 
-/// "n3: entries 1 to 5, 4 committed, x = 3"
-pub(super) fn row(node: &NodeView, place: usize, ghosts: &[Ghost]) -> String {
+/// Describes the row of the node at `index`, such as "n3: entries 1 to 5, committed up to index 4,
+/// x = 3".
+pub(super) fn row(node: &NodeView, index: usize, ghosts: &[Ghost]) -> String {
     let mut pen = Pen::default();
     pen.raw(&node.name).raw(": ");
     if node.cells.is_empty() {
@@ -95,7 +96,7 @@ pub(super) fn row(node: &NodeView, place: usize, ghosts: &[Ghost]) -> String {
         pen.raw(", ").raw(&node.state);
     }
     for (gone, word) in [(Gone::Lost, " lost"), (Gone::Overwritten, " overwritten")] {
-        let here = |ghost: &&Ghost| usize::from(ghost.node) == place && ghost.gone == gone;
+        let here = |ghost: &&Ghost| usize::from(ghost.node) == index && ghost.gone == gone;
         let mut any = false;
         for ghost in ghosts.iter().filter(here) {
             pen.raw(if any { " " } else { ", " }).int(ghost.index);

@@ -12,11 +12,11 @@ use happens_before_sim::diagram::{Arrangement, Diagram, Lanes, Look};
 
 /// Above this many servers they form a grid.
 const RING_MAX: usize = 30;
-/// Above this many they no longer fit in a row.
+/// Above this many servers they no longer fit in a row.
 const ROW_MAX: usize = 9;
 /// Below this height two rows leave little room for the messages between them.
 const ROWS_HEIGHT: f64 = 260.0;
-/// So many servers and so many clients fit in a column of a low area.
+/// The most servers and clients that fit in a column when the area has little height.
 const COLUMN_MAX: usize = 7;
 const COLUMN_CLIENTS_MAX: usize = 4;
 /// The width at the left of a ring or grid that belongs to the clients.
@@ -24,7 +24,7 @@ pub(super) const CLIENT_COLUMN: f64 = 84.0;
 /// The width at the right of a ring or grid for the servers that are set aside.
 const ASIDE_COLUMN: f64 = 72.0;
 
-/// Centres and a common radius.
+/// The centres of some nodes, and their common radius.
 type Places = (Vec<Point>, f64);
 
 pub(super) fn layout(
@@ -157,7 +157,7 @@ fn place_aside([_, top, right, bottom]: Area, row: usize, rows: usize) -> (Point
     (at, (pitch / 2.0 - 1.0).clamp(10.0, 25.5))
 }
 
-/// The middle of one of so many equal columns, none wider than `widest`, centred in an area.
+/// The x of a column's centre. The columns are equal, at most `widest` wide and centred in an area.
 fn column_x([left, _, right, _]: Area, column: usize, columns: usize, widest: f64) -> f64 {
     let pitch = ((right - left) / columns as f64).min(widest);
     (left + right) / 2.0 + (column as f64 - (columns - 1) as f64 / 2.0) * pitch
@@ -189,8 +189,8 @@ fn tiers(diagram: &Diagram, area: Area, servers: usize, clients: usize) -> (Plac
     )
 }
 
-/// Whether tiers should run from left to right instead: the area is too low for rows, and there is
-/// a single store, which talks only to clients.
+/// Whether tiers should run from left to right: the area is too short for rows, and there is a
+/// single store, which talks only to clients.
 fn suits_columns(diagram: &Diagram, area: Area, stores: &[bool], clients: usize) -> bool {
     let is_store = |node: u16| stores.get(usize::from(node)) == Some(&true);
     let is_between_servers = |link: &&(u16, u16)| usize::from(link.0.max(link.1)) < stores.len();
@@ -205,7 +205,7 @@ fn suits_columns(diagram: &Diagram, area: Area, stores: &[bool], clients: usize)
             .any(|it| is_store(it.0) || is_store(it.1))
 }
 
-/// Servers at the left with room for words before them, clients next, and the store at the right.
+/// Puts the servers on the left with room for their text, then the clients, then the store.
 fn columns([left, top, right, bottom]: Area, stores: &[bool], clients: usize) -> (Places, Places) {
     let (width, height, others) = (right - left, bottom - top, stores.len() - 1);
     let y = |row: usize, rows: usize, pitch: f64| {
@@ -257,7 +257,7 @@ fn ring(area: Area, servers: usize) -> Places {
     let (x, y) = (area[0] + width / 2.0, (top + bottom + (up - down) * vertical) / 2.0);
     let centres: Vec<Point> =
         units.iter().map(|(dx, dy)| (x + dx * horizontal, y + dy * vertical)).collect();
-    // In a low area, neighbours and their timers must still keep apart.
+    // In a short area, neighbours and their timers must still not overlap.
     let gaps = centres.windows(2).map(|pair| crate::plane::distance(pair[0], pair[1]));
     let radius = gaps.fold(radius, |radius, gap| radius.min(gap / 2.6));
     (centres, radius)

@@ -1,4 +1,4 @@
-//! The time axis that lanes and plots share. It grows in steps, so that it is still most of the time.
+//! The time axis that lanes and plots share. It grows in steps, so that it rarely moves.
 
 use super::ink::{Ink, around};
 use super::text::Style;
@@ -22,7 +22,7 @@ pub(super) fn stepped(margin: f64) -> f64 {
     libm::ceil(margin / 24.0) * 24.0
 }
 
-/// A stretch of virtual time between two horizontal positions.
+/// A range of virtual time, mapped to a range of x coordinates.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Axis {
     pub from_us: u64,
@@ -31,10 +31,10 @@ pub(crate) struct Axis {
     pub right: f64,
 }
 
-/// When the first thing in some lanes happens.
+/// The time of the earliest interval, event or message in a panel of lanes.
 fn first_us(lanes: &Lanes, delay_us: u64) -> Option<u64> {
     let spans = lanes.lanes.iter().flat_map(|lane| lane.spans.iter().chain(&lane.faults));
-    // Among messages, an interval from the very start is an initial state. Its end is enough.
+    // If there are messages, an interval from time 0 is an initial state, so show only its end.
     let starts = spans.chain(&lanes.bands).map(|span| match lanes.arrows.first() {
         Some(arrow) if span.from_us == 0 => {
             span.to_us.unwrap_or(u64::MAX).min(arrow.from.1).saturating_sub(delay_us)
@@ -56,7 +56,7 @@ fn first_of_plot_us(plot: &Plot) -> Option<u64> {
 
 impl Axis {
     /// The axis of a panel between two edges. All of a diagram's panels have the same times and
-    /// margins, so that the present is in one place when they are stacked.
+    /// margins, so that their playheads line up when they are stacked.
     pub(super) fn shared(diagram: &Diagram, now_us: u64, left: f64, right: f64) -> Axis {
         let width = right - left;
         let is_space_time =
@@ -96,7 +96,7 @@ impl Axis {
         let longest_us = delay_us.saturating_mul(delays).max(4);
         // Skip the idle start of a run.
         let (start_us, margin_us) = if has_figure || !diagram.plots_load() {
-            // Late in a run the first thing changes whenever old ones are forgotten.
+            // Late in a run, `first_us` changes whenever old events are dropped, so round it.
             let step_us = if first_us > longest_us / 2 { (longest_us / 20).max(1) } else { 1 };
             ((first_us - first_us % step_us).saturating_sub(delay_us / 2), delay_us / 2)
         } else {
@@ -107,7 +107,7 @@ impl Axis {
         let flying = panels.clone().flat_map(|it| &it.arrows).filter(|it| it.lost_us.is_none());
         let arrivals = flying.map(|arrow| arrow.to.1.min(now_us.saturating_add(ahead_us)));
         let lanes = panels.flat_map(|panel| &panel.lanes);
-        // Intervals that reach into the future get room, unless that would push the present out.
+        // Make room for intervals that end in the future, but keep the current time in view.
         let points = lanes.clone().flat_map(|lane| &lane.points).map(|point| point.time_us);
         let ends = lanes.flat_map(|lane| &lane.spans).filter_map(|span| span.to_us).chain(points);
         let reach_us =
@@ -125,13 +125,13 @@ impl Axis {
         Axis { from_us, to_us, left, right }
     }
 
-    /// Where a time is, which may be beyond either end.
+    /// The x of a time, which may be beyond either end of the axis.
     pub fn x(&self, time_us: u64) -> f64 {
         let share = (time_us as f64 - self.from_us as f64) / (self.to_us - self.from_us) as f64;
         self.left + share * (self.right - self.left)
     }
 
-    /// The same, kept between the ends.
+    /// The x of a time, clamped to the axis.
     pub fn clamped(&self, time_us: u64) -> f64 {
         self.x(time_us.clamp(self.from_us, self.to_us))
     }
@@ -140,7 +140,7 @@ impl Axis {
     fn label(&self, time_us: u64, is_now: bool) -> String {
         let (unit_us, unit) = if self.to_us < 100_000 { (1e3, "ms") } else { (1e6, "s") };
         let number = time_us as f64 / unit_us;
-        // The present is rounded down, as the page's clock is.
+        // The current time is rounded down, like the page's clock.
         match is_now {
             true if unit == "s" => {
                 format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
@@ -151,7 +151,7 @@ impl Axis {
         }
     }
 
-    /// Round times, at least so many pixels apart.
+    /// Round times for ticks, at least `apart` px from each other.
     fn ticks(&self, apart: f64) -> impl Iterator<Item = u64> + use<> {
         let most = ((self.right - self.left) / apart).max(1.0) as u64;
         let step_us = super::scale::round_up((self.to_us - self.from_us).div_ceil(most).max(1));

@@ -6,18 +6,18 @@ use crate::plane::Point;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
 
-/// The distance between the nodes of a short column, which is also that between queues.
+/// The distance between the nodes of a short column, and between the rows of a queue panel.
 pub(super) const PITCH: f64 = 46.0;
 /// A longer column is folded into several.
 pub(super) const COLUMN_MAX: usize = 12;
-/// The room for words at the right of the last column.
+/// The room for text at the right of the last column.
 const NOTES: f64 = 120.0;
 /// The distance between the small nodes beside a key ring.
 const SMALL_PITCH: f64 = 33.0;
 const SMALL_ROWS_MAX: usize = 3;
 /// The height of the strip that small nodes leave free for messages.
 const CORRIDOR: f64 = 40.0;
-/// The height of the words above and below two rows of small nodes.
+/// The height of the text above and below two rows of small nodes.
 const SMALL_WORDS: f64 = 21.0;
 
 /// The nodes of each column. A node that the diagram leaves out goes into a column at the end, or
@@ -36,7 +36,7 @@ pub(super) fn of(diagram: &Diagram, servers: usize, nodes: usize) -> Vec<Vec<usi
     columns
 }
 
-/// The centre and radius of each of so many nodes. `is_upright` stacks the columns as rows.
+/// The centre and radius of each node. `is_upright` stacks the columns as rows.
 pub(super) fn places(
     columns: &[Vec<usize>],
     nodes: usize,
@@ -59,22 +59,22 @@ pub(super) fn places(
             if columns.len() == 1 { (first + last) / 2.0 } else { first + number as f64 * step };
         let folds = libm::ceil(libm::sqrt(column.len() as f64 / COLUMN_MAX as f64)) as usize;
         let rows = column.len().div_ceil(folds);
-        // Between other columns, a node's words go below it.
+        // In every column but the last, a node's text goes below it, which needs more height.
         let widest = if number + 1 < columns.len() { widest.max(78.0) } else { widest };
         let pitch = (breadth / rows as f64).min(widest);
         let depth = pitch.min(step.min(120.0) * 0.6 / folds as f64);
         let room = if folds > 1 { depth } else { pitch.min(step * 0.7) };
         let radius = (room / 2.0 - (room * 0.06).min(3.0)).clamp(1.5, 21.0);
-        for (place, &node) in column.iter().enumerate() {
-            let across = middle + ((place % rows) as f64 - (rows - 1) as f64 / 2.0) * pitch;
-            let along = along + ((place / rows) as f64 - (folds - 1) as f64 / 2.0) * depth;
+        for (index, &node) in column.iter().enumerate() {
+            let across = middle + ((index % rows) as f64 - (rows - 1) as f64 / 2.0) * pitch;
+            let along = along + ((index / rows) as f64 - (folds - 1) as f64 / 2.0) * depth;
             places[node] = (if is_upright { (across, along) } else { (along, across) }, radius);
         }
     }
     places
 }
 
-/// Keeps the columns inside each region of a partition that has room for them.
+/// Lays the columns out again inside each region of a partition that has room for them.
 pub(super) fn keep_in_regions(layout: &mut Layout, columns: &[Vec<usize>], is_upright: bool) {
     for frame in layout.regions.frames.clone() {
         let mut own = columns.to_vec();
@@ -97,7 +97,7 @@ fn small_rows(nodes: usize, width: f64) -> usize {
     nodes.div_ceil((width / SMALL_PITCH) as usize)
 }
 
-/// The height of so many small nodes in rows of this width. Up to two rows have room for words.
+/// The height of this many small nodes in rows of this width. Up to two rows have room for text.
 pub(super) fn small_height(nodes: usize, width: f64) -> f64 {
     match small_rows(nodes, width) {
         ..=1 => CORRIDOR + 76.0,

@@ -106,7 +106,7 @@ impl<'a> Bundle<'a> {
         totals
     }
 
-    /// Whether it is one level link, long enough for each arrow to carry its label.
+    /// Whether it is a single horizontal link, long enough for each arrow to carry its label.
     fn has_lanes(&self) -> bool {
         let [link] = &self.0[..] else { return false };
         let [from, control, to] = link.way;
@@ -116,9 +116,9 @@ impl<'a> Bundle<'a> {
     }
 }
 
-/// The offset of one of so many lanes from their middle.
-fn lane(place: usize, lanes: usize) -> f64 {
-    (place as f64 - (lanes - 1) as f64 / 2.0) * LANE
+/// A lane's offset from the centre line of its link, which has `lanes` parallel lanes.
+fn lane(index: usize, lanes: usize) -> f64 {
+    (index as f64 - (lanes - 1) as f64 / 2.0) * LANE
 }
 
 pub(super) fn arrows(pen: &mut Pen, bundles: &[Bundle], layout: &Layout) {
@@ -133,10 +133,10 @@ pub(super) fn arrows(pen: &mut Pen, bundles: &[Bundle], layout: &Layout) {
             let room = 1.5 * layout.spots[link.ends.0].r.min(layout.spots[link.ends.1].r);
             let scale = if has_lanes { 1.0 } else { (room / whole).min(1.0) };
             let mut edge = -whole * scale / 2.0;
-            for (place, flow) in link.flows.iter().enumerate() {
+            for (index, flow) in link.flows.iter().enumerate() {
                 let share = (width(flow) + gap) * scale;
                 let offset =
-                    if has_lanes { lane(place, link.flows.len()) } else { edge + share / 2.0 };
+                    if has_lanes { lane(index, link.flows.len()) } else { edge + share / 2.0 };
                 edge += share;
                 let side = right_of(direction(link.way[0], link.way[2]));
                 let side = if side.0 + side.1 < 0.0 { (-side.0, -side.1) } else { side };
@@ -144,7 +144,8 @@ pub(super) fn arrows(pen: &mut Pen, bundles: &[Bundle], layout: &Layout) {
                 if link.is_back(flow) {
                     way.reverse();
                 }
-                // In a fan the replies are paler, so that the requests stand out.
+                // In a bundle of several links the replies are paler, so that the requests stand
+                // out.
                 let is_pale = link.is_back(flow) && bundle.0.len() > 1;
                 arrow(pen, way, (width(flow) * scale).max(0.6), &flow.chip, is_pale);
             }
@@ -165,14 +166,14 @@ fn arrow(pen: &mut Pen, [from, control, tip]: Curve, width: f64, chip: &Chip, is
     pen.raw("Z\"/></g>");
 }
 
-/// Labels the arrows that carry their own labels, before other words take the room.
+/// Labels the arrows that carry their own labels, before other text takes the space.
 pub(super) fn lane_labels(ink: &mut Ink, bundles: &[Bundle]) {
     for bundle in bundles.iter().filter(|bundle| bundle.has_lanes()) {
         let (x, y) = route::point_at(&bundle.0[0].way, 0.5);
-        for (place, flow) in bundle.0[0].flows.iter().enumerate() {
+        for (index, flow) in bundle.0[0].flows.iter().enumerate() {
             let label =
                 Total { chip: &flow.chip, is_back: false, per_second: flow.per_second }.label();
-            let at = (x, y + lane(place, bundle.0[0].flows.len()));
+            let at = (x, y + lane(index, bundle.0[0].flows.len()));
             if let Some(area) = ink.claim(&[at], chip_width(&label), LABEL) {
                 ink.chip(&label, area);
             }
@@ -180,7 +181,7 @@ pub(super) fn lane_labels(ink: &mut Ink, bundles: &[Bundle]) {
     }
 }
 
-/// Labels the other bundles: what flows forward on one side, and what flows back on the other.
+/// Labels the other bundles, with forward flows on one side and backward flows on the other.
 pub(super) fn labels(ink: &mut Ink, bundles: &[Bundle]) {
     let on_way = |link: &Link| {
         let way = link.way;
@@ -220,7 +221,7 @@ pub(super) fn labels(ink: &mut Ink, bundles: &[Bundle]) {
     bundles.iter().for_each(|bundle| shares(ink, bundle));
 }
 
-/// Places for a label on one side of a bundle, the nearest to its middle first.
+/// Candidate positions for a label on one side of a bundle, the nearest to its middle first.
 fn places(base: Point, along: Point, sign: f64, length: f64) -> Vec<Point> {
     let (side, step) = if along.1 == 0.0 { ((0.0, sign), 5.0) } else { ((sign, 0.0), 9.0) };
     let unit = if along.1 == 0.0 { length * 0.1 } else { 10.5 };

@@ -1,4 +1,4 @@
-//! Draws a graph, with its vertices in a ring, or in a row if the area is too low for one.
+//! Draws a graph, with its vertices in a ring, or in a row if the area is too short for one.
 
 use super::ink::{Ink, centre, chip_width};
 use super::text::Style;

@@ -11,7 +11,7 @@ use happens_before_sim::diagram::{Chip, Fill};
 
 /// The usual height of a chip.
 pub(super) const CHIP: f64 = 20.0;
-/// Between the chips of a list.
+/// The gap between the chips of a list.
 pub(super) const GAP: f64 = 3.0;
 
 /// A pen that keeps track of the space it has used.
@@ -19,7 +19,7 @@ pub(super) struct Ink {
     pub pen: Pen,
     /// Text stays inside this.
     pub bounds: Area,
-    /// What text must keep clear of.
+    /// The areas that text must avoid.
     pub taken: Vec<Area>,
     /// The chips that have been drawn, so that a figure's notes can point at them.
     pub chips: Vec<(Chip, Area)>,
@@ -70,7 +70,7 @@ impl Ink {
         is_inside && !self.taken.iter().any(|taken| meet(taken, &area))
     }
 
-    /// Takes the first free area of this size around one of the centres.
+    /// Reserves the first free area of this size around one of the centres.
     pub fn claim(&mut self, centres: &[Point], width: f64, height: f64) -> Option<Area> {
         let mut areas = centres.iter().map(|&at| around(at, width, height));
         let area = areas.find(|&area| self.is_free(area))?;
@@ -109,7 +109,7 @@ impl Ink {
         }
     }
 
-    /// The same with other corners, and outlined if the chip is plain.
+    /// Like `chip_box`, but with a given corner radius, and outlined if the chip is plain.
     pub fn cell(&mut self, chip: &Chip, area: Area, radius: f64) {
         self.chips.push((chip.clone(), area));
         let (at, size) = (centre(area), (area[2] - area[0], area[3] - area[1]));
@@ -131,7 +131,7 @@ impl Ink {
         }
     }
 
-    /// The same, so many times as large.
+    /// Writes a chip's text, scaled by `zoom`.
     pub fn scaled_chip_text(&mut self, chip: &Chip, at: Point, text: &str, zoom: f64) {
         let style = chip_style(chip).scaled(zoom);
         if chip.fill == Fill::Faulty && !text.is_empty() {
@@ -147,7 +147,7 @@ impl Ink {
         self.scaled_chip(chip, area, 1.0);
     }
 
-    /// The same, with text so many times as large.
+    /// Like `chip`, with the text scaled by `zoom`.
     pub fn scaled_chip(&mut self, chip: &Chip, area: Area, zoom: f64) {
         if chip.fill == Fill::Plain {
             self.chips.push((chip.clone(), area));
@@ -158,7 +158,7 @@ impl Ink {
         self.scaled_chip_text(chip, centre(area), &text, zoom);
     }
 
-    /// The same, so many times as wide.
+    /// Draws chips in a row, scaled by `zoom`.
     pub fn scaled_chips(
         &mut self,
         chips: &[Chip],

@@ -13,9 +13,9 @@ use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Fill, KeyRing, RingArc};
 
 const TURN: f64 = 65_536.0;
-/// Half the thickness of a small ring.
+/// Half the thickness of the ring at zoom 1.
 const HALF: f64 = 7.0;
-/// How far outside the ring a moving part is drawn.
+/// How far outside the ring a key range is drawn while it moves to a new owner.
 const LIFT: f64 = 27.0;
 const FIGURE: Style = Style { size: 24.0, ..Style::MONO };
 /// More keys or hops than this are not drawn.
@@ -27,12 +27,12 @@ const SPREAD_ROUNDS: usize = 400;
 struct Circle {
     centre: Point,
     radius: f64,
-    /// How much thicker than a small ring it is, and how much larger its tokens are.
+    /// The scale of the ring's thickness and of its tokens.
     zoom: f64,
 }
 
 impl Circle {
-    /// The point at a share of the turn, so far outside a small ring.
+    /// The point at a fraction of a full turn, `out` px (before zoom) outside the ring.
     fn at(self, share: f64, out: f64) -> Point {
         plane::around(self.centre, (self.radius + out * self.zoom).max(1.0), share)
     }
@@ -85,7 +85,7 @@ pub(super) fn draw(ink: &mut Ink, ring: &KeyRing, area: Area) {
     }
 }
 
-/// Writes centred lines on a plain background at the first free one of some centres.
+/// Writes centred lines on a plain background at the first of `centres` that is free.
 fn plate(ink: &mut Ink, lines: &[(Style, &str)], centres: &[Point]) -> Option<Area> {
     let width = lines.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max) + 4.0;
     let height = lines.iter().map(|(style, _)| style.size + 2.5).sum();
@@ -147,15 +147,15 @@ fn token(ink: &mut Ink, at: Point, chip: &Chip, zoom: f64) {
     ink.scaled_chip_text(&shown, at, &chip.text.chars().take(3).collect::<String>(), zoom);
 }
 
-/// Moves shares of a turn, which are in order, until neighbours are at least `gap` apart.
+/// Spreads sorted positions, given as fractions of a turn, until neighbours are `gap` apart.
 fn spread(shares: &mut [f64], gap: f64) {
     for _ in 0..SPREAD_ROUNDS {
         let mut is_settled = true;
-        for place in 0..shares.len() {
-            let next = (place + 1) % shares.len();
-            let lack = gap - (shares[next] + f64::from(u8::from(next == 0)) - shares[place]);
+        for index in 0..shares.len() {
+            let next = (index + 1) % shares.len();
+            let lack = gap - (shares[next] + f64::from(u8::from(next == 0)) - shares[index]);
             if lack > gap / 50.0 {
-                shares[place] -= lack / 2.0;
+                shares[index] -= lack / 2.0;
                 shares[next] += lack / 2.0;
                 is_settled = false;
             }
@@ -193,7 +193,7 @@ fn hop(ink: &mut Ink, circle: Circle, from: f64, to: f64, chip: &Chip) {
     if distance(start, end) < 6.0 {
         return;
     }
-    // A short hop bows inwards; a long one keeps clear of the words in the middle.
+    // A short hop bows inwards; a long one keeps clear of the text in the middle.
     let turn = (to - from + 1.5) % 1.0 - 0.5;
     let depth = (20.0 + turn.abs() * 2.4 * circle.radius).min(circle.radius * 0.55);
     let control = circle.at(from + turn / 2.0, -13.0 - depth);
@@ -216,7 +216,7 @@ fn hop(ink: &mut Ink, circle: Circle, from: f64, to: f64, chip: &Chip) {
     }
 }
 
-/// A dot inside the ring, with its words further in.
+/// Draws a key as a dot inside the ring, with its text further in.
 fn key(ink: &mut Ink, circle: Circle, share: f64, name: &Chip, note: &str) {
     let dot = circle.at(share, -HALF - 12.0);
     let colour = if name.colour == 0 { "hb-ei" } else { epoch_class(name.colour) };

@@ -24,11 +24,11 @@ const STRIP: f64 = 14.0;
 pub(super) const NODES_OUTDENT: f64 = 8.0;
 /// In a narrower panel text does not grow, and the lanes' notes get no room of their own.
 const NARROW: f64 = 480.0;
-/// Text grows from 12 px to 14 px.
+/// The largest scale of text, from 12 px to 14 px.
 const ZOOM_MAX: f64 = 14.0 / 12.0;
 /// The length of a name such as `n12`.
 const NODE_NAME_MAX: usize = 3;
-/// A label would rather move down its list of places by so many than cover an arrow.
+/// The penalty for a label that covers an arrow, measured in ranks among its candidate positions.
 const CROSSING_COST: usize = 12;
 
 /// A straight line between two points.
@@ -38,8 +38,8 @@ fn has_arrows(lanes: &Lanes) -> bool {
     !lanes.kinds.is_empty() || !lanes.arrows.is_empty()
 }
 
-/// The room that lanes want before their axis for their names, and after it for the labels of the
-/// present.
+/// The margins that lanes need: before the axis for their names, and after it for the labels of the
+/// current state.
 pub(super) fn margins(lanes: &Lanes, diagram: &Diagram, width: f64) -> (f64, f64) {
     let zoom = if width < NARROW { 1.0 } else { ZOOM_MAX };
     let shown = || lanes.lanes.iter().take(LANES_MAX);
@@ -65,7 +65,7 @@ pub(super) fn margins(lanes: &Lanes, diagram: &Diagram, width: f64) -> (f64, f64
     (shown().map(name).fold(0.0, f64::max) + 14.0, axis::stepped(labels).min(width * 0.14))
 }
 
-/// The least and the comfortable height below the heading.
+/// The minimum and the preferred height below the heading.
 pub(super) fn height(lanes: &Lanes) -> (f64, f64) {
     let count = lanes.lanes.len().min(LANES_MAX) as f64;
     let has_notes = lanes.lanes.iter().any(|lane| !lane.note.is_empty());
@@ -77,7 +77,7 @@ pub(super) fn height(lanes: &Lanes) -> (f64, f64) {
     (count * least + axis::HEIGHT, count * pitch + axis::HEIGHT)
 }
 
-/// Where the lanes are.
+/// The geometry of the lanes.
 pub(super) struct Grid {
     pub axis: Axis,
     top: f64,
@@ -86,7 +86,7 @@ pub(super) struct Grid {
     count: usize,
     /// The height of a bar.
     bar: f64,
-    /// How much larger than usual text is.
+    /// The scale of the text.
     zoom: f64,
     is_main: bool,
 }
@@ -110,7 +110,7 @@ impl Grid {
         Grid { axis, top, bottom, pitch, count, bar, zoom, is_main }
     }
 
-    /// The height of a lane's line.
+    /// The y of a lane's line.
     pub fn y(&self, lane: usize) -> f64 {
         self.top + (lane as f64 + 0.5) * self.pitch
     }
@@ -136,21 +136,21 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
     let of_bands = bands(ink, &lanes.bands, grid.axis, frame, now_us);
     grid.axis.draw(ink, frame, now_us);
     let mut bars = Vec::new();
-    for (place, lane) in shown.iter().enumerate() {
-        let y = grid.y(place);
+    for (index, lane) in shown.iter().enumerate() {
+        let y = grid.y(index);
         ink.line("hb-link", (grid.axis.left, y), (grid.axis.right, y));
         if is_main {
             ink.line("hb-way", (grid.axis.left, y), (grid.axis.clamped(now_us), y));
         } else {
             head(ink, lane, grid, y);
         }
-        bars.extend(bars::draw(ink, lane, place, grid, now_us));
+        bars.extend(bars::draw(ink, lane, index, grid, now_us));
     }
     let arrows = arrows::draw(ink, lanes, &bars, grid, now_us);
     let lines: Vec<Segment> = arrows.iter().map(|it| it.line).collect();
-    let of_lane = shown.iter().enumerate().flat_map(|(place, lane)| {
+    let of_lane = shown.iter().enumerate().flat_map(|(index, lane)| {
         let seen = lane.points.iter().filter(|point| point.time_us >= grid.axis.from_us);
-        seen.map(move |point| (point, (grid.axis.clamped(point.time_us), grid.y(place))))
+        seen.map(move |point| (point, (grid.axis.clamped(point.time_us), grid.y(index))))
     });
     let mut points: Vec<(&Point, Position)> = of_lane.collect();
     // Labels compete for room: lettered events first, then the newest.
@@ -164,7 +164,7 @@ pub(super) fn draw(ink: &mut Ink, lanes: &Lanes, grid: &Grid, now_us: u64, is_ma
         bars.iter().filter(|bar| !bars::label_inside(ink, bar, grid, &lines)).collect();
     ink.taken.extend(bars.iter().filter(|it| it.is_box()).map(|it| it.area));
     ink.taken.extend(arrows.iter().map(|it| it.head));
-    // In the main view a message's sign is at the front of its arrow.
+    // In the main view a message's symbol is at the front of its arrow.
     let fronts = arrows.iter().filter_map(|it| it.front).filter(|_| is_main);
     ink.taken.extend(fronts.map(|front| around(front, 16.0, 16.0)));
     let (latest, earlier) = unlabelled.split_at(unlabelled.partition_point(|it| it.is_latest));
@@ -191,7 +191,7 @@ fn crosses(&(from, to): &Segment, [left, top, right, bottom]: Area) -> bool {
             .any(|&it| side(it) != side((left, top)))
 }
 
-/// Takes a free area around one of some centres, preferring early ones that cover no arrow.
+/// Reserves a free area around one of `centres`, preferring early ones that cover no arrow.
 fn claim_clear(
     ink: &mut Ink,
     centres: &[Position],
@@ -211,7 +211,8 @@ fn claim_clear(
     Some(area)
 }
 
-/// Writes text on a plain background at the first free one of some centres, if there is one.
+/// Writes text on a plain background at the first of `centres` that is free. Returns whether it
+/// did.
 pub(super) fn plate(ink: &mut Ink, style: Style, text: &str, centres: &[Position]) -> bool {
     let width = style.width(text) + 4.0;
     if !text.is_empty()
@@ -224,7 +225,7 @@ pub(super) fn plate(ink: &mut Ink, style: Style, text: &str, centres: &[Position
     false
 }
 
-/// Draws bands behind everything else, and returns their labels with places to try.
+/// Draws bands behind everything else, and returns their labels with candidate positions.
 pub(super) fn bands<'a>(
     ink: &mut Ink,
     bands: &'a [Band],

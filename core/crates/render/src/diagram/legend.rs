@@ -1,10 +1,10 @@
-//! The legend of a diagram: only what is on show, each sign once.
+//! The legend of a diagram. It lists only what is visible, and each symbol once.
 
 use super::ink::{Ink, around};
 use super::text::Style;
 use crate::declare::{Declaration, Symbol};
 use crate::pen::Anchor;
-use crate::signs;
+use crate::symbols;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::figure::{Element, ElementKind, Figure};
@@ -60,7 +60,7 @@ fn chips<'a>(panel: &'a Panel) -> Vec<&'a Chip> {
     }
 }
 
-/// The chips of a figure that an entry may explain. A frame without a colour is only a frame.
+/// The chips of a figure that the legend may explain. A frame without a colour needs no entry.
 fn figure_chips(figure: &Figure) -> impl Iterator<Item = &Chip> {
     let has_meaning = |part: &&Element| {
         part.chip.colour > 0 || part.chip.fill != Fill::Outlined || part.kind == ElementKind::Cell
@@ -83,25 +83,25 @@ pub(super) fn height(diagram: &Diagram, width: f64) -> f64 {
     if lines == 0.0 { 0.0 } else { lines.min(LINES_MAX) * LINE + 6.0 }
 }
 
-/// Each sign that has been sent, with the names of the kinds that have it.
-fn message_signs(declaration: &Declaration, kinds: &[u8]) -> Vec<(Symbol, String)> {
-    let mut signs: Vec<(Symbol, Vec<&str>)> = Vec::new();
+/// Each symbol of a message that has been sent, with the names of the kinds that use it.
+fn message_symbols(declaration: &Declaration, kinds: &[u8]) -> Vec<(Symbol, String)> {
+    let mut symbols: Vec<(Symbol, Vec<&str>)> = Vec::new();
     for kind in kinds.iter().filter_map(|&kind| declaration.messages.get(usize::from(kind))) {
-        match signs.iter_mut().find(|(sign, _)| *sign == kind.sign) {
+        match symbols.iter_mut().find(|(symbol, _)| *symbol == kind.sign) {
             _ if kind.label.is_empty() => {}
             Some((_, labels)) if labels.contains(&kind.label) => {}
             Some((_, labels)) => labels.push(kind.label),
-            None => signs.push((kind.sign, alloc::vec![kind.label])),
+            None => symbols.push((kind.sign, alloc::vec![kind.label])),
         }
     }
-    signs.into_iter().map(|(sign, labels)| (sign, labels.join(", "))).collect()
+    symbols.into_iter().map(|(symbol, labels)| (symbol, labels.join(", "))).collect()
 }
 
-/// Flows the entries through the ink's bounds, and returns the height that they take.
+/// Lays the entries out in rows within the ink's bounds, and returns their total height.
 pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) -> f64 {
     let of_flows = diagram.flows.iter().map(|flow| &flow.chip);
     let of_nodes = diagram.looks.iter().map(|look| &look.value).chain(of_flows);
-    // A plot's lines are named where they end, so they are the last thing that an entry explains.
+    // A plot labels its own lines, so its chips have the lowest priority for an entry.
     let (plots, others): (Vec<_>, Vec<_>) =
         diagram.panels.iter().partition(|panel| matches!(panel, Panel::Plot(_)));
     let of_plots = plots.into_iter().flat_map(chips);
@@ -119,18 +119,18 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
         || diagram.plots_load() && diagram.legend.iter().any(|it| it.fill == fault.fill);
     let swatches =
         diagram.legend.iter().chain((!is_explained).then_some(&fault)).filter_map(swatch);
-    // A figure labels its faults and messages where they are.
+    // A figure labels its faults and messages in place, so they need no entries.
     let kinds = if diagram.shows_messages() && diagram.figure.is_empty() {
         &diagram.kinds[..]
     } else {
         &[]
     };
-    let messages = message_signs(declaration, kinds).into_iter();
+    let messages = message_symbols(declaration, kinds).into_iter();
     let [left, top, right, bottom] = ink.bounds;
     let (mut x, mut y) = (left, top + LINE / 2.0);
     let routine = diagram.figure.shows_quiet.then(|| (Sample::Routine, ROUTINE.into()));
-    let messages = messages.map(|(sign, text)| (Sample::Message(sign), text));
-    for (symbol, text) in routine.into_iter().chain(swatches).chain(messages) {
+    let messages = messages.map(|(symbol, text)| (Sample::Message(symbol), text));
+    for (sample, text) in routine.into_iter().chain(swatches).chain(messages) {
         let lines = super::text::wrap(Style::NOTE, &text, right - left - SWATCH);
         let width = SWATCH + lines.iter().map(|line| Style::NOTE.width(line)).fold(0.0, f64::max);
         if x + width > right && x > left {
@@ -140,12 +140,12 @@ pub(super) fn draw(ink: &mut Ink, diagram: &Diagram, declaration: &Declaration) 
             break;
         }
         let at = (x + 9.0, y);
-        match symbol {
+        match sample {
             Sample::Swatch(chip) => ink.chip_box(&chip, around(at, 18.0, 12.0)),
             Sample::Routine => _ = ink.pen.circle("hb-fe", at, 3.5),
-            Sample::Message(sign) => {
+            Sample::Message(symbol) => {
                 ink.pen.open("g", "hb-ei").raw(">");
-                signs::write(&mut ink.pen, sign as usize, at, 0.8, 0);
+                symbols::write(&mut ink.pen, symbol as usize, at, 0.8, 0);
                 ink.pen.raw("</g>");
             }
         }

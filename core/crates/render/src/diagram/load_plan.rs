@@ -23,12 +23,12 @@ const PHONE_RING_HEIGHT: f64 = 320.0;
 /// The height of clients above servers, with flows between them.
 const TWO_ROWS_HEIGHT: f64 = 150.0;
 
-/// Where the panels end if they need so much height.
+/// The y at which the panels end, given the height that they need.
 fn floor(size: Size, needed: f64) -> f64 {
     (needed + LEGEND + 4.0).min(HEIGHT_MAX).max(size.height) - LEGEND - 4.0
 }
 
-/// The height that panels should have: the least, and a third of their slack.
+/// The height to give to panels: their minimum, plus a third of the way to their preferred height.
 fn fair_height(panels: &[(usize, &Panel)], width: f64) -> f64 {
     let (least, wanted) = stack_height(panels, width);
     least + (wanted - least) / 3.0
@@ -89,7 +89,7 @@ fn wide(size: Size, nodes: Area, floor: f64, placed: Vec<(usize, Area)>) -> Plan
     }
 }
 
-/// The nodes are at the top. If they leave room, the first panels that are not plots are beside them.
+/// Puts the nodes at the top, with up to two narrow panels beside them if there is room.
 pub(super) fn wide_columns(size: Size, columns: &[Vec<usize>], mut panels: Panels) -> Plan {
     let (end, side_width) = (size.width - WIDE_MARGIN, adapted(SIDE_WIDTH, size));
     let rows = columns.iter().map(Vec::len).max().unwrap_or(0).min(COLUMN_MAX) as f64;

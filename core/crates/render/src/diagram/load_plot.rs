@@ -1,5 +1,5 @@
-//! Draws a plot of a system under load: outages are hatched, lines and rules are named in one
-//! column beside the present, and an outlier does not flatten everything else.
+//! Draws a plot of a system under load. Outages are hatched, lines and rules are labelled in one
+//! column beside the playhead, and outliers are clipped so that they do not flatten the rest.
 
 use super::axis::Axis;
 use super::ink::{Ink, centre};
@@ -17,16 +17,16 @@ use happens_before_sim::diagram::{Chip, Diagram, Fill, Plot, Series, duration_te
 
 /// The room for the values at the left.
 const SCALE: f64 = 49.0;
-/// The margins of a plot below a service map, which has its present value in its heading.
+/// The margins of a plot below a service map, which shows its current value in its heading.
 pub(super) const SMALL_MARGINS: (f64, f64) = (SCALE, 18.0);
 const LINE: f64 = 14.0;
-/// The room before a name for a piece of its line.
+/// The width of the sample of a line that precedes its name.
 const SAMPLE: f64 = 22.0;
-/// The present moves in so many steps, so that most frames have nothing to redraw.
+/// The playhead moves in this many steps, so that most frames have nothing to redraw.
 const STEPS: u64 = 240;
-/// A peak is cut off if it is so many times as high as nearly everything else.
+/// A peak is clipped if it is this many times as high as nearly all other values.
 const OUTLIER: i64 = 4;
-/// A higher plot has a grid line at every quarter.
+/// A plot taller than this has a grid line at every quarter.
 const HIGH: f64 = 200.0;
 const RULE: &str = "hb-way hb-dotted";
 
@@ -44,7 +44,7 @@ fn pieces(series: &Series, from_us: u64, now_us: u64) -> Pieces {
     };
     let corners = corners(series, from_us, now_us);
     let mut pieces: Pieces = corners.chunk_by(is_joined).map(<[_]>::to_vec).collect();
-    // The last value does not last across a gap.
+    // Do not extend the last value across a gap.
     if pieces.len() > 1 && pieces.last().is_some_and(|piece| piece.len() == 1) {
         pieces.pop();
     }
@@ -83,7 +83,7 @@ fn stroke(label: &Chip) -> String {
     [weight, colour(label)].concat()
 }
 
-/// The room that a plot wants before its axis for values, and after it for names.
+/// The margins that a plot needs: before its axis for values, and after it for names.
 pub(super) fn margins(plot: &Plot, width: f64) -> (f64, f64) {
     let names = plot.series.iter().map(|it| &*it.label.text);
     let names = names.chain(plot.rules.iter().map(|it| &*it.1));
@@ -181,7 +181,7 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
     lanes::band_labels(ink, of_bands);
 }
 
-/// Hatches the faults and shades the other bands. Returns their labels with places to try.
+/// Hatches the faults and shades the other bands. Returns their labels with candidate positions.
 fn bands<'a>(
     ink: &mut Ink,
     plot: &'a Plot,
@@ -211,7 +211,7 @@ fn bands<'a>(
     labels
 }
 
-/// The name of a line or rule, and the height at which that ends.
+/// The name of a line or rule, and the y at which the line ends.
 struct Name<'a> {
     y: f64,
     text: &'a str,

@@ -1,4 +1,5 @@
-//! The pictures of systems under load: what they say, and that their text is whole and apart.
+//! Tests of the pictures of systems under load: their content, and that no text is clipped or
+//! overlaps.
 
 use super::text::Style;
 use crate::place::{Area, meet};
@@ -40,7 +41,7 @@ fn plots() -> [Plot; 2] {
     [load, latency.rule(1_000_000, "timeout 1 s")]
 }
 
-/// A client and tiers of so many servers. Each node sends to all of the next tier.
+/// A client and tiers of servers with these sizes. Each node sends to all of the next tier.
 fn tiers(sizes: &[u16]) -> (StageView, Diagram) {
     let servers: u16 = sizes.iter().sum();
     let mut view = stage(servers.into(), 1);
@@ -138,7 +139,7 @@ fn groups(view: &StageView, diagram: &Diagram, shape: Shape) -> Vec<Group> {
     Stage::new(view, run.declaration(), Some(diagram), shape).groups()
 }
 
-/// Each text of some markup, with the area that its letters take.
+/// Each text in some markup, with the area that it covers.
 fn texts(svg: &str) -> Vec<(String, Area)> {
     let text = |element: &str| {
         let (tag, rest) = element.split_once('>').expect("a whole tag");
@@ -169,17 +170,17 @@ fn words(groups: &[Group], key: &str) -> Vec<String> {
 }
 
 #[test]
-fn text_is_whole_inside_the_drawing_and_apart() {
+fn text_is_complete_inside_the_drawing_and_does_not_overlap() {
     for (number, (view, diagram)) in examples().iter().enumerate() {
         for (shape, width) in [(Shape::Wide, 884.0), (Shape::Phone, 390.0)] {
             let groups = groups(view, diagram, shape);
             for drawing in ["ring", "rack"] {
                 let of_drawing = groups.iter().filter(|group| group.drawing == drawing);
                 let all: Vec<_> = of_drawing.flat_map(|group| texts(&group.svg)).collect();
-                for (place, (text, area)) in all.iter().enumerate() {
+                for (index, (text, area)) in all.iter().enumerate() {
                     let context = format!("“{text}” in example {number}, {shape:?}");
                     assert!(!text.contains('…') && area[0] >= 0.0 && area[2] <= width, "{context}");
-                    let other = all[..place].iter().find(|(_, other)| meet(area, other));
+                    let other = all[..index].iter().find(|(_, other)| meet(area, other));
                     assert_eq!(other, None, "{context}");
                 }
             }
@@ -224,8 +225,8 @@ fn messages_beside_a_key_ring_keep_clear_of_all_text() {
             let way = [(it[4], it[5]), (it[6], it[7]), (it[8], it[9])];
             for step in 0..=20 {
                 let at = crate::route::point_at(&way, f64::from(step) / 20.0);
-                let sign = super::ink::around(at, 18.0, 18.0);
-                let covered = all.iter().find(|(_, area)| meet(&sign, area));
+                let symbol = super::ink::around(at, 18.0, 18.0);
+                let covered = all.iter().find(|(_, area)| meet(&symbol, area));
                 assert_eq!(covered, None, "{servers} servers, {shape:?}");
             }
         }

@@ -58,7 +58,7 @@ use text::{Style, shorten};
 pub(crate) struct Placed<'a> {
     view: &'a StageView,
     diagram: &'a Diagram,
-    /// By node.
+    /// The look of each node, by node index.
     looks: Vec<Option<&'a Look>>,
     plan: Plan,
     main: Option<(&'a Lanes, Grid)>,
@@ -149,7 +149,7 @@ impl<'a> Placed<'a> {
         let own = own.filter(|_| !matches!(self.plan.nodes_form, Form::Small));
         let all = own.chain(stage::marked(self.view)).map(|(a, b)| (a.min(b), a.max(b)));
         let mut links: Vec<_> = all.filter(|&(a, b)| a != b && b < self.view.nodes.len()).collect();
-        // The wall says that nothing crosses it.
+        // Omit links across a partition, since the wall already shows that they are cut.
         let group =
             |node: usize| self.view.groups.iter().position(|it| it.contains(&(node as u16)));
         links.retain(|&(a, b)| group(a).zip(group(b)).is_none_or(|(a, b)| a == b));
@@ -163,7 +163,7 @@ impl<'a> Placed<'a> {
         flows.map(|it| (usize::from(it.from.min(it.to)), usize::from(it.from.max(it.to))))
     }
 
-    /// All groups from below to above, except the nodes that look as they did `before`.
+    /// All groups from back to front, except for nodes that are unchanged since `before`.
     pub fn groups(
         &self,
         declaration: &Declaration,
@@ -196,7 +196,7 @@ impl<'a> Placed<'a> {
         }
         if !is_space_time {
             stage::links(&mut pen, view, layout, &links);
-            stage::link_troubles(&mut pen, view, layout);
+            stage::link_faults(&mut pen, view, layout);
         }
         groups.push(Group::of("ring", "links", "", &mut pen, String::new()));
         let barriers = if is_space_time { Vec::new() } else { walls::barriers(view, layout) };
@@ -224,13 +224,13 @@ impl<'a> Placed<'a> {
         groups.push(Group::of("ring", key, "", &mut ink.pen, label));
 
         let before = before.map(|(view, diagram)| (view, looks(view, diagram)));
-        for (place, (node, look)) in view.nodes.iter().zip(&self.looks).enumerate() {
+        for (index, (node, look)) in view.nodes.iter().zip(&self.looks).enumerate() {
             let is_same = |(view, looks): &(&StageView, Vec<Option<&Look>>)| {
-                view.nodes.get(place).is_some_and(|then| then.looks_like(node))
-                    && looks.get(place) == Some(look)
+                view.nodes.get(index).is_some_and(|then| then.looks_like(node))
+                    && looks.get(index) == Some(look)
             };
-            if layout.spots[place].r > 0.0 && !before.as_ref().is_some_and(is_same) {
-                nodes::body(&mut pen, view, layout, place, &nodes::value(node, *look));
+            if layout.spots[index].r > 0.0 && !before.as_ref().is_some_and(is_same) {
+                nodes::body(&mut pen, view, layout, index, &nodes::value(node, *look));
                 groups.push(Group::of(
                     "ring",
                     "node:",
@@ -304,7 +304,7 @@ fn heading(ink: &mut Ink, panel: &Panel) {
     if let Panel::Gauge(gauge) = panel {
         gauge::summary(ink, gauge, area);
     }
-    // One text, so that the subtitle follows the title in a wider font too.
+    // Use one text element, so that the subtitle follows the title even in a wider font.
     let end = left + Style::TITLE.width(&title);
     let heading = [left, top + 1.0, end + 10.0 + Style::FAINT.width(subtitle), top + 17.0];
     let has_subtitle = !subtitle.is_empty() && ink.is_free(heading);

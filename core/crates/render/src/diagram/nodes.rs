@@ -1,4 +1,4 @@
-//! Draws the nodes of a diagram, the words beside them, and the labels of messages in flight.
+//! Draws the nodes of a diagram, the text beside them, and the labels of messages in flight.
 
 use super::arrange::CLIENT_COLUMN;
 use super::ink::{Ink, around, centre, chip_width};
@@ -16,7 +16,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Chip, Diagram, Fill, Look, duration_text};
 
-/// Smaller nodes have no words beside them.
+/// Smaller nodes have no text beside them.
 const LABELLED_RADIUS: f64 = 12.0;
 /// Smaller nodes have no name.
 const NAMED_RADIUS: f64 = 10.0;
@@ -39,8 +39,8 @@ fn value_fits(spot: &Spot, text: &str) -> bool {
     spot.server && spot.r >= 19.0 && Style::MONO.width(text) <= room
 }
 
-pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, place: usize, value: &Chip) {
-    let (node, spot) = (&view.nodes[place], &layout.spots[place]);
+pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, index: usize, value: &Chip) {
+    let (node, spot) = (&view.nodes[index], &layout.spots[index]);
     let (at, r, is_down) = (spot.at, spot.r, node.status == Status::Down);
     let (class, ground) = match value.fill {
         _ if is_down => ("hb-node hb-off", "hb-fs"),
@@ -102,7 +102,7 @@ pub(super) fn body(pen: &mut Pen, view: &StageView, layout: &Layout, place: usiz
     if r >= LABELLED_RADIUS {
         stage::badges(pen, node, spot);
     }
-    if value.is_wrong || labels::red_rings(view, layout, place) > 0.0 {
+    if value.is_wrong || labels::red_rings(view, layout, index) > 0.0 {
         match spot.outline {
             Outline::Circle => pen.circle("hb-accused", at, spot.outer() + 2.5),
             _ => pen.rect("hb-accused", at, (2.0 * r + 9.0, 2.0 * r + 9.0), 9.0),
@@ -151,7 +151,7 @@ fn lines(
     lines
 }
 
-/// Writes the words beside each node, where they keep clear of nodes, walls and each other.
+/// Writes the text beside each node, keeping clear of nodes, walls and each other.
 pub(super) fn notes(
     ink: &mut Ink,
     view: &StageView,
@@ -162,9 +162,9 @@ pub(super) fn notes(
 ) {
     let least = if layout.downstream.is_some() { NAMED_RADIUS } else { LABELLED_RADIUS };
     let large = || layout.spots.iter().enumerate().filter(|(_, spot)| spot.r >= least);
-    for (place, spot) in large() {
-        let name = super::display_name(diagram, place);
-        let mut all = lines(view, &view.nodes[place], looks[place], spot);
+    for (index, spot) in large() {
+        let name = super::display_name(diagram, index);
+        let mut all = lines(view, &view.nodes[index], looks[index], spot);
         if let Some(name) = name {
             all.insert(0, (Style::BOLD, name.to_string()));
         }
@@ -186,7 +186,7 @@ pub(super) fn notes(
             };
             let block: Vec<_> = all[..count].iter().flat_map(broken).collect();
             if block.len() <= 3 + usize::from(name.is_some())
-                && write_block(ink, layout, barriers, place, &block)
+                && write_block(ink, layout, barriers, index, &block)
             {
                 break;
             }
@@ -196,8 +196,8 @@ pub(super) fn notes(
 
 /// Writes the scenario's names below the nodes of a space-time view, whose lanes begin at `right`.
 pub(super) fn names_below(ink: &mut Ink, diagram: &Diagram, layout: &Layout, right: f64) {
-    for (place, spot) in layout.spots.iter().enumerate() {
-        let Some(name) = super::display_name(diagram, place) else { continue };
+    for (index, spot) in layout.spots.iter().enumerate() {
+        let Some(name) = super::display_name(diagram, index) else { continue };
         let name = shorten(Style::SMALL_BOLD, name, right - ink.bounds[0] + 24.0);
         let x = (spot.at.0 - Style::SMALL_BOLD.width(&name) / 2.0).max(ink.bounds[0]);
         ink.text(Style::SMALL_BOLD, (x, footprint(spot)[3] + 7.1), Anchor::Start, &name);
@@ -212,14 +212,14 @@ fn write_block(
     ink: &mut Ink,
     layout: &Layout,
     barriers: &[Barrier],
-    place: usize,
+    index: usize,
     block: &[(Style, String)],
 ) -> bool {
     let width = block.iter().map(|(style, text)| style.width(text)).fold(0.0, f64::max);
-    let (spot, height) = (&layout.spots[place], block.len() as f64 * LINE);
+    let (spot, height) = (&layout.spots[index], block.len() as f64 * LINE);
     // Text that only touched the node's footprint could overlap it by a rounding error.
     let ((x, y), reach) = (spot.at, footprint(spot)[2] - spot.at.0 + 0.1);
-    let frame = layout.regions.frame_of(place);
+    let frame = layout.regions.frame_of(index);
     let [left, _, right, _] = frame.unwrap_or(ink.bounds);
     let inside = x.min(right - width / 2.0).max(left + width / 2.0);
     let above = ((inside, y - reach - height / 2.0), Anchor::Middle);
@@ -227,7 +227,7 @@ fn write_block(
     let after = ((x + reach + 2.0 + width / 2.0, y), Anchor::Start);
     let before = ((x - reach - 2.0 - width / 2.0, y), Anchor::End);
     let (near, far) = if x < layout.center.0 { (before, after) } else { (after, before) };
-    // Away from the middle, where the messages fly.
+    // Put the text on the side away from the middle, because the messages travel there.
     let is_stacked = layout.spots.iter().filter(|it| it.server && it.at.0 == x).count() > 2;
     let is_last =
         |d: Point| layout.spots.iter().all(|it| (it.at.0 - x) * d.0 + (it.at.1 - y) * d.1 < 1.0);
@@ -235,7 +235,7 @@ fn write_block(
         let is_level = |it: &&Spot| ((it.at.0 - x) * d.0 + (it.at.1 - y) * d.1).abs() < 1.0;
         layout.spots.iter().filter(is_level).count() == 1
     };
-    // In columns the words keep out of the gaps, where the flows are.
+    // In columns the text stays out of the gaps, which hold the flows.
     let is_beside = layout
         .downstream
         .map(|d| if d.1 == 0.0 { is_last(d) && !is_alone(d) } else { !is_last(d) });
@@ -249,7 +249,7 @@ fn write_block(
         _ if is_beside == Some(false) => [below, above, after, before],
         (true, _) if is_stacked => [near, far, above, below],
         (true, true) => [above, near, far, below],
-        // The clients beside a ring have their room below them.
+        // The text of a client beside a ring goes below it.
         (false, true) if x > layout.area[0] + CLIENT_COLUMN / 2.0 + 1.0 => {
             [above, near, far, below]
         }
@@ -279,7 +279,7 @@ fn write_block(
     true
 }
 
-/// Writes each message's label beside its sign, if there is room.
+/// Writes each message's label beside its symbol, if there is room.
 pub(super) fn message_labels(ink: &mut Ink, view: &StageView, diagram: &Diagram, layout: &Layout) {
     if diagram.messages.is_empty() || !layout.shows_messages {
         return;

@@ -23,7 +23,7 @@ pub(super) const PHONE_MARGIN: f64 = 14.0;
 /// More panels than this are not drawn.
 const PANELS_MAX: usize = 6;
 
-/// The size that a shape has when the room is not known.
+/// The default size for a shape, used when the room is not known.
 pub(crate) fn usual_size(shape: Shape) -> Size {
     if shape == Shape::Wide { WIDE } else { PHONE }
 }
@@ -53,29 +53,30 @@ pub(super) fn is_roomy(size: Size) -> bool {
     size.width >= WIDE_MIN && size.height >= WIDE_HEIGHT_MIN
 }
 
-/// A width that suits the usual wide stage, adapted to one of another size.
+/// Scales a width that was chosen for the default wide stage to a stage of another size.
 pub(super) fn adapted(width: f64, size: Size) -> f64 {
     width * (size.width / WIDE.width).clamp(0.85, 1.4)
 }
 
-/// Panels with their positions in the diagram.
+/// Panels with their indices in the diagram.
 pub(super) type Panels<'a> = Vec<(usize, &'a Panel)>;
 
 /// Where everything goes. A wide stage is one drawing. On a phone the panels have the second one.
 pub(super) struct Plan {
     pub ring: Size,
+    /// The size of the second drawing, which holds the log table or the panels.
     pub rack: Size,
     /// The nodes' area, which in a space-time view is that of the main lanes.
     pub nodes: Area,
-    /// The position of the panel that is the main view.
+    /// The index of the panel that is the main view.
     pub main: Option<usize>,
-    /// The other panels: position, drawing and area.
+    /// The other panels: index, drawing and area.
     pub panels: Vec<(usize, &'static str, Area)>,
     pub legend: Option<Area>,
     pub nodes_form: Form,
 }
 
-/// How the nodes stand in their area.
+/// How the nodes are arranged in their area.
 pub(super) enum Form {
     /// As the diagram's arrangement says.
     Usual,
@@ -85,7 +86,7 @@ pub(super) enum Form {
     Small,
 }
 
-/// A panel's least and comfortable height, with its heading.
+/// A panel's minimum and preferred height, including its heading.
 pub(super) fn height(panel: &Panel, width: f64) -> (f64, f64) {
     let (least, wanted) = match panel {
         Panel::Table(table) => table::height(table, width),
@@ -102,13 +103,13 @@ pub(super) fn height(panel: &Panel, width: f64) -> (f64, f64) {
     (least + HEADING, wanted + HEADING)
 }
 
-/// The least and comfortable height of panels in a stack.
+/// The minimum and preferred height of panels in a stack.
 pub(super) fn stack_height(panels: &[(usize, &Panel)], width: f64) -> (f64, f64) {
     let heights = panels.iter().map(|(_, panel)| height(panel, width));
     heights.fold((0.0, 0.0), |sum, (least, wanted)| (sum.0 + least + GAP, sum.1 + wanted + GAP))
 }
 
-/// Stacks panels in an area. If it is too low, all give up the same share of their slack.
+/// Stacks panels in an area. If it is too short, all shrink by the same fraction of their slack.
 pub(super) fn stack(
     panels: &[(usize, &Panel)],
     [left, mut top, right, bottom]: Area,
@@ -153,8 +154,8 @@ impl Plan {
             return Plan { nodes_form: Form::Columns { columns, is_upright }, ..plan };
         }
         let ring = panels.iter().position(|(_, panel)| matches!(panel, Panel::KeyRing(_)));
-        if let Some(place) = ring.filter(|_| diagram.arrangement == Arrangement::KeyRing) {
-            let (ring, _) = panels.remove(place);
+        if let Some(index) = ring.filter(|_| diagram.arrangement == Arrangement::KeyRing) {
+            let (ring, _) = panels.remove(index);
             // Flows need the clients in a row of their own.
             let fits =
                 columns.len() == 2 && columns.iter().all(|it| it.len() <= columns::COLUMN_MAX);
@@ -197,7 +198,7 @@ impl Plan {
         // Client lanes need height, which leaves no room for a row of panels below them.
         let is_low = nodes <= 3 || (nodes <= 5 && nodes == servers);
         if main.is_some() && is_low && below.is_empty() && (1..=2).contains(&side.len()) {
-            // Few lanes want the whole width, so the other panels go below them in a row.
+            // A few lanes need width more than height, so the other panels go below them in a row.
             split = floor - 144.0 - extra.max(0.0) / 2.0;
             let width = (right - left + WIDE_MARGIN) / side.len() as f64;
             for (column, (position, _)) in side.iter().enumerate() {
@@ -250,11 +251,11 @@ impl Plan {
         plan
     }
 
-    /// A phone's stage whose nodes have this height.
+    /// The plan for a phone, given the height of the nodes' area.
     pub fn phone_with(size: Size, height: f64, panels: &[(usize, &Panel)]) -> Plan {
         let (left, right) = (PHONE_MARGIN, size.width - PHONE_MARGIN);
         let (least, wanted) = stack_height(panels, right - left);
-        // Taller than the screen, the panels scroll. Round up, so that the size rarely changes.
+        // Panels that are taller than the screen scroll. Round up, so that the size rarely changes.
         let needed = libm::ceil((least + (wanted - least) / 2.0) / 40.0) * 40.0;
         let rack = if least <= size.height - height { size.height - height } else { needed };
         let placed = stack(panels, [left, GAP, right, rack]);

@@ -12,14 +12,14 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Diagram, Fill, Plot, Series, offset_text};
 
-/// A higher plot has a grid line half-way to its extremes.
+/// A plot taller than this has a grid line halfway to each extreme.
 const HIGH: f64 = 160.0;
 
 fn value_text(plot: &Plot, value: i64) -> String {
     if plot.is_duration { offset_text(value) } else { value.to_string() }
 }
 
-/// The room that a plot wants before its axis for values, and after it for the lines' names.
+/// The margins that a plot needs: before its axis for values, and after it for the lines' names.
 pub(super) fn margins(plot: &Plot, width: f64) -> (f64, f64) {
     let samples = plot.series.iter().flat_map(|it| &it.samples).map(|(_, value)| *value);
     let values = samples.chain(plot.rules.iter().map(|(value, _)| *value));
@@ -30,7 +30,7 @@ pub(super) fn margins(plot: &Plot, width: f64) -> (f64, f64) {
     (scale + 8.0, axis::stepped(names).min(width * 0.4) + 10.0)
 }
 
-/// A line's corners from a time on, where it is cut off, until now.
+/// The corners of a line, clipped to the time from `from_us` to `now_us`.
 pub(super) fn corners(series: &Series, from_us: u64, now_us: u64) -> Vec<(u64, i64)> {
     let until_now = series.samples.last().map(|&(_, value)| (now_us, value));
     let mut corners: Vec<_> = series.samples.iter().copied().chain(until_now).collect();
@@ -51,7 +51,7 @@ pub(super) fn draw(ink: &mut Ink, plot: &Plot, diagram: &Diagram, now_us: u64, a
     let samples = lines.iter().flatten();
     let values = samples.map(|(_, value)| *value).chain(plot.rules.iter().map(|(value, _)| *value));
     let (low, high) = values.fold((0, 0), |(low, high), value| (value.min(low), value.max(high)));
-    // The scale has one unit.
+    // All values on the axis use the same unit.
     let has_milliseconds = plot.is_duration && (high >= 1_000 || low <= -1_000);
     let text = |value: i64| match value.unsigned_abs() {
         1..1_000 if has_milliseconds => format!("{:+.2} ms", value as f64 / 1e3),

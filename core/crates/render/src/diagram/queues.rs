@@ -15,7 +15,7 @@ use happens_before_sim::diagram::{Chip, Queue, Queues};
 const FOOTER: f64 = 16.0;
 /// The narrowest and the widest cell of a queue.
 const CELL_WIDTHS: (f64, f64) = (6.0, 14.0);
-/// So many workers fit in a line. With more than two lines of them, they are drawn as a bar.
+/// This many workers fit in a line. With more than two lines of them, they are drawn as a bar.
 const LINE_MAX: usize = 8;
 const WORKERS_WIDTH_MAX: f64 = 80.0;
 
@@ -39,7 +39,7 @@ fn request(queue: &Queue, mut position: u64) -> Option<&Chip> {
 }
 
 pub(super) fn draw(ink: &mut Ink, queues: &Queues, [left, top, right, bottom]: Area) {
-    // Centred, the rows are level with a column of as many nodes beside them.
+    // Centre the rows, so that they line up with the column of nodes beside them.
     let over =
         |top: f64| Rows::new(queues.queues.len(), [left, top, right, bottom - FOOTER], PITCH);
     let rows = over(top + ((bottom - FOOTER - over(top).bottom()) / 2.0).max(0.0));
@@ -83,12 +83,12 @@ pub(super) fn draw(ink: &mut Ink, queues: &Queues, [left, top, right, bottom]: A
                 &count(length(queue)),
             );
         }
-        for place in 0..length(queue).div_ceil(per_cell) {
-            let Some(chip) = request(queue, place * per_cell) else { break };
-            // The last cell is as wide as it is full.
-            let share = ((length(queue) - place * per_cell) as f64 / per_cell as f64).min(1.0);
+        for index in 0..length(queue).div_ceil(per_cell) {
+            let Some(chip) = request(queue, index * per_cell) else { break };
+            // The last cell's width shows how full it is.
+            let share = ((length(queue) - index * per_cell) as f64 / per_cell as f64).min(1.0);
             let width = ((cell - 2.5) * share).max(1.0);
-            let at = (head - place as f64 * cell - 1.25 - width / 2.0, y);
+            let at = (head - index as f64 * cell - 1.25 - width / 2.0, y);
             ink.cell(chip, around(at, width, (2.0 * half - 1.0).max(1.0)), 1.5);
         }
         self::workers(
@@ -137,9 +137,9 @@ fn workers(ink: &mut Ink, workers: &[Option<Chip>], area: Area) {
     let per_line = workers.len().div_ceil(lines.max(1));
     let pitch = ((right - left) / per_line as f64).min(((bottom - top) * 0.79).max(15.0));
     let size = (pitch - 3.0).min((bottom - top) / lines as f64 - 1.0).max(1.0);
-    for (place, worker) in workers.iter().enumerate() {
-        let lift = ((place / per_line) as f64 - (lines - 1) as f64 / 2.0) * (size + 3.0);
-        let at = (left + ((place % per_line) as f64 + 0.5) * pitch, y + lift);
+    for (index, worker) in workers.iter().enumerate() {
+        let lift = ((index / per_line) as f64 - (lines - 1) as f64 / 2.0) * (size + 3.0);
+        let at = (left + ((index % per_line) as f64 + 0.5) * pitch, y + lift);
         match worker {
             Some(chip) => ink.cell(chip, around(at, size, size), size / 2.0),
             None => _ = ink.pen.circle("hb-link", at, size / 2.0),

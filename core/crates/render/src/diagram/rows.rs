@@ -1,4 +1,4 @@
-//! The rows of queues, bars and waterfalls: words at both ends, and a drawing between them.
+//! The rows of queues, bars and waterfalls: text at both ends, and a drawing between them.
 
 use super::ink::Ink;
 use super::text::{Style, shorten};
@@ -12,7 +12,7 @@ const LABELLED_PITCH: f64 = 15.0;
 /// In a panel of this width, rows and their text grow with its height.
 pub(super) const WIDE: f64 = 480.0;
 
-/// The least and the comfortable height of rows above a footer.
+/// The minimum and the preferred height of rows above a footer.
 pub(super) fn height(rows: usize, pitch: f64, footer: f64) -> (f64, f64) {
     let rows = rows.clamp(1, ROWS_MAX) as f64;
     let least = (rows * LABELLED_PITCH).min(240.0);
@@ -34,7 +34,7 @@ pub(super) struct Rows {
     top: f64,
     pub pitch: f64,
     pub count: usize,
-    /// How much larger than usual text is.
+    /// The scale of the text.
     zoom: f64,
 }
 
@@ -65,7 +65,7 @@ impl Rows {
         (self.pitch * 0.72).min(if self.zoom > 1.0 { 34.0 } else { 19.0 })
     }
 
-    /// Writes a row's words, unless those of the row above are in the way.
+    /// Writes a row's text, unless that of the row above is in the way.
     pub fn text(
         &self,
         ink: &mut Ink,

@@ -62,7 +62,7 @@ fn a_caption_can_point_at_a_node_without_a_figure() {
 }
 
 #[test]
-fn a_table_is_whole_at_its_own_width_and_grows_with_more_room() {
+fn a_table_is_complete_at_its_natural_width_and_grows_with_more_room() {
     let mut row = Row::default();
     (row.label, row.note) = ("a rather long label".into(), "and a note".into());
     row.cells = alloc::vec![alloc::vec![Chip::held("prepared"), Chip::held("commit")]; 2];
@@ -89,8 +89,8 @@ fn close_tokens_move_apart_along_the_ring() {
     let mut ink = Ink::new(area);
     key_ring::draw(&mut ink, &ring, area);
     assert_eq!(ink.chips.len(), positions.len());
-    for (place, (_, a)) in ink.chips.iter().enumerate() {
+    for (index, (_, a)) in ink.chips.iter().enumerate() {
         let apart = |b: &[f64; 4]| distance((a[0], a[1]), (b[0], b[1])) >= a[2] - a[0];
-        assert!(ink.chips[..place].iter().all(|(_, b)| apart(b)));
+        assert!(ink.chips[..index].iter().all(|(_, b)| apart(b)));
     }
 }

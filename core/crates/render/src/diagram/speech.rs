@@ -11,7 +11,7 @@ use happens_before_sim::diagram::{
     offset_text,
 };
 
-/// So many of a lane's latest intervals and events are read out.
+/// The number of a lane's latest intervals and events that are read out.
 const LATEST: usize = 4;
 const ROWS_MAX: usize = 24;
 
@@ -34,10 +34,10 @@ pub(super) fn node(node: &NodeView, look: Option<&Look>) -> String {
 }
 
 fn row(row: &Row, columns: &[String]) -> String {
-    let cell = |(place, chips): (usize, &Vec<Chip>)| {
+    let cell = |(index, chips): (usize, &Vec<Chip>)| {
         let text = joined(chips.iter().map(chip), " ");
-        let heading = columns.get(place).filter(|_| !text.is_empty()).cloned().unwrap_or_default();
-        let member = if row.quorum.contains(&(place as u16)) { "(in the quorum)" } else { "" };
+        let heading = columns.get(index).filter(|_| !text.is_empty()).cloned().unwrap_or_default();
+        let member = if row.quorum.contains(&(index as u16)) { "(in the quorum)" } else { "" };
         joined([heading, text, member.to_string()], " ")
     };
     let votes = row.votes.map(|it| format!("{} of {} needed", it.have, it.need));
@@ -147,7 +147,7 @@ pub(super) fn panel(panel: &Panel, plots_load: bool) -> String {
             let lines = plot.series.iter().filter_map(|series| {
                 let peak = series.samples.iter().map(|(_, value)| *value).max()?;
                 let text = |value| load_plot::value_text(plot, value);
-                // A name often ends with the present value.
+                // A name often ends with the current value already.
                 let has_value =
                     series.label.text.split(' ').skip(1).any(|word| word.parse::<f64>().is_ok());
                 let now = if has_value { String::new() } else { text(series.samples.last()?.1) };
@@ -168,7 +168,7 @@ pub(super) fn panel(panel: &Panel, plots_load: bool) -> String {
             .chain(latest(&lanes.bands).iter().map(span))
             .collect(),
         Panel::Graph(graph) => {
-            let name = |place: usize| graph.vertices.get(place).map_or("", |it| &it.text);
+            let name = |index: usize| graph.vertices.get(index).map_or("", |it| &it.text);
             let edges = graph.edges.iter();
             let edges = edges
                 .map(|it| format!("{} to {}: {}", name(it.from), name(it.to), chip(&it.label)));

@@ -1,4 +1,4 @@
-//! Draws a table. What does not fit is counted, never squeezed.
+//! Draws a table. Anything that does not fit is replaced by a count rather than shrunk.
 
 use super::ink::{GAP, Ink, centre, chip_width, chips_width};
 use super::text::{Style, shorten, wrap};
@@ -12,7 +12,7 @@ use happens_before_sim::diagram::{Chip, Fill, Row, Table};
 
 const HEADINGS: f64 = 18.0;
 const PITCH: (f64, f64) = (19.0, 27.0);
-/// The comfortable pitch and gap of a table with quorums, whose outlines need room of their own.
+/// The preferred pitch and gap of a table with quorums, whose outlines need extra room.
 const QUORUM_PITCH: f64 = 31.0;
 const QUORUM_GAP: f64 = 12.0;
 /// Gaps shrink no further than this to make room for a note.
@@ -33,7 +33,7 @@ struct Columns {
     cells: Vec<f64>,
     gap: f64,
     votes: f64,
-    /// How much larger than usual everything is.
+    /// The scale of the whole table.
     zoom: f64,
 }
 
@@ -45,9 +45,9 @@ impl Columns {
         let label = if label > 0.0 { label + 12.0 } else { 0.0 };
         let votes = widest(&|row| row.votes.map_or(0.0, |votes| labels::votes_width(votes) + 10.0));
         let count = rows.iter().map(|row| row.cells.len()).fold(table.columns.len(), usize::max);
-        let column = |place: usize| {
-            let heading = table.columns.get(place).map_or(0.0, |text| Style::FAINT.width(text));
-            widest(&|row| row.cells.get(place).map_or(0.0, |chips| chips_width(chips))).max(heading)
+        let column = |index: usize| {
+            let heading = table.columns.get(index).map_or(0.0, |text| Style::FAINT.width(text));
+            widest(&|row| row.cells.get(index).map_or(0.0, |chips| chips_width(chips))).max(heading)
         };
         let mut cells: Vec<f64> = (0..count).map(column).collect();
         let room = width - label - votes;
@@ -65,7 +65,7 @@ impl Columns {
         };
         let noted = rows.iter().filter(|row| !row.note.is_empty());
         let gap = noted.map(gap_for_note).filter(|gap| *gap >= TIGHT_GAP).fold(gap, f64::min);
-        // Too wide: the widest columns give way first.
+        // If the table is too wide, the widest columns shrink first.
         let room = room - gap * count.saturating_sub(1) as f64;
         let mut limit = cells.iter().copied().fold(0.0, f64::max).min(width);
         while limit > 4.0 && cells.iter().map(|cell| cell.min(limit)).sum::<f64>() > room {
@@ -75,7 +75,7 @@ impl Columns {
         Columns { label, cells, gap, votes, zoom: 1.0 }
     }
 
-    /// The columns of a table that is drawn so many times as large.
+    /// The columns of a table that is scaled by `zoom`.
     fn scaled(table: &Table, width: f64, zoom: f64) -> Columns {
         let Columns { label, cells, gap, votes, .. } = Columns::new(table, width / zoom);
         let cells = cells.into_iter().map(|cell| cell * zoom).collect();
@@ -143,7 +143,7 @@ pub(super) fn width(table: &Table) -> f64 {
     )
 }
 
-/// The least and the comfortable height below the heading.
+/// The minimum and the preferred height below the heading.
 pub(super) fn height(table: &Table, width: f64) -> (f64, f64) {
     if table.wide_rows > 0 && width > 600.0 {
         let rows = f64::from(table.wide_rows);
@@ -172,8 +172,8 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
     let pitch =
         (room / table.rows.len() as f64).clamp(PITCH.0, comfortable_pitch(table) * zoom * zoom);
     if !table.columns.is_empty() {
-        for (place, heading) in table.columns.iter().enumerate() {
-            let (start, room) = (left + columns.start(place), columns.cells[place]);
+        for (index, heading) in table.columns.iter().enumerate() {
+            let (start, room) = (left + columns.start(index), columns.cells[index]);
             // A short heading is centred over its column of chips.
             let is_centred = room < 40.0 || has_quorums(table);
             let indent =
@@ -184,12 +184,12 @@ pub(super) fn draw(ink: &mut Ink, table: &Table, [left, mut top, right, bottom]:
         top += HEADINGS;
     }
     ink.line("hb-rule", (left, top - 1.0), (right, top - 1.0));
-    for (place, row) in table.rows.iter().enumerate() {
+    for (index, row) in table.rows.iter().enumerate() {
         let (start, lines) = columns.note(row, width);
         let end = top + pitch + lines.len() as f64 * LINE;
-        let is_last = place + 1 == table.rows.len();
-        if place == ROWS_MAX || end + if is_last { 0.0 } else { LINE } > bottom + 0.5 {
-            let rest = format!("and {} more", table.rows.len() - place);
+        let is_last = index + 1 == table.rows.len();
+        if index == ROWS_MAX || end + if is_last { 0.0 } else { LINE } > bottom + 0.5 {
+            let rest = format!("and {} more", table.rows.len() - index);
             ink.text(Style::FAINT, (left, top + LINE / 2.0), Anchor::Start, &rest);
             return;
         }
@@ -229,12 +229,12 @@ fn row(ink: &mut Ink, row: &Row, columns: &Columns, [left, top, _, bottom]: Area
             ((to - from + columns.gap.min(7.0)).max(0.0), (2.0 * half + 6.0).min(bottom - top));
         ink.pen.rect(class, (left + (from + to) / 2.0, y), size, 7.0);
     }
-    for (place, (chips, &room)) in row.cells.iter().zip(&columns.cells).enumerate() {
-        let start = left + columns.start(place);
+    for (index, (chips, &room)) in row.cells.iter().zip(&columns.cells).enumerate() {
+        let start = left + columns.start(index);
         let area = [start, y - half, start + room, y + half];
-        // In a narrow column or a quorum, boxes of one width line up.
+        // In a narrow column or a quorum, give the boxes the same width so that they line up.
         let fills_cell = |chip: &Chip| {
-            room / zoom - chip_width(chip) < 16.0 || chip.text.is_empty() || is_member(place)
+            room / zoom - chip_width(chip) < 16.0 || chip.text.is_empty() || is_member(index)
         };
         match &chips[..] {
             [chip] if chip.fill != Fill::Plain && fills_cell(chip) => {

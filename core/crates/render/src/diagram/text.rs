@@ -1,4 +1,5 @@
-//! Text styles and their widths. The core cannot measure text, so it knows the page's two fonts.
+//! Text styles and their widths. This crate cannot measure text, so it estimates widths for the
+//! page's two fonts.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -13,7 +14,7 @@ const WIDTHS: [u8; 95] = [
     46, 68,
 ];
 
-/// The same for any character. An unknown one is taken to be wide.
+/// The bold width of any character. One that is not in the table is assumed to be wide.
 fn bold_width(letter: char) -> u8 {
     match letter {
         '·' | '‘' | '’' => 33,
@@ -51,7 +52,7 @@ impl Style {
         Style { colour, ..self }
     }
 
-    /// So many times as large.
+    /// This style, with its size scaled by `zoom`.
     pub const fn scaled(self, zoom: f64) -> Style {
         Style { size: self.size * zoom, ..self }
     }

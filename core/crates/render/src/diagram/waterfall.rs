@@ -29,8 +29,8 @@ pub(super) fn summary(span: &TraceSpan) -> String {
     format!("{}{comma}{}", time_text(span.to_us.saturating_sub(span.from_us)), span.chip.text)
 }
 
-/// The axis and the column of labels make room for all of `scale`, so that two waterfalls can
-/// share them.
+/// Draws a waterfall. Its axis and label column are sized for all the waterfalls in `scale`, so
+/// that they line up.
 pub(super) fn draw(ink: &mut Ink, waterfall: &Waterfall, scale: &[&Waterfall], area: Area) {
     let [left, top, right, bottom] = area;
     let rows = Rows::new(waterfall.spans.len(), [left, top, right, bottom - FOOTER], 26.0);

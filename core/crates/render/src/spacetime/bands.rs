@@ -1,5 +1,4 @@
-//! Where there are more events than can be told apart: for each lane a band as high as there are
-//! events in each px.
+//! Draws a histogram of event counts along each lane, when events are too dense to draw one by one.
 
 use super::Shape;
 use super::scene::Scene;
@@ -7,10 +6,10 @@ use crate::pen::Pen;
 use alloc::vec;
 use libm::log1p;
 
-/// Width of one step of a band, px.
+/// The width of a histogram bin, in px.
 const STEP: f64 = 2.0;
 
-/// Writes the bands of the window.
+/// Draws the histograms for the visible time range.
 pub(super) fn write(pen: &mut Pen, scene: &Scene) {
     let (first, beyond) = scene.between(scene.window.from_us, scene.to_us());
     let steps = ((scene.end() - scene.begin()) / STEP) as usize + 1;
@@ -27,7 +26,7 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
             counts[lane * steps + step] += 1;
         }
     }
-    // The busiest step has about twice what an even spread would give.
+    // The scale is logarithmic, and a bin with six times the mean count gets the full height.
     let even = (beyond - first) as f64 / steps as f64 / seen.max(1) as f64;
     let most = log1p((even * 6.0).max(4.0));
     for (lane, band) in counts.chunks(steps).enumerate() {

@@ -1,5 +1,5 @@
-//! The diagram as SVG: what `web/player/spacetime/paint.ts` paints on a canvas, in the same order
-//! and with the same measures, up to the instant and without anything chosen.
+//! Draws the diagram as SVG, up to the current time and without a selection. It matches what
+//! `web/player/spacetime/paint.ts` paints on a canvas, in the same order and at the same sizes.
 
 use super::scene::{Arrow, Scene};
 use super::{MEASURES, Shape, answers, bands, labels, lanes, number_of};
@@ -10,13 +10,13 @@ use crate::plane::{Point, direction, distance};
 use crate::process::NodeId;
 use crate::sheet::{Theme, Words, sheet};
 use crate::world::TraceEvent;
-use crate::{epoch_class, signs};
+use crate::{epoch_class, symbols};
 use alloc::string::String;
 
 const HALF_BAR: f64 = MEASURES.bar / 2.0;
 const BARS: &[Family] = &[Family::Leads, Family::Seeks];
 
-/// A picture that stands alone: the diagram under some words.
+/// A standalone SVG document with the diagram under a caption.
 pub fn document(scene: &Scene, words: &Words, theme: Theme) -> String {
     let body = Size { width: scene.window.width, height: scene.window.height };
     sheet(words, theme, body, |pen, top| {
@@ -56,8 +56,8 @@ fn draw(pen: &mut Pen, scene: &Scene) {
     lanes::names(pen, scene);
 }
 
-/// What lies between the beginning of the lanes and a place along them. An `<svg>` inside another
-/// shows nothing beyond its own edge, and needs no name that a second picture could have, too.
+/// Clips what `write` draws to the lanes, from their start to x = `to`. It uses a nested `<svg>`,
+/// because a `<clipPath>` needs an id, which could clash with another picture on the page.
 fn clipped(pen: &mut Pen, scene: &Scene, to: f64, write: impl FnOnce(&mut Pen)) {
     let (x, y) = (scene.begin(), scene.top());
     let (width, height) = (to - x, scene.bottom() - y);
@@ -71,23 +71,23 @@ fn clipped(pen: &mut Pen, scene: &Scene, to: f64, write: impl FnOnce(&mut Pen)) 
     pen.raw("</svg>");
 }
 
-/// The class that carries the colours of an epoch; without one it is ink.
+/// The CSS class for an epoch's colours, or for the text colour if there is no epoch.
 pub(super) fn ink_or_epoch(epoch: u64) -> &'static str {
     if epoch == 0 { "hb-ei" } else { epoch_class(epoch) }
 }
 
 // ---- Messages ----------------------------------------------------------------------------------
 
-fn sign_of(scene: &Scene, sent: &TraceEvent) -> Option<Symbol> {
+fn symbol_of(scene: &Scene, sent: &TraceEvent) -> Option<Symbol> {
     scene.declaration.messages.get(usize::from(sent.sub)).map(|kind| kind.sign)
 }
 
 fn arrows(pen: &mut Pen, scene: &Scene) {
     let arrows = scene.arrows();
-    let signed = (arrows.len() as u64) < u64::from(MEASURES.signs_under);
+    let has_symbols = (arrows.len() as u64) < u64::from(MEASURES.signs_under);
     for arrow in &arrows {
         let sent = &scene.events[arrow.send];
-        let Some(sign) = sign_of(scene, sent) else { continue };
+        let Some(symbol) = symbol_of(scene, sent) else { continue };
         let place = |node: NodeId| scene.across(scene.lane_of(node.index()));
         let from = (scene.along(sent.time_us), place(sent.node));
         let to = (scene.along(arrow.until_us), place(sent.peer));
@@ -95,27 +95,34 @@ fn arrows(pen: &mut Pen, scene: &Scene) {
             continue;
         }
         pen.raw("<g class=\"").raw(ink_or_epoch(u64::from(sent.a))).raw("\">");
-        line(pen, scene, arrow, (sign, signed), (from, to));
-        if signed && sign != Symbol::Pulse {
+        line(pen, scene, arrow, (symbol, has_symbols), (from, to));
+        if has_symbols && symbol != Symbol::Pulse {
             let at = (
                 from.0 + (to.0 - from.0) * MEASURES.sign_at,
                 from.1 + (to.1 - from.1) * MEASURES.sign_at,
             );
             let number = u64::from(number_of(sent, scene.declaration));
-            let long = number > 9 && signs::signs()[sign as usize].number != signs::Paint::None;
-            signs::write(pen, sign as usize, at, if long { 0.92 } else { MEASURES.sign }, number);
+            let long =
+                number > 9 && symbols::signs()[symbol as usize].number != symbols::Paint::None;
+            symbols::write(
+                pen,
+                symbol as usize,
+                at,
+                if long { 0.92 } else { MEASURES.sign },
+                number,
+            );
         }
         pen.raw("</g>");
     }
 }
 
-/// A line that ends a little before its lane, and its head, or a cross when the message is lost.
-/// Among many it is thin: that is easier to read, and a third of the work.
+/// Draws a message's line, ending just before the receiver's lane in an arrowhead, or in a cross if
+/// it is lost. When there are many, the lines are thin, which is clearer and faster to paint.
 fn line(
     pen: &mut Pen,
     scene: &Scene,
     arrow: &Arrow,
-    (sign, signed): (Symbol, bool),
+    (symbol, has_symbols): (Symbol, bool),
     (from, to): (Point, Point),
 ) {
     let sent = &scene.events[arrow.send];
@@ -128,16 +135,16 @@ fn line(
         let share = (1.0 - short / across.abs().max(1.0)).max(0.0);
         (from.0 + (to.0 - from.0) * share, from.1 + across * share)
     };
-    let kind = match (sign, signed) {
+    let kind = match (symbol, has_symbols) {
         (Symbol::Pulse, _) => "hb-sent hb-pulse",
-        (_, true) if answers(sign) => "hb-sent hb-answer",
+        (_, true) if answers(symbol) => "hb-sent hb-answer",
         (_, true) => "hb-sent",
-        (_, false) if answers(sign) => "hb-sent hb-answer hb-many",
+        (_, false) if answers(symbol) => "hb-sent hb-answer hb-many",
         (_, false) => "hb-sent hb-many",
     };
     pen.open("path", kind).raw(" d=\"").stroke(from, tip).raw("\"/>");
     if arrow.lost {
-        signs::write(pen, signs::LOST, tip, 0.8, 0);
+        symbols::write(pen, symbols::LOST, tip, 0.8, 0);
         return;
     }
     let (ux, uy) = direction(from, tip);
@@ -164,7 +171,7 @@ fn events(pen: &mut Pen, scene: &Scene) {
         let bar = scene.is_bar(node, event.time_us, &[Family::Leads]);
         let epoch = scene.epoch_at(node, event.time_us);
         let at = (scene.along(event.time_us), scene.across(lane));
-        // On a bar an event is seen against the bar.
+        // An event on a leader's bar needs a colour that contrasts with the bar.
         let colour = match (bar, epoch) {
             (true, _) => "hb-fo",
             (false, 0) => "hb-f2",
@@ -194,7 +201,7 @@ fn dot(pen: &mut Pen, shape: Shape, (x, y): Point, bar: bool, (epoch, colour): (
     pen.attribute("r", if bar { 2.2 } else { MEASURES.dot }).raw("/>");
 }
 
-/// Around the event that violates a check.
+/// Draws red rings around the event that violates a check.
 fn rings(pen: &mut Pen, scene: &Scene) {
     let Some((time_us, event)) = scene.violation else { return };
     let Some(event) = scene.events.get(event as usize) else { return };
@@ -208,15 +215,15 @@ fn rings(pen: &mut Pen, scene: &Scene) {
     }
 }
 
-/// Words in the colour of the stage's ground first, so that lines do not cross them.
+/// Draws text with a halo in the background colour, so that lines do not cross it.
 pub(super) fn words(pen: &mut Pen, class: &str, at: Point, size: f64, text: &str) {
     pen.raw("<text class=\"hb-halo hb-near ").raw(class).raw("\"").attribute("x", at.0);
-    // The canvas sets its words by their middle.
+    // The canvas centres text vertically, so shift the baseline to match.
     pen.attribute("y", at.1 + size * 0.35).attribute("font-size", size).raw(">");
     pen.text(text).raw("</text>");
 }
 
-/// The same in the middle of a place.
+/// Draws text centred on a point, without a halo.
 pub(super) fn middle(pen: &mut Pen, class: &str, at: Point, size: f64, text: &str) {
     pen.label(class, (at.0, at.1 + size * 0.35), size, Anchor::Middle, text);
 }

@@ -1,5 +1,5 @@
-//! Words beside events, where there is room: what the protocol marks, the new number where a lane
-//! changes its epoch, what a client asked. A label that would lie on another is left out.
+//! Labels for protocol events, epoch changes and client requests. A label that would overlap
+//! another is left out.
 
 use super::draw::{ink_or_epoch, words};
 use super::scene::Scene;
@@ -12,29 +12,29 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// Px over and under a lane.
+/// The offsets of labels above and below a lane, in px.
 const OVER: f64 = 22.0;
 const UNDER: f64 = 16.0;
 const HEIGHT: f64 = 15.0;
 
-/// A label that wants a place; the lowest rank gets it first.
+/// A candidate label. Those with the lowest rank are placed first.
 struct Label {
     text: String,
     x: f64,
     y: f64,
     wide: f64,
     rank: u64,
-    /// Of the epoch whose number it is; 0 for words.
+    /// The epoch, if the label is an epoch number, or else 0.
     epoch: u64,
 }
 
-/// Writes those that have room.
+/// Draws the labels that fit.
 pub(super) fn write(pen: &mut Pen, scene: &Scene) {
     let mut wanted = Vec::new();
     let (first, beyond) = scene.between(scene.window.from_us, scene.to_us());
     let lanes = scene.lanes().count();
     for event in &scene.events[first..beyond] {
-        let Some((rank, text)) = said(scene, event) else { continue };
+        let Some((rank, text)) = label_of(scene, event) else { continue };
         let lane = scene.lane_of(event.node.index());
         if text.is_empty() || lane >= lanes {
             continue;
@@ -67,8 +67,8 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
     }
 }
 
-/// What an event says, and how much it matters.
-fn said(scene: &Scene, event: &TraceEvent) -> Option<(u64, String)> {
+/// The rank and text of an event's label, if it has one.
+fn label_of(scene: &Scene, event: &TraceEvent) -> Option<(u64, String)> {
     match scene.shape(event) {
         Shape::Violated => Some((0, "violated".into())),
         Shape::Mark | Shape::Commit => {
@@ -87,7 +87,7 @@ fn said(scene: &Scene, event: &TraceEvent) -> Option<(u64, String)> {
     }
 }
 
-/// The new number where a lane changes its epoch.
+/// Adds a label with the new epoch number wherever a node's epoch changes.
 fn epochs(scene: &Scene, wanted: &mut Vec<Label>) {
     for (lane, node) in scene.lanes() {
         let spans = &scene.spans[node];

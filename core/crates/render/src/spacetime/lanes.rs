@@ -1,5 +1,5 @@
-//! The lanes of the diagram and what lies under and over all of them: times, partitions, cuts, the
-//! playhead, names.
+//! Draws the diagram's lanes, its background (time axis and partitions) and its overlays (snapshot
+//! cuts, the playhead and the node names).
 
 use super::MEASURES;
 use super::draw::{ink_or_epoch, middle, words};
@@ -14,14 +14,14 @@ use alloc::format;
 use alloc::string::String;
 use happens_before_primitives::order::CompactSort;
 
-/// Changes nearer to each other than this cannot be told apart and are not drawn.
+/// A span that ends less than this many px after the last one drawn is skipped.
 const FINEST: f64 = 0.3;
-/// Ticks stand at least so far apart.
+/// The minimum distance between ticks, in px.
 const TICKS: f64 = 96.0;
 
-// ---- Ground ------------------------------------------------------------------------------------
+// ---- Background ----------------------------------------------------------------------------
 
-/// A round step of time, µs.
+/// The interval between ticks in µs: 1, 2 or 5 times a power of ten.
 fn tick_step(us_per_px: f64) -> u64 {
     let least = us_per_px * TICKS;
     let mut decade = 1;
@@ -35,7 +35,7 @@ fn tick_step(us_per_px: f64) -> u64 {
     }
 }
 
-/// "0.65 s", in as many digits as steps of so many µs have.
+/// Formats a time such as "0.65 s", with enough decimals for ticks that are `step` µs apart.
 fn time_text(time_us: u64, step: u64) -> String {
     let mut digits = 0;
     let mut unit = 1_000_000;
@@ -49,12 +49,12 @@ fn time_text(time_us: u64, step: u64) -> String {
     }
 }
 
-/// Times, and a hairline at each.
+/// Draws the time labels, each with a vertical grid line.
 pub(super) fn ticks(pen: &mut Pen, scene: &Scene) {
     let step = tick_step(scene.window.us_per_px);
     let mut time_us = (scene.window.from_us.max(0.0) as u64).div_ceil(step) * step;
     while time_us as f64 <= scene.to_us() {
-        // On whole px a hairline is one px wide.
+        // Align to a pixel centre, so that the line is exactly one px wide.
         let x = (scene.along(time_us) + 0.5) as u64 as f64 + 0.5;
         let mut line = Pen::default();
         line.stroke((x, scene.top() + 6.0), (x, scene.bottom()));
@@ -67,7 +67,7 @@ pub(super) fn ticks(pen: &mut Pen, scene: &Scene) {
     }
 }
 
-/// What has not been played: dotted.
+/// Draws the lanes as dotted lines after the current time.
 pub(super) fn ahead(pen: &mut Pen, scene: &Scene, now: f64) {
     let mut line = Pen::default();
     for (lane, _) in scene.lanes() {
@@ -77,7 +77,7 @@ pub(super) fn ahead(pen: &mut Pen, scene: &Scene, now: f64) {
     pen.path("hb-ahead hb-butt", &line.out);
 }
 
-/// Where a lane is empty from the beginning, since when.
+/// Writes "down since …" in the lane of each node that is already down when the window begins.
 pub(super) fn down(pen: &mut Pen, scene: &Scene) {
     for (lane, node) in scene.lanes() {
         let from_us = scene.window.from_us.max(0.0) as u64;
@@ -93,7 +93,7 @@ pub(super) fn down(pen: &mut Pen, scene: &Scene) {
 /// A rectangle: left, top, width, height.
 type Area = [f64; 4];
 
-/// Lines at 45° in an area, so many px apart; `back` leans the other way.
+/// Hatches an area with lines at 45°, `gap` px apart. `back` draws them along the other diagonal.
 fn hatch(pen: &mut Pen, class: &str, [left, top, width, height]: Area, gap: f64, back: bool) {
     if width <= 0.0 || height <= 0.0 {
         return;
@@ -117,7 +117,7 @@ fn hatch(pen: &mut Pen, class: &str, [left, top, width, height]: Area, gap: f64,
     pen.open("path", class).raw(" stroke-width=\"1\" d=\"").raw(&line.out).raw("\"/>");
 }
 
-/// Stretches in which the network was in parts.
+/// Hatches the periods in which the network was partitioned.
 pub(super) fn partitions(pen: &mut Pen, scene: &Scene) {
     let pitch = scene.pitch();
     let top = scene.across(0) - pitch * 0.4;
@@ -131,14 +131,14 @@ pub(super) fn partitions(pen: &mut Pen, scene: &Scene) {
 
 // ---- Lanes -------------------------------------------------------------------------------------
 
-/// All lanes up to the instant, with what is wrong in them.
+/// Draws all lanes and their faults up to the current time.
 pub(super) fn write(pen: &mut Pen, scene: &Scene) {
     for (lane, node) in scene.lanes() {
         let y = scene.across(lane);
         if node >= scene.clients_from {
             client(pen, scene, node, y);
         }
-        one(pen, scene, &scene.spans[node], y);
+        node_lane(pen, scene, &scene.spans[node], y);
     }
     for trouble in &scene.troubles {
         let lane = scene.lane_of(trouble.node.index());
@@ -147,9 +147,9 @@ pub(super) fn write(pen: &mut Pen, scene: &Scene) {
 }
 
 /// One node's lane.
-fn one(pen: &mut Pen, scene: &Scene, spans: &[Span], y: f64) {
+fn node_lane(pen: &mut Pen, scene: &Scene, spans: &[Span], y: f64) {
     let begin = scene.window.from_us.max(0.0) as u64;
-    // Those before are out of sight, but for the one in which the window begins.
+    // Skip the spans that end before the window begins.
     let first = spans.partition_point(|span| span.time_us < begin).saturating_sub(2);
     let mut painted = f64::MIN;
     for (k, span) in spans.iter().enumerate().skip(first) {
@@ -183,7 +183,7 @@ fn write_span(pen: &mut Pen, span: &Span, (from, to): (f64, f64), y: f64, bar: f
     if span.status == Status::Down || to <= from {
         return;
     }
-    // Far beyond the edge a dash or a corner is seen by nobody, and numbers stay short.
+    // Cut off the invisible part far to the left, which keeps the coordinates short.
     let from = from.max(-60.0);
     let middle = ((from + to) / 2.0, y);
     if span.status == Status::Paused {
@@ -249,7 +249,7 @@ fn client(pen: &mut Pen, scene: &Scene, node: usize, y: f64) {
     }
 }
 
-/// Over the lane what comes from outside (a clog), under it what ails the node.
+/// Draws a fault: a clog above the lane, a suspension across it, and any other fault below it.
 fn write_trouble(pen: &mut Pen, scene: &Scene, trouble: &Trouble, y: f64) {
     let from = scene.along(trouble.from_us);
     let to = scene.along(trouble.to_us.unwrap_or(scene.now_us).min(scene.now_us));
@@ -275,9 +275,9 @@ fn write_trouble(pen: &mut Pen, scene: &Scene, trouble: &Trouble, y: f64) {
     }
 }
 
-// ---- Over all of them --------------------------------------------------------------------------
+// ---- Overlays ------------------------------------------------------------------------------
 
-/// Cuts: a line from node to node through their recording events.
+/// Draws each snapshot's cut as a line through the events at which the nodes recorded their state.
 pub(super) fn cuts(pen: &mut Pen, scene: &Scene) {
     let half = scene.pitch() * 0.42;
     for cut in &scene.cuts {
@@ -310,7 +310,7 @@ pub(super) fn cuts(pen: &mut Pen, scene: &Scene) {
     }
 }
 
-/// The instant.
+/// Draws a vertical line at the current time. It is red after a violation.
 pub(super) fn playhead(pen: &mut Pen, scene: &Scene) {
     let x = scene.along(scene.now_us);
     if x < scene.begin() - 1.0 || x > scene.end() + 1.0 {
@@ -325,7 +325,7 @@ pub(super) fn playhead(pen: &mut Pen, scene: &Scene) {
     pen.path(stroke, &line.out).circle(fill, (x, top), 6.0);
 }
 
-/// Who has which lane.
+/// Labels the lanes with their nodes' names, skipping some if the lanes are too close.
 pub(super) fn names(pen: &mut Pen, scene: &Scene) {
     let every = ((15.0 / scene.pitch()) as usize).max(1);
     for (lane, node) in scene.lanes().step_by(every) {

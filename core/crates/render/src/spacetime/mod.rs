@@ -1,7 +1,7 @@
-//! The space-time diagram: what of a run is drawn in it, event by event, and its measures. The
-//! page packs these records into columns and paints them on a canvas; `document` draws the same
-//! as a picture that stands alone. Reads only the trace and the declaration; which event happened
-//! before which stands elsewhere.
+//! The space-time diagram: how each event of a run is drawn, and at what size.
+//!
+//! The page packs these records into columns and paints them on a canvas. `document` draws the same
+//! diagram as a standalone SVG file. This module does not compute the happens-before relation.
 
 mod bands;
 mod draw;
@@ -20,13 +20,13 @@ use crate::declare::{Declaration, Field, Symbol};
 use crate::world::{NO_NODE, TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 
-/// The measures of the diagram, CSS px where nothing else is said.
+/// The diagram's dimensions and thresholds. Lengths are in CSS px.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Measures {
-    /// Distance of two lanes where there is room.
+    /// The preferred distance between two lanes.
     pub pitch: f64,
-    /// And at least.
+    /// The minimum distance between two lanes.
     pub least_pitch: f64,
     /// Height of a leader's bar.
     pub bar: f64,
@@ -38,43 +38,43 @@ pub struct Measures {
     pub square: f64,
     /// Length of an arrowhead.
     pub head: f64,
-    /// Half its width.
+    /// Half the width of an arrowhead.
     pub half_head: f64,
-    /// An arrow ends so far before its lane.
+    /// The gap between an arrow's tip and the receiver's lane.
     pub before_lane: f64,
-    /// A lost one ends there, with a cross.
+    /// The gap between a lost message's cross and the receiver's lane.
     pub lost_before: f64,
-    /// Stroke of a message.
+    /// The stroke width of a message.
     pub stroke: f64,
-    /// Of a pulse, and of each message where there are too many for signs.
+    /// The stroke width of a heartbeat, and of all messages when there are too many for symbols.
     pub thin: f64,
-    /// Of a message in a causal past.
+    /// The stroke width of a message in an event's causal past.
     pub bold: f64,
-    /// Of one on the way from one event to another.
+    /// The stroke width of a message on the causal path between two events.
     pub path: f64,
-    /// Dash of an answer.
+    /// The length of a dash in the line of a response.
     pub dash: f64,
-    /// And the gap after it.
+    /// The gap between two dashes.
     pub dash_gap: f64,
-    /// Where on its way a message has its sign, a share.
+    /// The position of a message's symbol, as a fraction of its line.
     pub sign_at: f64,
-    /// Size of the sign, a share of that on stage.
+    /// The scale of that symbol, relative to its size on the stage.
     pub sign: f64,
-    /// Signs are drawn while fewer messages than this are to be seen.
+    /// Symbols are drawn only while fewer messages than this are visible.
     pub signs_under: u32,
-    /// Opacity of what is not in a chosen cone.
+    /// The opacity of everything outside the selected event's causal past or future.
     pub pale: f64,
     /// Opacity of a partition's hatching.
     pub band: f64,
-    /// Opacity of what is known beyond the playhead.
+    /// The opacity of events after the playhead.
     pub ahead: f64,
-    /// Above so many events for each px there are bands instead of events.
+    /// With more events per px than this, histograms replace the individual events.
     pub dense: f64,
-    /// A median flight is so wide when the diagram opens.
+    /// The width of a message with the median latency, at the initial zoom.
     pub flight: f64,
 }
 
-/// The one set of measures.
+/// The dimensions that both the SVG and the canvas use.
 pub const MEASURES: Measures = Measures {
     pitch: 64.0,
     least_pitch: 24.0,
@@ -102,45 +102,45 @@ pub const MEASURES: Measures = Measures {
     flight: 96.0,
 };
 
-/// What an event is in the diagram.
+/// How an event is drawn in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Shape {
-    /// Nothing of its own.
+    /// The event is not drawn.
     None,
     /// A dot.
     Dot,
-    /// Where a message begins.
+    /// A message is sent.
     Send,
-    /// Where a message ends.
+    /// A message is received.
     Receive,
-    /// A message ends before its lane.
+    /// A message is lost. Its arrow ends before the receiver's lane.
     Lost,
-    /// A timer runs out.
+    /// A timer fires.
     Timeout,
-    /// The protocol names what happened.
+    /// An event that the protocol reports by name.
     Mark,
-    /// The protocol says that something is decided for good.
+    /// A protocol event that marks a final decision, such as a commit.
     Commit,
     /// A client begins an operation.
     Request,
-    /// A client has its answer.
+    /// A client receives a response.
     Answer,
     /// A client stops waiting.
     GiveUp,
-    /// A fault strikes a node, or ends.
+    /// A fault of a node begins or ends.
     Fault,
     /// A check fails.
     Violated,
 }
 
-/// Words in a record.
+/// The number of 32-bit words in an event's record.
 pub const RECORD: usize = 8;
 
-/// Marks with one of these names say that something is decided for good.
+/// The names of the protocol events that mark a final decision.
 const DECISIONS: &[&str] = &["commit", "chosen", "decide", "decided"];
 
-/// What an event is.
+/// Classifies an event for drawing.
 pub fn shape_of(event: &TraceEvent, declaration: &Declaration) -> Shape {
     if event.node == NO_NODE {
         return Shape::None;
@@ -175,22 +175,22 @@ pub fn shape_of(event: &TraceEvent, declaration: &Declaration) -> Shape {
     }
 }
 
-/// An answer, whose line is dashed.
+/// Whether a symbol denotes a response, whose line is dashed.
 pub const fn answers(sign: Symbol) -> bool {
     matches!(sign, Symbol::Grant | Symbol::Refuse | Symbol::Stored | Symbol::Reply)
 }
 
-/// How the line of a message is: 0 plain, 1 dashed, 2 thin.
-const fn line_of(sign: Symbol) -> u32 {
-    match sign {
+/// The line style of a message: 0 is plain, 1 dashed and 2 thin.
+const fn line_of(symbol: Symbol) -> u32 {
+    match symbol {
         Symbol::Pulse => 2,
-        _ if answers(sign) => 1,
+        _ if answers(symbol) => 1,
         _ => 0,
     }
 }
 
-/// The number that stands beside an event: the index or the value of a mark, what is printed
-/// on a message; 0 for none.
+/// The number shown with an event: a protocol event's index or value, or a message's number. 0
+/// means none.
 fn number_of(event: &TraceEvent, declaration: &Declaration) -> u32 {
     if event.what != TraceEventKind::Mark {
         return event.b;
@@ -202,28 +202,29 @@ fn number_of(event: &TraceEvent, declaration: &Declaration) -> u32 {
     if mark.is_some_and(says) { event.b } else { 0 }
 }
 
-/// An event as the page has it: time (low, high), cause, node and peer, what it is (shape, what
-/// the protocol calls it, sign, line, each 8 bits), epoch, number, count on its link.
+/// Packs an event for the page. The words are: time (low, then high), cause, node and peer (16 bits
+/// each), type, epoch, number, and the message's count on its link. The type has 8 bits each for
+/// the shape, the protocol's kind, the symbol and the line style.
 pub fn record(event: &TraceEvent, declaration: &Declaration) -> [u32; RECORD] {
     let shape = shape_of(event, declaration);
     let carried = matches!(shape, Shape::Send | Shape::Receive | Shape::Lost);
-    // Of a lost message the kind stands at its sending.
+    // In a `Lost` event, `sub` is the cause of the loss. The message's kind is in the send event.
     let kind = declaration.messages.get(usize::from(event.sub));
-    let sign = kind.map(|kind| kind.sign).filter(|_| carried && shape != Shape::Lost);
-    let [sign, line] = sign.map_or([0, 0], |sign| [sign as u32, line_of(sign)]);
+    let symbol = kind.map(|kind| kind.sign).filter(|_| carried && shape != Shape::Lost);
+    let [symbol, line] = symbol.map_or([0, 0], |it| [it as u32, line_of(it)]);
     [
         event.time_us as u32,
         (event.time_us >> 32) as u32,
         event.cause,
         u32::from(event.node.0) | u32::from(event.peer.0) << 16,
-        shape as u32 | u32::from(event.sub) << 8 | sign << 16 | line << 24,
+        shape as u32 | u32::from(event.sub) << 8 | symbol << 16 | line << 24,
         event.a,
         number_of(event, declaration),
         event.c,
     ]
 }
 
-/// Events, packed one record after the other.
+/// Packs events into consecutive records.
 pub fn records<'a>(
     events: impl Iterator<Item = &'a TraceEvent>,
     declaration: &Declaration,

@@ -1,6 +1,5 @@
-//! What one drawing of the diagram needs to know of a run, and where on the paper a time and a
-//! lane are. Plain data; time runs right. The page has the same in `web/player/spacetime/`, for
-//! its canvas.
+//! The data for one drawing of the diagram, and the mapping from times and lanes to coordinates.
+//! Time runs to the right. The page's canvas has its own version in `web/player/spacetime/`.
 
 use super::{MEASURES, Shape, shape_of};
 use crate::declare::{Declaration, Family};
@@ -10,37 +9,37 @@ use crate::world::{NONE, TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Names stand before the lanes, px.
+/// The left margin, which holds the nodes' names, in px.
 const BEFORE: f64 = 66.0;
-/// Free space after them.
+/// The right margin.
 const AFTER: f64 = 24.0;
-/// Labels have room over the first lane.
+/// The margin above the first lane, for labels.
 const OVER: f64 = 36.0;
-/// Labels and times under the last one.
+/// The margin below the last lane, for labels and the time axis.
 const UNDER: f64 = 50.0;
-/// Height of the row of times.
+/// The height of the time axis.
 const AXIS: f64 = 24.0;
-/// The instant stands at this share of the way.
+/// The position of the current time, as a fraction of the lanes' length.
 const NOW_AT: f64 = 0.8;
-/// A diagram of its own size has at most so many lanes; the others are out of sight.
+/// `Window::before` makes room for at most this many lanes. Any others are cut off.
 const LANES_MAX: usize = 60;
 
-/// The stretch of time and the paper it is drawn on.
+/// The visible time range and the size of the drawing.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
     /// Width, px.
     pub width: f64,
     /// Height, px.
     pub height: f64,
-    /// Where the lanes begin, virtual µs; below 0 there is nothing.
+    /// The time at the start of the lanes, in virtual µs. Nothing is drawn before time 0.
     pub from_us: f64,
-    /// Virtual µs for each px.
+    /// The scale, in virtual µs per px.
     pub us_per_px: f64,
 }
 
 impl Window {
-    /// The stretch that leads to an instant, as wide as the diagram is when it opens, for so many
-    /// lanes. With `since_us` it begins there, however much that is.
+    /// A window that leads up to `now_us` and has room for `lanes` lanes. Its scale follows from
+    /// the median latency `median_us`. With `since_us`, it is instead scaled to begin at that time.
     pub fn before(now_us: u64, since_us: Option<u64>, median_us: u64, lanes: usize) -> Window {
         let width = 904.0;
         let room = width - BEFORE - AFTER;
@@ -62,36 +61,36 @@ impl Window {
     }
 }
 
-/// From this time on a node is so, until its next span.
+/// A node's state from one time until its next span begins.
 #[derive(Clone, Copy, Debug)]
 pub struct Span {
-    /// Virtual µs.
+    /// When the span begins, in virtual µs.
     pub time_us: u64,
-    /// Whether it can act.
+    /// Whether the node is up, paused or down.
     pub status: Status,
-    /// What it does.
+    /// The family of its role.
     pub family: Family,
-    /// Its epoch; 0 is none yet.
+    /// Its epoch, or 0 if it has none yet.
     pub epoch: u64,
 }
 
 /// A client's operation.
 #[derive(Clone, Debug)]
 pub struct Bar {
-    /// The client's place among the nodes.
+    /// The client's node index.
     pub node: usize,
-    /// Virtual µs.
+    /// When it was invoked, in virtual µs.
     pub invoked_us: u64,
-    /// Virtual µs; none while it is open.
+    /// When it returned, in virtual µs, or `None` while it is pending.
     pub returned_us: Option<u64>,
-    /// "put x 3"
+    /// The request as text, such as "put x 3".
     pub request: String,
 }
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Copy, Debug)]
 pub struct Flying {
-    /// The event of its sending.
+    /// The index of its send event.
     pub send: u32,
     /// When it would arrive, virtual µs.
     pub planned_us: u64,
@@ -102,43 +101,43 @@ pub struct Flying {
 pub struct CutLine {
     /// Its number.
     pub number: u64,
-    /// Places of nodes, and the events at which they recorded.
+    /// Each node's index, with the index of the event at which it recorded its state.
     pub events: Vec<(u16, u32)>,
-    /// No message goes back through it.
+    /// Whether the cut is consistent: no message is sent after it and received before it.
     pub consistent: bool,
 }
 
 /// A run up to an instant.
 pub struct Scene<'a> {
-    /// Its protocol.
+    /// The declaration of its protocol.
     pub declaration: &'a Declaration,
     /// Names of nodes, servers first.
     pub names: &'a [String],
-    /// Clients begin here; they have the first lanes.
+    /// The index of the first client in `names`. Clients get the top lanes.
     pub clients_from: usize,
-    /// All that has happened.
+    /// All events so far.
     pub events: &'a [TraceEvent],
-    /// How each node was.
+    /// Each node's history of states.
     pub spans: Vec<Vec<Span>>,
-    /// What clients asked.
+    /// The clients' operations.
     pub operations: Vec<Bar>,
-    /// Messages that have no end yet.
+    /// The messages still in flight.
     pub flying: Vec<Flying>,
-    /// What else was wrong.
+    /// Faults other than crashes, pauses and partitions.
     pub troubles: Vec<super::Trouble>,
-    /// When the network was in parts.
+    /// The start and end of each partition, in virtual µs.
     pub partitions: Vec<(u64, u64)>,
     /// Snapshots.
     pub cuts: Vec<CutLine>,
-    /// The instant, virtual µs.
+    /// The current time, in virtual µs.
     pub now_us: u64,
-    /// The first violation: when, and its event.
+    /// The time and event index of the first violation.
     pub violation: Option<(u64, u32)>,
-    /// What is drawn of it.
+    /// The part of the run that is drawn.
     pub window: Window,
 }
 
-/// A message, from its sending to its end.
+/// A message, from when it is sent until it arrives or is lost.
 pub(super) struct Arrow {
     pub send: usize,
     pub until_us: u64,
@@ -146,7 +145,7 @@ pub(super) struct Arrow {
 }
 
 impl Scene<'_> {
-    /// Where the lanes begin along the time, px.
+    /// The x at which the lanes begin.
     pub(super) fn begin(&self) -> f64 {
         BEFORE
     }
@@ -167,7 +166,7 @@ impl Scene<'_> {
         self.window.from_us + (self.end() - BEFORE) * self.window.us_per_px
     }
 
-    /// Px along the lanes.
+    /// The x of a time.
     pub(super) fn along(&self, time_us: u64) -> f64 {
         BEFORE + (time_us as f64 - self.window.from_us) / self.window.us_per_px
     }
@@ -178,12 +177,12 @@ impl Scene<'_> {
         room.clamp(MEASURES.least_pitch, MEASURES.pitch)
     }
 
-    /// Px across the lanes.
+    /// The y of a lane.
     pub(super) fn across(&self, lane: usize) -> f64 {
         OVER + lane as f64 * self.pitch()
     }
 
-    /// Nodes whose lanes are in sight, in their order.
+    /// The visible lanes from the top, as pairs of lane and node.
     pub(super) fn lanes(&self) -> impl Iterator<Item = (usize, usize)> {
         let seen = ((self.window.height - OVER) / self.pitch()) as usize + 1;
         (0..self.names.len().min(seen)).map(|lane| (lane, self.node_of(lane)))
@@ -199,19 +198,19 @@ impl Scene<'_> {
         if node >= self.clients_from { node - self.clients_from } else { node + clients }
     }
 
-    /// Places of the events between two times.
+    /// The index range of the events between two times.
     pub(super) fn between(&self, from_us: f64, to_us: f64) -> (usize, usize) {
         let before = |limit: f64| self.events.partition_point(|it| (it.time_us as f64) < limit);
         (before(from_us), before(to_us))
     }
 
-    /// Whether there are more events than can be told apart.
+    /// Whether the window has too many events to draw one by one.
     pub(super) fn is_dense(&self) -> bool {
         let (first, beyond) = self.between(self.window.from_us, self.to_us());
         (beyond - first) as f64 > MEASURES.dense * (self.end() - BEFORE)
     }
 
-    /// How a node was at a time.
+    /// A node's state at a time.
     pub(super) fn span_at(&self, node: usize, time_us: u64) -> Option<&Span> {
         let spans = self.spans.get(node)?;
         spans[..spans.partition_point(|span| span.time_us <= time_us)].last()
@@ -221,7 +220,7 @@ impl Scene<'_> {
         self.span_at(node, time_us).map_or(0, |span| span.epoch)
     }
 
-    /// Whether a node's lane is a bar at a time: messages end before it.
+    /// Whether a node's lane is drawn as a bar at a time. Arrows then end at the bar's edge.
     pub(super) fn is_bar(&self, node: usize, time_us: u64, families: &[Family]) -> bool {
         self.span_at(node, time_us)
             .is_some_and(|span| span.status != Status::Down && families.contains(&span.family))
@@ -231,7 +230,7 @@ impl Scene<'_> {
         shape_of(event, self.declaration)
     }
 
-    /// Messages under way in the window, in the order of their ends; then those without one.
+    /// The messages visible in the window, ordered by when they end, then those still in flight.
     pub(super) fn arrows(&self) -> Vec<Arrow> {
         let (first, beyond) = self.between(self.window.from_us, self.to_us());
         let mut arrows = Vec::new();

@@ -18,7 +18,7 @@ fn every_event_has_one_record_and_each_arrow_an_end() {
             let sent = &packed[record[2] as usize * RECORD..][..RECORD];
             assert_eq!(sent[4] & 0xff, Shape::Send as u32);
             if shape == Shape::Receive as u32 {
-                assert_eq!(sent[4] >> 8, record[4] >> 8, "kind, sign and line are the same");
+                assert_eq!(sent[4] >> 8, record[4] >> 8, "kind, symbol and line are the same");
             }
         }
     }

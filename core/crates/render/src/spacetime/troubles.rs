@@ -1,53 +1,54 @@
-//! What is wrong with nodes and links besides that they are paused or down, as spans in lanes.
+//! Turns the faults of nodes and links, other than pauses and crashes, into time spans for the
+//! lanes.
 
 use crate::process::NodeId;
 use crate::world::{TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 
-/// A kind of trouble, by the sign that a lane has for it.
+/// A kind of fault. Each is drawn differently in a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub enum Ailment {
-    /// A machine stands with its clocks.
+    /// The machine is suspended, and its clocks are stopped.
     Stands,
-    /// Handling takes longer.
+    /// The node handles events slowly.
     Slow,
-    /// Its clock is not right.
+    /// Its clock drifts, or has been stepped or slewed.
     Clock,
-    /// Its disk is not.
+    /// Its disk is faulty.
     Disk,
-    /// What comes from a peer waits.
+    /// Messages from a peer are held up in a clogged link.
     Clogged,
 }
 
-/// The disk's code for "all is well again".
-const SOUND: u8 = 6;
-/// The disk's code for a record that rots: that has no end.
-const ROTS: u8 = 5;
+/// The code of the disk event that repairs the disk.
+const DISK_REPAIR: u8 = 6;
+/// The code of the disk event that corrupts a record (bit rot). A repair does not undo it.
+const DISK_ROT: u8 = 5;
 
-/// From one time to another something is wrong in a lane.
+/// A fault in one lane, with its start and end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble {
-    /// What.
+    /// The kind of fault.
     pub kind: Ailment,
-    /// Which of its kind: a disk can have several things, a node several peers.
+    /// Distinguishes faults of one kind: the code of a disk fault, or the sender on a clogged link.
     pub which: u16,
-    /// In whose lane.
+    /// The node in whose lane it is drawn.
     pub node: NodeId,
-    /// Virtual µs.
+    /// When it began, in virtual µs.
     pub from_us: u64,
-    /// Virtual µs; none while it lasts.
+    /// When it ended, in virtual µs, or `None` while it lasts.
     pub to_us: Option<u64>,
 }
 
 impl Trouble {
-    /// It happened once and stays: its sign is short.
+    /// Whether this is bit rot, which never ends and is drawn as a short mark.
     pub(super) fn is_rot(&self) -> bool {
-        self.kind == Ailment::Disk && self.which == u16::from(ROTS)
+        self.kind == Ailment::Disk && self.which == u16::from(DISK_ROT)
     }
 }
 
-/// What of a node or link an event makes better or worse, and whether that begins with it.
+/// The kind of fault that an event affects, and whether the event starts it rather than ends it.
 pub fn ailment(event: &TraceEvent) -> (Ailment, bool) {
     match event.what {
         TraceEventKind::Suspend => (Ailment::Stands, true),
@@ -60,26 +61,27 @@ pub fn ailment(event: &TraceEvent) -> (Ailment, bool) {
     }
 }
 
-/// Spans out of the events that begin or end something.
+/// Pairs the events that start and end faults into spans.
 pub fn troubles<'a>(events: impl Iterator<Item = &'a TraceEvent>) -> Vec<Trouble> {
     let mut all: Vec<Trouble> = Vec::new();
     for event in events {
         let (kind, begins) = ailment(event);
-        // A clog is seen where messages fail to come.
+        // A clog is drawn in the receiver's lane.
         let (node, which) = match kind {
             Ailment::Clogged => (event.peer, event.node.0),
             Ailment::Disk => (event.node, u16::from(event.sub)),
             _ => (event.node, 0),
         };
-        let sound = kind == Ailment::Disk && event.sub == SOUND;
+        let is_repair = kind == Ailment::Disk && event.sub == DISK_REPAIR;
         let same = |open: &&mut Trouble| {
-            let one = if sound { open.which < u16::from(ROTS) } else { open.which == which };
+            let one =
+                if is_repair { open.which < u16::from(DISK_ROT) } else { open.which == which };
             open.to_us.is_none() && open.kind == kind && open.node == node && one
         };
         for open in all.iter_mut().filter(same) {
             open.to_us = Some(event.time_us);
         }
-        if begins && !sound {
+        if begins && !is_repair {
             all.push(Trouble { kind, which, node, from_us: event.time_us, to_us: None });
         }
     }

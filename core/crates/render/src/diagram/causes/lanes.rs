@@ -9,18 +9,18 @@ use crate::diagram::text::{Style, shorten};
 use crate::pen::Anchor;
 use crate::place::Area;
 use crate::plane::{Point, direction, distance, moved, right_of};
-use crate::signs;
+use crate::symbols;
 use crate::view::StageView;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{CauseArrow, CauseSpan, Fill};
 
-/// More than this many of either can only come from a damaged file.
+/// The most spans or messages that are drawn. Only a damaged file has more.
 const MARKS_MAX: usize = 16;
 const SPAN_THICKNESS: f64 = 20.0;
-/// A message that is sent and received between the same two steps still leans by this much.
+/// The slant of a message that is sent and received between the same two steps, in px.
 const LEAN: f64 = 16.0;
 
-/// A text that wants one of these centres.
+/// A label's text, style and candidate centres.
 type Label<'a> = (&'a str, Style, Vec<Point>);
 
 impl CausePanel<'_> {
@@ -30,7 +30,7 @@ impl CausePanel<'_> {
         Some(self.field[1 - self.axis] + (position as f64 + 0.5) * self.pitch)
     }
 
-    /// The coordinate of a place.
+    /// The coordinate of a position along the lanes: 2k + 1 is at step k, and 2k is just before it.
     pub(super) fn along(&self, place: u8) -> f64 {
         let (axis, step) = (self.axis, usize::from(place / 2));
         match self.steps.get(step) {
@@ -134,7 +134,7 @@ impl CausePanel<'_> {
         ink.taken.push(around(path.end(), 14.0, 14.0));
         if arrow.is_lost {
             ink.pen.open("g", "hb-ei").raw(">");
-            signs::write(&mut ink.pen, signs::LOST, path.end(), 1.0, 0);
+            symbols::write(&mut ink.pen, symbols::LOST, path.end(), 1.0, 0);
             ink.pen.raw("</g>");
         }
         let style = Style::MONO.coloured("hb-f2");

@@ -29,13 +29,13 @@ const HINT: &str = "Choose a step to go there.";
 const STEPS_MAX: usize = 8;
 const LANES_MAX: usize = 8;
 const HEADING: f64 = 32.0;
-/// If the lanes run downwards, their names take turns on up to this many lines.
+/// If the lanes run downwards, their names are staggered over up to this many lines.
 const NAME_LINES_MAX: f64 = 4.0;
 const NAME_LINE: f64 = 15.0;
 /// Steps that are side by side need at least this width each.
 const COLUMN_MIN: f64 = 150.0;
 pub(super) const BADGE_RADIUS: f64 = 10.0;
-/// From the left of a step's badge to its sentence, and around both.
+/// The indent of a step's sentence from the left edge of its badge.
 const INDENT: f64 = 26.0;
 const PADDING: f64 = 6.0;
 const SPACING_MAX: f64 = 44.0;
@@ -53,7 +53,7 @@ pub(crate) struct CausePanel<'a> {
     /// The distance between two lanes.
     pitch: f64,
     name_lines: usize,
-    /// Each step's area and words.
+    /// Each step's area and text.
     steps: Vec<(Area, Words)>,
 }
 
@@ -72,7 +72,9 @@ fn words_of(step: &CauseStep, is_violation: bool, width: f64) -> Words {
 /// A step's number in a disc. The violation has a cross instead, so that it does not rely on colour.
 pub(super) fn badge(ink: &mut Ink, at: Point, number: Option<usize>) {
     ink.pen.circle("hb-fs", at, BADGE_RADIUS + 1.5);
-    let Some(number) = number else { return super::figure::violation_sign(ink, at, BADGE_RADIUS) };
+    let Some(number) = number else {
+        return super::figure::violation_symbol(ink, at, BADGE_RADIUS);
+    };
     ink.pen.circle("hb-fi", at, BADGE_RADIUS);
     ink.write(Style::SMALL_BOLD.coloured("hb-fs"), at, Anchor::Middle, &number.to_string());
 }
@@ -107,12 +109,12 @@ pub(crate) fn describe(causes: &Causes) -> String {
 }
 
 impl<'a> CausePanel<'a> {
-    /// The panel at its least height.
+    /// The panel at its minimum height.
     pub fn new(causes: &'a Causes, width: f64) -> CausePanel<'a> {
         CausePanel::spaced(causes, width, 0.0)
     }
 
-    /// The same, with its steps further apart if they run downwards and there is room for that.
+    /// Like `new`, but spreads out vertical steps if the room is tall enough.
     pub fn within(causes: &'a Causes, room: Size) -> CausePanel<'a> {
         let least = CausePanel::new(causes, room.width);
         let spare = (room.height - least.size.height) / least.steps.len().max(1) as f64;
@@ -166,7 +168,7 @@ impl<'a> CausePanel<'a> {
         }
     }
 
-    /// The panel and then each step, with the panel's upper left corner at `origin`.
+    /// The groups of the panel and of each step, with the panel's upper left corner at `origin`.
     pub fn groups(
         &self,
         drawing: &'static str,

@@ -1,4 +1,4 @@
-//! Divides a room between the lead figure and "How it happened".
+//! Divides the available room between the main figure (the lead) and the "How it happened" panel.
 
 use super::CausePanel;
 use crate::diagram::figure::{Scene, Setting};
@@ -8,13 +8,13 @@ use crate::view::{MovedNode, StageView};
 use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
 
-/// The panel's width at the right of the lead.
+/// The panel's width when it is to the right of the lead.
 const SIDE_WIDTH: f64 = 470.0;
-/// The least room that a lead can be given.
+/// The minimum size of the lead.
 const LEAD_MIN: Size = Size { width: 480.0, height: 200.0 };
 /// If the reader has to scroll, this much of the panel is in view if possible.
 const GLIMPSE: f64 = 60.0;
-/// Costs are on the scale of [`Scene::crampedness`].
+/// The cost of putting the panel beside the lead, on the scale of [`Scene::crampedness`].
 const BESIDE: f64 = 0.5;
 const SCROLLING: f64 = 7.0;
 const BROKEN: f64 = 30.0;
@@ -23,12 +23,12 @@ const BROKEN: f64 = 30.0;
 pub(crate) struct Split {
     /// The room for the lead.
     pub lead: Size,
-    /// The panel is at the right of the lead, and not below it.
+    /// Whether the panel is to the right of the lead rather than below it.
     pub is_beside: bool,
 }
 
 impl Split {
-    /// The division that cramps the lead least at the worst of these instants.
+    /// The division that shrinks the lead least in the worst of these samples.
     pub fn new(samples: &[(&StageView, &Diagram)], room: Size) -> Split {
         let below =
             |by: f64| Split { lead: Size { height: room.height - by, ..room }, is_beside: false };
@@ -63,7 +63,8 @@ impl Split {
         best.0
     }
 
-    /// The nodes that the user has moved, in thousandths of the lead instead of the whole drawing.
+    /// The positions of dragged nodes, converted from thousandths of the whole drawing to
+    /// thousandths of the lead.
     pub fn moved(self, view: &StageView, diagram: &Diagram, room: Size) -> Vec<MovedNode> {
         if view.moved.is_empty() || diagram.causes.is_empty() {
             return view.moved.clone();
@@ -88,7 +89,8 @@ impl Split {
     }
 }
 
-/// The cost of what the lead gives up in a room, and that of messages whose labels have no room.
+/// Two costs of laying out the lead in a room: lost size and detail, and message labels that do not
+/// fit.
 fn cost(view: &StageView, diagram: &Diagram, room: Size) -> (f64, f64) {
     let fits = match MapScene::new(view, diagram, room) {
         Some(map) => map.size == room && plan::is_roomy(room),

@@ -1,4 +1,4 @@
-//! Gives every measured part its place, from the root down.
+//! Positions every measured part, from the root down.
 
 use super::geometry::{Extent, extent, grown, inset, kept_inside, mid, shifted};
 use super::leaves::tag_size;
@@ -13,16 +13,16 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::Fill;
 use happens_before_sim::diagram::figure::{ElementKind, Scale, Side};
 
-/// Where a part is.
+/// The position of a part.
 #[derive(Clone, Copy, Default)]
 pub struct Place {
     pub is_shown: bool,
-    /// All of it.
+    /// The whole part, including its text.
     pub area: Area,
-    /// Its shape, without the words beside it.
+    /// Its shape, without the text beside it.
     pub core: Area,
     pub words: Area,
-    /// The cell of its container that it is in.
+    /// The cell that it occupies in its container.
     pub cell: Area,
 }
 
@@ -33,7 +33,8 @@ pub struct Arranged {
     pub places: Vec<Place>,
 }
 
-/// An area of this size in a cell. `leads` are the shares of the spare room that come before it.
+/// Aligns an area of this size in a cell. On each axis, `leads` is 0 for the start, 0.5 for the
+/// centre and 1 for the end.
 fn aligned(cell: Area, size: Extent, leads: [f64; 2]) -> Area {
     let [left, top] =
         [0, 1].map(|axis| cell[axis] + (extent(cell)[axis] - size[axis]) * leads[axis]);
@@ -48,7 +49,7 @@ impl Arranged {
         arranged
     }
 
-    /// Moves a part with all that is in it, so that its centre is as near to a point as it can be.
+    /// Moves a part and its descendants so that its centre is as near to `to` as `bounds` allows.
     pub fn move_to(&mut self, tree: &Tree, part: usize, to: Point, bounds: Area) {
         let Place { area, core, .. } = self.places[part];
         let wanted = shifted(area, (to.0 - mid(core, 0), to.1 - mid(core, 1)));
@@ -75,7 +76,8 @@ impl Arranged {
                 core = aligned(area, own.core, of_core);
                 words = aligned(area, own.words.size, of_words);
                 if element.kind == ElementKind::Switch && own.side == Side::Right {
-                    // An upright switch is in line with its neighbours if its words leave room.
+                    // Centre a vertical switch to line it up with its neighbours, if its text
+                    // leaves room.
                     let natural = extent(inset([0.0, 0.0, own.size[0], 0.0], own.margin))[0];
                     let spare = (extent(area)[0] - natural).max(0.0);
                     let by = spare.min((extent(area)[0] - own.core[0]) / 2.0);
@@ -114,7 +116,7 @@ impl Arranged {
         let (main, is_strip) = (tracks.axis, element.kind == ElementKind::Strip);
         let mut leads = [if element.is_flush { 0.0 } else { 0.5 }; 2];
         if element.kind == ElementKind::Sequence {
-            // The heads of its lanes stay where they are while it grows.
+            // Align to the start, so that the lane heads do not move as the sequence grows.
             leads[main] = 0.0;
         }
         if is_strip {
@@ -132,8 +134,8 @@ impl Arranged {
         }
         let are_peers = tree.are_peers(part, &shown);
         let is_table = !tracks.is_one_line() && element.kind != ElementKind::Sequence;
-        for (place, &child) in shown.iter().enumerate() {
-            let [x, y] = [0, 1].map(|axis| spans[axis].0[tracks.cell(place)[axis]]);
+        for (index, &child) in shown.iter().enumerate() {
+            let [x, y] = [0, 1].map(|axis| spans[axis].0[tracks.cell(index)[axis]]);
             let (cell, measure) = ([x[0], y[0], x[1], y[1]], &self.measures[child]);
             let inside = &tree.items[child].element;
             let stretches = |axis: usize| {
@@ -154,12 +156,12 @@ impl Arranged {
                 }
             };
             let size = [0, 1].map(|axis| {
-                // The branches of a tree grow alike, so that their levels line up.
+                // The branches of a tree grow by the same fraction, so that their levels line up.
                 let share = if element.is_flush && axis != main { spans[axis].1 } else { 1.0 };
                 let most = measure.size[axis] + measure.slack[axis] * share;
                 let room = extent(cell)[axis].max(measure.size[axis]);
                 let is_bounded = inside.kind == ElementKind::Cell && !is_table;
-                let track = tracks.tracks[axis][tracks.cell(place)[axis]].at(1.0);
+                let track = tracks.tracks[axis][tracks.cell(index)[axis]].at(1.0);
                 match stretches(axis) {
                     true if is_bounded => room.min(track),
                     true => room,
@@ -176,9 +178,10 @@ impl Arranged {
                 leads = node_leads(measure.side);
             }
             let mut room = cell;
-            if element.kind == ElementKind::Sequence && (1..tracks.per_line).contains(&place) {
-                // A heading stands for the whole phase, with the gap in which its arrows are.
-                room[main] = spans[main].0[place - 1][1];
+            if element.kind == ElementKind::Sequence && (1..tracks.per_line).contains(&index) {
+                // A heading spans its whole phase, including the preceding gap that holds its
+                // arrows.
+                room[main] = spans[main].0[index - 1][1];
             }
             self.place(tree, child, aligned(room, size, leads), cell);
         }
@@ -194,8 +197,8 @@ impl Arranged {
         };
         let [width, height] = self.measures[part].words.size;
         self.places[part].words = around((coordinate(0.0, 0), coordinate(0.0, 1)), width, height);
-        for (place, &child) in shown.iter().enumerate() {
-            let [x, y] = on_ring(self.level, place, shown.len());
+        for (index, &child) in shown.iter().enumerate() {
+            let [x, y] = on_ring(self.level, index, shown.len());
             let cell = around((coordinate(x, 0), coordinate(y, 1)), core[0], core[1]);
             let own = &self.measures[child];
             let is_node = tree.items[child].element.kind == ElementKind::Node;
@@ -235,7 +238,7 @@ impl Arranged {
     }
 }
 
-/// Aligns round nodes by their circles, whatever words they have.
+/// The alignment that lines up round nodes by their circles, regardless of their text.
 fn node_leads(side: Side) -> [f64; 2] {
     match side {
         Side::Right => [0.0, 0.5],

@@ -14,7 +14,7 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::figure::Connector;
 use happens_before_sim::diagram::{Chip, Fill};
 
-/// More arrows than this are not drawn, and beyond the first few they are straight.
+/// The most arrows that are drawn. After the first `ROUTED_MAX`, they are simply straight.
 pub const ARROWS_MAX: usize = 240;
 const ROUTED_MAX: usize = 48;
 const BEND_RADIUS: f64 = 14.0;
@@ -29,7 +29,7 @@ pub struct Arrow<'a> {
 #[derive(Clone, Copy)]
 pub struct Stroke {
     pub width: f64,
-    /// More classes, each after a space.
+    /// Extra CSS classes, each preceded by a space.
     pub class: &'static str,
     /// Whether it has a head at its start and at its end.
     pub heads: [bool; 2],
@@ -57,7 +57,7 @@ impl<'a> Scene<'a> {
                 let (cores, own) = (other.map(|it| it.core), ports.map(|it| it.core));
                 cores == own || cores == [own[1], own[0]]
             };
-            // Parallel arrows are side by side in their order, centred on the line between.
+            // Parallel arrows lie side by side in order, centred on the line between their parts.
             let offset: Extent = [0, 1].map(|axis| {
                 let others = joined.iter().enumerate().filter(|(_, it)| is_parallel(&it.1));
                 let half = |(other, (it, _)): (usize, &(&Connector, _))| {

@@ -7,10 +7,10 @@ use super::words::{Words, heading_colour, label_size};
 use alloc::vec::Vec;
 use happens_before_sim::diagram::figure::{Bracket, Connector, ElementKind};
 
-/// What an arrow needs besides its label: its head, and some line on both sides.
+/// The length that an arrow needs besides its label, for its head and some line on both sides.
 const ARROW: Extent = [42.0, 30.0];
 const WALL: Extent = [34.0, 30.0];
-/// From a part to the line of its bracket, and from there to the words.
+/// The gap between a part and the line of its bracket.
 pub const BRACKET_GAP: f64 = 11.0;
 
 /// An arrow, with the parts at its ends.
@@ -19,7 +19,7 @@ pub type Joined<'a> = (&'a Connector, [usize; 2]);
 /// Room for a note below a part.
 pub type Reserve = (usize, Extent);
 
-/// Two children of one container, and the gap that they need if they are beside or above each other.
+/// The gap that two children of one container need if they are neighbours on either axis.
 pub struct Gap {
     pub children: [usize; 2],
     pub size: Extent,
@@ -27,9 +27,9 @@ pub struct Gap {
 
 pub struct Demands {
     pub gaps: Vec<Gap>,
-    /// By part: left, top, right and bottom.
+    /// The margins of each part: left, top, right and bottom.
     pub margins: Vec<[f64; 4]>,
-    /// By part.
+    /// The minimum size of each part.
     pub least: Vec<Extent>,
 }
 
@@ -43,7 +43,7 @@ pub fn pitch(label: Extent, axis: usize) -> f64 {
     label[1 - axis].max(10.0) + 8.0
 }
 
-/// The container that a bracket runs along, its axis and its words.
+/// The container that a bracket runs along, the bracket's axis and its text.
 pub fn bracket_of(tree: &Tree, level: Level, bracket: &Bracket) -> Option<(usize, usize, Words)> {
     let (from, to) = (tree.find(&bracket.from)?, tree.find(&bracket.to)?);
     let container = tree.fork(from, to).map_or(tree.items[from].parent, |(container, _)| container);

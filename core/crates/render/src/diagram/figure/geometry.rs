@@ -15,7 +15,7 @@ pub fn grown([left, top, right, bottom]: Area, by: f64) -> Area {
     [left - by, top - by, right + by, bottom + by]
 }
 
-/// An area without its left, top, right and bottom insets.
+/// An area shrunk by left, top, right and bottom insets.
 pub fn inset(area: Area, by: [f64; 4]) -> Area {
     [area[0] + by[0], area[1] + by[1], area[2] - by[2], area[3] - by[3]]
 }
@@ -55,7 +55,7 @@ pub fn kept_inside(area: Area, bounds: Area) -> Area {
     shifted(area, (by(0), by(1)))
 }
 
-/// The shares of a segment at which it enters and leaves an area, if it does.
+/// The fractions of a segment's length at which it enters and leaves an area, if it does.
 pub fn crossing(from: Point, to: Point, area: Area) -> Option<(f64, f64)> {
     let (mut enters, mut leaves) = (0.0_f64, 1.0_f64);
     for (axis, start, step) in [(0, from.0, to.0 - from.0), (1, from.1, to.1 - from.1)] {
@@ -71,7 +71,7 @@ pub fn crossing(from: Point, to: Point, area: Area) -> Option<(f64, f64)> {
     (enters < leaves).then_some((enters, leaves))
 }
 
-/// A line through at least two points.
+/// A polyline of at least two points.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Path(pub Vec<Point>);
 

@@ -1,4 +1,4 @@
-//! The words and the natural size of each part that contains no others.
+//! Measures the text and the natural size of each part that has no children.
 
 use super::geometry::Extent;
 use super::level::{Detail, Level};
@@ -10,11 +10,11 @@ use crate::diagram::{plan, table};
 use happens_before_sim::diagram::figure::{Direction, Element, ElementKind, Scale, Side};
 use happens_before_sim::diagram::{Diagram, Panel};
 
-/// Between a node or a switch and its words.
+/// The gap between a node or a switch and its text.
 pub const WORDS_GAP: f64 = 4.0;
-/// More nodes than this are smaller dots.
+/// With more nodes than this in a container, their dots are smaller.
 const DENSE_DOTS: usize = 300;
-/// The least width of a panel, and the width that it would like.
+/// The minimum and the preferred width of a panel.
 const PANEL_WIDTH: (f64, f64) = (250.0, 330.0);
 
 /// A part's subtitle, unless the figure has no room for any.
@@ -30,7 +30,7 @@ pub fn value_style(level: Level, scale: Scale) -> Style {
     }
 }
 
-/// Measures a leaf whose words must be no wider than `width`.
+/// Measures a leaf, wrapping its text to `width`.
 pub fn measure(tree: &Tree, diagram: &Diagram, level: Level, part: usize, width: f64) -> Measure {
     let item = &tree.items[part];
     let element = &item.element;
@@ -47,7 +47,7 @@ pub fn measure(tree: &Tree, diagram: &Diagram, level: Level, part: usize, width:
                 Scale::Large => caption(level.font(heading, 17.0), 260.0),
                 _ => caption(heading, 240.0),
             };
-            // Words that are all that a text has are never left out.
+            // If a text part has only a subtitle, keep it even at levels that drop subtitles.
             let words = match words.is_empty() {
                 true => words.with(level.note(), &element.subtitle, level.px(240.0).min(width)),
                 false => words,
@@ -68,7 +68,7 @@ pub fn measure(tree: &Tree, diagram: &Diagram, level: Level, part: usize, width:
             };
             let mut core = [length * 0.9; 2];
             core[level.axis(element.direction)] = length;
-            // The line runs through the middle, so the words keep to one side of it.
+            // The line runs through the middle, so the text goes on one side of it.
             let side = if level.axis(element.direction) == 0 { Side::Below } else { Side::Right };
             let own = beside(core, caption(title, 170.0), side, -length * 0.3);
             Measure {
@@ -95,7 +95,7 @@ pub fn tag_size(words: &Words) -> Extent {
     [words.size[0] + 14.0, words.size[1] + 4.0]
 }
 
-/// A shape with words on one side.
+/// Measures a shape with text on one side.
 fn beside(core: Extent, words: Words, side: Side, gap: f64) -> Measure {
     let axis = usize::from(side != Side::Right);
     let mut size = [0, 1].map(|axis| core[axis].max(words.size[axis]));
@@ -169,7 +169,7 @@ fn node(tree: &Tree, level: Level, part: usize, width: f64) -> Measure {
     let side = match container.kind {
         ElementKind::Sequence if level.axis(container.direction) == 0 => Side::Right,
         ElementKind::Sequence => Side::Below,
-        // In a phone's row of one or two, words beside a node save the height that is short.
+        // Height is scarce on a phone, so in a row of one or two nodes the text goes beside them.
         ElementKind::Group if is_short_row && element.side == Side::Below => Side::Right,
         _ => element.side,
     };

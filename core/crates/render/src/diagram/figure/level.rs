@@ -1,4 +1,4 @@
-//! The levels of size and detail at which a figure is tried, from the most generous one down.
+//! The levels of size and detail at which a figure's layout is tried, from the largest down.
 
 use crate::diagram::text::Style;
 use happens_before_sim::diagram::figure::Direction;
@@ -10,7 +10,7 @@ pub enum Detail {
     Bare,
     /// Optional parts are left out, and gaps are narrow.
     Terse,
-    /// The whole lead.
+    /// All of the lead, but no supports.
     Lead,
     /// The lead and its supports.
     Full,
@@ -22,15 +22,15 @@ pub struct Level {
     pub detail: Detail,
     /// Rows may wrap, and strips may count cells instead of drawing them.
     pub squeezes: bool,
-    /// Flows run downwards.
+    /// Whether this is the portrait layout, in which flows run downwards.
     pub is_upright: bool,
 }
 
-/// Below this width a figure is upright if it can be.
+/// Below this width a figure prefers its portrait layout.
 pub const WIDE_MIN: f64 = 700.0;
 const TEXT_MIN: f64 = 12.0;
 
-/// The zoom, the detail, whether it squeezes, and whether it is turned the other way.
+/// The zoom, the detail, whether the level squeezes, and whether it swaps portrait and landscape.
 type Step = (f64, Detail, bool, bool);
 
 const WIDE: [Step; 13] = [
@@ -75,12 +75,13 @@ impl Level {
         })
     }
 
-    /// Whether it shows all that another level shows, in the same direction.
+    /// Whether this level has at least the detail of `other`, and the same orientation.
     pub fn is_as_rich_as(self, other: Level) -> bool {
         self.detail >= other.detail && self.is_upright == other.is_upright
     }
 
-    /// How much a figure gives up at this level, in a room of this width.
+    /// A penalty for the size and detail that a figure loses at this level, in a room of this
+    /// width.
     pub fn crampedness(self, width: f64) -> f64 {
         let detail = [8.0, 4.0, 1.5, 0.0][self.detail as usize];
         let is_turned = self.is_upright != (width < WIDE_MIN);
@@ -91,7 +92,7 @@ impl Level {
         libm::round(length * self.zoom)
     }
 
-    /// A gap or a padding, which a terse figure narrows.
+    /// Scales a gap or a padding, and narrows it at low levels of detail.
     pub fn space(self, length: f64) -> f64 {
         self.px(if self.detail <= Detail::Terse { length * 0.7 } else { length })
     }
@@ -106,7 +107,7 @@ impl Level {
         }
     }
 
-    /// A style at this size, which is never too small to read.
+    /// A style at this size times the zoom, but never too small to read.
     pub fn font(self, style: Style, size: f64) -> Style {
         Style { size: (libm::round(size * self.zoom * 2.0) / 2.0).max(TEXT_MIN), ..style }
     }
@@ -128,7 +129,7 @@ impl Level {
         self.secondary(Style::NOTE)
     }
 
-    /// The text of a message or an arrow.
+    /// The style of a message's or an arrow's label.
     pub fn label(self) -> Style {
         self.secondary(Style::MONO)
     }

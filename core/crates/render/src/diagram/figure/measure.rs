@@ -15,37 +15,37 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::figure::{Direction, ElementKind, Scale, Side};
 use happens_before_sim::diagram::{Chip, Diagram, Fill};
 
-/// More room than any picture has.
+/// A length larger than any picture, used as infinity.
 pub const UNBOUNDED: f64 = 4_000.0;
-/// Squeezing measures parts again, but no more than this many in all.
+/// Squeezing remeasures parts. It stops after this many measurements, to bound the work.
 const REMEASURED_MAX: usize = 6_000;
 /// The room at one end of a strip for the count of the cells that are left out.
 pub const ELISION: f64 = 36.0;
 
 #[derive(Clone, Default)]
 pub struct Measure {
-    /// With its margin.
+    /// The natural size, including the margin.
     pub size: Extent,
     pub slack: Extent,
     pub margin: [f64; 4],
-    /// The part of its size that is only kept free for other instants.
+    /// How much of the size is empty space, reserved for other instants of the run.
     pub free: Extent,
-    /// Around its children. The top includes its heading.
+    /// The padding around its children. The top includes its heading.
     pub padding: [f64; 4],
     pub words: Words,
-    /// The size of a shape that has its words beside it, and the side that they are on.
+    /// The size of the shape without its text. `side` says where the text is.
     pub core: Extent,
     pub side: Side,
-    /// The words inside a round node, or in an empty strip.
+    /// The text inside a round node, or in an empty strip.
     pub inner: Words,
     /// The children that are drawn.
     pub shown: Vec<usize>,
     pub tracks: Tracks,
-    /// Its children are around an ellipse instead of in tracks.
+    /// Whether its children are arranged on an ellipse instead of in tracks.
     pub is_ring: bool,
     /// How many cells of a strip are left out.
     pub elided: usize,
-    /// Whether any of them may be an empty place, so that their number would mislead.
+    /// Whether any omitted cell may be an empty slot, which would make their count misleading.
     pub elides_blanks: bool,
 }
 
@@ -75,16 +75,16 @@ pub fn measure(
     measurer.all
 }
 
-/// Where one of so many children of a ring is on the unit circle. Two face each other.
-pub fn on_ring(level: Level, place: usize, count: usize) -> Extent {
+/// The position of a ring's child on the unit circle. Two children face each other.
+pub fn on_ring(level: Level, index: usize, count: usize) -> Extent {
     let turn = if count == 2 && !level.is_upright { -0.25 } else { 0.0 };
-    let (sin, cos) = libm::sincos(core::f64::consts::TAU * (place as f64 / count as f64 + turn));
+    let (sin, cos) = libm::sincos(core::f64::consts::TAU * (index as f64 / count as f64 + turn));
     [sin, -cos]
 }
 
 /// The least and greatest coordinate of a ring's children on the unit circle.
 pub fn ring_reach(level: Level, count: usize, axis: usize) -> [f64; 2] {
-    let all = (0..count).map(|place| on_ring(level, place, count)[axis]);
+    let all = (0..count).map(|index| on_ring(level, index, count)[axis]);
     [all.clone().fold(0.0, f64::min), all.fold(0.0, f64::max)]
 }
 
@@ -94,7 +94,7 @@ impl Measurer<'_> {
         let (element, level) = (&self.tree.items[part].element, self.level);
         let mut margin = self.demands.margins[part];
         if element.shows_timer {
-            // Where the node has words, they leave room for the arc.
+            // On the side with text, the gap before the text already has room for the timer's arc.
             let words = if element.side == Side::Above { 1 } else { 3 };
             let has_words = !element.title.is_empty() || !subtitle(level, element).is_empty();
             let arc = |side: usize| if has_words && side == words { 0.0 } else { 8.0 };
@@ -224,8 +224,8 @@ impl Measurer<'_> {
         for gap in
             self.demands.gaps.iter().filter(|it| self.tree.items[it.children[0]].parent == part)
         {
-            let places = gap.children.map(|child| own.shown.iter().position(|&it| it == child));
-            let [Some(a), Some(b)] = places.map(|place| Some(tracks.cell(place?))) else {
+            let indices = gap.children.map(|child| own.shown.iter().position(|&it| it == child));
+            let [Some(a), Some(b)] = indices.map(|index| Some(tracks.cell(index?))) else {
                 continue;
             };
             let apart = [0, 1].map(|axis| a[axis].abs_diff(b[axis]));
@@ -234,7 +234,7 @@ impl Measurer<'_> {
                 let slack = self.level.px([90.0, 40.0][axis]);
                 tracks.gaps[axis][a[axis].min(b[axis])].widen(gap.size[axis], slack);
             } else if tracks.is_one_line() {
-                // The arrow passes the children between, so it needs a lane beside them.
+                // The arrow has to pass the children in between, so it needs a lane beside them.
                 let lane = if axis == 0 { gap.size[1] - 18.0 } else { gap.size[0] / 2.0 };
                 let sides = if self.tree.items[part].element.kind == ElementKind::Frame {
                     &mut own.padding
@@ -245,7 +245,7 @@ impl Measurer<'_> {
             }
         }
         if let (ROOT, [lead, _, ..]) = (part, &mut tracks.tracks[1][..]) {
-            // What is below the lead stays at the bottom.
+            // The lead takes up the spare height, so that the parts below it stay at the bottom.
             lead.slack = lead.slack.max(500.0);
         }
         if let Some(reserved) = self.reserved {
@@ -254,8 +254,8 @@ impl Measurer<'_> {
         own.tracks = tracks;
     }
 
-    /// Makes a container fit its room, as far as it can: first its largest children give way, and
-    /// then a strip leaves out cells and a row wraps.
+    /// Shrinks a container towards its room. A strip omits cells. Any other container shrinks its
+    /// largest children first, and then wraps.
     fn squeeze(&mut self, part: usize, own: &mut Measure, room: Extent) {
         let item = &self.tree.items[part];
         let (element, main) = (&item.element, own.tracks.axis);
@@ -331,7 +331,7 @@ impl Measurer<'_> {
             let value_style = leaves::value_style(level, element.scale);
             own.words = first.with(value_style, value, width).with(level.note(), &rest, width);
         }
-        // In steps, so that a changing number does not make the whole figure tremble.
+        // Round up in steps, so that a changing number does not make the whole figure jitter.
         own.size[0] = own.size[0].max(libm::ceil(own.words.size[0] / 12.0) * 12.0);
         if own.shown.is_empty() {
             own.size[1] = own.words.size[1];
@@ -377,7 +377,7 @@ impl Measurer<'_> {
         }
     }
 
-    /// Measures a ring, unless it has too few children or, when squeezed, too many.
+    /// Measures a ring. Returns false if it has too few children or, when squeezed, too many.
     fn ring(&self, part: usize, own: &mut Measure, room: Extent) -> bool {
         let (element, level, count) = (&self.tree.items[part].element, self.level, own.shown.len());
         if count < 2 {
@@ -385,9 +385,9 @@ impl Measurer<'_> {
         }
         let largest =
             |axis: usize| own.shown.iter().map(|&it| self.all[it].size[axis]).fold(0.0, f64::max);
-        // Two neighbours keep clear of each other along the axis on which they are further apart.
-        let apart = |place: usize| {
-            let (a, b) = (on_ring(level, place, count), on_ring(level, place + 1, count));
+        // Two neighbours must not overlap on the axis on which they are further apart.
+        let apart = |index: usize| {
+            let (a, b) = (on_ring(level, index, count), on_ring(level, index + 1, count));
             [0, 1].map(|axis| (a[axis] - b[axis]).abs())
         };
         let closest = [0, 1].map(|axis| {
@@ -411,11 +411,11 @@ impl Measurer<'_> {
             let span = |gap: f64| {
                 core[axis] + (high - low) * ((core[axis] + gap) / closest[axis]).max(clear)
             };
-            // In a narrow room, the labels have to do with less.
+            // In a narrow room, shrink the gaps even if that leaves too little for the labels.
             let least = span(gap.min(level.space(6.0)));
             if level.squeezes && axis == 0 { span(gap).min(room[0].max(least)) } else { span(gap) }
         });
-        // It becomes a grid only when its nodes cannot get any smaller.
+        // Fall back to a grid only when the nodes cannot get any smaller.
         let is_last_resort = size[0] > room[0] || count > 4 && !element.keeps_order;
         let may_fold =
             level.squeezes && (level.detail == Detail::Bare && is_last_resort || count > 12);
@@ -437,7 +437,7 @@ fn overflows_strip(own: &Measure, room: Extent) -> bool {
     own.tracks.total(own.tracks.axis).size + count > room[own.tracks.axis] + 0.5
 }
 
-/// Above and below a frame's heading.
+/// The padding above and below a frame's heading.
 pub fn heading_padding(level: Level, is_small: bool) -> f64 {
     level.space(if is_small { 3.0 } else { 7.0 })
 }

@@ -1,6 +1,6 @@
-//! Messages in a figure. Each is an arrow along its whole path, on which a dot travels, and it stays
-//! for a moment after it has arrived. Those without a label of their own, and all in a crowd, are on thin lines
-//! behind the nodes.
+//! Draws a figure's messages. Each is an arrow with a dot that travels along it, and stays visible
+//! for a moment after it arrives. Messages that the protocol has not labelled are drawn on thin
+//! lines behind the nodes instead, as are all messages when there are many.
 
 use super::arrows::{Arrow, Stroke, draw_path};
 use super::geometry::Path;
@@ -15,35 +15,35 @@ use crate::pen::Pen;
 use crate::place::Area;
 use crate::plane::{Point, distance};
 use crate::view::{Flight, MessageView};
-use crate::{epoch_class, moving, signs};
+use crate::{epoch_class, moving, symbols};
 use alloc::format;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Chip, Fill, Panel};
 
 /// With more labelled messages than this, a label that several of them have is written once.
 const REPEATS_MAX: usize = 5;
-/// On an arrow of the figure, a label of no more letters than this travels with its message, so that
-/// the order of the messages can be seen.
+/// A label of at most this many characters moves with its message along one of the figure's arrows,
+/// so that the order of the messages is visible.
 const RIDING_LABEL_MAX: usize = 4;
-/// More messages than this are a crowd, in which no more than so many labels are written.
+/// With more messages than this, all are on thin lines and at most `CROWD_LABELS_MAX` get labels.
 const ARROWS_MAX: usize = 16;
 const CROWD_LABELS_MAX: usize = 6;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Stage {
-    /// This share of the way is done.
+    /// In flight, having covered this fraction of its path.
     Flying(f64),
     Arrived,
     Lost,
 }
 
 pub struct Message<'a> {
-    /// A message that is still in flight, and so can be clicked.
+    /// Set while the message is in flight, and so can be clicked.
     pub flight: Option<&'a MessageView>,
     pub ends: [u16; 2],
     pub stage: Stage,
     pub label: Chip,
-    /// It is only a dot, which the legend explains.
+    /// Whether it is drawn only as a dot, which the legend explains.
     pub is_routine: bool,
     path: Path,
     place: Option<Area>,
@@ -57,11 +57,11 @@ pub struct Message<'a> {
 enum Line {
     /// An arrow of its own.
     Arrow,
-    /// An arrow that is drawn anyway.
+    /// An existing arrow, of the figure or of another message.
     Shared,
     /// A thin line behind the nodes.
     Thin,
-    /// A thin line from where it was sent, between lanes.
+    /// A thin line between two lanes, from where it was sent to where it is now.
     Trail,
 }
 
@@ -71,7 +71,7 @@ impl Message<'_> {
         self.path.at(self.path.length() * share).0
     }
 
-    /// Where to click it: its dot, and two corners of its label.
+    /// Its click target: its dot, and two corners of its label.
     pub fn target(&self) -> [Point; 3] {
         let dot = self.dot();
         self.place.or(self.carriers_label).map_or([dot; 3], |[l, t, r, b]| [dot, (l, t), (r, b)])
@@ -92,7 +92,7 @@ impl Message<'_> {
         };
         ink.pen.circle(&class.concat(), (x, y), radius);
         if flight.flight == Flight::Held {
-            signs::write(&mut ink.pen, signs::HELD, (x + 11.0, y - 11.0), 0.7, 0);
+            symbols::write(&mut ink.pen, symbols::HELD, (x + 11.0, y - 11.0), 0.7, 0);
         }
     }
 }
@@ -147,7 +147,7 @@ impl<'a> Scene<'a> {
                 }
                 pill
             });
-            // Among many nodes an arrow finds no way around them.
+            // Among many nodes, there is no room to route an arrow around them.
             let is_among_many = [from, to].iter().any(|port| self.tree.is_crowded(port.part));
             let is_thin = !wanted.is_subject || is_crowd || is_among_many;
             let message = self.routed(wanted, [from, to], pill, (is_thin, rides));
@@ -166,7 +166,7 @@ impl<'a> Scene<'a> {
             }
             self.messages.push(message);
         }
-        // One label explains all messages that have it.
+        // A missing label is no problem if another message shows the same label.
         for label in unwritten.into_iter().filter(|label| !written.contains(label)) {
             self.problems.push(format!("The message “{}” has no room.", label.text));
         }
@@ -201,7 +201,7 @@ impl<'a> Scene<'a> {
                 .map(|(area, _)| area)
         };
         let carrier = self.carrier_of(wanted);
-        // A message joins one that is on the same link, so that a link never has two arrows.
+        // Reuse the arrow of an earlier message on the same link, so that a link never has two.
         let before = || self.messages.iter().find(|it| it.ends == ends && it.line == Line::Arrow);
         let shared = carrier.map(|it| &it.route.path).or_else(|| Some(&before()?.path));
         let (line, Route { path, label: place }) = match shared {
@@ -211,7 +211,7 @@ impl<'a> Scene<'a> {
                 (Line::Thin, Route { label: place_on(&path), path })
             }
             None => {
-                // A request and its reply keep to different sides.
+                // Offset a request and its reply to opposite sides.
                 let side = if ends[0] > ends[1] { -1.0 } else { 1.0 };
                 let offset = [side * (size[1] / 2.0 + 3.0).max(8.0), side * 16.0];
                 (
@@ -239,8 +239,8 @@ impl<'a> Scene<'a> {
         Message { flight, ends, stage, label, is_routine, path, place, carriers_label, line }
     }
 
-    /// If both nodes only head lanes, those draw the message or leave it out. It is at most a dot to
-    /// click.
+    /// Handles a message between two lane heads of one panel, and returns `None` for any other. The
+    /// panel draws the arrow, so this adds only a clickable dot, and only while it is in flight.
     fn on_lanes(&self, wanted: &Wanted<'a>) -> Option<Option<Message<'a>>> {
         let ends = wanted.ends;
         let [from, to] =
@@ -312,7 +312,7 @@ impl<'a> Scene<'a> {
         for message in self.messages.iter().filter(|it| it.stage == Stage::Lost) {
             let at = message.path.at(message.path.length() - 9.0).0;
             ink.pen.open("g", "hb-ei").raw(">");
-            signs::write(&mut ink.pen, signs::LOST, at, 1.0, 0);
+            symbols::write(&mut ink.pen, symbols::LOST, at, 1.0, 0);
             ink.pen.raw("</g>");
         }
         for message in &self.messages {

@@ -1,8 +1,12 @@
-//! Lays out and draws a protocol's lead figure. [`scene`] explains the steps.
+//! Lays out and draws a protocol's figure. [`scene`] explains the steps.
 //!
 //! The parts are placed without a flexbox library. Most of the work is choosing a level of detail
 //! that fits, and making room for labels, rings, trees and strips; what remains of flexbox is one
 //! proportional division, in [`tracks`].
+//!
+//! Terms used in this module: the *lead* is the figure's main part, and the *supports* are optional
+//! parts below it. A *room* is the size available for something. A part's *slack* is how much it
+//! can usefully grow. A *lane head* is a node drawn at the start of its lane in a panel.
 
 mod arrange;
 mod arrows;
@@ -30,7 +34,7 @@ mod tree;
 pub(super) mod words;
 
 pub(super) use arrows::{Stroke, draw_path};
-pub(super) use notes::violation_sign;
+pub(super) use notes::violation_symbol;
 pub(crate) use reserved::Reserved;
 pub(crate) use scene::{Scene, Setting};
 
@@ -53,13 +57,13 @@ use paint::Painter;
 use tree::ROOT;
 use words::Words;
 
-/// From a round node to the arc of its timer.
+/// The gap between a round node and the arc of its timer.
 const TIMER_GAP: f64 = 6.0;
-/// The page's target for a node that is a large box is a circle of this radius, and the box itself.
+/// The largest radius of a node's circular click target. A larger box can also be clicked anywhere.
 const TARGET_RADIUS_MAX: f64 = 36.0;
 
 impl Scene<'_> {
-    /// Where each node is. A hidden one has no radius.
+    /// The position and size of each node. A hidden node has radius 0.
     pub(crate) fn spots(&self) -> Vec<Spot> {
         let spot = |node: usize| {
             let core = self.port_of(node).map_or([0.0; 4], |port| port.core);
@@ -105,12 +109,12 @@ impl Scene<'_> {
             .collect()
     }
 
-    /// Whether no node has a part of its own, so that none can be moved.
+    /// Whether no node has a part of its own, so that none can be dragged.
     pub(crate) fn is_only_lanes(&self) -> bool {
         self.tree.of_node.iter().all(Option::is_none)
     }
 
-    /// All groups, from below to above.
+    /// All groups, from back to front.
     pub(crate) fn groups(&self, declaration: &Declaration) -> Vec<Group> {
         let mut groups = self.part_groups();
         let mut ink = Ink::new(self.legend);
@@ -150,8 +154,8 @@ impl Scene<'_> {
         groups
     }
 
-    /// One group for each node and each named part, with the unnamed parts inside it. Each is drawn
-    /// relative to its own corner, so that it slides when only that changes.
+    /// One group for each node and each named part, including the unnamed parts inside it. Each is
+    /// drawn relative to its own corner, so that a change of position can be animated.
     fn part_groups(&self) -> Vec<Group> {
         let (items, places) = (&self.tree.items, &self.arranged.places);
         let mut drawn: Vec<(usize, String, Ink)> = Vec::new();
@@ -191,7 +195,7 @@ impl Scene<'_> {
         drawn.into_iter().map(group).collect()
     }
 
-    /// The signs of a node's faults, at the upper right of a box or around a circle.
+    /// Draws a node's fault badges, at the upper right of a box or around a circle.
     fn badges(&self, ink: &mut Ink, node: usize, core: Area, is_round: bool) {
         let own = &self.view.nodes[node];
         let r = extent(core)[1] / 2.0;
@@ -205,9 +209,12 @@ impl Scene<'_> {
             };
             stage::badges(&mut ink.pen, own, &spot);
         } else if r >= 12.0 && own.status != Status::Up {
-            let sign =
-                if own.status == Status::Down { crate::signs::DOWN } else { crate::signs::PAUSED };
-            crate::signs::write(&mut ink.pen, sign, (core[2] - 2.0, core[1] + 2.0), 0.7, 0);
+            let symbol = if own.status == Status::Down {
+                crate::symbols::DOWN
+            } else {
+                crate::symbols::PAUSED
+            };
+            crate::symbols::write(&mut ink.pen, symbol, (core[2] - 2.0, core[1] + 2.0), 0.7, 0);
         }
     }
 

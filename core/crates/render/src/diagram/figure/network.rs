@@ -14,14 +14,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::Chip;
 
-/// More links at rest than this would be a grey veil, and more faulty ones would hide the figure.
+/// Limits on the healthy and faulty links that are drawn, since more would obscure the figure.
 const LINKS_MAX: usize = 24;
 const FAULTY_LINKS_MAX: usize = 12;
 
 pub struct Link {
     pub nodes: [usize; 2],
     pub path: Path,
-    /// None if an arrow of the figure stands for it.
+    /// `None` if one of the figure's arrows already represents the link.
     stroke: Option<Stroke>,
 }
 
@@ -43,7 +43,7 @@ impl Scene<'_> {
         }
     }
 
-    /// What is wrong with the link from one node to another.
+    /// Describes the faults of the link from one node to another.
     fn link_fault(&self, from: usize, to: usize) -> String {
         let (view, link) = (self.view, (from as u16, to as u16));
         let setting =
@@ -111,7 +111,7 @@ impl Scene<'_> {
         self.network.links = links;
     }
 
-    /// The parts of two nodes, unless both only head lanes, between which no link is drawn.
+    /// The ports of two nodes, or `None` if they are lane heads of one panel, which get no link.
     fn ports_of(&self, nodes: [usize; 2]) -> Option<[Port; 2]> {
         let [from, to] = nodes.map(|node| self.port_of(node));
         from.zip(to).filter(|(from, to)| from.part != to.part).map(Into::into)
@@ -131,7 +131,7 @@ impl Scene<'_> {
 }
 
 impl Link {
-    /// The quadratic curve through its ends and its middle, for finding it under the pointer.
+    /// The quadratic curve through its ends and its middle, for hit testing.
     pub fn curve(&self) -> [Point; 3] {
         let (from, to) = (self.path.start(), self.path.end());
         let (half_way, chord) = (self.path.at(self.path.length() / 2.0).0, middle(from, to));

@@ -24,10 +24,11 @@ use happens_before_sim::diagram::figure::{ElementKind, Note};
 const NOTES_MAX: usize = 4;
 pub const BRACKETS_MAX: usize = 12;
 const PADDING: Extent = [11.0, 7.0];
-/// The room for the sign of a violation before the title.
-const SIGN: f64 = 22.0;
+/// The width of the violation symbol before a note's title.
+const SYMBOL_WIDTH: f64 = 22.0;
 const BADGE_PITCH: f64 = 2.0 * BADGE_RADIUS + 2.0;
-/// A note that costs more than this to place is better off with room of its own.
+/// If a note's best position costs more than this, the layout is retried with space reserved for
+/// it.
 pub const ACCEPTABLE: f64 = 520.0;
 
 pub struct PlacedNote<'a> {
@@ -44,7 +45,7 @@ struct NoteWords {
     size: Extent,
 }
 
-/// A note that has found no good place.
+/// A note for which no good position was found.
 pub struct Misfit {
     pub part: usize,
     pub size: Extent,
@@ -60,13 +61,13 @@ pub struct PlacedBracket<'a> {
 
 impl NoteWords {
     fn new(level: Level, note: &Note, width: f64) -> NoteWords {
-        let sign = if note.is_wrong { SIGN } else { 0.0 };
+        let indent = if note.is_wrong { SYMBOL_WIDTH } else { 0.0 };
         let colour = if note.is_wrong { "hb-fb" } else { "hb-fi" };
         let style = Style { size: level.bold().size + 1.0, ..Style::TITLE.coloured(colour) };
         let width = width - 2.0 * PADDING[0];
-        let title = Words::default().with(style, &note.title, width - sign);
+        let title = Words::default().with(style, &note.title, width - indent);
         let text = Words::default().with(level.note().coloured("hb-fi"), &note.text, width);
-        let size = [(title.size[0] + sign).max(text.size[0]), title.size[1] + text.size[1]];
+        let size = [(title.size[0] + indent).max(text.size[0]), title.size[1] + text.size[1]];
         NoteWords { title, text, size: [0, 1].map(|axis| size[axis] + 2.0 * PADDING[axis]) }
     }
 }
@@ -88,7 +89,7 @@ fn leader(note: Area, port: &Port) -> (Point, Point) {
     (nearest_in(note, to), to)
 }
 
-/// Places for a note on each side of an area, the nearest first.
+/// Candidate positions for a note on each side of an area, the nearest first.
 fn around_area(area: Area, size: Extent) -> impl Iterator<Item = Point> {
     let sides = |away: f64| {
         [(1, 1.0), (0, 1.0), (1, -1.0), (0, -1.0)].map(|(axis, sign)| (away, axis, sign))
@@ -103,7 +104,7 @@ fn around_area(area: Area, size: Extent) -> impl Iterator<Item = Point> {
 }
 
 impl<'a> Scene<'a> {
-    /// Places the notes, and returns those that would be better off with room of their own.
+    /// Places the notes, and returns those that need space reserved for them.
     pub(super) fn place_notes(&mut self) -> Vec<Misfit> {
         let mut misfits = Vec::new();
         for note in self.diagram.figure.notes.iter().take(NOTES_MAX) {
@@ -131,7 +132,7 @@ impl<'a> Scene<'a> {
         misfits
     }
 
-    /// The best form and place for a note, and what that costs.
+    /// The best text wrapping and position for a note, and their cost.
     fn place_for(&self, port: &Port, forms: &[NoteWords]) -> Option<(usize, Area, f64)> {
         const SCAN_STEP: f64 = 18.0;
         let is_panel = self.tree.items[port.part].element.kind == ElementKind::Panel;
@@ -148,7 +149,7 @@ impl<'a> Scene<'a> {
                 return;
             }
             let Some(own) = self.space.cost_of_area(grown(area, 3.0), panel) else { return };
-            // The leader stops short, so that it does not count what it points at.
+            // Stop the leader line short, so that its target does not count as an obstacle.
             let short = crate::plane::moved(to, crate::plane::direction(to, from), 4.0);
             let through = self.space.cost_of_line(&self.tree, [port.part; 2], from, short, least);
             let cost = cost + 4.0 * own + through.min(2.0 * THROUGH_TEXT);
@@ -186,7 +187,8 @@ impl<'a> Scene<'a> {
             else {
                 continue;
             };
-            // A strip may have left out the cell at one end, and the bracket then runs to that end.
+            // If a strip omits the cell at one end of the bracket, the bracket runs to the strip's
+            // end.
             let (strip, is_strip) = (
                 self.arranged.places[container],
                 self.tree.items[container].element.kind == ElementKind::Strip,
@@ -228,14 +230,14 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// The numbers of the steps of "How it happened" that are at a node.
+    /// The numbers of the "How it happened" steps that take place at a node.
     fn steps_at(&self, node: usize) -> impl Iterator<Item = Option<usize>> {
         let own =
             numbered(&self.diagram.causes).filter(move |(_, it)| it.node == Some(node as u16));
         own.map(|(number, _)| number)
     }
 
-    /// Puts the numbers as near to each node's upper left corner as there is room.
+    /// Places the step numbers as near as possible to each node's upper left corner.
     pub(super) fn place_step_badges(&mut self) {
         for &(node, _) in self.diagram.causes.lanes.iter().take(BRACKETS_MAX) {
             let node = usize::from(node);
@@ -276,8 +278,8 @@ impl<'a> Scene<'a> {
             let (left, top) = (area[0] + PADDING[0], area[1] + PADDING[1]);
             let mut title = [left, top, area[2], area[3]];
             if note.is_wrong {
-                violation_sign(ink, (left + 8.0, top + words.title.middle_of("")), 8.0);
-                title[0] += SIGN;
+                violation_symbol(ink, (left + 8.0, top + words.title.middle_of("")), 8.0);
+                title[0] += SYMBOL_WIDTH;
             }
             words.title.draw(ink, title, Anchor::Start, None);
             words.text.draw(
@@ -290,7 +292,8 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// Rings what the caption points at, and the accused nodes if nothing else is red.
+    /// Outlines the parts that the caption highlights, and the violation's nodes if nothing else is
+    /// red.
     pub(super) fn draw_highlights(&self, ink: &mut Ink) {
         let ring = |ink: &mut Ink, class: &str, port: Port| {
             rect(ink, class, grown(port.core, 4.0), if port.is_round { f64::MAX } else { 10.0 });
@@ -306,7 +309,7 @@ impl<'a> Scene<'a> {
 }
 
 /// A cross in a red disc, so that a violation does not rely on colour alone.
-pub fn violation_sign(ink: &mut Ink, (x, y): Point, radius: f64) {
+pub fn violation_symbol(ink: &mut Ink, (x, y): Point, radius: f64) {
     let mut cross = Pen::default();
     cross
         .stroke((x - 3.0, y - 3.0), (x + 3.0, y + 3.0))

@@ -27,8 +27,8 @@ pub fn rect(ink: &mut Ink, class: &str, area: Area, radius: f64) {
     ink.pen.rect(class, centre(area), (width, height), radius.min(width.min(height) / 2.0));
 }
 
-/// The class of the ground that a chip's text is on.
-fn ground(chip: &Chip) -> &'static str {
+/// The CSS class of the background behind a chip's text.
+fn background(chip: &Chip) -> &'static str {
     match chip.fill {
         Fill::Settled => "hb-ff",
         Fill::Held => "hb-ft",
@@ -37,8 +37,8 @@ fn ground(chip: &Chip) -> &'static str {
     }
 }
 
-/// Draws a box with a chip's fill over this ground.
-fn shape(ink: &mut Ink, element: &Element, ground: &str, area: Area, radius: f64) {
+/// Draws a box in the style of an element's chip, with `background` as its fill class.
+fn shape(ink: &mut Ink, element: &Element, background: &str, area: Area, radius: f64) {
     let dashes =
         if element.chip.fill == Fill::Pending || element.is_struck { " hb-dashed" } else { "" };
     let width = match extent(area)[1] {
@@ -46,16 +46,16 @@ fn shape(ink: &mut Ink, element: &Element, ground: &str, area: Area, radius: f64
         ..16.0 => " hb-hair",
         _ => "",
     };
-    rect(ink, &["hb-box ", ground, dashes, width].concat(), area, radius);
+    rect(ink, &["hb-box ", background, dashes, width].concat(), area, radius);
     if element.chip.fill == Fill::Faulty {
         ink.hatch(grown(area, -1.0 - radius.min(extent(area)[1] / 2.0) * 0.28));
     }
 }
 
-/// Writes words on a part, on a plate if the part is hatched, and struck through if it is.
+/// Writes a part's text, on a backing if the part is hatched, and struck through if `is_struck`.
 fn words_on(ink: &mut Ink, element: &Element, words: &Words, area: Area, anchor: Anchor) {
     if element.chip.fill == Fill::Faulty && !words.is_empty() {
-        rect(ink, ground(&element.chip), inset(area, [-3.0, 0.0, -3.0, 0.0]), 3.0);
+        rect(ink, background(&element.chip), inset(area, [-3.0, 0.0, -3.0, 0.0]), 3.0);
     }
     let is_solid = element.chip.fill == Fill::Settled && !element.is_struck;
     words.draw(ink, area, anchor, is_solid.then_some("hb-fo"));
@@ -65,10 +65,10 @@ fn words_on(ink: &mut Ink, element: &Element, words: &Words, area: Area, anchor:
     }
 }
 
-/// Draws a round node, or a square one for a client, with the words inside it.
+/// Draws a round node, or a square one for a client, with the text inside it.
 pub fn node(ink: &mut Ink, element: &Element, inner: &Words, core: Area) {
     let radius = extent(core)[0] * if element.is_round { 0.5 } else { 0.18 };
-    shape(ink, element, ground(&element.chip), core, radius);
+    shape(ink, element, background(&element.chip), core, radius);
     words_on(
         ink,
         element,
@@ -122,7 +122,7 @@ impl Painter<'_> {
                     shape(
                         ink,
                         element,
-                        ground(chip),
+                        background(chip),
                         [left, top, filled.max(left + 2.0), bottom],
                         3.0,
                     );
@@ -136,9 +136,12 @@ impl Painter<'_> {
                     (extent(place.area)[1] / 5.0).min(level.px(5.0))
                 };
                 if chip.fill != Fill::Plain {
-                    let ground =
-                        if element.is_struck && !chip.is_wrong { "hb-fs" } else { ground(chip) };
-                    shape(ink, element, ground, place.area, radius);
+                    let background = if element.is_struck && !chip.is_wrong {
+                        "hb-fs"
+                    } else {
+                        background(chip)
+                    };
+                    shape(ink, element, background, place.area, radius);
                 }
                 words_on(ink, element, &own.words, place.words, Anchor::Middle);
                 if element.is_struck && own.words.is_empty() {
@@ -164,14 +167,14 @@ impl Painter<'_> {
         if chip.fill == Fill::Plain {
             let class =
                 if chip.colour > 0 || chip.is_wrong { "hb-ft hb-region-tint" } else { "hb-shade" };
-            // The shade is translucent, and the hatching of a node that is down must not show.
+            // The shade is translucent, so first cover any hatching of a crashed node underneath.
             rect(ink, "hb-fs", area, radius);
             rect(ink, class, area, radius);
         } else if own.shown.is_empty() {
             shape(
                 ink,
                 element,
-                if element.is_struck { "hb-fs" } else { ground(chip) },
+                if element.is_struck { "hb-fs" } else { background(chip) },
                 area,
                 radius,
             );
@@ -185,7 +188,7 @@ impl Painter<'_> {
                 band.raw("H").num(area[2] - radius).raw("Q").point((area[2], area[1])).raw(" ");
                 band.point((area[2], area[1] + radius)).raw("V").num(floor).raw("Z");
                 let dashes = if chip.fill == Fill::Pending { " hb-dashed" } else { "" };
-                ink.pen.path(&["hb-box hb-hair ", ground(chip), dashes].concat(), &band.out);
+                ink.pen.path(&["hb-box hb-hair ", background(chip), dashes].concat(), &band.out);
             }
         }
         let anchor = if own.shown.is_empty() { Anchor::Middle } else { Anchor::Start };
@@ -216,7 +219,7 @@ impl Painter<'_> {
         }
     }
 
-    /// The root of a tree, or a part that is not a tree.
+    /// The root of a tree, or the part itself if it is not a tree.
     fn root_of(&self, part: usize) -> usize {
         match &self.tree.items[part] {
             Item { element, children, .. } if element.kind == ElementKind::Tree => {
@@ -291,7 +294,7 @@ impl Painter<'_> {
     }
 }
 
-/// Words to the right of a shape start at it, and others are centred on it.
+/// Text to the right of a shape is left-aligned, and other text is centred.
 fn anchor_of(place: Place) -> Anchor {
     if (mid(place.words, 0) - mid(place.core, 0)).abs() > 2.0 {
         Anchor::Start

@@ -59,7 +59,7 @@ impl<'a> Scene<'a> {
         for (part, panel, heads) in shown {
             let mut area = self.arranged.places[part].area;
             let width = if extent(area)[0] < 500.0 { NARROW_HEADS } else { HEADS };
-            // Panels above each other share their time axis, so all of them make room for the heads.
+            // Stacked panels share their time axis, so all of them leave room for the lane heads.
             let has_axis = matches!(panel, Panel::Lanes(_) | Panel::Plot(_));
             area[0] += if has_axis && indented.contains(&[area[0], area[2]]) { width } else { 0.0 };
             let ink = self.draw_one(part, panel, area, &heads);
@@ -85,7 +85,7 @@ impl<'a> Scene<'a> {
             lane_heads(Some(panel)).map(|(lane, node)| (lane, usize::from(node)))
         {
             let lane = &mut lanes.lanes[position];
-            // The node at the head has its own name on it.
+            // The lane head already shows the node's name.
             let is_name = self.view.nodes.get(node).is_some_and(|own| own.name == lane.label);
             if let Some(name) = display_name(self.diagram, node) {
                 lane.label = name.to_string();

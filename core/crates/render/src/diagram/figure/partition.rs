@@ -1,5 +1,5 @@
-//! A partition in a figure: one straight wall if that separates its sides, and otherwise a wall
-//! around each side but the largest.
+//! Draws a partition in a figure: one straight wall if that separates its sides, and otherwise a
+//! wall around each side except the largest.
 
 use super::geometry::{Path, extent, grown, kept_inside, mid, on_axis, union};
 use super::scene::Scene;
@@ -16,18 +16,18 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::Chip;
 
 const WALL_HALF: f64 = 5.0;
-/// From the nodes in an enclosure to the middle of its wall, and half the thickness of that wall.
+/// The gap between the nodes in an enclosure and the centre line of its wall.
 const ENCLOSURE_GAP: f64 = 6.0;
 const ENCLOSURE_HALF: f64 = 2.5;
 
 #[derive(Default)]
 pub struct Partition {
     walls: Vec<(Point, Point)>,
-    /// The only wall separates all nodes, so its ends can be dragged.
+    /// Whether a single wall separates the sides, so that its ends can be dragged.
     is_one_wall: bool,
 }
 
-/// Places for a label around an area, those above it first.
+/// Candidate positions for a label around an area, with their costs. Those above it come first.
 pub fn beside(area: Area, size: [f64; 2], gap: f64) -> impl Iterator<Item = (Point, f64)> {
     let sides = [(1, -1.0), (1, 1.0), (0, 1.0), (0, -1.0)].into_iter().zip(0..);
     sides.flat_map(move |((axis, sign), rank): ((usize, f64), i32)| {
@@ -73,7 +73,8 @@ impl Scene<'_> {
         self.label_bridges();
     }
 
-    /// A node that the partition does not name can still reach every other one.
+    /// Labels the nodes that are on no side of the partition, since they can still reach every
+    /// node.
     fn label_bridges(&mut self) {
         let bridges = (0..self.view.nodes.len()).filter(|&node| self.side_of(node).is_none());
         let bridges: Vec<_> =
@@ -100,7 +101,7 @@ impl Scene<'_> {
         let others = (0..self.view.nodes.len()).filter(|&node| self.side_of(node) != Some(side));
         let others: Vec<Area> = others.filter_map(|node| Some(self.port_of(node)?.area)).collect();
         let mut all: Vec<Area> = Vec::new();
-        // Each of these is a largest part in which all nodes are on this side.
+        // Visit each maximal part whose nodes are all on this side.
         for part in (0..items.len()).filter(|&part| is_own(part) && !is_own(items[part].parent)) {
             let own = places[part].area;
             let can_join = |other: &&mut Area| {
@@ -129,7 +130,7 @@ impl Scene<'_> {
                 self.partition.walls.push((from, to));
                 self.space.add_path(&Path(alloc::vec![from, to]));
             }
-            // Enclosures that belong together must say so.
+            // If a side has several enclosures, label them with their group.
             let label = match all.len() {
                 1 => self.share_of(side),
                 _ => Some(Chip::plain(format_args!("group {}", side + 1))),
@@ -141,8 +142,8 @@ impl Scene<'_> {
         }
     }
 
-    /// A straight wall between two sets of areas that runs through no text, and reaches so far
-    /// beyond them.
+    /// A straight wall between two sets of areas that crosses no text and extends `overhang` beyond
+    /// them.
     fn wall_between(
         &self,
         first: &[Area],
@@ -186,7 +187,7 @@ impl Scene<'_> {
         Some(path.piece(0.0, (along - WALL_HALF).max(1.0)))
     }
 
-    /// How many of the servers are on one side, if there are enough for that to matter.
+    /// A label such as "2 of 5" for the servers on one side, if the cluster has at least three.
     fn share_of(&self, side: usize) -> Option<Chip> {
         let is_voter =
             |node: &usize| !matches!(self.view.nodes[*node].family, Family::Client | Family::Store);
@@ -196,7 +197,7 @@ impl Scene<'_> {
         (all >= 3).then(|| Chip::plain(format_args!("{own} of {all}")))
     }
 
-    /// Writes that beside an end of the wall.
+    /// Places a side's "2 of 5" label beside the wall, near one end.
     fn count_side(&mut self, side: usize, inside: Point, from: Point, to: Point) {
         let Some(chip) = self.share_of(side) else { return };
         let (size, along) = (label_size(self.arranged.level, &chip), direction(from, to));

@@ -1,4 +1,4 @@
-//! The level and the room that a figure keeps throughout a run, so that its nodes do not move.
+//! The level and the space that a figure reserves for a whole run, so that its nodes do not move.
 //!
 //! A part is recognised at another instant by its [`key`](super::tree::Item::key).
 
@@ -16,13 +16,13 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
 use happens_before_sim::diagram::figure::{ElementKind, Side};
 
-/// To keep its nodes in place, a figure goes down by no more than this many further levels.
+/// How many extra levels a figure may drop in order to keep its nodes in place.
 const LEVELS_GIVEN_UP_MAX: usize = 4;
 
-/// The most that a part has needed.
+/// The largest dimensions that a part needs in any sample.
 #[derive(Clone, Default)]
 struct Most {
-    /// Without its margin and padding.
+    /// The size without margin and padding.
     size: [Elastic; 2],
     margin: [f64; 4],
     padding: [f64; 4],
@@ -32,7 +32,7 @@ struct Most {
 pub(crate) struct Reserved {
     /// The height of the room, or more if the figure needs more at some instant.
     pub(super) height: f64,
-    /// The position of the level among [`Level::all`].
+    /// The index of the level in [`Level::all`].
     pub(super) level: usize,
     parts: BTreeMap<u64, Most>,
 }
@@ -46,7 +46,7 @@ fn across(sides: [f64; 4], axis: usize) -> f64 {
 }
 
 impl Reserved {
-    /// What these instants of one figure need in a room. There is nothing to reserve without any.
+    /// Computes the space that these samples of one figure need. Returns `None` if there are none.
     pub(crate) fn new(samples: &[(&StageView, &Diagram)], room: Size) -> Option<Reserved> {
         let scenes = |room: Size| -> Vec<Scene> {
             let setting = Setting::of(room);
@@ -60,7 +60,7 @@ impl Reserved {
         }
         let first = all.iter().map(|scene| scene.level).max()?;
         let levels: Vec<Level> = Level::all(inner_room(samples[0].1, room)[0]).collect();
-        // Room that is kept free is not worth any of the figure's content.
+        // Never drop any of the figure's content just to reserve empty space.
         let is_as_rich = |&level: &usize| levels[level].is_as_rich_as(levels[first]);
         let steady = (first..levels.len())
             .take(LEVELS_GIVEN_UP_MAX + 1)
@@ -79,7 +79,7 @@ impl Reserved {
                     );
                     (overflow(&measures, inner) == 0.0).then_some(measures)
                 };
-                // A container grows with the room that its children have kept, so that takes two rounds.
+                // A container grows with the space reserved for its children, so measure twice.
                 let empty = Reserved { height, level, parts: BTreeMap::new() };
                 for scene in &all {
                     reserved.absorb(&scene.tree, &measure(scene, &empty, &scene.note_rooms)?);
@@ -116,7 +116,7 @@ impl Reserved {
         }
     }
 
-    /// Enlarges a part that has been measured, as far as its room allows.
+    /// Enlarges a measured part to its reserved size, as far as its room allows.
     pub(super) fn enlarge(&self, item: &Item, own: &mut Measure, room: Extent) {
         let Some(most) = self.parts.get(&item.key) else { return };
         let (margin, padding) =
@@ -128,7 +128,7 @@ impl Reserved {
             let mut size = Elastic { size: natural, slack: own.slack[axis] };
             size.widen(most.size[axis].size.min(room[axis] - around), most.size[axis].slack);
             (own.size[axis], own.slack[axis]) = (size.size + around, size.slack);
-            // A box grows, but a shape or a text only has free room beside it.
+            // Containers, panels and cells grow. Other parts get empty space around them.
             if !is_container(kind) && !matches!(kind, ElementKind::Panel | ElementKind::Cell) {
                 own.free[axis] = size.size - natural;
             }
@@ -137,7 +137,7 @@ impl Reserved {
     }
 }
 
-/// The insets that leave a part its free room. A round node keeps its circle in one place.
+/// Splits a part's reserved empty space into insets, so that a round node's circle does not move.
 pub fn free_sides(kind: ElementKind, own: &Measure) -> [f64; 4] {
     let [x, y] = match own.side {
         _ if kind != ElementKind::Node => [0.5, 0.5],

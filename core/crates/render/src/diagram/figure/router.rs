@@ -1,5 +1,5 @@
-//! Finds the way of an arrow between two parts. It is level or upright if it can be. Otherwise it
-//! slants or has one or two right angles, whichever the figure prefers, unless that runs through text.
+//! Routes an arrow between two parts. It is horizontal or vertical if possible. Otherwise it is
+//! diagonal or has one or two right angles, whichever the figure prefers, unless that crosses text.
 
 use super::geometry::{Extent, Path, contains, crossing, grown, mid, nearest_in, on_axis, union};
 use super::space::Space;
@@ -10,16 +10,17 @@ use crate::plane::{Point, direction, distance, moved, right_of, within};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// Costs are in pixels of detour.
+/// The cost of a bend. All costs are in pixels of equivalent detour.
 const BEND: f64 = 55.0;
-/// For a slant among right angles, or a right angle among slants. Crossing a text costs more.
+/// The cost of a diagonal arrow in a figure that prefers right angles, or the reverse. Crossing
+/// text costs more.
 const OTHER_STYLE: f64 = 420.0;
 const NO_LABEL: f64 = 700.0;
 /// An arrow ends this far from its part, and keeps this far from the part's corners.
 const TIP_GAP: f64 = 2.0;
 const CORNER: f64 = 9.0;
-/// Only this many of the cheapest ways are tried with a label.
-const LABELLED_WAYS_MAX: usize = 8;
+/// Label placement is tried for only this many of the cheapest paths.
+const LABELLED_PATHS_MAX: usize = 8;
 
 /// One end of an arrow.
 #[derive(Clone, Copy)]
@@ -27,19 +28,19 @@ pub struct Port {
     pub part: usize,
     /// The shape that arrows point at.
     pub core: Area,
-    /// The shape with its words. Arrows from their side stop short of them.
+    /// The shape with its text. Arrows that arrive on the text's side stop before the text.
     pub area: Area,
     pub is_round: bool,
 }
 
-/// What an arrow asks for.
+/// The input for routing one arrow.
 #[derive(Clone, Copy)]
 pub struct Request {
     pub ports: [Port; 2],
     /// The size of its label, or zero.
     pub label: Extent,
-    /// How far it would like to be from the middle, if it runs horizontally or vertically, so that
-    /// parallel arrows keep apart.
+    /// The preferred sideways offset for a horizontal and for a vertical arrow, which keeps
+    /// parallel arrows apart.
     pub offset: Extent,
 }
 
@@ -49,7 +50,7 @@ pub struct Route {
 }
 
 impl Port {
-    /// The stretch of an axis over which arrows can meet it.
+    /// The range on an axis in which arrows can attach to it.
     fn span(&self, axis: usize) -> [f64; 2] {
         let margin = CORNER.min((self.core[axis + 2] - self.core[axis]) / 2.0);
         [self.core[axis] + margin, self.core[axis + 2] - margin]
@@ -78,7 +79,7 @@ impl Port {
         on_axis(axis, along + sign * TIP_GAP, across)
     }
 
-    /// Where a line from a point inside it towards another point leaves it.
+    /// The point at which a line from `from`, inside the shape, towards `to` leaves the shape.
     fn exit(&self, from: Point, to: Point) -> Point {
         let heading = direction(from, to);
         if self.is_round {
@@ -97,9 +98,9 @@ impl Port {
     }
 }
 
-/// The straight way between two parts, `offset` to the right of the line between them.
+/// The straight path between two parts, shifted `offset` to the right.
 pub fn straight([a, b]: [Port; 2], offset: f64) -> Path {
-    // A large box is met where it is nearest, not on the way to its centre.
+    // Aim at the nearest part of a large box, not at its centre.
     let inner = |own: &Port, other: &Port| {
         let [[left, right], [top, bottom]] = [0, 1].map(|axis| {
             let margin = ((own.core[axis + 2] - own.core[axis]) / 2.0).min(24.0);
@@ -118,8 +119,8 @@ pub fn straight([a, b]: [Port; 2], offset: f64) -> Path {
     Path(alloc::vec![a.exit(from, to), b.exit(to, from)])
 }
 
-/// The ways that run along one axis or begin along it, each with its own extra cost.
-fn ways_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path, f64)>) {
+/// Adds the candidate paths that run or begin along one axis, each with its extra cost.
+fn paths_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path, f64)>) {
     let (Request { ports: [a, b], label, .. }, other) = (request, 1 - axis);
     let (offset, step) = (request.offset[axis], label[other].max(8.0) + 6.0);
     let is_forwards = mid(b.core, axis) > mid(a.core, axis);
@@ -159,7 +160,7 @@ fn ways_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path
             ways.push((Path([first, corner, last].into()), f64::abs(shift)));
         }
     }
-    // Out of one side, past whatever is between, and into the same side.
+    // U-shaped paths leave and enter on the same side, passing whatever is in between.
     let both = union(a.area, b.area);
     for (is_forwards, edge, sign) in [(true, both[axis + 2], 1.0), (false, both[axis], -1.0)] {
         let limit = bounds[if is_forwards { axis + 2 } else { axis }] - sign * 3.0;
@@ -178,13 +179,13 @@ fn ways_along(axis: usize, request: &Request, bounds: Area, ways: &mut Vec<(Path
     }
 }
 
-/// The cheapest way, and a place for the label if there is one.
+/// The cheapest path, and a position for the label if there is one.
 pub fn route(tree: &Tree, space: &Space, request: &Request) -> Route {
     let Request { ports, label, offset } = *request;
     let [slant, square] =
         if space.prefers_slants { [0.0, OTHER_STYLE] } else { [OTHER_STYLE, 0.0] };
     let mut ways = Vec::new();
-    (0..2).for_each(|axis| ways_along(axis, request, space.bounds, &mut ways));
+    (0..2).for_each(|axis| paths_along(axis, request, space.bounds, &mut ways));
     // The offset is towards greater coordinates, whichever way the arrow points.
     let (dx, dy) = right_of(direction(centre(ports[0].core), centre(ports[1].core)));
     let wanted =
@@ -211,12 +212,12 @@ pub fn route(tree: &Tree, space: &Space, request: &Request) -> Route {
         }
         for (from, to) in path.segments() {
             cost += space.cost_of_line(tree, ports.map(|port| port.part), from, to, least - cost);
-            cost += space.cost_of_company(from, to);
+            cost += space.cost_of_overlap(from, to);
         }
         let mut place = None;
         if cost < least && label[0] > 0.0 {
             tried += 1;
-            place = (tried <= LABELLED_WAYS_MAX).then(|| space.on_path(&path, label)).flatten();
+            place = (tried <= LABELLED_PATHS_MAX).then(|| space.on_path(&path, label)).flatten();
             cost += place.map_or(NO_LABEL, |(_, cost)| cost);
         }
         if cost < least {

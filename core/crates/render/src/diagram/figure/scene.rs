@@ -1,8 +1,8 @@
-//! Lays a figure out for a room, and finds its parts by name.
+//! Lays out a figure in the available room, and finds its parts by name.
 //!
-//! The figure is measured at smaller and smaller levels until it fits. Its parts are then placed,
-//! and everything else finds room between them, the most lasting first: brackets, partitions,
-//! arrows, notes, links and messages.
+//! The figure is measured at smaller and smaller levels until it fits, and its parts are placed.
+//! Everything else then goes in the space between them, the longest-lived first: brackets,
+//! partitions, arrows, notes, links and messages.
 
 use super::arrange::Arranged;
 use super::arrows::{ARROWS_MAX, Arrow};
@@ -30,7 +30,7 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::Diagram;
 use happens_before_sim::diagram::figure::{ElementKind, PartName};
 
-/// Between a note and the part that it has its own room below.
+/// The gap between a part and a note that has reserved space below it.
 const NOTE_GAP: f64 = 26.0;
 
 /// How much worse it is to be too wide than too tall. A page scrolls downwards, not sideways.
@@ -44,7 +44,7 @@ pub(crate) struct Scene<'a> {
     pub(crate) size: Size,
     pub(super) legend: Area,
     pub(super) tree: Tree,
-    /// The position of its level among [`Level::all`].
+    /// The index of its level in [`Level::all`].
     pub(super) level: usize,
     /// The room that has been made for notes.
     pub(super) note_rooms: Vec<Reserve>,
@@ -56,7 +56,7 @@ pub(crate) struct Scene<'a> {
     pub(super) arrows: Vec<Arrow<'a>>,
     pub(super) notes: Vec<PlacedNote<'a>>,
     pub(super) partition: Partition,
-    /// Where the numbers of the steps at a node are.
+    /// For each node with "How it happened" steps, the area of their numbers.
     pub(super) step_badges: Vec<(usize, Area)>,
     pub(super) network: Network,
     pub(super) messages: Vec<Message<'a>>,
@@ -64,13 +64,13 @@ pub(crate) struct Scene<'a> {
     pub(crate) problems: Vec<String>,
 }
 
-/// What a figure is laid out for.
+/// The inputs of a figure's layout, besides the view and the diagram.
 #[derive(Clone, Copy)]
 pub(crate) struct Setting<'s> {
     pub room: Size,
     /// The protocol's kinds of message, which name the messages that have no label.
     pub kinds: &'s [MessageKind],
-    /// The nodes that the user has moved, if not as the view has them.
+    /// Overrides the view's list of the nodes that the user has moved.
     pub moved: Option<&'s [MovedNode]>,
     pub reserved: Option<&'s Reserved>,
 }
@@ -117,7 +117,7 @@ pub(super) fn overflow(measures: &[Measure], room: Extent) -> f64 {
     WIDTH_COST * wider + taller
 }
 
-/// A level with its position among all levels, and the parts as measured at it.
+/// A level's index, the level, and the parts as measured at it.
 type Fitted = (usize, Level, Vec<Measure>);
 
 /// The first level at which a figure fits, or else the one at which it overflows least. It tries the
@@ -150,7 +150,7 @@ impl<'a> Scene<'a> {
         Scene::settled(view, diagram, setting).with_traffic(setting.kinds)
     }
 
-    /// Adds what finds room last.
+    /// Adds the step numbers, links and messages, which take whatever space is left.
     pub(crate) fn with_traffic(mut self, kinds: &[MessageKind]) -> Scene<'a> {
         self.place_step_badges();
         self.place_links();
@@ -158,7 +158,7 @@ impl<'a> Scene<'a> {
         self
     }
 
-    /// A scene with everything that decides where its parts are.
+    /// A scene without step numbers, links and messages, none of which affect the parts' positions.
     pub(crate) fn settled(
         view: &'a StageView,
         diagram: &'a Diagram,
@@ -180,7 +180,7 @@ impl<'a> Scene<'a> {
             (scene, misfits, cost)
         };
         let (mut scene, misfits, mut least) = attempt(&[]);
-        // A note without a good place gets room below its part, or else below the whole lead.
+        // For each badly placed note, try reserving space below its part, then below the lead.
         for is_local in [true, false].into_iter().filter(|_| !misfits.is_empty()) {
             let reserve = |misfit: &Misfit| {
                 let part = if is_local { scene.above_gap(misfit.part) } else { LEAD };
@@ -197,8 +197,8 @@ impl<'a> Scene<'a> {
         scene
     }
 
-    /// How much the figure has had to give up: 0 if it is complete and large, and about 10 if it
-    /// is bare.
+    /// A penalty for lost size and detail: 0 if the figure is complete and large, and about 10 at
+    /// [`Detail::Bare`](super::level::Detail::Bare).
     pub(crate) fn crampedness(&self) -> f64 {
         self.arranged.level.crampedness(self.size.width)
     }
@@ -264,8 +264,8 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// The part itself or the nearest one around it that is in a column, so that room can be made
-    /// below it without pushing its neighbours out of line.
+    /// The part itself or its nearest ancestor that is in a column, so that space can be added
+    /// below it without misaligning its neighbours.
     fn above_gap(&self, mut part: usize) -> usize {
         loop {
             let parent = self.tree.items[part].parent;
@@ -333,7 +333,7 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// The latest chip in a panel that passes a test.
+    /// The port of the latest chip in a panel that satisfies a predicate.
     fn chip_port(
         &self,
         is_it: impl Fn(&happens_before_sim::diagram::Chip) -> bool,
@@ -383,7 +383,8 @@ impl<'a> Scene<'a> {
         .or_else(|| self.chip_port(|chip| chip.text == name))
     }
 
-    /// The area of what the caption points at, of what is red and of the notes, or else of the lead.
+    /// The bounding box of the highlighted parts, the first red part and the first note, or else of
+    /// the lead.
     pub(crate) fn subject(&self) -> Area {
         let pointed = self.diagram.highlights.iter().filter_map(|name| self.port_named(name));
         let areas = pointed.chain(self.first_red()).map(|port| port.area);
@@ -397,7 +398,8 @@ impl<'a> Scene<'a> {
         self.port_named(name).is_some()
     }
 
-    /// Reports a name that nothing has. A part that is only left out for lack of room is no mistake.
+    /// Reports a name that matches nothing. A part that was omitted for lack of room is not an
+    /// error.
     pub(super) fn check_name(&mut self, name: &str) {
         let is_panel = |&part: &usize| self.tree.items[part].element.kind == ElementKind::Panel;
         let lacks_a_panel = (0..self.tree.items.len()).filter(is_panel).count() > self.panels.len();

@@ -1,4 +1,4 @@
-//! What is in the way of arrows and labels, and where there is still room.
+//! Tracks the obstacles for arrows and labels, and finds free space among them.
 
 use super::arrange::Arranged;
 use super::geometry::{Extent, Path, contains, crossing, grown, kept_inside};
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use happens_before_sim::diagram::Fill;
 use happens_before_sim::diagram::figure::ElementKind;
 
-/// Costs are in pixels of detour that are worth taking instead.
+/// The cost of crossing text. All costs are in pixels of equivalent detour.
 pub const THROUGH_TEXT: f64 = 600.0;
 const THROUGH_FRAME: f64 = 260.0;
 const THROUGH_AREA: f64 = 30.0;
@@ -27,21 +27,21 @@ const ARROW_END: f64 = 11.0;
 pub enum Obstacle {
     /// A shape that nothing may cover.
     Solid,
-    /// Words, which an arrow avoids even if it ends at their part.
+    /// Text, which an arrow avoids even if it belongs to the arrow's own target.
     Words,
-    /// A box that labels can be in.
+    /// A box that may contain labels.
     Frame,
-    /// A shaded area, which an arrow may as well cross.
+    /// A shaded area, which is cheap for an arrow to cross.
     Area,
-    /// A panel, which only its own notes can be in.
+    /// A panel, which only its own notes may cover.
     Panel,
 }
 
 pub struct Space {
     pub bounds: Area,
-    /// Most nodes are round, so arrows are straight. Between boxes they have right angles.
+    /// Whether arrows are diagonal, as suits round nodes, rather than right-angled, as suits boxes.
     pub prefers_slants: bool,
-    /// Each with the part that it belongs to.
+    /// Each obstacle's kind, part and area.
     obstacles: Vec<(Obstacle, usize, Area)>,
     labels: Vec<Area>,
     lines: Vec<(Point, Point)>,
@@ -96,7 +96,8 @@ impl Space {
         self.lines.extend(path.segments());
     }
 
-    /// The cost of what a line between two parts runs through. It stops counting at `limit`.
+    /// The cost of the obstacles that a line between two parts crosses. It stops counting at
+    /// `limit`.
     pub fn cost_of_line(
         &self,
         tree: &Tree,
@@ -134,8 +135,8 @@ impl Space {
         cost + labels.count() as f64 * THROUGH_FRAME
     }
 
-    /// The cost of running along lines and borders that are there already.
-    pub fn cost_of_company(&self, from: Point, to: Point) -> f64 {
+    /// The cost of running alongside existing lines and borders.
+    pub fn cost_of_overlap(&self, from: Point, to: Point) -> f64 {
         let (heading, length) = (direction(from, to), distance(from, to));
         let across = right_of(heading);
         let offset = |(x, y): Point, (dx, dy): Point| (x - from.0) * dx + (y - from.1) * dy;
@@ -148,7 +149,7 @@ impl Space {
         self.lines.iter().chain(&self.borders).filter(is_along).count() as f64 * ALONG_LINE
     }
 
-    /// The cost of covering an area, or `None` if there is no room. It may be inside one panel.
+    /// The cost of covering an area, or `None` if it is blocked. It may overlap the given `panel`.
     pub fn cost_of_area(&self, area: Area, panel: Option<usize>) -> Option<f64> {
         let padded = grown(area, 2.0);
         if !contains(self.bounds, area) || self.labels.iter().any(|label| meet(label, &padded)) {
@@ -167,7 +168,7 @@ impl Space {
         Some(cost + lines.count().min(4) as f64 * OVER_LINE)
     }
 
-    /// The cheapest of some places for a label, and its cost.
+    /// The cheapest of the candidate positions for a label, and its cost.
     pub fn best(
         &self,
         size: Extent,
@@ -188,7 +189,7 @@ impl Space {
         best
     }
 
-    /// The free place on a path that is nearest to this share of its length.
+    /// The free position on a path that is nearest to this fraction of its length.
     pub fn riding(&self, path: &Path, size: Extent, share: f64) -> Option<(Area, f64)> {
         let (length, half) = (path.length(), size[0] / 2.0 + 5.0);
         let free = (length - 2.0 * half - ARROW_END).max(0.0);
@@ -199,7 +200,7 @@ impl Space {
         })
     }
 
-    /// A place for a label on a path, or else beside it, that leaves both ends visible.
+    /// A position for a label on a path, or else beside it, that leaves both ends visible.
     pub fn on_path(&self, path: &Path, size: Extent) -> Option<(Area, f64)> {
         const STEPS: i32 = 8;
         let length = path.length();
@@ -209,7 +210,7 @@ impl Space {
             let (at, heading) = path.at(length * (0.5 + 0.45 * f64::from(step) / f64::from(STEPS)));
             (at, right_of(heading), f64::from(step.abs()) * 3.0)
         });
-        // A path that is drawn already must not push its own label aside.
+        // If the path is already an obstacle, offset that cost so that its label still prefers it.
         let is_drawn = path.segments().all(|segment| self.lines.contains(&segment));
         let beside = BESIDE_LINE + if is_drawn { OVER_LINE } else { 0.0 };
         let shifts = [(0.0, 0.0), (0.6, 25.0), (-0.6, 25.0), (1.15, beside), (-1.15, beside)];

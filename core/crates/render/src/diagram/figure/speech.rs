@@ -15,7 +15,7 @@ use happens_before_sim::diagram::figure::ElementKind;
 const ITEMS_MAX: usize = 24;
 
 impl Scene<'_> {
-    /// What a part says itself, without its children.
+    /// The text of a part itself, without its children.
     fn own_words(&self, part: usize) -> String {
         let Item { element, node_name, children, .. } = &self.tree.items[part];
         let is_placeholder = element.kind == ElementKind::Strip && !children.is_empty();
@@ -43,7 +43,7 @@ impl Scene<'_> {
         }
     }
 
-    /// A few words by which an arrow or a note refers to a part.
+    /// A short name by which the description of an arrow or a note refers to a part.
     fn name_of(&self, name: &str) -> String {
         if let Some(node) = self.tree.node_named(name) {
             return self.view.nodes[node].name.clone();
@@ -60,7 +60,8 @@ impl Scene<'_> {
             None => [display_name(self.diagram, node).unwrap_or("").into(), "".into(), "".into()],
         };
         let general = crate::words::node(&self.view.nodes[node]);
-        // That figure only repeats these words, and adds a waiting time that would be announced without end.
+        // The cluster figure only repeats this label, plus a waiting time that a screen reader
+        // would announce on every change.
         if self.diagram.figure.name == cluster::NAME {
             return general;
         }

@@ -121,7 +121,7 @@ fn every_kind_of_part_fits_a_laptop_and_a_phone_with_every_node() {
 }
 
 #[test]
-fn a_flow_turns_on_a_phone_and_supports_give_way() {
+fn on_a_phone_a_flow_runs_downwards_and_supports_are_dropped() {
     let (view, plot) = (run(2, "").stage(), Plot::new("Errors", ""));
     let tall = Part::column().with_all((0..6).map(|it| Part::cell(Chip::held(it)).large()));
     let diagram =
@@ -144,7 +144,7 @@ fn a_long_strip_keeps_its_end_and_counts_the_rest() {
 }
 
 #[test]
-fn a_long_strip_counts_filled_cells_without_text_but_not_empty_places() {
+fn a_long_strip_counts_filled_cells_without_text_but_not_empty_slots() {
     let run = run(1, "");
     let drawn = |fill: Fill| {
         let cells = (0..200).map(|_| Part::cell(Chip::new(fill, "")).small());
@@ -211,7 +211,7 @@ fn a_partition_sorts_peers_by_side_and_puts_a_wall_between_them() {
     let fixed =
         Diagram::of(Figure::new("row", Part::row().keep_order().with_all((0..6).map(node))));
     let drawn = poster(&run, &view, &fixed, WIDE);
-    // n1 and n3 each get four walls, and a label that says that they belong together.
+    // n1 and n3 each get four walls, and a label that shows that they are in the same group.
     assert_eq!((drawn.matches("hb-wall").count(), drawn.matches(">group 1<").count()), (8, 2));
 }
 
@@ -258,7 +258,7 @@ fn a_node_shows_its_display_name_and_its_faults_and_can_be_moved() {
 }
 
 #[test]
-fn a_name_that_nothing_has_is_reported_and_a_highlight_rings_its_part() {
+fn an_unknown_name_is_reported_and_a_highlight_outlines_its_part() {
     let run = run(2, "");
     let (view, mut diagram) =
         (run.stage(), Diagram::of(pipeline(1).note(Note::new("r9", "Lost", ""))));
@@ -313,9 +313,9 @@ fn random_part(rng: &mut Rng, depth: u64, count: &mut u64) -> Part {
     part.named(name).with_all(children)
 }
 
-/// A figure may come from a recording, so it may be composed in any way at all.
+/// A figure may come from a recording, so any combination of parts must be handled.
 #[test]
-fn any_figure_is_drawn_with_its_parts_inside_the_picture_and_apart() {
+fn the_parts_of_any_figure_are_inside_the_picture_and_do_not_overlap() {
     let run = run(3, "at 800ms partition n1 | n2 n3\nat 850ms cut n2->n3");
     let view = run.stage();
     for seed in random_seeds(0..120) {

@@ -30,7 +30,7 @@ pub struct Tracks {
     pub per_line: usize,
     /// The columns and the rows.
     pub tracks: [Vec<Elastic>; 2],
-    /// The gap after each column and row but the last.
+    /// The gap after each column and row except the last.
     pub gaps: [Vec<Elastic>; 2],
 }
 
@@ -43,8 +43,8 @@ impl Tracks {
         gap: [Elastic; 2],
     ) -> Tracks {
         let mut tracks = Tracks { axis, per_line: per_line.max(1), ..Tracks::default() };
-        for (place, (size, slack)) in children.enumerate() {
-            for (axis, track) in tracks.cell(place).into_iter().enumerate() {
+        for (index, (size, slack)) in children.enumerate() {
+            for (axis, track) in tracks.cell(index).into_iter().enumerate() {
                 let all = &mut tracks.tracks[axis];
                 all.resize(all.len().max(track + 1), Elastic::default());
                 all[track].widen(size[axis], slack[axis]);
@@ -56,9 +56,9 @@ impl Tracks {
     }
 
     /// The column and row of a child.
-    pub fn cell(&self, place: usize) -> [usize; 2] {
-        let mut cell = [place / self.per_line; 2];
-        cell[self.axis] = place % self.per_line;
+    pub fn cell(&self, index: usize) -> [usize; 2] {
+        let mut cell = [index / self.per_line; 2];
+        cell[self.axis] = index % self.per_line;
         cell
     }
 
@@ -74,7 +74,7 @@ impl Tracks {
         })
     }
 
-    /// The length that the longest tracks must shrink to for all to fit into `room`.
+    /// The length to which the longest tracks must shrink so that all of them fit in `room`.
     pub fn cap(&self, axis: usize, room: f64) -> f64 {
         let room = room - self.gaps[axis].iter().map(|gap| gap.size).sum::<f64>();
         let sizes = || self.tracks[axis].iter().map(|track| track.size);
@@ -86,8 +86,9 @@ impl Tracks {
         cap
     }
 
-    /// Shares a stretch among the tracks in proportion to their slack. `lead` is the share of what
-    /// is left over that comes first. Returns each track's start and end, and the share of slack.
+    /// Distributes a range among the tracks in proportion to their slack. `lead` is the fraction of
+    /// any leftover space that goes before them. Returns each track's start and end, and the
+    /// fraction of the slack that was used.
     pub fn spread(&self, axis: usize, [from, to]: [f64; 2], lead: f64) -> (Vec<[f64; 2]>, f64) {
         let total = self.total(axis);
         let share = ((to - from - total.size) / total.slack.max(1e-6)).clamp(0.0, 1.0);

@@ -12,24 +12,25 @@ use happens_before_sim::diagram::figure::EndedMessage;
 use happens_before_sim::diagram::{Chip, Diagram};
 
 const IN_FLIGHT_MAX: usize = 400;
-/// Messages that have arrived stay only while there are no more than this many in all.
+/// Messages that have arrived stay visible only while fewer than this many messages are drawn.
 const LINGERING_MAX: usize = 6;
-/// A lost message stays for at least this many typical delays.
+/// A lost message stays visible for at least this many typical message delays.
 const LOST_DELAYS: u64 = 6;
-/// This many messages with one label, from one node or to one node, are a broadcast or its replies.
+/// This many messages with the same label and the same sender or receiver form a bundle, such as a
+/// broadcast or its replies.
 const BUNDLE_MIN: usize = 3;
 
 /// A message that is to be drawn.
 pub struct Wanted<'a> {
-    /// A message that is still in flight, and so can be clicked.
+    /// Set while the message is in flight, and so can be clicked.
     pub flight: Option<&'a MessageView>,
     pub ends: [u16; 2],
     pub kind: u8,
     pub stage: Stage,
     pub label: Chip,
-    /// It is only a dot, which the legend explains.
+    /// Whether it is drawn only as a dot, which the legend explains.
     pub is_routine: bool,
-    /// The protocol has given it its label, so it is worth an arrow.
+    /// Whether it gets an arrow, because the protocol labelled it or it is held.
     pub is_subject: bool,
 }
 
@@ -44,7 +45,7 @@ pub fn wanted<'a>(
         let own = diagram.messages.iter().find(|(send, _)| *send == message.id).map(|(_, it)| it);
         let is_quiet =
             figure.quiet.contains(&message.kind) || own.is_none() && message.sign == Symbol::Pulse;
-        // A message that is held has become the subject, and the reader must be able to release it.
+        // A held message is always shown, so that the user can release it.
         let is_routine = is_quiet && message.flight != Flight::Held;
         let of_kind = || {
             let kind = kinds.get(usize::from(message.kind));
@@ -91,14 +92,14 @@ pub fn wanted<'a>(
 }
 
 impl Wanted<'_> {
-    /// The number of messages that its label stands for, if it is one of a bundle. In a crowd, all
-    /// messages with one label are a bundle.
+    /// The number of messages with this label, if this message is part of a bundle. When there are
+    /// many messages (`is_crowd`), any two with the same label form a bundle.
     pub fn bundle(&self, all: &[Wanted], is_crowd: bool) -> Option<usize> {
         let alike = || all.iter().filter(|it| !it.is_routine && it.label == self.label);
         let sharing = |end: usize| alike().filter(|it| it.ends[end] == self.ends[end]).count();
         let count = alike().count();
         let is_bundle = is_crowd && count > 1 || sharing(0).max(sharing(1)) >= BUNDLE_MIN;
-        // Beyond the limit, the count would leave out those that are not drawn.
+        // At the limit, some messages are missing from `all`, so the count would be wrong.
         (is_bundle && all.len() < IN_FLIGHT_MAX).then_some(count)
     }
 }

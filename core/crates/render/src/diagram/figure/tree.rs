@@ -1,5 +1,5 @@
-//! A figure's parts as a tree, with what the renderer adds: the nodes' names and faults, a row for
-//! nodes that have no part, and the order that a partition asks for.
+//! A figure's parts as a tree, with the renderer's additions: the nodes' names and faults, a row
+//! for nodes that have no part, and the sorting of nodes by their side of a partition.
 
 use crate::declare::Family;
 use crate::diagram::display_name;
@@ -16,7 +16,8 @@ use happens_before_sim::diagram::{Chip, Diagram, Fill, Panel};
 const PARTS_MAX: usize = 1_500;
 const DEPTH_MAX: usize = 64;
 const SUPPORTS_MAX: usize = 2;
-/// With more round nodes than this side by side, they are small and have no words, and then dots.
+/// With more round nodes than this in a container, they are small and have no text beside them.
+/// With more than `NAMED_NODES_MAX`, they are dots.
 const WORDY_NODES_MAX: usize = 16;
 const NAMED_NODES_MAX: usize = 80;
 
@@ -28,28 +29,29 @@ pub struct Item {
     pub element: Element,
     /// The node's own name, such as `n1`, if it is a node.
     pub node_name: String,
-    /// Identifies it at other instants: by its node or its name, or else by its place in its parent.
+    /// Identifies it across instants: a hash of its node, its name, or else its position in its
+    /// parent.
     pub key: u64,
-    /// A change of its size can move a node.
+    /// Whether a change in its size can move a node.
     pub moves_nodes: bool,
     pub parent: usize,
     pub children: Vec<usize>,
-    /// Its descendants come before this position.
+    /// The index after its last descendant.
     pub end: usize,
     pub has_nodes: bool,
-    /// It has more in it than cells and words, so it needs space around it.
+    /// Whether it contains more than cells and text, and so needs space around it.
     pub is_bulky: bool,
     pub is_support: bool,
-    /// A round node among so many that it is only a dot.
+    /// Whether it is a round node that is drawn as a dot because there are so many.
     pub is_dot: bool,
-    /// The side of the partition that all nodes in it are on.
+    /// The side of the partition that its nodes are on, if they are all on the same one.
     pub side: Option<usize>,
 }
 
 pub struct Tree {
-    /// In preorder.
+    /// The parts, in preorder.
     pub items: Vec<Item>,
-    /// The part of each node. A node that only heads a lane or is hidden has none.
+    /// The part of each node. Lane heads and hidden nodes have none.
     pub of_node: Vec<Option<usize>>,
     names: Vec<String>,
 }
@@ -78,7 +80,7 @@ impl Tree {
         }
         tree.describe_nodes(view, diagram);
         tree.summarise(view);
-        // The heads of lanes move with their panel, whose room depends on the largest parts.
+        // Lane heads move with their panel, whose size depends on the top-level parts.
         if tree.of_node.contains(&None) {
             for position in 0..tree.items.len() {
                 tree.items[position].moves_nodes |=
@@ -90,7 +92,7 @@ impl Tree {
 
     fn push(&mut self, parent: usize, mut element: Element) -> usize {
         let position = self.items.len();
-        // Only the first part that claims a node is that node.
+        // If several parts claim the same node, only the first one represents it.
         match element.node.and_then(|node| self.of_node.get_mut(usize::from(node))) {
             Some(slot @ None) if may_be_node(element.kind) => *slot = Some(position),
             _ => element.node = None,
@@ -189,7 +191,7 @@ impl Tree {
         }
     }
 
-    /// Works out, from the leaves up, what each part has in it.
+    /// Computes the fields that depend on a part's descendants, from the leaves up.
     fn summarise(&mut self, view: &StageView) {
         for position in (0..self.items.len()).rev() {
             let mut children = core::mem::take(&mut self.items[position].children);
@@ -233,11 +235,11 @@ impl Tree {
         (0..sides.len()).all(|at| !sides[..at].contains(&sides[at]))
     }
 
-    /// Shrinks round nodes that are many, and turns the words of those in a ring outwards.
+    /// Shrinks round nodes if there are many, and puts the text of those in a ring on the outside.
     fn fit_crowd(&mut self, parent: ElementKind, children: &[usize]) {
         let is_node = |child: &&usize| self.items[**child].element.kind == ElementKind::Node;
         let nodes = children.iter().filter(is_node).count();
-        for (place, &child) in children.iter().enumerate() {
+        for (index, &child) in children.iter().enumerate() {
             let Item { element, is_dot, .. } = &mut self.items[child];
             if element.kind != ElementKind::Node {
                 continue;
@@ -245,14 +247,14 @@ impl Tree {
             if nodes > WORDY_NODES_MAX {
                 (element.scale, *is_dot) = (Scale::Small, nodes > NAMED_NODES_MAX);
             }
-            let is_up = 4 * place < children.len() || 4 * place > 3 * children.len();
+            let is_up = 4 * index < children.len() || 4 * index > 3 * children.len();
             if parent == ElementKind::Ring && is_up && children.len() > 2 {
                 element.side = Side::Above;
             }
         }
     }
 
-    /// Whether a node has no room for its words.
+    /// Whether a node has too many siblings to show its text.
     pub fn is_crowded(&self, position: usize) -> bool {
         self.items[self.items[position].parent].children.len() > WORDY_NODES_MAX
     }
@@ -280,12 +282,12 @@ impl Tree {
         node.filter(|&node| node < self.names.len())
     }
 
-    /// Whether a part is another one or inside it.
+    /// Whether `inner` is `outer` or one of its descendants.
     pub fn is_within(&self, inner: usize, outer: usize) -> bool {
         (outer..self.items[outer].end).contains(&inner)
     }
 
-    /// The innermost container of two parts, and its two children that they are in.
+    /// The lowest common ancestor of two parts, and its two children that contain them.
     pub fn fork(&self, a: usize, b: usize) -> Option<(usize, [usize; 2])> {
         let top = |mut own: usize, other: usize| {
             while !self.is_within(other, self.items[own].parent) {
@@ -298,7 +300,7 @@ impl Tree {
     }
 }
 
-/// The lanes of a panel that belong to one node, as positions and nodes.
+/// The lanes of a panel that belong to a single node, as pairs of lane index and node.
 pub fn lane_heads(panel: Option<&Panel>) -> impl Iterator<Item = (usize, u16)> {
     let lanes = match panel {
         Some(Panel::Lanes(lanes)) => &lanes.lanes[..],
@@ -308,12 +310,12 @@ pub fn lane_heads(panel: Option<&Panel>) -> impl Iterator<Item = (usize, u16)> {
     drawn.filter(|(_, lane)| lane.nodes.len() == 1).map(|(at, lane)| (at, lane.nodes[0]))
 }
 
-/// The texts that are not empty, with dots between them.
+/// Joins the non-empty texts with " · ".
 pub fn joined<const N: usize>(texts: [&str; N]) -> String {
     texts.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" · ")
 }
 
-/// What is wrong with a node, unless its part says so already.
+/// Describes a node's status and first fault, unless its part's subtitle already does.
 fn fault_words(node: &NodeView, element: &Element) -> String {
     let status = match node.status {
         Status::Up => "",

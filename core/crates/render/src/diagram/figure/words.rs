@@ -13,7 +13,7 @@ use happens_before_sim::diagram::{Chip, Fill};
 
 /// A text is cut off after this many lines.
 const LINES_MAX: usize = 8;
-/// Between a title and the lighter words on the same line.
+/// The gap between a title and the lighter text on the same line.
 const TAIL_GAP: f64 = 7.0;
 const LABEL_WIDTH_MAX: f64 = 280.0;
 
@@ -21,7 +21,7 @@ const LABEL_WIDTH_MAX: f64 = 280.0;
 struct Line {
     style: Style,
     text: String,
-    /// Lighter words that follow on the same line.
+    /// Lighter text that follows on the same line.
     tail: Option<(Style, String)>,
 }
 
@@ -71,7 +71,8 @@ impl Words {
         self.lines.is_empty()
     }
 
-    /// The middle of the line in this font, or else of the first line, from the top.
+    /// The y of the middle of the line with this font class, or else of the first line, from the
+    /// top.
     pub fn middle_of(&self, class: &str) -> f64 {
         let at = self.lines.iter().position(|line| line.style.class == class).unwrap_or(0);
         let heights = self.lines.iter().map(|line| line_height(line.style));
@@ -96,7 +97,7 @@ impl Words {
     }
 }
 
-/// The class that gives a chip's colours. Without a colour it is ink.
+/// The CSS class for a chip's colours. A chip without a colour uses the text colour.
 pub fn colour_class(chip: &Chip) -> &'static str {
     match chip.colour {
         _ if chip.is_wrong => "hb-eb",
@@ -105,7 +106,7 @@ pub fn colour_class(chip: &Chip) -> &'static str {
     }
 }
 
-/// The colour of bold words that stand by themselves.
+/// The colour of bold text that has no box around it.
 pub fn heading_colour(chip: &Chip) -> &'static str {
     if chip.is_wrong || chip.colour > 0 { "hb-fl" } else { "hb-fi" }
 }
@@ -119,7 +120,7 @@ fn label_style(level: Level, chip: &Chip) -> Style {
     }
 }
 
-/// The size of an arrow's label: a pill, or bare words if the chip is plain.
+/// The size of an arrow's label: a pill, or bare text if the chip is plain.
 pub fn label_size(level: Level, chip: &Chip) -> Extent {
     let style = label_style(level, chip);
     let width = style.width(&chip.text).min(LABEL_WIDTH_MAX);

@@ -7,13 +7,13 @@ use crate::diagram::text::Style;
 use crate::pen::Anchor;
 use crate::place::Area;
 use crate::plane::{Point, direction, distance, moved};
-use crate::{epoch_class, signs};
+use crate::{epoch_class, symbols};
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Arrow, Chip, Lanes};
 
-/// More arrows than this are a crowd, in which they are paler and fewer have labels.
+/// With more arrows than this, they are paler and fewer have labels.
 const CROWD: f64 = 12.0;
-/// A large panel has room for an arrow in every so many square pixels.
+/// A large panel allows more arrows: one for each area of this many square pixels.
 const ROOM: f64 = 14_000.0;
 
 /// An arrow as it is drawn.
@@ -22,7 +22,7 @@ pub(super) struct Drawn<'a> {
     pub line: Segment,
     /// Its head, or the cross where it was lost.
     pub head: Area,
-    /// How far it has come, while it is in flight.
+    /// The message's current position, while it is in flight.
     pub front: Option<Point>,
 }
 
@@ -56,7 +56,8 @@ fn path(arrow: &Arrow, lanes: &Lanes, bars: &[Bar], grid: &Grid) -> (Segment, f6
         let is_under = |bar: &Bar| {
             bar.lane == lane && bar.is_box() && (bar.area[0] - 3.0..=bar.area[2] + 3.0).contains(&x)
         };
-        // In the main view a message's sign flies from line to line.
+        // In the main view, a message's symbol travels between the lanes' lines, not the bars'
+        // edges.
         let is_on_bar = !grid.is_main && lane != other && bars.iter().any(is_under);
         let side = if other > lane { grid.bar / 2.0 } else { -grid.bar / 2.0 };
         if is_on_bar { ((x, grid.y(lane) + side), 0.0) } else { ((x, grid.y(lane)), radius + 1.0) }
@@ -97,7 +98,7 @@ fn one<'a>(
         ink.line(&[line, " hb-dashed"].concat(), front, tip);
     }
     let head = if arrow.lost_us.is_some() {
-        signs::write(&mut ink.pen, signs::LOST, tip, 0.7 * grid.zoom, 0);
+        symbols::write(&mut ink.pen, symbols::LOST, tip, 0.7 * grid.zoom, 0);
         around(tip, 10.0, 10.0)
     } else {
         let size = grid.zoom * grid.zoom;
@@ -108,8 +109,8 @@ fn one<'a>(
     Drawn { arrow, line: (from, tip), head, front: is_flying.then_some(front) }
 }
 
-/// Labels arrows, the newest first. A message that goes to several lanes at once is labelled once,
-/// and in a crowd only two arrows with the same name are.
+/// Labels arrows, the newest first. A message that goes to several lanes at once is labelled once.
+/// Among many arrows, only two with the same name are labelled.
 pub(super) fn label(ink: &mut Ink, arrows: &[Drawn], grid: &Grid) {
     fn name(arrow: &Arrow) -> Option<&str> {
         arrow.chip.text.split(|letter: char| !letter.is_alphabetic()).next()

@@ -26,7 +26,7 @@ pub(super) struct Bar<'a> {
     pub lane: usize,
     /// The widest part of it that no event or fault covers.
     clear: (f64, f64),
-    /// It is the latest state of its lane.
+    /// Whether it is the latest state of its lane.
     pub is_latest: bool,
     is_fault: bool,
 }
@@ -37,7 +37,7 @@ impl Bar<'_> {
     }
 }
 
-/// The widest stretch between two positions that some others, in order, leave free.
+/// The widest gap between `left` and `right` that the sorted `covered` ranges leave free.
 fn widest_gap(left: f64, right: f64, covered: &[(f64, f64)]) -> (f64, f64) {
     let (mut best, mut start) = ((left, left), left);
     let inside = covered.iter().filter(|it| it.1 > left && it.0 < right);
@@ -54,11 +54,11 @@ fn widest_gap(left: f64, right: f64, covered: &[(f64, f64)]) -> (f64, f64) {
 pub(super) fn draw<'a>(
     ink: &mut Ink,
     lane: &'a Lane,
-    place: usize,
+    index: usize,
     grid: &Grid,
     now_us: u64,
 ) -> Vec<Bar<'a>> {
-    let (y, limit) = (grid.y(place), ink.bounds[2] - 3.0);
+    let (y, limit) = (grid.y(index), ink.bounds[2] - 3.0);
     let seen = lane.points.iter().filter(|point| point.time_us >= grid.axis.from_us);
     let around_dot = |point| (grid.axis.clamped(point), points::radius_at(lane, point, grid));
     let dots = seen.map(|point| around_dot(point.time_us));
@@ -68,7 +68,7 @@ pub(super) fn draw<'a>(
         let mut area = grid.area_of(span, until_us, y)?;
         let mut clear = widest_gap(area[0], area[2], covered);
         let needed = |zoom: f64| chip_style(&span.chip).scaled(zoom).width(&span.chip.text) + 8.0;
-        // The present state reaches beyond the playhead as far as its label needs.
+        // The bar of the current state extends past the playhead as far as its label needs.
         if may_grow && span.chip.fill != Fill::Plain && clear.1 - clear.0 < needed(grid.zoom) {
             let start = covered.iter().fold(area[0], |start, it| start.max(it.1));
             let fits = start + needed(1.0) - 2.0 <= limit || !grid.has_room_between();
@@ -76,7 +76,7 @@ pub(super) fn draw<'a>(
             area[2] = end.max(area[0] + STUB).min(limit).max(area[2]);
             clear = widest_gap(area[0], area[2], covered);
         }
-        Some(Bar { chip: &span.chip, area, lane: place, clear, is_latest: false, is_fault: false })
+        Some(Bar { chip: &span.chip, area, lane: index, clear, is_latest: false, is_fault: false })
     };
     let faults = lane.faults.iter().filter_map(|fault| {
         let is_latest = fault.to_us.is_none();
@@ -125,7 +125,7 @@ fn write_inside(ink: &mut Ink, bar: &Bar, text: &str, zoom: f64, arrows: &[Segme
     let Some(place) = claim_clear(ink, &centres, (width, style.size + 2.0), arrows) else {
         return false;
     };
-    // The box again, so that no hatching or arrow runs through the text.
+    // Repaint the background, so that no hatching or arrow runs through the text.
     let ground = match chip.fill {
         Fill::Held => "hb-ft",
         Fill::Settled => "hb-ff",
@@ -185,7 +185,7 @@ pub(super) fn label_outside(
     let lift = (grid.bar + height) / 2.0 + leader.max(3.0);
     let sides = if bar.is_box() { [-lift, lift] } else { [lift, -lift] };
     let inside = x.min(ink.bounds[2] - half).max(grid.axis.left + half);
-    // An earlier state's label must not reach over the latest state, or the lane would end in it.
+    // An earlier state's label must not extend over the latest state, or it would look current.
     let later = all.iter().filter(|it| it.lane == bar.lane && it.is_latest && !bar.is_latest);
     let later = later.filter(|it| it.is_box() && it.area[0] > area[0]);
     let last = later.map(|it| it.area[0] + 4.0 - half).fold(f64::MAX, f64::min);

@@ -22,7 +22,7 @@ pub(super) fn radius_at(lane: &Lane, time_us: u64, grid: &Grid) -> f64 {
     then.map(|point| radius(point, grid)).fold(0.0, f64::max)
 }
 
-/// Draws an event and returns where. A letter moves a little to the left to clear a later one.
+/// Draws an event and returns its position. A lettered dot shifts left to avoid a later one.
 pub(super) fn dot(ink: &mut Ink, point: &Point, at: Position, grid: &Grid) -> Position {
     let (Chip { text, colour, fill, is_wrong, .. }, zoom) = (&point.dot, grid.zoom);
     let mut places = [0.0, 4.0, 8.0, 12.0].into_iter().map(|shift| (at.0 - shift * zoom, at.1));
@@ -73,7 +73,7 @@ pub(super) fn label(
     let stacked = columns.map(|x| [(x, y - lift), (x, y + lift)]).concat();
     let centres = [&stacked[..6], &beside, &stacked[6..]].concat();
     if let Some(area) = claim_clear(ink, &centres, (2.0 * half, height), arrows) {
-        // Two rows of chips must not read as one.
+        // Add padding, so that the chips of two events do not look like one list.
         ink.taken.push([area[0] - 4.0, area[1], area[2] + 4.0, area[3]]);
         ink.pen.rect("hb-plate", centre(area), (2.0 * half, height), 3.0);
         ink.scaled_chips(&point.labels, [area[0] + 2.0, area[1], area[2], area[3]], grid.zoom);

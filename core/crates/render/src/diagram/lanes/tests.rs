@@ -1,4 +1,4 @@
-//! What lanes promise to the reader, and to the notes that point into them.
+//! Tests of the lanes' labels and axis, and of the positions that they record for notes.
 
 use super::*;
 use crate::place::meet;

@@ -1,5 +1,5 @@
-//! The last step of the layout: moves cards to the places that the design's author has given them,
-//! and finds routes for the calls that the layers no longer serve.
+//! The last step of the layout: moves cards to the positions that the design's author has given
+//! them, and reroutes the calls whose layered routes no longer work.
 
 use super::plan::Plan;
 use super::route::Router;
@@ -16,12 +16,12 @@ use happens_before_primitives::order::CompactSort;
 use happens_before_sim::design::PLACE_MAX;
 use happens_before_sim::diagram::{MapCall, ServiceMap};
 
-/// A card gives way to another that is nearer than this.
+/// A card is moved aside if it is nearer than this to another.
 const GAP_MIN: f64 = 8.0;
-/// It then keeps this distance, which has room for an arrow.
+/// The gap that a displaced card keeps, which has room for an arrow.
 const GAP: f64 = 26.0;
 
-/// The area nearest to the wanted one that is clear of the obstacles. Failing that, it is below them.
+/// The free area nearest to `wanted`, or failing that, one below all the obstacles.
 fn nearest_free(wanted: Area, obstacles: &[Area], bounds: Area) -> Area {
     let is_free = |area: &Area| !obstacles.iter().any(|it| meet(&grown(*it, GAP_MIN), area));
     if is_free(&wanted) {
@@ -51,7 +51,7 @@ impl Plan {
             (0..before.len()).filter(|&it| is_moved(it)).map(|it| self.cards[it]).collect();
         let (mut ports, mut open) = (Vec::new(), Vec::new());
         for (index, (call, route)) in map.calls.iter().zip(&self.routes).enumerate() {
-            // A callback to the layer before would cover the call that it answers.
+            // A backward call would overlap the forward call between the same two cards.
             let is_opposite = |it: &MapCall| (it.from, it.to) == (call.to, call.from);
             let covers = |heading: (f64, f64)| {
                 heading.0 + heading.1 < 0.0 && map.calls.iter().any(is_opposite)
@@ -76,7 +76,8 @@ impl Plan {
         }
     }
 
-    /// Cards with a place come first, and the others give way. Each region's border follows its cards.
+    /// Places the cards that have a fixed position first, then moves the others out of their way.
+    /// Each region's border follows its cards.
     fn move_cards(&mut self, map: &ServiceMap) {
         let border = [REGION_PADDING, REGION_HEADING, REGION_PADDING, REGION_PADDING];
         let mut order: Vec<usize> = (0..map.cards.len()).collect();

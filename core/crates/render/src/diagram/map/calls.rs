@@ -14,10 +14,10 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_sim::diagram::{Fill, MapCall, ServiceMap};
 
-/// In a map with more calls than this, bands are thinner, and only retries and troubles get labels.
+/// In a map with more calls than this, bands are thinner, and only retries and faults get labels.
 const LABELLED_MAX: usize = 32;
 const LABEL_HEIGHT: f64 = 15.0;
-/// The shares of a band's length at which its label may be, the best first.
+/// Candidate positions for a label as fractions of a band's length, the best first.
 const LABEL_SHARES: [f64; 7] = [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14];
 
 /// A call as it is drawn.
@@ -124,7 +124,7 @@ impl Band<'_> {
         }
     }
 
-    /// The places for a label beside it, the best first. `side` is the side that it prefers.
+    /// Candidate areas for a label beside it, the best first. `side` is the preferred side.
     fn places(&self, width: f64, side: f64, shares: &[f64]) -> impl Iterator<Item = Area> {
         let length = self.path.length();
         [side, -side].into_iter().flat_map(move |side| {
@@ -139,7 +139,8 @@ impl Band<'_> {
     }
 }
 
-/// A call's trouble, retries and rate in words, each in full and then briefly. Some may be empty.
+/// The labels for a call's fault, retries and rate, each in a full and a brief form. Some may be
+/// empty.
 pub fn labels(call: &MapCall) -> [[String; 2]; 3] {
     let rate = |rate: u64, noun: &str| match rate {
         0 => Default::default(),
@@ -161,7 +162,7 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
         let style = Style::SMALL_BOLD.coloured(colour);
         let labelled = bands.iter().zip(&texts).filter(|(_, texts)| !texts[kind][0].is_empty());
         for (band, texts) in labelled.take(LABELLED_MAX) {
-            // A label is nearer to its own band than to any other.
+            // A label must be nearer to its own band than to any other.
             let is_clear = |area: Area, by: f64| {
                 let mut others = bands.iter().filter(|it| !core::ptr::eq(*it, band));
                 is_crowded || !others.any(|it| it.crosses(grown(area, it.half_width() * 0.7 + by)))
@@ -187,8 +188,8 @@ pub fn write_labels(ink: &mut Ink, bands: &[Band]) {
                     .find(|it| ink.is_free(*it))
             };
             let ([full, brief], middle) = (&texts[kind], &LABEL_SHARES[..3]);
-            // A rate gives up its noun before it outgrows its arrow. An urgent label keeps its
-            // words, and may move out past the cards.
+            // A rate drops its noun if it is too long for its arrow. A fault or retry label keeps
+            // its full text, and may move out past the cards.
             let is_urgent = kind < 2;
             let fits = is_urgent || band.axis == 1 || 2.0 * style.width(full) < band.path.length();
             let (near, far): (&[f64], &[f64]) = match is_urgent {

@@ -23,7 +23,7 @@ const TARGET: f64 = 24.0;
 /// With more instances than this, their squares are half as large and have no numbers.
 const NUMBERED_MAX: usize = 8;
 
-/// How much a card says.
+/// How much text a card shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Detail {
     Full,
@@ -73,7 +73,7 @@ pub fn size(map: &ServiceMap, card: &MapCard, detail: Detail) -> Extent {
     [width, text_height(card, detail) + rows as f64 * pitch + 6.0]
 }
 
-/// Where each of a card's nodes can be clicked. An only instance is the whole card.
+/// The click target of each of a card's nodes. With a single instance, it is the whole card.
 pub fn node_areas(card: &MapCard, detail: Detail, area: Area) -> Vec<(usize, Area)> {
     let (pitch, per_row) = grid(card, extent(area)[0]);
     let square = |index: usize| {
@@ -87,7 +87,7 @@ pub fn node_areas(card: &MapCard, detail: Detail, area: Area) -> Vec<(usize, Are
     all.map(|(node, area)| (node.into(), area)).collect()
 }
 
-/// A text without as many of its last clauses as it takes to fit.
+/// Drops clauses from the end of a text until it fits.
 pub fn abridged(style: Style, mut text: &str, room: f64) -> String {
     while style.width(text) > room {
         let clauses = [", ", " (", " since ", " by "].map(|joint| text.rfind(joint));
@@ -110,7 +110,7 @@ pub fn draw(ink: &mut Ink, view: &StageView, card: &MapCard, detail: Detail, siz
     rect(ink, &["hb-card hb-box hb-fs", dashes].concat(), area, RADIUS);
     let is_hatched = stopped > 0 || !card.fault.is_empty();
     if is_hatched {
-        // The hatching covers the share that has stopped. Any other fault gets a narrow band.
+        // The hatching covers the fraction that has stopped. Any other fault gets a narrow band.
         let [left, top, right, bottom] = grown(area, -3.0);
         let width = ((right - left) * stopped as f64 / in_use.max(1) as f64).max(12.0);
         ink.pen.raw("<g opacity=\"0.55\">");

@@ -34,7 +34,7 @@ fn refers_to(name: &str, key: &str) -> bool {
 }
 
 impl MapScene<'_> {
-    /// A group that is drawn relative to a point. Its `data-` attributes say what a click is on.
+    /// A group that is drawn relative to a point. Its `data-` attributes identify it when clicked.
     fn group(
         &self,
         key: String,
@@ -80,7 +80,7 @@ impl MapScene<'_> {
         named.map(|group| group.key).any(|key| refers_to(name, &key))
     }
 
-    /// All groups, from below to above.
+    /// All groups, from back to front.
     pub fn groups(&self) -> Vec<Group> {
         let (map, origin) = (&self.diagram.map, self.origin);
         let glow = |ink: &mut Ink, key: &str, area: Area| {
@@ -90,7 +90,7 @@ impl MapScene<'_> {
         };
         let whole = self.group("panel:figure".into(), origin, &[], &|ink| {
             rect(ink, "hb-fn", ink.bounds, 0.0);
-            // The editor measures places against this.
+            // The editor computes card positions relative to this frame.
             let [width, height] = self.plan.frame;
             ink.pen.open("rect", "hb-fn").attribute("width", width).attribute("height", height);
             ink.pen.raw(" data-flow=\"").raw(["right", "down"][self.plan.axis]).raw("\"/>");
@@ -163,7 +163,7 @@ impl MapScene<'_> {
         groups
     }
 
-    /// Names the regions and the calls, above all lines.
+    /// Labels the regions and the calls, on top of all lines.
     fn write_labels(&self, ink: &mut Ink) {
         for ((name, fault), [left, top, right, _]) in self.regions() {
             let (x, y) = (left + REGION_PADDING, top + REGION_HEADING / 2.0 - 2.0);

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::ServiceMap;
 
-/// Between two cards of a layer.
+/// The gap between two cards of a layer.
 pub const CARD_GAP: f64 = 14.0;
 /// With more waypoints than this, calls that share an end share their waypoints too.
 const SEPARATE_WAYPOINTS_MAX: usize = 24;
@@ -16,7 +16,7 @@ const SEPARATE_WAYPOINTS_MAX: usize = 24;
 pub struct Vertex {
     pub layer: usize,
     pub region: Option<usize>,
-    /// The vertex that it must be next to, which is a replica's primary. Otherwise it is itself.
+    /// The vertex that it must be next to: the primary for a replica, and otherwise itself.
     pub anchor: usize,
     /// Its neighbours in the layer before, and in the layer after.
     pub neighbours: [Vec<usize>; 2],
@@ -32,7 +32,7 @@ pub struct Layers {
     pub spans: Vec<Option<(usize, usize)>>,
 }
 
-/// The card whose layer a card shares.
+/// The primary of a replica, or else the card itself. The two share a layer.
 fn primary(map: &ServiceMap, card: usize) -> usize {
     card - usize::from(map.cards[card].is_replica)
 }
@@ -90,7 +90,7 @@ fn assign(map: &ServiceMap, breadths: &[f64], room: f64) -> Vec<usize> {
             layers[next] = layers[next].max(layers[card] + 1);
         }
     }
-    // Users move up to the first part that they call.
+    // Move each source of requests forward to the layer just before the first part that it calls.
     for &card in order.iter().filter(|&&card| is_source[card]) {
         let nearest = later[card].iter().map(|&next| layers[next] - 1).min();
         if let Some(layer) = nearest.filter(|&it| it > layers[card] && fits(used[it], card)) {
@@ -164,7 +164,7 @@ impl Layers {
         }
     }
 
-    /// The regions that reach across a layer, in order.
+    /// The regions that span a layer, in order.
     pub fn regions_at(&self, layer: usize) -> impl Iterator<Item = usize> {
         let covers = move |(first, last)| (first..=last).contains(&layer);
         (0..self.spans.len()).filter(move |&region| self.spans[region].is_some_and(covers))

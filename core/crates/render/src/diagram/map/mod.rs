@@ -1,6 +1,6 @@
 //! Lays out a service map with its plots below it. [`layers`], [`order`] and [`spread`] are the
-//! steps of the layout, [`plan`] fits it to the room, [`arrange`] moves the cards that have a place,
-//! and [`groups`] draws it.
+//! steps of the layout, [`plan`] fits it to the room, [`arrange`] moves the cards that have a fixed
+//! position, and [`groups`] draws it.
 //!
 //! The layout is our own because it must build without `std`, wrap its layers to a phone's width,
 //! and keep regions together.
@@ -33,7 +33,7 @@ use plan::Plan;
 
 /// From this width on, requests flow to the right and the plots are in a row.
 const WIDE_MIN: f64 = 600.0;
-/// A wide room that is lower than this has no plots.
+/// A wide room with less height than this shows no plots.
 const PLOTTED_HEIGHT_MIN: f64 = 400.0;
 const GAP: f64 = 12.0;
 
@@ -82,7 +82,7 @@ impl<'a> MapScene<'a> {
         let mut inner = room_above(rows * plot_height);
         let mut plan = Plan::new(map, inner, is_landscape);
         if !is_landscape && plan.frame[1] > inner[1] {
-            // The plots that do not fit need scrolling, and the room's edge cuts through none.
+            // Plots that do not fit go entirely below the fold, so that none is cut in half.
             let spare = (room_above(0.0)[1] - plan.frame[1]).max(0.0);
             let shown = libm::floor(spare / plot_height);
             plot_height = libm::floor(spare / shown.max(1.0)).clamp(plot_height, 120.0);
@@ -92,7 +92,7 @@ impl<'a> MapScene<'a> {
         let plots_height = rows * plot_height;
         let mut bands = calls::bands(map, &plan);
 
-        // Below a long map, nobody would find the plots.
+        // Plots would be easy to miss below a tall map, so they go above it.
         let are_plots_first = is_wide && plan.size[1] > 1.5 * room.height;
         let mut origin = (margin, GAP + f64::from(are_plots_first) * plots_height);
         let is_free = |area: Area| {
@@ -152,7 +152,7 @@ impl<'a> MapScene<'a> {
         spots.collect()
     }
 
-    /// The middle of each link between two parts. The page finds the rest of it by its element.
+    /// The midpoint of each link between two parts. The page hit-tests the rest by its SVG element.
     pub fn links(&self) -> Vec<LinkPlace> {
         let links = self.bands.iter().map(|band| {
             let [a, b] =

@@ -8,7 +8,7 @@ use happens_before_primitives::order::CompactSort;
 
 const SWEEPS: usize = 7;
 
-/// One place in a layer.
+/// One position in a layer.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Slot {
     Vertex(usize),
@@ -27,7 +27,7 @@ pub fn mean(values: impl Iterator<Item = f64>) -> Option<f64> {
 pub fn order(graph: &Layers) -> Vec<Vec<Slot>> {
     let mut members = vec![Vec::new(); graph.count];
     graph.vertices.iter().enumerate().for_each(|(id, it)| members[it.layer].push(id));
-    // Each vertex's place in its layer, between 0 and 1.
+    // Each vertex's relative position in its layer, between 0 and 1.
     let mut ranks = vec![0.5; graph.vertices.len()];
     let (mut rows, mut best) = (vec![Vec::new(); graph.count], (usize::MAX, Vec::new()));
     for side in (0..SWEEPS).map(|sweep| sweep % 2) {

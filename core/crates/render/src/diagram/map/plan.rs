@@ -1,5 +1,5 @@
 //! Chooses the direction and the size of cards that suit a room, and places cards, regions and
-//! calls. Nothing here reads a measurement.
+//! calls. It reads none of the run's metrics, so the layout does not change with them.
 
 use super::cards::{self, Detail};
 use super::layers::Layers;
@@ -13,24 +13,24 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::ServiceMap;
 
-/// The least gap between two layers, and the most, for each direction of flow.
+/// The minimum and maximum gap between two layers, for each direction of flow.
 const GAPS: [(f64, f64); 2] = [(22.0, 150.0), (30.0, 60.0)];
 /// A gap of this width has room for a rate on an arrow.
 const LABELLED_GAP: f64 = 54.0;
-/// The most that the ends of two calls are apart on one side of a card.
+/// The maximum distance between the ends of two calls on one side of a card.
 const PORT_PITCH: f64 = 24.0;
 
 /// A map with more cards than this shows only their names and bars, unless it has room for all.
 const WORDY_CARDS_MAX: usize = 30;
 
-/// Where everything is.
+/// The positions of the cards, regions and calls.
 pub struct Plan {
     /// The direction of flow: 0 is to the right, and 1 is downwards.
     pub axis: usize,
     pub detail: Detail,
     /// The room, or more if the map does not fit.
     pub size: Extent,
-    /// What places are shares of: the size before any card was moved.
+    /// The size before any card was moved. The cards' fixed positions are fractions of it.
     pub frame: Extent,
     pub cards: Vec<Area>,
     pub regions: Vec<Option<Area>>,
@@ -44,7 +44,7 @@ fn area(axis: usize, along: [f64; 2], across: [f64; 2]) -> Area {
 }
 
 impl Plan {
-    /// The most detailed plan that fits. Failing that it grows downwards, as a page scrolls.
+    /// The most detailed plan that fits. If none does, the map grows downwards and scrolls.
     pub fn new(map: &ServiceMap, room: Extent, is_landscape: bool) -> Plan {
         let attempt = |axis, detail, share, limit: Extent| {
             let plan = Plan::attempt(map, room, (axis, detail, share), limit)?;
@@ -173,7 +173,8 @@ fn bands(
     let filled = depths.iter().sum::<f64>();
     let length = room.max(filled + gaps.iter().map(|it| it.0).sum::<f64>());
     let mut spare = length - filled - gaps.iter().map(|it| it.0).sum::<f64>();
-    // Where calls fan out, no box says how the traffic is split, so their rates get room first.
+    // Gaps where calls fan out get room first, because only their labels show how the traffic is
+    // split.
     for (gap, _) in gaps.iter_mut().filter(|(_, weight)| axis == 0 && *weight > 1.0) {
         let more = (LABELLED_GAP - *gap).max(0.0).min(spare);
         (*gap, spare) = (*gap + more, spare - more);

@@ -1,4 +1,5 @@
-//! The course of a call, and how one is found between two cards that the layers have not lined up.
+//! The route of a call, and a router for calls between cards that the layered layout has not lined
+//! up.
 
 use crate::diagram::figure::geometry::{Path, crossing, extent, grown, mid, on_axis, union};
 use crate::diagram::ink::{around, centre};
@@ -75,11 +76,11 @@ impl Route {
 /// Finds routes among cards.
 pub struct Router<'a> {
     pub cards: &'a [Area],
-    /// What a route should stay inside.
+    /// The area that a route should stay inside.
     pub bounds: Area,
     /// The direction of flow, which routes prefer.
     pub axis: usize,
-    /// The ends of the routes that there are already.
+    /// The endpoints of the existing routes.
     pub ports: Vec<Point>,
 }
 
@@ -89,7 +90,8 @@ impl Router<'_> {
         let mut routes = Vec::new();
         let (mut towards_start, mut towards_end) = (centre(from), centre(to));
         if from == to {
-            // A call of a part to itself leaves on one side of the middle, and returns on the other.
+            // A call from a part to itself leaves on one side of the middle, and returns on the
+            // other.
             let middles = HEADINGS.map(|it| self.port(from, it, towards_end));
             self.ports.extend(middles);
             (towards_start, towards_end) = ((from[0], from[1]), (from[2], from[3]));
@@ -117,7 +119,7 @@ impl Router<'_> {
         let is_outside = union(self.bounds, route.bounds()) != self.bounds;
         let crossings = route.crossed(self.cards).len() + 2 * usize::from(is_outside);
         let turned = route.0.iter().filter(|gate| axis_of(gate.1) != self.axis).count();
-        // A bend with little room along its heading runs along the sides of the cards.
+        // Penalise a steep bend, because it would run along the sides of the cards.
         let steepness = route.0.windows(2).map(|pair| {
             let run = ahead(pair[0], pair[1].0).min(-ahead(pair[1], pair[0].0));
             distance(pair[0].0, pair[1].0) / run.max(1.0)

@@ -9,11 +9,11 @@ use super::order::{Slot, mean};
 use alloc::vec;
 use alloc::vec::Vec;
 
-/// Between a region's border and its cards.
+/// The padding between a region's border and its cards.
 pub const REGION_PADDING: f64 = 9.0;
-/// The same at the top, where its name is.
+/// The padding at the top of a region, which holds its name.
 pub const REGION_HEADING: f64 = 28.0;
-/// Between a primary and its replicas, for the arrow.
+/// The gap between a primary and its replicas, which holds the arrow.
 const REPLICA_GAP: f64 = 22.0;
 const WAYPOINT_GAP: f64 = 7.0;
 const ROUNDS: usize = 20;
@@ -29,7 +29,7 @@ pub struct Spread {
     pub breadth: f64,
 }
 
-/// Least distances as (earlier, later, distance), in topological order.
+/// Minimum distances as (earlier, later, distance), in topological order.
 struct Constraints(Vec<(usize, usize, f64)>);
 
 impl Constraints {

@@ -14,7 +14,7 @@ const SECOND_US: u64 = 1_000_000;
 /// The room above the plot for the bands' headings, and below it for the ticks and the axis's name.
 const HEADINGS: f64 = 30.0;
 const FOOTER: f64 = 36.0;
-/// The room inside the plot above its last time, where the lines are named.
+/// The space at the top of the plot for the lines' names.
 const HEADROOM: f64 = 36.0;
 /// The width of the vertical axis's name.
 const NAME: f64 = 18.0;
@@ -40,12 +40,12 @@ impl Axes {
         axes
     }
 
-    /// Where an event time is, kept between the ends.
+    /// The x of an event time, clamped to the axis.
     pub fn x(&self, event_us: u64) -> f64 {
         self.frame[0] + share(self.across_us, event_us) * (self.frame[2] - self.frame[0])
     }
 
-    /// Where a virtual time is, kept between the ends.
+    /// The y of a virtual time, clamped to the axis.
     pub fn y(&self, time_us: u64) -> f64 {
         self.frame[3] - share(self.up_us, time_us) * (self.frame[3] - self.frame[1] - HEADROOM)
     }
@@ -69,7 +69,7 @@ impl Axes {
         }
     }
 
-    /// The present is rounded down, as the page's clock is.
+    /// Formats the current time, rounded down like the page's clock.
     fn now_text(&self, now_us: u64) -> String {
         let (seconds, milliseconds) = (now_us / SECOND_US, now_us / 1_000 % 1_000);
         match self.up_us.1 - self.up_us.0 {
@@ -89,7 +89,7 @@ impl Axes {
         (from_us.div_ceil(step_us)..=to_us / step_us).map(|tick| tick * step_us).collect()
     }
 
-    /// Draws the axes with their ticks and names, and the line of the present.
+    /// Draws the axes with their ticks and names, and a line at the current time.
     pub fn draw(&self, ink: &mut Ink, scatter: &Scatter, now_us: u64) {
         let [left, top, right, bottom] = self.frame;
         let (now, y) = (self.now_text(now_us), self.y(now_us));

@@ -18,7 +18,7 @@ use axes::Axes;
 use happens_before_primitives::order::CompactSort;
 use happens_before_sim::diagram::{Chip, Fill, Scatter, ScatterBand, ScatterDot, Series};
 
-/// The least and the comfortable height.
+/// The minimum and the preferred height.
 pub(super) const HEIGHT: (f64, f64) = (230.0, 320.0);
 /// Only this many of the last dots are drawn, because placing them takes quadratic time.
 const DOTS_MAX: usize = 200;
@@ -93,12 +93,12 @@ pub(super) fn draw(ink: &mut Ink, scatter: &Scatter, now_us: u64, area: Area) {
         && places.any(|at| ink.text(Style::FAINT, at, Anchor::Start, &scatter.diagonal));
 }
 
-/// Lets notes and captions find an area by a name that is not written.
+/// Registers an invisible name for an area, so that notes and captions can refer to it.
 fn name(ink: &mut Ink, name: &str, area: Area) {
     ink.chips.extend((!name.is_empty()).then(|| (Chip::plain(name), area)));
 }
 
-/// The chip, with only its last word if all of them are too wide.
+/// The chip, shortened to its last word if the whole text is too wide.
 fn fitted(chip: &Chip, room: f64) -> Option<Chip> {
     let mut short = chip.clone();
     short.text = chip.text.rsplit(' ').next().unwrap_or_default().into();
@@ -153,7 +153,7 @@ fn x_of(axes: &Axes, event_us: i64) -> f64 {
     axes.x(event_us.max(0).unsigned_abs())
 }
 
-/// The corners of a stepped line, up to the present.
+/// The corners of a stepped line, up to the current time.
 fn corners(line: &Series, axes: &Axes, now_us: u64) -> Vec<Point> {
     let ends = line.samples.iter().skip(1).map(|(time_us, _)| *time_us).chain([now_us]);
     let step = |(&(from_us, event_us), to_us): (&(u64, i64), u64)| {
@@ -210,7 +210,7 @@ fn draw_dots(ink: &mut Ink, dots: &[ScatterDot], axes: &Axes, now_us: u64, is_ro
     const SMALL: f64 = 9.0;
     let (side, zoom) = if is_roomy { (24.0, 1.15) } else { (18.0, 1.0) };
     let [left, _, right, _] = axes.frame;
-    // What is wrong or discarded gets its room first, and then what has arrived.
+    // Wrong and discarded events are placed first, then those that have arrived.
     let mut order: Vec<usize> = (0..dots.len()).collect();
     order.order_by_key(|&position| {
         let dot = &dots[position];
@@ -221,7 +221,7 @@ fn draw_dots(ink: &mut Ink, dots: &[ScatterDot], axes: &Axes, now_us: u64, is_ro
         let width = (chip_style(&dot.chip).scaled(zoom).width(&dot.chip.text) + 6.0).max(side);
         let at: Point = (axes.x(dot.event_us), axes.y(dot.arrival_us.unwrap_or(now_us)));
         let x = at.0.min(right + 3.0 - width / 2.0).max(left - 1.0 + width / 2.0);
-        // A dot may move up or down, but still covers its true place.
+        // A dot may shift up or down, but still covers its true position.
         let places = [0.0, -0.2, 0.2, -0.4, 0.4].map(|shift| (x, at.1 + shift * side));
         match (!dot.chip.text.is_empty()).then(|| ink.claim(&places, width, side)).flatten() {
             Some(area) => large.push((dot, area)),

@@ -1,4 +1,4 @@
-//! Where a scatter plot puts things, and what it says.
+//! Tests of a scatter plot's layout and its text description.
 
 use super::*;
 use crate::place::meet;
@@ -78,14 +78,14 @@ fn in_a_crowd_every_dot_is_drawn_and_no_text_overlaps() {
 }
 
 #[test]
-fn a_note_has_no_room_on_a_line() {
+fn a_note_cannot_cover_a_line() {
     let (ink, axes) = (drawn(&example(), AREAS[0]), Axes::new(&example(), AREAS[0]));
     let at = |minutes: u64| around((axes.x(minutes * MINUTE_US), axes.y(7 * MINUTE_US)), 9.0, 9.0);
     assert!(!ink.is_free(at(2)) && ink.is_free(at(3)));
 }
 
 #[test]
-fn it_is_read_out() {
+fn a_scatter_plot_is_described_for_screen_readers() {
     let words = [
         "0:00 to 2:00: sum 5",
         "2:00 to 4:00: sum 7 (pending)",

@@ -1,46 +1,47 @@
-//! The rack: one row per server, columns aligned by index, and the key under it.
-//! Which columns are seen is a pure function of the longest log, so that cells never slide.
+//! The log table, with a row for each server and a column for each index, and the legend below it.
+//! The visible columns depend only on the length of the longest log, so cells never slide.
 
 use super::layout::{Layout, Shape, Size};
 use super::pen::{Anchor, Pen};
-use super::{Group, epoch_class, signs, words};
+use super::{Group, epoch_class, symbols, words};
 use crate::declare::{Declaration, Family, Symbol};
 use crate::view::{Cell, Ghost, Gone, NodeView, Safety, StageView, Status};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Columns that are seen at once.
+/// The number of log columns that are visible at once.
 pub const COLUMNS: u64 = 6;
 
-/// Index of the first column for a log of that length: the window jumps on by half when
-/// the tail reaches its last column.
+/// The log index in the first visible column, given the last index of the longest log. The window
+/// advances by half its width whenever that log reaches the last column.
 pub fn first_column(longest: u64) -> u64 {
     let jump = COLUMNS / 2;
     if longest < COLUMNS { 1 } else { 1 + ((longest - COLUMNS) / jump + 1) * jump }
 }
 
-/// Measures of the rows.
-struct Rack<'a> {
+/// The geometry of the log table.
+struct LogTable<'a> {
     view: &'a StageView,
     wide: bool,
-    /// First row's centre and the pitch of the rows.
+    /// The y of the first row's centre. `pitch` is the distance between rows.
     top: f64,
     pitch: f64,
-    /// Left edge of the first cell, width of a cell, pitch of the columns.
+    /// The left edge of the first cell. `cell` is a cell's size, and `column` the distance between
+    /// columns.
     left: f64,
     cell: (f64, f64),
     column: f64,
-    /// Where role dot, name and state stand.
+    /// The x of the role dot. `name` and `state` are the x of those texts.
     dot: f64,
     name: f64,
     state: f64,
-    /// So many letters have room there.
+    /// How many characters of the state fit.
     room: usize,
     first: u64,
 }
 
-impl<'a> Rack<'a> {
-    fn new(view: &'a StageView, layout: &Layout) -> Rack<'a> {
+impl<'a> LogTable<'a> {
+    fn new(view: &'a StageView, layout: &Layout) -> LogTable<'a> {
         let wide = layout.shape == Shape::Wide;
         let rows = layout.servers.max(1) as f64;
         let (room, widest, start) = if wide { (200.0, 40.0, 79.0) } else { (142.0, 28.0, 21.0) };
@@ -54,7 +55,7 @@ impl<'a> Rack<'a> {
         let tallest = if wide { 26.0 } else { 22.0 };
         let height = if pitch >= 12.0 { (pitch - 3.0).max(12.0) } else { pitch * 0.8 };
         let (left, width, column) = if wide { (44.0, 23.0, 27.0) } else { (66.0, 26.0, 30.0) };
-        Rack {
+        LogTable {
             view,
             wide,
             top: start + pitch / 2.0,
@@ -70,7 +71,7 @@ impl<'a> Rack<'a> {
         }
     }
 
-    /// Centre of the column of an index, if it is seen.
+    /// The x of the centre of a log index's column, if it is visible.
     fn column_x(&self, index: u64) -> Option<f64> {
         let k = index.checked_sub(self.first).filter(|&k| k < COLUMNS)?;
         Some(self.left + self.cell.0 / 2.0 + k as f64 * self.column)
@@ -81,7 +82,7 @@ fn last(node: &NodeView) -> u64 {
     node.first + node.cells.len() as u64 - 1
 }
 
-/// All groups of the rack.
+/// The groups of the log table and its legend. Rows that are unchanged since `before` are omitted.
 pub(super) fn groups(
     view: &StageView,
     declaration: &Declaration,
@@ -89,20 +90,20 @@ pub(super) fn groups(
     layout: &Layout,
     before: Option<&StageView>,
 ) -> Vec<Group> {
-    let rack = Rack::new(view, layout);
-    // Where the columns move on, every row does.
-    let before = before.filter(|before| Rack::new(before, layout).first == rack.first);
+    let table = LogTable::new(view, layout);
+    // If the window has advanced, every row must be redrawn.
+    let before = before.filter(|before| LogTable::new(before, layout).first == table.first);
     let mut pen = Pen::default();
     let mut groups = Vec::new();
     if !view.rack.is_empty() {
-        head(&mut pen, &rack);
+        head(&mut pen, &table);
         groups.push(Group::of("rack", "head", "", &mut pen, words::head(view)));
         let servers = view.nodes.iter().enumerate().filter(|(_, n)| n.family != Family::Client);
         for (row, (i, node)) in servers.enumerate() {
-            if super::is_still(view, before, i) {
+            if super::is_unchanged(view, before, i) {
                 continue;
             }
-            self::row(&mut pen, &rack, i, row);
+            self::row(&mut pen, &table, i, row);
             groups.push(Group::of(
                 "rack",
                 "row:",
@@ -112,32 +113,32 @@ pub(super) fn groups(
             ));
         }
     }
-    if rack.wide {
+    if table.wide {
         let rows = layout.servers as f64;
-        let end = if view.rack.is_empty() { 32.0 } else { rack.top + rack.pitch * (rows - 0.5) };
-        key(&mut pen, declaration, kinds, view, end);
+        let end = if view.rack.is_empty() { 32.0 } else { table.top + table.pitch * (rows - 0.5) };
+        draw_legend(&mut pen, declaration, kinds, view, end);
     }
     groups.push(Group::of("rack", "key", "", &mut pen, String::new()));
     groups
 }
 
-/// Title, column numbers, and the mark over what is really committed.
-fn head(pen: &mut Pen, rack: &Rack) {
-    let base = if rack.wide {
-        pen.open_label("hb-title hb-fi", (0.0, 48.0), 14.0, Anchor::Start).text(&rack.view.rack);
-        if !rack.view.rack_note.is_empty() {
+/// Draws the title, the column numbers and the marker of the cluster's commit index.
+fn head(pen: &mut Pen, table: &LogTable) {
+    let base = if table.wide {
+        pen.open_label("hb-title hb-fi", (0.0, 48.0), 14.0, Anchor::Start).text(&table.view.rack);
+        if !table.view.rack_note.is_empty() {
             pen.raw("<tspan class=\"hb-note hb-f3\" font-size=\"13\" dx=\"8\">");
-            pen.text(&rack.view.rack_note).raw("</tspan>");
+            pen.text(&table.view.rack_note).raw("</tspan>");
         }
         pen.raw("</text>");
-        pen.label("hb-run hb-f3", (rack.state, 76.0), 12.0, Anchor::Start, "state");
+        pen.label("hb-run hb-f3", (table.state, 76.0), 12.0, Anchor::Start, "state");
         76.0
     } else {
         14.0
     };
-    for index in rack.first..rack.first + COLUMNS {
-        let Some(x) = rack.column_x(index) else { continue };
-        let known = index <= rack.view.committed;
+    for index in table.first..table.first + COLUMNS {
+        let Some(x) = table.column_x(index) else { continue };
+        let known = index <= table.view.committed;
         pen.open_label(
             if known { "hb-no hb-fi" } else { "hb-run hb-f3" },
             (x, base),
@@ -146,13 +147,13 @@ fn head(pen: &mut Pen, rack: &Rack) {
         );
         pen.int(index).raw("</text>");
     }
-    // A line over all columns that are really committed, its point at the last of them.
-    if let Some(x) = rack.column_x(rack.view.committed) {
-        // Clear of the digits under it; on a phone there is less room above.
-        let (y, point) = if rack.wide { (base - 16.5, 4.5) } else { (base - 13.0, 3.0) };
-        let from = rack.left + 1.0;
+    // A line spans the committed columns, with a pointer at the last one.
+    if let Some(x) = table.column_x(table.view.committed) {
+        // It goes above the column numbers, where a phone has less room.
+        let (y, point) = if table.wide { (base - 16.5, 4.5) } else { (base - 13.0, 3.0) };
+        let from = table.left + 1.0;
         let mut d = Pen::default();
-        d.stroke((from, y), (x + rack.cell.0 / 2.0 - 1.0, y));
+        d.stroke((from, y), (x + table.cell.0 / 2.0 - 1.0, y));
         pen.path("hb-mark", &d.out);
         d.take();
         d.raw("M")
@@ -167,46 +168,46 @@ fn head(pen: &mut Pen, rack: &Rack) {
 }
 
 /// One row: role, name, cells, state.
-fn row(pen: &mut Pen, rack: &Rack, i: usize, row: usize) {
-    let node = &rack.view.nodes[i];
-    let y = rack.top + row as f64 * rack.pitch;
+fn row(pen: &mut Pen, table: &LogTable, i: usize, row: usize) {
+    let node = &table.view.nodes[i];
+    let y = table.top + row as f64 * table.pitch;
     pen.raw("<g class=\"").raw(epoch_class(node.epoch)).raw("\">");
-    role_dot(pen, node, (rack.dot, y), (rack.pitch / 20.0).min(1.0));
+    role_dot(pen, node, (table.dot, y), (table.pitch / 20.0).min(1.0));
     let down = node.status == Status::Down;
-    let every = (13.0 / rack.pitch) as usize + 1;
+    let every = (13.0 / table.pitch) as usize + 1;
     if row.is_multiple_of(every) {
-        let size = if rack.pitch >= 20.0 { 14.0 } else { 12.0 };
+        let size = if table.pitch >= 20.0 { 14.0 } else { 12.0 };
         let class = if down { "hb-title hb-f3" } else { "hb-title hb-fi" };
-        pen.label(class, (rack.name, y + size * 0.36), size, Anchor::Start, &node.name);
+        pen.label(class, (table.name, y + size * 0.36), size, Anchor::Start, &node.name);
         let class = if down { "hb-run hb-f3" } else { "hb-run hb-f2" };
-        // Of a node that is down only its disk is there.
+        // A crashed node has no state in memory, only the log on its disk.
         let kept = down && !node.cells.is_empty();
-        let state = if kept { "on disk".into() } else { short_state(&node.state, rack.room) };
-        pen.label(class, (rack.state, y + 4.3), 12.0, Anchor::Start, &state);
+        let state = if kept { "on disk".into() } else { short_state(&node.state, table.room) };
+        pen.label(class, (table.state, y + 4.3), 12.0, Anchor::Start, &state);
     }
-    snapshot(pen, rack, node, y);
+    snapshot(pen, table, node, y);
     let end = if node.cells.is_empty() { node.first.saturating_sub(1) } else { last(node) };
-    for index in rack.first..rack.first + COLUMNS {
-        let Some(x) = rack.column_x(index) else { continue };
+    for index in table.first..table.first + COLUMNS {
+        let Some(x) = table.column_x(index) else { continue };
         let entry = index.checked_sub(node.first.max(1)).and_then(|k| node.cells.get(k as usize));
         let of_cell = |g: &&Ghost| usize::from(g.node) == i && g.index == index;
-        let ghost = rack.view.ghosts.iter().find(of_cell);
+        let ghost = table.view.ghosts.iter().find(of_cell);
         match entry {
             Some(entry) => {
-                cell(pen, rack, entry, (x, y), down, ghost);
-                let accused = rack.view.accused.as_ref().is_some_and(|a| {
+                cell(pen, table, entry, (x, y), down, ghost);
+                let accused = table.view.accused.as_ref().is_some_and(|a| {
                     a.cells.iter().any(|&(n, at)| usize::from(n) == i && at == index)
                 });
                 if accused {
                     for more in [4.0, 9.0] {
-                        let size = (rack.cell.0 + more, rack.cell.1 + more);
+                        let size = (table.cell.0 + more, table.cell.1 + more);
                         pen.rect("hb-accused hb-thin", (x, y), size, 5.0 + more / 2.0);
                     }
                 }
             }
             None if ghost.is_some() => {
                 if let Some(ghost) = ghost {
-                    self::ghost(pen, rack, ghost, (x, y));
+                    self::ghost(pen, table, ghost, (x, y));
                 }
             }
             None if index > end => {
@@ -218,7 +219,7 @@ fn row(pen: &mut Pen, rack: &Rack, i: usize, row: usize) {
     pen.raw("</g>");
 }
 
-/// What of a state has room for so many letters: "x = 3, y = 4" becomes "x=3 y=4", more is cut off.
+/// Shortens a state to `room` characters: "x = 3, y = 4" becomes "x=3 y=4", and is then truncated.
 pub(super) fn short_state(state: &str, room: usize) -> String {
     if state.chars().count() <= room {
         return state.into();
@@ -237,7 +238,7 @@ pub(super) fn short_state(state: &str, room: usize) -> String {
     shortened(&dense, room - 1)
 }
 
-/// The node's shape in small.
+/// Draws a miniature of the node that shows its role.
 fn role_dot(pen: &mut Pen, node: &NodeView, at: (f64, f64), scale: f64) {
     let class = if node.status == Status::Down {
         "hb-dot hb-off"
@@ -256,17 +257,17 @@ fn role_dot(pen: &mut Pen, node: &NodeView, at: (f64, f64), scale: f64) {
     }
 }
 
-/// What was replaced by a snapshot, as one wide sunken cell.
-fn snapshot(pen: &mut Pen, rack: &Rack, node: &NodeView, y: f64) {
-    if node.first < 2 || node.first <= rack.first {
+/// Draws the entries that a snapshot has replaced as one wide cell.
+fn snapshot(pen: &mut Pen, table: &LogTable, node: &NodeView, y: f64) {
+    if node.first < 2 || node.first <= table.first {
         return;
     }
-    let until = (node.first - 1).min(rack.first + COLUMNS - 1);
-    let columns = (until - rack.first) as f64;
-    let width = rack.cell.0 + columns * rack.column;
-    let x = rack.left + width / 2.0;
-    pen.rect("hb-snapshot", (x, y), (width, rack.cell.1), 5.0);
-    if rack.cell.1 >= 12.0 {
+    let until = (node.first - 1).min(table.first + COLUMNS - 1);
+    let columns = (until - table.first) as f64;
+    let width = table.cell.0 + columns * table.column;
+    let x = table.left + width / 2.0;
+    pen.rect("hb-snapshot", (x, y), (width, table.cell.1), 5.0);
+    if table.cell.1 >= 12.0 {
         pen.open_label("hb-no hb-f2", (x, y + 4.3), 12.0, Anchor::Middle);
         // One column has no room for the range, only for its end.
         if columns > 0.0 {
@@ -276,11 +277,11 @@ fn snapshot(pen: &mut Pen, rack: &Rack, node: &NodeView, y: f64) {
     }
 }
 
-/// A cell. Those of a node that is down have no colour, as itself: they lie on its disk, and
-/// nothing is known of them but that. A `ghost` is what stood there a moment ago.
+/// Draws a log entry. A crashed node's entries are grey, like the node, and never shown as
+/// committed. `ghost` is the entry that was at this index a moment ago.
 fn cell(
     pen: &mut Pen,
-    rack: &Rack,
+    table: &LogTable,
     entry: &Cell,
     at: (f64, f64),
     down: bool,
@@ -293,16 +294,16 @@ fn cell(
         Safety::Committed => ("hb-cell hb-committed", "hb-no hb-fo"),
     };
     pen.raw("<g class=\"").raw(epoch_class(if down { 0 } else { entry.epoch })).raw("\">");
-    let (width, height) = rack.cell;
+    let (width, height) = table.cell;
     if height < 12.0 {
         pen.rect(class, at, (width - 1.0, (height - 1.0).max(1.0)), 0.0).raw("</g>");
         return;
     }
-    // Outlines are drawn inside, so that all three are of one size.
+    // Shrink the cell by its stroke width, so that all three styles have the same outer size.
     pen.rect(class, at, (width - 2.0, height - 2.0), 4.0);
     let old = ghost.map(|ghost| number(ghost.epoch, &ghost.label));
     let new = number(entry.epoch, &entry.label);
-    // The old number beside the new one, where both have room.
+    // If both fit, show the old number struck through beside the new one.
     let shift = match &old {
         Some(old) if old.chars().count() == 1 && new.chars().count() == 1 => {
             digits(pen, text, (at.0 - 5.0, at.1), old);
@@ -315,9 +316,9 @@ fn cell(
     pen.raw("</g>");
 }
 
-/// A cell that went a moment ago, and nothing came in its place.
-fn ghost(pen: &mut Pen, rack: &Rack, ghost: &Ghost, at: (f64, f64)) {
-    let (width, height) = rack.cell;
+/// Draws an entry that was just removed and has not been replaced.
+fn ghost(pen: &mut Pen, table: &LogTable, ghost: &Ghost, at: (f64, f64)) {
+    let (width, height) = table.cell;
     let overwritten = ghost.gone == Gone::Overwritten;
     let class = if overwritten { "hb-cell hb-struck" } else { "hb-cell hb-lost" };
     pen.raw("<g class=\"").raw(epoch_class(ghost.epoch)).raw("\">");
@@ -333,26 +334,26 @@ fn ghost(pen: &mut Pen, rack: &Rack, ghost: &Ghost, at: (f64, f64)) {
     pen.raw("</g>");
 }
 
-/// What is written in a cell: its term, else the begin of what its command writes.
+/// The text of a cell: its term, or if it has none, the start of the value that it writes.
 pub(super) fn number(epoch: u64, label: &str) -> String {
     if epoch > 0 {
         return Pen::default().int(epoch).take();
     }
     let (_, value) = label.split_once(" = ").unwrap_or(("", label));
-    // A time of day has no room, and its first digits say nothing.
+    // A time of day does not fit, and its first digits alone would be useless.
     if value.contains(':') {
         return String::new();
     }
-    // Siblings: side by side where they fit, else how many.
+    // Concurrent values (siblings) are shown side by side if they fit, and otherwise counted.
     let siblings = value.split(" | ").count();
-    // A vector of three small counts fits without its signs.
+    // A vector of three single digits fits without its brackets and spaces.
     let counts = value.trim_matches(['[', ']']);
     let is_vector = counts.len() < value.len() && counts.split(' ').all(|count| count.len() == 1);
     let joined = if is_vector { counts.replace(' ', "") } else { value.replace(" | ", "|") };
     if siblings > 1 && joined.chars().count() > 3 {
         return Pen::default().int(siblings as u64).raw("×").take();
     }
-    // What follows the value, such as its timestamp, is for the words beside the picture.
+    // Omit anything after the value, such as its timestamp.
     let shown = joined.split(' ').next().unwrap_or("");
     if shown.chars().count() <= 3 {
         return shown.into();
@@ -370,30 +371,30 @@ fn strike(pen: &mut Pen, from: (f64, f64), to: (f64, f64)) {
     pen.path("hb-strike", &line.out);
 }
 
-/// No line of the key stands lower.
-const LOWEST: f64 = 400.0;
-/// Between two lines of the key, px.
-const PITCH: f64 = 21.0;
-/// How many characters fit one, two and three columns of the key.
+/// The largest y of a line of the legend. Entries below it are omitted.
+const LEGEND_BOTTOM: f64 = 400.0;
+/// The distance between two lines of the legend, in px.
+const LEGEND_PITCH: f64 = 21.0;
+/// How many characters fit in one, two and three columns of the legend.
 const LABEL: [usize; 3] = [10, 22, 36];
 
-/// Whether a badge of trouble is on stage.
-fn troubled(view: &StageView, sign: usize) -> bool {
-    let on = |node: &NodeView| match sign {
-        signs::SUSPENDED => node.suspended(),
-        _ => node.ails.iter().any(|ail| signs::of_fault(ail.fault) == Some(sign)),
+/// Whether any node or link currently shows this fault badge.
+fn shows_badge(view: &StageView, symbol: usize) -> bool {
+    let on = |node: &NodeView| match symbol {
+        symbols::SUSPENDED => node.suspended(),
+        _ => node.ails.iter().any(|ail| symbols::of_fault(ail.fault) == Some(symbol)),
     };
-    sign == signs::CLOGGED && !view.clogs.is_empty() || view.nodes.iter().any(on)
+    symbol == symbols::CLOGGED && !view.clogs.is_empty() || view.nodes.iter().any(on)
 }
 
-/// Ghosts in the key.
+/// The legend's entries for removed log entries: cause, CSS class and label.
 const GHOSTS: [(Gone, &str, &str); 2] = [
     (Gone::Lost, "hb-cell hb-lost", "lost in crash"),
     (Gone::Overwritten, "hb-cell hb-struck", "overwritten"),
 ];
 
-/// What the fills of cells, the shapes of messages and the badges on stage mean.
-fn key(
+/// Draws the legend for cell fills, message symbols and visible badges. Returns its last line's y.
+fn draw_legend(
     pen: &mut Pen,
     declaration: &Declaration,
     kinds: Option<&[u8]>,
@@ -431,11 +432,13 @@ fn key(
         Symbol::Request,
         Symbol::Reply,
     ];
-    let mut written: Vec<(usize, Vec<String>)> =
-        ORDER.into_iter().map(|sign| (sign as usize, names(declaration, kinds, sign))).collect();
-    let troubles = signs::TROUBLES.into_iter().filter(|(sign, _)| troubled(view, *sign));
-    written.extend(troubles.map(|(sign, label)| (sign, alloc::vec![label.into()])));
-    // A long label takes two or three columns; the next short one fills what is left.
+    let mut written: Vec<(usize, Vec<String>)> = ORDER
+        .into_iter()
+        .map(|symbol| (symbol as usize, names(declaration, kinds, symbol)))
+        .collect();
+    let badges = symbols::FAULT_BADGES.into_iter().filter(|(symbol, _)| shows_badge(view, *symbol));
+    written.extend(badges.map(|(symbol, label)| (symbol, alloc::vec![label.into()])));
+    // A long label spans two or three columns. Later short labels fill any gaps that this leaves.
     let (mut next, mut left) = (0, Vec::new());
     let mut place = |length: usize| {
         let span = 1 + LABEL[..2].iter().filter(|&&most| length > most).count();
@@ -447,29 +450,30 @@ fn key(
         if k == next {
             next += span;
         }
-        ((k % 3) as f64 * COLUMN, y + (k / 3) as f64 * PITCH)
+        ((k % 3) as f64 * COLUMN, y + (k / 3) as f64 * LEGEND_PITCH)
     };
     let mut lowest = y;
-    for (sign, lines) in written {
+    for (symbol, lines) in written {
         for (k, line) in lines.iter().enumerate() {
             let at = place(if lines.len() > 1 { LABEL[2] } else { line.chars().count() });
-            if at.1 > LOWEST {
+            if at.1 > LEGEND_BOTTOM {
                 break;
             }
             lowest = at.1.max(lowest);
             if k == 0 {
-                signs::write(pen, sign, (at.0 + 10.0, at.1), 1.0, 5);
+                symbols::write(pen, symbol, (at.0 + 10.0, at.1), 1.0, 5);
             }
             word(pen, at.0, at.1, line);
         }
     }
-    // What is gone is explained while it is seen, behind all else: nothing moves for it.
+    // These entries appear only while a removed cell is visible. They go last so that no other
+    // moves.
     for (gone, class, label) in GHOSTS {
         if !view.ghosts.iter().any(|ghost| ghost.gone == gone) {
             continue;
         }
         let at = place(label.chars().count());
-        if at.1 > LOWEST {
+        if at.1 > LEGEND_BOTTOM {
             break;
         }
         lowest = at.1.max(lowest);
@@ -484,11 +488,11 @@ fn key(
 }
 
 /// The names of all kinds of message that share a symbol, joined and broken into lines.
-fn names(declaration: &Declaration, kinds: Option<&[u8]>, sign: Symbol) -> Vec<String> {
+fn names(declaration: &Declaration, kinds: Option<&[u8]>, symbol: Symbol) -> Vec<String> {
     let is_sent = |(kind, _): &(u8, _)| kinds.is_none_or(|kinds| kinds.contains(kind));
     let sent = (0..=u8::MAX).zip(declaration.messages).filter(is_sent).map(|(_, message)| message);
     let (mut seen, mut lines) = (Vec::new(), Vec::<String>::new());
-    for kind in sent.filter(|kind| kind.sign == sign) {
+    for kind in sent.filter(|kind| kind.sign == symbol) {
         if kind.label.is_empty() || seen.contains(&kind.label) {
             continue;
         }
@@ -507,19 +511,19 @@ fn names(declaration: &Declaration, kinds: Option<&[u8]>, sign: Symbol) -> Vec<S
     lines
 }
 
-/// The key alone, for where it has no room beside the rack: its markup and size.
+/// The markup and size of the legend alone, for screens with no room for it by the log table.
 pub fn legend(view: &StageView, declaration: &Declaration) -> (String, Size) {
     legend_of(view, declaration, None)
 }
 
-/// The same, limited to some kinds of message.
+/// Like [`legend`], but lists only the given kinds of message.
 pub(super) fn legend_of(
     view: &StageView,
     declaration: &Declaration,
     kinds: Option<&[u8]>,
 ) -> (String, Size) {
     let mut pen = Pen::default();
-    let height = key(&mut pen, declaration, kinds, view, -8.0) + 16.0;
+    let height = draw_legend(&mut pen, declaration, kinds, view, -8.0) + 16.0;
     (pen.take(), Size { width: 284.0, height })
 }
 
@@ -533,7 +537,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_state_is_shortened_to_its_room() {
+    fn a_state_is_shortened_to_fit() {
         assert_eq!(short_state("x = 13", 9), "x = 13");
         assert_eq!(short_state("x = 3, y = 4", 9), "x=3 y=4");
         assert_eq!(short_state("x = 3, y = 4, z = 5", 9), "x=3 y=4 …");
@@ -542,7 +546,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_without_a_term_has_what_is_written() {
+    fn a_cell_without_a_term_shows_its_value() {
         assert_eq!(number(2, "x = 1"), "2");
         assert_eq!(number(0, "x = 1"), "1");
         assert_eq!(number(0, "x = older"), "ol…");
@@ -561,7 +565,7 @@ mod tests {
         assert_eq!(firsts, [1, 1, 1, 1, 1, 1, 4, 4, 4, 7, 7, 7, 10, 10, 10]);
         for longest in 0..1000 {
             let first = first_column(longest);
-            assert!(longest < first + COLUMNS, "the tail is seen");
+            assert!(longest < first + COLUMNS, "the last entry is visible");
             assert!(longest < COLUMNS || first + COLUMNS - longest <= COLUMNS / 2 + 1);
         }
     }

@@ -1,36 +1,36 @@
-//! The table of signs: what a message, a mark or a badge looks like, as SVG path data in a
-//! 20x20 box centred at 0,0. SVG and the canvas (`Path2D`) read this one table, so a still
-//! and the moving page are the same drawing. A tenth kind of message needs a
-//! drawing that people can tell from these nine, in grey too.
+//! The symbols for messages, marks and badges, as SVG path data in a 20x20 box centred at 0,0.
+//!
+//! The SVG output and the canvas (`Path2D`) both read this table, so still and animated pictures
+//! match. A new symbol must be distinguishable from the others in greyscale too.
 
 use super::pen::{Anchor, Pen};
 
-/// A colour by its part. `Fill`, `On` and `Line` are those of the epoch.
+/// A colour, named by its purpose. `Fill`, `On` and `Line` depend on the epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "kebab-case"))]
 pub enum Paint {
-    /// Nothing.
+    /// Not painted.
     None,
     /// The epoch's fill.
     Fill,
-    /// What stands on the epoch's fill.
+    /// The colour of text and marks on the epoch's fill.
     On,
     /// The epoch's outline.
     Line,
-    /// The ground of the stage.
+    /// The background of the stage.
     Stage,
-    /// Ink.
+    /// The text colour.
     Ink,
-    /// The quiet outline of a badge.
+    /// The faint outline of a badge.
     Edge,
-    /// Red: violated, and nothing else.
+    /// Red, which is reserved for violations.
     Bad,
-    /// What stands on red.
+    /// The colour of text and marks on red.
     OnBad,
 }
 
 impl Paint {
-    /// Its class as a fill and as a stroke.
+    /// The CSS classes for this colour as a fill and as a stroke.
     const fn classes(self) -> (&'static str, &'static str) {
         match self {
             Paint::None => ("hb-fn", ""),
@@ -46,21 +46,21 @@ impl Paint {
     }
 }
 
-/// One path of a sign, painted after those before it.
+/// One path of a symbol, painted over the earlier ones.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Layer {
     /// SVG path data.
     pub d: &'static str,
-    /// What it is filled with.
+    /// The fill colour.
     pub fill: Paint,
-    /// What its outline is drawn with; round caps and joins.
+    /// The stroke colour. Strokes have round caps and joins.
     pub stroke: Paint,
     /// Width of the outline.
     pub width: f64,
 }
 
-/// A sign.
+/// The drawing of a symbol.
 #[derive(Clone, Copy, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct SignDrawing {
@@ -70,9 +70,9 @@ pub struct SignDrawing {
     /// Its width in px.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub size: f64,
-    /// What its number is written with; `None` when it never carries one.
+    /// The colour of the number on it, or `Paint::None` if it never shows one.
     pub number: Paint,
-    /// Its paths, from below to above.
+    /// Its paths, from back to front.
     pub layers: &'static [Layer],
 }
 
@@ -91,12 +91,12 @@ const SQUARE_SMALL: &str = "M-3.5-7H3.5A3.5 3.5 0 0 1 7-3.5V3.5A3.5 3.5 0 0 1 3.
 const DIAMOND: &str = "M0-10L10 0L0 10L-10 0Z";
 /// A little wider than the box, so that two digits fit between its slopes.
 const DIAMOND_WIDE: &str = "M0-10.5L12 0L0 10.5L-12 0Z";
-/// A sign has no room for a larger number. The canvas has the same limit.
+/// The largest number that fits on a symbol. The canvas has the same limit.
 const NUMBER_MAX: u64 = 99;
 const BARS: &str = "M-3-3.6V3.6M3-3.6V3.6";
 
-/// The first eight are the kinds of messages in the order of `declare::Sign`.
-const SIGNS: &[SignDrawing] = &[
+/// The first eight are the message symbols, in the order of `declare::Symbol`.
+const SYMBOLS: &[SignDrawing] = &[
     SignDrawing {
         name: "ask",
         size: 20.0,
@@ -259,7 +259,7 @@ const SIGNS: &[SignDrawing] = &[
     ),
 ];
 
-/// The ground of a badge.
+/// The background of a badge.
 const BADGE: Layer = layer(DISC, Paint::Stage, Paint::Edge, 1.0);
 
 const fn badge(name: &'static str, layers: &'static [Layer]) -> SignDrawing {
@@ -275,19 +275,19 @@ pub const PAUSED: usize = 10;
 /// Index of the badge of a node that is down.
 pub const DOWN: usize = 11;
 
-/// Index of the badge of a node that stands with its clocks.
+/// Index of the badge of a suspended node, whose clocks are stopped too.
 pub const SUSPENDED: usize = 15;
 /// Index of the badge of a slow node.
 pub const SLOW: usize = 16;
 /// Index of the badge of a clock that is wrong.
 pub const CLOCK: usize = 17;
-/// Index of the badge of a disk that something is wrong with.
+/// Index of the badge of a faulty disk.
 pub const DISK: usize = 18;
 /// Index of the badge at the end of a clogged link.
 pub const CLOGGED: usize = 19;
 
-/// Badges that the key explains while they are on stage.
-pub(super) const TROUBLES: [(usize, &str); 5] = [
+/// The badges that the legend lists while they are visible.
+pub(super) const FAULT_BADGES: [(usize, &str); 5] = [
     (SUSPENDED, "suspended"),
     (SLOW, "slow"),
     (CLOCK, "clock"),
@@ -305,14 +305,14 @@ pub(super) fn of_fault(word: &str) -> Option<usize> {
     }
 }
 
-/// All signs; `frame` names one by its index.
+/// All symbols. A [`frame`](crate::frame()) refers to them by index.
 pub fn signs() -> &'static [SignDrawing] {
-    SIGNS
+    SYMBOLS
 }
 
-/// Writes a sign at a place; `number` 0 prints none, and neither does one that cannot fit.
-pub(super) fn write(pen: &mut Pen, sign: usize, at: (f64, f64), scale: f64, number: u64) {
-    let Some(drawing) = SIGNS.get(sign) else { return };
+/// Draws a symbol at a point, with `number` on it unless that is 0 or too large to fit.
+pub(super) fn write(pen: &mut Pen, symbol: usize, at: (f64, f64), scale: f64, number: u64) {
+    let Some(drawing) = SYMBOLS.get(symbol) else { return };
     pen.raw("<g transform=\"translate(").point(at).raw(")");
     if scale < 1.0 {
         pen.raw(" scale(").num(scale).raw(")");
@@ -339,7 +339,7 @@ mod tests {
     use crate::declare::Symbol;
 
     #[test]
-    fn the_first_signs_are_those_of_the_declaration() {
+    fn symbol_indices_match_the_enum_and_the_constants() {
         let names = [
             (Symbol::Ask, "ask"),
             (Symbol::Grant, "grant"),
@@ -350,20 +350,20 @@ mod tests {
             (Symbol::Request, "request"),
             (Symbol::Reply, "reply"),
         ];
-        for (sign, name) in names {
-            assert_eq!(signs()[sign as usize].name, name);
+        for (symbol, name) in names {
+            assert_eq!(signs()[symbol as usize].name, name);
         }
         assert_eq!(signs()[LOST].name, "lost");
         assert_eq!(signs()[HELD].name, "held");
         assert_eq!(signs()[PAUSED].name, "paused");
         assert_eq!(signs()[DOWN].name, "down");
-        for (sign, name) in TROUBLES {
-            assert_eq!(signs()[sign].name, name);
+        for (symbol, name) in FAULT_BADGES {
+            assert_eq!(signs()[symbol].name, name);
         }
     }
 
     #[test]
-    fn a_sign_without_a_number_prints_none() {
+    fn only_numbered_symbols_show_a_number() {
         let mut pen = Pen::default();
         write(&mut pen, Symbol::Pulse as usize, (0.0, 0.0), 1.0, 4);
         assert!(!pen.out.contains("<text"));
