@@ -1,7 +1,7 @@
-//! What must hold of a broadcast, checked after every handler for the process that it touched.
-//! Each order is judged only where it was asked for. What caused a message this check knows by
-//! itself: what its sender had broadcast and delivered before, never a vector or a stamp of the
-//! protocol's.
+//! The broadcast invariants, checked after every handler for the process that ran it. Each order is
+//! checked only if the run is configured to provide it. Causality is tracked independently of the
+//! protocol's vectors and timestamps: a message's causes are whatever its sender had broadcast or
+//! delivered before it.
 
 use super::declare::{Event, Invariant};
 use super::group::Delivered;
@@ -14,7 +14,7 @@ use crate::kit::*;
 use alloc::format;
 use core::hash::{Hash, Hasher};
 
-/// A message: who broadcast it, its number there, and a hash of its text.
+/// A message's sender, its sequence number and a hash of its text.
 type Message = (NodeId, u64, u64);
 
 /// A message as its sender broadcast it.
@@ -22,31 +22,34 @@ type Message = (NodeId, u64, u64);
 struct Posted {
     number: u64,
     text: u64,
-    /// So many messages its sender had delivered before.
+    /// How many messages the sender had delivered before this broadcast.
     causes: usize,
     at_us: u64,
 }
 
-/// What is known of one process.
+/// The checker's record of one process.
 #[derive(Clone, Debug, Default)]
 struct Known {
     posted: Chunked<Posted>,
     has_reused_numbers: bool,
-    /// All that it has ever delivered.
+    /// Every message it has delivered, across restarts.
     delivered: Chunked<Message>,
-    /// So many of these its present incarnation has delivered, or knows of.
+    /// How many entries of `delivered` it has replayed or delivered since it last started.
     seen: usize,
     /// By sender: how many of its messages have been delivered.
     counts: Vec<usize>,
-    /// By sender, as bits by number: what has been delivered.
+    /// For each sender, a bit set of the sequence numbers that have been delivered.
     has: Vec<Vec<u64>>,
-    /// By sender: so many of the messages that it has delivered this process has, too.
+    /// For each sender, the length of the prefix of that sender's deliveries that this process is
+    /// known to have delivered too. Saves `check_causal` from starting over.
     covers: Vec<usize>,
-    /// By sender and number: hashes of the items on its disk or on their way there.
+    /// Hashes of the items that it has written to disk, synced or not, by sender and sequence
+    /// number.
     holds: Vec<Chunked<u64>>,
-    /// Records of its disk that have been read.
+    /// How many of its disk records the checker has read.
     records: usize,
-    /// By process: its own items up to this one are known to be there, as they should.
+    /// For each peer, how many of this process's items have been verified to be on that peer's
+    /// disk.
     owed: Vec<u64>,
     /// By process: the highest that `owed` has been, since a crash resets it.
     counted: Vec<u64>,
@@ -80,7 +83,7 @@ impl Known {
         self.seen = self.delivered.len();
     }
 
-    /// Reads on in its records.
+    /// Updates `holds` from the disk records written since the last call.
     fn follow(&mut self, records: &Chunked<Record>) {
         for record in records.iter_from(self.records) {
             let Record::Got(origin, number, item) = record else { continue };
@@ -88,8 +91,8 @@ impl Known {
             while (items.len() as u64) < *number {
                 items.push(0);
             }
-            if let Some(place) = items.get_mut(*number as usize - 1) {
-                *place = hash_of(item);
+            if let Some(slot) = items.get_mut(*number as usize - 1) {
+                *slot = hash_of(item);
             }
         }
         self.records = records.len();
@@ -100,7 +103,7 @@ impl Known {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     known: Vec<Known>,
-    /// Total order: the messages as the first to deliver so many delivered them.
+    /// Total order: the reference sequence. The first process to reach a position defines it.
     sequence: Chunked<Message>,
     /// The time of the latest step.
     now_us: u64,
@@ -113,7 +116,7 @@ fn hash_of(content: &impl Hash) -> u64 {
     hasher.finish()
 }
 
-pub(super) fn said(message: &Delivered) -> String {
+pub(super) fn describe(message: &Delivered) -> String {
     format!("“{}” from {}", message.text, server_name(message.origin))
 }
 
@@ -144,12 +147,13 @@ impl Checker<Node> for Invariants {
         };
         known.follow(records);
         known.seen = 0;
-        // What was on disk when the process ended, before it could say that it broadcast it.
+        // Record broadcasts that reached the disk just before a crash and so never emitted their
+        // event.
         let posts = (1..).zip(server.group.own.iter());
         let posts = posts.filter(|(_, item)| matches!(item, Item::Post(_)));
         let missed: Vec<u64> =
             posts.skip(known.posted.len()).map(|(number, _): (u64, _)| number).collect();
-        missed.into_iter().for_each(|number| self.posts(node, server, number));
+        missed.into_iter().for_each(|number| self.record_broadcast(node, server, number));
     }
 
     fn after_handler(
@@ -172,11 +176,11 @@ impl Checker<Node> for Invariants {
         for effect in fresh {
             match effect {
                 Effect::Mark(mark) if mark.event == Event::Post.index() => {
-                    self.posts(node, server, mark.index);
+                    self.record_broadcast(node, server, mark.index);
                 }
                 Effect::Mark(mark) if mark.event == Event::Deliver.index() => {
                     let one = server.group.delivered.get((mark.epoch as usize).max(1) - 1);
-                    one.into_iter().for_each(|one| self.delivers(node, server, one, found));
+                    one.into_iter().for_each(|one| self.check_delivery(node, server, one, found));
                 }
                 _ => {}
             }
@@ -201,7 +205,7 @@ impl Checker<Node> for Invariants {
         known.records = 0;
         known.holds.iter_mut().for_each(|items| *items = Chunked::default());
         known.follow(records);
-        // What others took for settled may be gone.
+        // The crash may have lost items that were already verified, so verify them again.
         self.known.iter_mut().for_each(|other| other.owed[node.index()] = 0);
         self.known[node.index()].owed.fill(0);
     }
@@ -218,10 +222,10 @@ impl Checker<Node> for Invariants {
     }
 
     fn heap_size(&self, later: Option<&Invariants>) -> usize {
-        let of = |(place, known): (usize, &Known)| {
-            let later = later.and_then(|later| later.known.get(place));
-            let holds = known.holds.iter().enumerate().map(|(place, items)| {
-                items.weight(later.and_then(|later| later.holds.get(place)), |_| 0)
+        let of = |(index, known): (usize, &Known)| {
+            let later = later.and_then(|later| later.known.get(index));
+            let holds = known.holds.iter().enumerate().map(|(index, items)| {
+                items.weight(later.and_then(|later| later.holds.get(index)), |_| 0)
             });
             known.posted.weight(later.map(|later| &later.posted), |_| 0)
                 + known.delivered.weight(later.map(|later| &later.delivered), |_| 0)
@@ -284,7 +288,7 @@ impl Invariants {
         })
     }
 
-    /// What a process that has started again finds that it has delivered, it had delivered.
+    /// Checks that the deliveries replayed from disk after a restart match the original ones.
     fn check_replay(&mut self, node: NodeId, server: &Server, upto: usize, found: &mut Findings) {
         while self.known[node.index()].seen < upto {
             let seen = self.known[node.index()].seen;
@@ -296,19 +300,19 @@ impl Invariants {
                     let statement = format!(
                         "After a restart, {} has {} in place of its delivery {}.",
                         server_name(node),
-                        said(one),
+                        describe(one),
                         seen + 1
                     );
-                    found.push(Invariant::Integrity.finding(node, statement).value(said(one)));
+                    found.push(Invariant::Integrity.finding(node, statement).value(describe(one)));
                     self.known[node.index()].seen = upto;
                 }
-                // It was on disk, and the process ended before it could say so.
-                None => self.delivers(node, server, one, found),
+                // The message reached the disk, but the process crashed before emitting the event.
+                None => self.check_delivery(node, server, one, found),
             }
         }
     }
 
-    fn posts(&mut self, node: NodeId, server: &Server, number: u64) {
+    fn record_broadcast(&mut self, node: NodeId, server: &Server, number: u64) {
         let Some(Item::Post(post)) = server.group.own.get((number as usize).max(1) - 1) else {
             return;
         };
@@ -318,12 +322,18 @@ impl Invariants {
         known.posted.push(Posted { number, text: hash_of(&post.text), causes, at_us: self.now_us });
     }
 
-    fn delivers(&mut self, node: NodeId, server: &Server, one: &Delivered, found: &mut Findings) {
+    fn check_delivery(
+        &mut self,
+        node: NodeId,
+        server: &Server,
+        one: &Delivered,
+        found: &mut Findings,
+    ) {
         let message = (one.origin, one.number, hash_of(&one.text));
-        let place = self.known[node.index()].seen;
-        let known = self.known[node.index()].delivered.get(place);
+        let position = self.known[node.index()].seen;
+        let known = self.known[node.index()].delivered.get(position);
         if known.is_some_and(|known| *known == message) {
-            // After a restart that lost its log: the application hears it again.
+            // The process lost its log in a restart and is repeating an earlier delivery.
             self.known[node.index()].seen += 1;
             return;
         }
@@ -341,7 +351,7 @@ impl Invariants {
         self.known[node.index()].note(message);
     }
 
-    /// Delivered once, and only what was broadcast.
+    /// Checks that a message is delivered at most once, and only if it was broadcast.
     fn check_integrity(
         &self,
         node: NodeId,
@@ -352,18 +362,20 @@ impl Invariants {
         let sender = &self.known[origin.index()];
         let was_posted = sender.find_posted(number, |posted| posted.text == text).is_some();
         let twice = self.known[node.index()].has(origin, number);
-        // What a process broadcast and does not know any more it may have said to others.
         if was_posted && !twice {
             return;
         }
         let what = if twice { "a second time" } else { "although it was never broadcast" };
-        let statement = format!("{} delivers {} {what}.", server_name(node), said(one));
+        let statement = format!("{} delivers {} {what}.", server_name(node), describe(one));
         found.push(
-            Invariant::Integrity.finding(node, statement).value(said(one)).cite(broadcast_of(one)),
+            Invariant::Integrity
+                .finding(node, statement)
+                .value(describe(one))
+                .cite(broadcast_of(one)),
         );
     }
 
-    /// Messages of one process are delivered in the order in which it broadcast them.
+    /// Checks that each sender's messages are delivered in the order in which it broadcast them.
     fn check_fifo(&mut self, node: NodeId, one: &Delivered, found: &mut Findings) {
         let count = self.known[node.index()].counts[one.origin.index()];
         let posted = &self.known[one.origin.index()].posted;
@@ -373,16 +385,20 @@ impl Invariants {
             let statement = format!(
                 "{} delivers {} before an earlier message from that sender.",
                 server_name(node),
-                said(one)
+                describe(one)
             );
             found.push(
-                Invariant::Fifo.finding(node, statement).value(said(one)).cite(broadcast_of(one)),
+                Invariant::Fifo
+                    .finding(node, statement)
+                    .value(describe(one))
+                    .cite(broadcast_of(one)),
             );
         }
     }
 
-    /// What a message's sender had delivered before it broadcast it has been delivered here.
-    /// That is enough: if what caused one of those were missing, its own delivery broke the order.
+    /// Checks that this process has delivered everything the sender had delivered before the
+    /// broadcast. Direct causes suffice: a missing indirect cause was reported at an earlier
+    /// delivery.
     fn check_causal(&mut self, node: NodeId, one: &Delivered, found: &mut Findings) {
         let sender = &self.known[one.origin.index()];
         let posted = sender.find_posted(one.number, |_| true);
@@ -395,14 +411,14 @@ impl Invariants {
                 let statement = format!(
                     "{} delivers {} before its cause, #{number} from {}.",
                     server_name(node),
-                    said(one),
+                    describe(one),
                     server_name(origin)
                 );
                 let nodes = alloc::vec![node, one.origin];
                 found.push(
                     Invariant::Causal
                         .finding(node, statement)
-                        .value(said(one))
+                        .value(describe(one))
                         .cite(broadcast_of(one))
                         .cite(Event::Deliver.cited().at(one.origin).peer(origin).index(number))
                         .nodes(nodes),
@@ -414,7 +430,7 @@ impl Invariants {
         self.known[node.index()].covers[one.origin.index()] = covers;
     }
 
-    /// All deliver the same sequence: what one has delivered is a beginning of it.
+    /// Checks that every process delivers a prefix of the same sequence.
     fn check_total(
         &mut self,
         node: NodeId,
@@ -422,22 +438,22 @@ impl Invariants {
         message: Message,
         found: &mut Findings,
     ) {
-        let place = self.known[node.index()].delivered.len();
-        match self.sequence.get(place) {
+        let position = self.known[node.index()].delivered.len();
+        match self.sequence.get(position) {
             None => self.sequence.push(message),
             Some(known) if *known == message => self.examined.note(Invariant::Total.index()),
             Some((origin, number, _)) => {
-                let index = place as u64 + 1;
+                let index = position as u64 + 1;
                 let statement = format!(
                     "{} delivers {} where others delivered #{number} from {}.",
                     server_name(node),
-                    said(one),
+                    describe(one),
                     server_name(*origin)
                 );
                 let cells = alloc::vec![(node, index)];
                 let violation = Invariant::Total
                     .finding(node, statement)
-                    .value(said(one))
+                    .value(describe(one))
                     .cite(broadcast_of(one))
                     .cite(Event::Deliver.cited().peer(*origin).index(*number));
                 found.push(violation.cells(cells).index(index));
@@ -445,16 +461,16 @@ impl Invariants {
         }
     }
 
-    /// A process is done with an item only when all others have it: so everybody gets it in the
-    /// end, as long as its sender comes back.
+    /// Checks that a sender stops resending an item only once the peer has it on disk. Every
+    /// process then receives the item eventually, provided that the sender recovers.
     fn check_owed(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
-        for (place, peer) in server.peers.iter().enumerate() {
-            let mut owed = self.known[node.index()].owed[place];
-            while owed < peer.has && place != node.index() {
+        for (index, peer) in server.peers.iter().enumerate() {
+            let mut owed = self.known[node.index()].owed[index];
+            while owed < peer.has && index != node.index() {
                 let item = server.group.own.get(owed as usize);
-                let there = self.known[place].holds[node.index()].get(owed as usize);
+                let there = self.known[index].holds[node.index()].get(owed as usize);
                 if item.map(hash_of) != there.copied() {
-                    let other = NodeId(place as u16);
+                    let other = NodeId(index as u16);
                     let statement = format!(
                         "{} will not resend #{}, although {} does not have it on disk.",
                         server_name(server.id()),
@@ -472,21 +488,21 @@ impl Invariants {
                 owed += 1;
             }
             let known = &mut self.known[node.index()];
-            known.owed[place] = owed;
-            let fresh = owed.saturating_sub(known.counted[place]);
-            known.counted[place] += fresh;
+            known.owed[index] = owed;
+            let fresh = owed.saturating_sub(known.counted[index]);
+            known.counted[index] += fresh;
             self.examined.add(Invariant::Agreement.index(), fresh);
         }
     }
 }
 
-/// The broadcast of a message that has been delivered.
+/// Cites the event at which a delivered message was broadcast.
 fn broadcast_of(one: &Delivered) -> Citation {
     Event::Post.cited().at(one.origin).index(one.number)
 }
 
-/// The check follows what senders still owe, and nobody owes a message that was lost after its
-/// acknowledgement.
+/// Reports whether Agreement can be judged after data loss. The check only tracks unacknowledged
+/// messages, so it can miss one that was lost after being acknowledged.
 pub(super) fn examine_loss(view: &WorldView<Broadcast>, check: u8) -> Remains {
     if check != Invariant::Agreement.index() {
         return Remains::Intact;

@@ -1,11 +1,11 @@
-//! The orders: what a process delivers of what it has received, and when. A state machine that
-//! is driven by what is on disk: the same inputs in the same order give the same state, so that
-//! a process that starts again is where it was. Knows no network.
+//! The delivery orders: decides when a process may deliver the messages it has received. This is a
+//! deterministic state machine, independent of the network. Its inputs are the disk records, so
+//! replaying them after a restart restores its state.
 //!
-//! FIFO: by the sender's numbers. Causal: Birman, Schiper and Stephenson, "Lightweight Causal
-//! and Atomic Group Multicast", TOCS 9(3), 1991: by vectors that count delivered messages.
-//! Total: Lamport's stamps (CACM 21(7), 1978) with an acknowledgement from everybody to
-//! everybody, on streams that keep the order.
+//! FIFO order uses each sender's sequence numbers. Causal order uses vector clocks that count
+//! delivered messages (Birman, Schiper and Stephenson, "Lightweight Causal and Atomic Group
+//! Multicast", TOCS 9(3), 1991). Total order uses Lamport timestamps (CACM 21(7), 1978) over FIFO
+//! streams, and every process acknowledges each message to all the others.
 
 use super::message::{Item, Post};
 use super::{Order, Rule, Rules};
@@ -15,31 +15,31 @@ use crate::process::{NodeId, RequestId};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// A message that has come and is not delivered.
+/// A message that has arrived but cannot be delivered yet.
 pub struct HeldBack {
-    /// Whose it is.
+    /// The process that broadcast it.
     pub origin: NodeId,
-    /// What it says.
+    /// The message's text.
     pub text: Text,
-    /// Whose messages have to come first, each with the number of the next one; in total order any
-    /// later one will do.
+    /// The processes it is waiting for, each with the number of its next message. In total order,
+    /// any item with a later timestamp from that process is enough.
     pub lacks: Vec<(NodeId, u64)>,
 }
 
 /// A message that has been delivered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Delivered {
-    /// Who broadcast it.
+    /// The process that broadcast it.
     pub origin: NodeId,
-    /// Its number among the items of that process.
+    /// Its sequence number at that process.
     pub number: u64,
-    /// What it says.
+    /// The message's text.
     pub text: Text,
-    /// Whose request it was, where this process broadcast it.
+    /// The client request that caused the broadcast. Set only at the process that broadcast it.
     pub request: Option<RequestId>,
 }
 
-/// A message that has come and is not delivered.
+/// An entry in the hold-back queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Waiting {
     origin: NodeId,
@@ -47,10 +47,10 @@ struct Waiting {
     post: Post,
 }
 
-/// What has come of one process's items, where they are taken in their order.
+/// Puts one sender's items back into sequence order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Stream {
-    /// Items taken: all up to this one.
+    /// All items up to this sequence number have been processed.
     taken: u64,
     early: Vec<(u64, Item)>,
 }
@@ -61,27 +61,27 @@ pub struct Group {
     id: NodeId,
     order: Order,
     rules: Rules,
-    /// This process's own items, in their order, from number 1 on.
+    /// This process's own items, in order. Sequence numbers start at 1.
     pub own: Chunked<Item>,
-    /// Whose request each of them was.
+    /// The client request, if any, behind each item in `own`.
     requests: Chunked<Option<RequestId>>,
     streams: Vec<Stream>,
-    /// Lamport's clock.
+    /// The Lamport clock.
     clock: u64,
     /// Causal order: by process, how many of its messages have been delivered.
     vector: Vec<u64>,
-    /// Total order: by process, the latest time that was heard from it.
+    /// Total order: the latest timestamp received from each process.
     heard: Vec<u64>,
-    /// Causal order: what has come, in that order. Total order: by stamp.
+    /// The hold-back queue, in arrival order for causal delivery and by timestamp for total order.
     waiting: Vec<Waiting>,
     /// Causal order: the delivered messages of each process, kept so that they can be relayed.
     posts: Vec<Chunked<Post>>,
-    /// All that has been delivered, in that order.
+    /// The delivered messages, in delivery order.
     pub delivered: Chunked<Delivered>,
 }
 
 impl Group {
-    /// Of so many processes.
+    /// The initial state of process `id` in a group of `servers` processes.
     pub fn new(id: NodeId, servers: u16, order: Order, rules: Rules) -> Group {
         let servers = usize::from(servers);
         Group {
@@ -100,7 +100,7 @@ impl Group {
         }
     }
 
-    /// Broadcasts a text: it becomes this process's next item. Gives the item's number.
+    /// Broadcasts `text` as this process's next item, and returns its sequence number.
     pub fn post(&mut self, text: Text, request: Option<RequestId>) -> u64 {
         self.clock += 1; // Lamport's IR1
         let mut vector: Rc<[u64]> = Rc::new([]);
@@ -117,20 +117,20 @@ impl Group {
         match self.order {
             Order::Total => {
                 self.enqueue(Waiting { origin: self.id, number, post });
-                self.deliver_heard();
+                self.deliver_in_total_order();
             }
             _ => self.deliver(self.id, number, post),
         }
         number
     }
 
-    /// Takes an item of another process. It has not been taken before.
+    /// Processes an item from another process. The caller must filter out duplicates.
     pub fn take(&mut self, origin: NodeId, number: u64, item: &Item) {
         match (self.order, item) {
             (Order::None, Item::Post(post)) => self.deliver(origin, number, post.clone()),
             (Order::Causal, Item::Post(post)) => {
                 self.waiting.push(Waiting { origin, number, post: post.clone() });
-                self.deliver_caused();
+                self.deliver_in_causal_order();
             }
             (Order::Fifo, _) if !self.rules.is_on(Rule::InSequence) => {
                 self.take_next(origin, number, item);
@@ -149,44 +149,45 @@ impl Group {
         loop {
             let stream = &mut self.streams[origin.index()];
             let next = stream.taken + 1;
-            let Some(place) = stream.early.iter().position(|(number, _)| *number == next) else {
+            let Some(index) = stream.early.iter().position(|(number, _)| *number == next) else {
                 return;
             };
-            let (number, item) = stream.early.swap_remove(place);
+            let (number, item) = stream.early.swap_remove(index);
             stream.taken = next;
             self.take_next(origin, number, &item);
         }
     }
 
-    /// The next item of a stream.
+    /// Processes the next item of a sender's stream.
     fn take_next(&mut self, origin: NodeId, number: u64, item: &Item) {
         match (self.order, item) {
             (Order::Total, Item::Post(post)) => {
-                self.hear(origin, post.time);
+                self.observe_timestamp(origin, post.time);
                 self.enqueue(Waiting { origin, number, post: post.clone() });
-                // Everybody tells everybody: "whatever I send from now on is later".
+                // Acknowledge to everyone, promising that all future items will have later
+                // timestamps.
                 self.clock += 1;
                 self.own.push(Item::Stamp(self.clock));
                 self.requests.push(None);
-                self.deliver_heard();
+                self.deliver_in_total_order();
             }
             (Order::Total, Item::Stamp(time)) => {
-                self.hear(origin, *time);
-                self.deliver_heard();
+                self.observe_timestamp(origin, *time);
+                self.deliver_in_total_order();
             }
             (_, Item::Post(post)) => self.deliver(origin, number, post.clone()),
             (_, Item::Stamp(_)) => {}
         }
     }
 
-    /// Lamport's IR2: after a message the clock is beyond the message's time.
-    fn hear(&mut self, origin: NodeId, time: u64) {
+    /// Lamport's rule IR2: advances the clock past the timestamp of a received item.
+    fn observe_timestamp(&mut self, origin: NodeId, time: u64) {
         self.clock = self.clock.max(time) + 1;
         let heard = &mut self.heard[origin.index()];
         *heard = (*heard).max(time);
     }
 
-    /// By time, then by process.
+    /// Inserts a message into the hold-back queue, ordered by timestamp and then by sender.
     fn enqueue(&mut self, waiting: Waiting) {
         let ties = self.rules.is_on(Rule::Ties);
         let before = |known: &Waiting| {
@@ -196,18 +197,18 @@ impl Group {
                 known.post.time <= waiting.post.time
             }
         };
-        let place = self.waiting.partition_point(before);
-        self.waiting.insert(place, waiting);
+        let index = self.waiting.partition_point(before);
+        self.waiting.insert(index, waiting);
     }
 
-    /// Total order: delivers what stands first, as long as nothing that is to come can stand
-    /// before it: every process but its sender has been heard with a later time. (Of the sender
-    /// the message itself says so, as streams keep the order.)
-    fn deliver_heard(&mut self) {
+    /// Total order: delivers the head of the queue for as long as no earlier message can still
+    /// arrive. That holds once every process has sent a later timestamp. The message's own sender
+    /// is exempt, because its stream is FIFO.
+    fn deliver_in_total_order(&mut self) {
         while let Some(first) = self.waiting.first() {
             let stamp = (first.post.time, first.origin);
-            let later = |(place, &time): (usize, &u64)| {
-                let node = NodeId(place as u16);
+            let later = |(index, &time): (usize, &u64)| {
+                let node = NodeId(index as u16);
                 let time = if node == self.id { self.clock } else { time };
                 let passes = if self.rules.is_on(Rule::Ties) {
                     (time, node) > stamp
@@ -225,10 +226,10 @@ impl Group {
         }
     }
 
-    /// Causal order: a message of j with the vector V is delivered when it is the next of j, and
-    /// of every other process as many have been delivered as j had delivered: V[j] is one more
-    /// than the own count, V[k] is at most that for all others.
-    fn deliver_caused(&mut self) {
+    /// Causal order: delivers every message whose causes have been delivered. A message from
+    /// process j with vector V is ready when `V[j]` is one more than the local count for j, and
+    /// every other `V[k]` is at most the local count for k.
+    fn deliver_in_causal_order(&mut self) {
         let has_causes =
             |group: &Group, waiting: &Waiting| {
                 let of = waiting.origin.index();
@@ -238,8 +239,8 @@ impl Group {
                         if k == of { *theirs == own + 1 } else { theirs <= own }
                     })
             };
-        while let Some(place) = self.waiting.iter().position(|one| has_causes(self, one)) {
-            let Waiting { origin, number, post } = self.waiting.remove(place);
+        while let Some(index) = self.waiting.iter().position(|one| has_causes(self, one)) {
+            let Waiting { origin, number, post } = self.waiting.remove(index);
             self.deliver(origin, number, post);
         }
     }
@@ -268,7 +269,7 @@ impl Group {
         self.posts.get(origin.index())?.get(number.checked_sub(1)? as usize)
     }
 
-    /// Messages that have come and wait for others.
+    /// The number of items that are held back.
     pub fn waits(&self) -> usize {
         self.waiting.len() + self.streams.iter().map(|stream| stream.early.len()).sum::<usize>()
     }
@@ -280,7 +281,7 @@ impl Group {
         own.into_iter().any(|waiting| request(waiting).flatten() == Some(id))
     }
 
-    /// The first message that has come and is not delivered.
+    /// The first message that is held back, and what it is waiting for.
     pub fn held_back(&self) -> Option<HeldBack> {
         let nodes = || (0..self.vector.len() as u16).map(NodeId);
         if let Some(first) = self.waiting.first() {
@@ -328,7 +329,7 @@ impl Group {
         if of == self.id { self.clock } else { self.heard[of.index()] }
     }
 
-    /// Lamport's clock.
+    /// The Lamport clock.
     pub fn clock(&self) -> u64 {
         self.clock
     }
@@ -338,7 +339,7 @@ impl Group {
         &self.vector
     }
 
-    /// Takes over from an earlier state the chunks that say what its own say.
+    /// Saves memory by sharing identical chunks with an earlier state.
     pub fn share(&mut self, earlier: &Group) {
         self.own.share(&earlier.own);
         self.requests.share(&earlier.requests);
@@ -346,11 +347,11 @@ impl Group {
         self.posts.iter_mut().zip(&earlier.posts).for_each(|(posts, before)| posts.share(before));
     }
 
-    /// About how many bytes it owns on the heap that a later state does not share.
+    /// The approximate heap size in bytes, excluding chunks shared with `later`.
     pub fn weight(&self, later: Option<&Group>) -> usize {
         let streams = self.streams.iter().map(|stream| size_of_val(&*stream.early));
-        let posts = self.posts.iter().enumerate().map(|(place, posts)| {
-            posts.weight(later.and_then(|later| later.posts.get(place)), |_| 0)
+        let posts = self.posts.iter().enumerate().map(|(index, posts)| {
+            posts.weight(later.and_then(|later| later.posts.get(index)), |_| 0)
         });
         self.own.weight(later.map(|later| &later.own), |_| 32)
             + posts.sum::<usize>()

@@ -2,43 +2,43 @@
 
 use crate::kit::*;
 
-/// What a process tells all others: its items are numbered from 1, and each other process gets
-/// all of them.
+/// An entry in a process's outgoing stream. Items are numbered from 1 and sent to every other
+/// process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Item {
     /// A message that is broadcast.
     Post(Post),
-    /// Total order: the sender has heard of a message; what it sends from now on is later than
-    /// this time.
+    /// Total order: acknowledges a message. Everything the sender sends afterwards has a later
+    /// timestamp than this one.
     Stamp(u64),
 }
 
 /// A message that is broadcast.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Post {
-    /// What it says.
+    /// The message's text.
     pub text: Text,
-    /// Total order: Lamport's time.
+    /// Total order: the Lamport timestamp.
     pub time: u64,
-    /// Causal order: by process, how many of its messages the sender has delivered, this one of
-    /// its own included.
+    /// Causal order: how many messages from each process the sender has delivered, including this
+    /// one.
     pub vector: Rc<[u64]>,
 }
 
-/// A message of the network.
+/// A network message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// An item of the sender, with its number.
+    /// One of the sender's items, with its sequence number.
     Item(u64, Item),
-    /// The sender has all items of the receiver up to this one.
+    /// A cumulative acknowledgement of the receiver's items up to this sequence number.
     Received(u64),
-    /// A client asks.
+    /// A client's request.
     Ask(RequestId, UnitRequest),
-    /// A process answers.
+    /// The reply to a client's request.
     Answer(RequestId, ClientReply<Done>),
     /// Causal order: the sender needs this process's messages from this number on.
     Missing(NodeId, u64),
-    /// Causal order: a message of another process, with its number there.
+    /// Causal order: a message relayed for another process, with its original sequence number.
     Relay(NodeId, u64, Post),
 }
 
@@ -84,12 +84,12 @@ impl Wire for Message {
     }
 }
 
-/// What is written to disk: everything that decides what is delivered, in the order in which it
-/// came. Played again it gives the same state.
+/// A disk record. The log holds every input that affects delivery, in arrival order, so replaying
+/// it restores the state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
     /// This process was asked to broadcast a text, by a client or by an operator.
     Posted(Text, Option<RequestId>),
-    /// An item of another process, with its number.
+    /// An item received from another process, with its sequence number.
     Got(NodeId, u64, Item),
 }

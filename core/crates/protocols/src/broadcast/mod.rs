@@ -1,7 +1,7 @@
-//! Broadcast in a group, with the order as a choice: none, FIFO, causal (Birman, Schiper and
-//! Stephenson 1991), total (Lamport's stamps, 1978). The network may lose, double and reorder;
-//! processes may crash and come back with their disks. The orders stand in `group`, links and
-//! disk in `server`, what must hold in `check`.
+//! Reliable broadcast with a choice of delivery order: none, FIFO, causal (Birman, Schiper and
+//! Stephenson 1991) or total (Lamport 1978). The network may lose, duplicate and reorder messages,
+//! and processes may crash and recover from disk. `group` implements the orders, `server` the
+//! reliable links and storage, and `check` the invariants.
 
 mod check;
 mod declare;
@@ -34,7 +34,7 @@ pub struct Broadcast;
 pub enum Timer {
     /// A client's retry timeout.
     Retry,
-    /// What others don't have is sent again.
+    /// Resends unacknowledged items.
     Resend,
 }
 
@@ -97,11 +97,11 @@ impl Protocol for Broadcast {
         label = picture::label,
     }
 
-    /// With total order everybody must be heard. Otherwise a process needs nobody, but a client
-    /// needs its own process, because it never turns to another.
+    /// Total order needs every process to be up. The other orders only need each client's own
+    /// process, because clients never fail over.
     fn suffices(config: &Config, servers: u16, up: &[NodeId]) -> bool {
-        let is_served = |(place, named): (u16, &Option<NodeId>)| {
-            up.contains(&named.unwrap_or(NodeId(place % servers)))
+        let is_served = |(index, named): (u16, &Option<NodeId>)| {
+            up.contains(&named.unwrap_or(NodeId(index % servers)))
         };
         let serves_all = !up.is_empty() && (0..).zip(&config.first_servers).all(is_served);
         config.order != Order::Total && serves_all || up.len() == usize::from(servers)

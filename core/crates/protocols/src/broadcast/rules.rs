@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who really made that mistake.
+//! The safety rules that a scenario can switch off, each with a source for the resulting bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +8,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// FIFO order: what comes early waits for what was sent before.
+        /// FIFO order: a message that arrives early waits for the sender's earlier messages.
         InSequence = bug(
             "as-it-comes",
             "Deliver in sequence",
@@ -23,7 +23,7 @@ rules! {
             "A process ignores the vector clock, so it can deliver an answer before its question.",
             "Birman, Schiper and Stephenson 1991, the delivery rule of CBCAST",
         ),
-        /// Total order: a message waits until every process has been heard with a later time.
+        /// Total order: a message waits until every process has sent a later timestamp.
         HearAll = bug(
             "deliver-unheard",
             "Wait to hear from every process",
@@ -31,14 +31,14 @@ rules! {
              still be in flight.",
             "Lamport 1978, rule 5(ii)",
         ),
-        /// Total order: messages of the same time are ordered by their processes.
+        /// Total order: messages with equal timestamps are ordered by process ID.
         Ties = bug(
             "ignore-ties",
             "Break ties by process ID",
             "Messages with equal timestamps are delivered in the order in which they arrive.",
             "Lamport 1978, the relation ⇒",
         ),
-        /// What a process has broadcast is on disk before it leaves, and so is its number.
+        /// A message and its sequence number are written to disk before the message is sent.
         KeepSequence = bug(
             "sequence-restarts",
             "Keep the sequence number on disk",
@@ -46,14 +46,14 @@ rules! {
              them as duplicates.",
             "A reused actor ID: automerge/hypermerge #5",
         ),
-        /// What has been received is not taken again.
+        /// Duplicates are discarded.
         Once = bug(
             "deliver-twice",
             "Discard duplicates",
             "A message that the network duplicates is delivered twice.",
             "Chapar's causal store, rocq-community/chapar #3: duplicated packets",
         ),
-        /// What is acknowledged is on disk.
+        /// An item is synced to disk before it is acknowledged.
         SyncBeforeAck = bug(
             "ack-before-sync",
             "Sync before acknowledging",

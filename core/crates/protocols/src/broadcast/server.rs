@@ -1,6 +1,6 @@
-//! A process of the group: reliable links made of a network that loses, doubles and reorders,
-//! and a disk that survives. What others are sent is sent again until they say that they have it
-//! on disk; what comes is written, and taken once it is synced. The orders stand in `group`.
+//! A member of the group. It builds reliable links on a network that loses, duplicates and reorders
+//! messages. Outgoing items are resent until they are acknowledged. Incoming items are synced to
+//! disk, then acknowledged and passed to `group`, which implements the delivery orders.
 
 use super::declare::{Admin, Event, State};
 use super::group::{Delivered, Group};
@@ -10,26 +10,26 @@ use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// The field `delivered` names so many of the last messages.
+/// How many of the latest messages the `delivered` field lists.
 const SHOWN: usize = 64;
 
-/// At most so many items are sent again to a process at a time.
+/// The maximum number of items resent to one peer at a time.
 const RESENT_MAX: u64 = 16;
 
-/// A sender may be dead once a needed message of it has been missing for this many resend
-/// intervals, with no other message from it either. The other processes are then asked for it.
+/// A sender is suspected to have crashed once it has been silent for this many resend intervals
+/// while one of its messages is needed. The other processes are then asked to relay the message.
 const RELAY_AFTER: u32 = 5;
 
-/// What is known of another process.
+/// The state of the link to another process.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Peer {
-    /// It has all of this process's items up to this one, it says.
+    /// The peer has acknowledged this process's items up to this sequence number.
     pub has: u64,
-    /// Items up to this one have been sent some time ago.
+    /// Items up to this number were sent before the last resend timeout, so they may be resent.
     sent: u64,
-    /// Of its items this process has all up to this one, on disk.
+    /// All of the peer's items up to this sequence number are on the local disk.
     got: u64,
-    /// And these.
+    /// Sequence numbers above `got` that arrived out of order and are also on disk.
     early: Vec<u64>,
     /// For how many resend intervals it has been silent while one of its messages was needed.
     overdue: u32,
@@ -45,8 +45,8 @@ impl Peer {
             return;
         }
         self.early.push(number);
-        while let Some(place) = self.early.iter().position(|&early| early == self.got + 1) {
-            self.early.swap_remove(place);
+        while let Some(position) = self.early.iter().position(|&early| early == self.got + 1) {
+            self.early.swap_remove(position);
             self.got += 1;
         }
     }
@@ -59,9 +59,9 @@ pub struct Server {
     id: NodeId,
     pub(super) group: Group,
     pub(super) peers: Vec<Peer>,
-    /// Written and not known to be synced: by position.
+    /// Records that are waiting to be synced, in write order.
     pending: Vec<(WriteId, Record)>,
-    /// The last operation of each client that this process has been asked for.
+    /// The latest request from each client, for deduplication.
     asked: Vec<RequestId>,
 }
 
@@ -73,7 +73,7 @@ impl Actor<Node> for Server {
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match message {
             Message::Item(number, item) => {
-                self.hear(from);
+                self.note_alive(from);
                 self.on_item(from, *number, item, cx);
             }
             Message::Missing(origin, number) => self.on_missing(from, *origin, *number, cx),
@@ -151,7 +151,7 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// Starts from what is on disk: played again, it gives the state that was.
+    /// Restores the state by replaying the disk records.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -162,20 +162,20 @@ impl Server {
         let (pending, asked) = (Vec::new(), Vec::new());
         let mut server =
             Server { config: config.clone(), id: cx.id(), group, peers, pending, asked };
-        replay(disk, |record, _| server.act(record))?;
-        // It does not know what others have of it.
+        replay(disk, |record, _| server.apply(record))?;
+        // Acknowledgements are not stored, so every item may need to be resent.
         let sent = server.group.own.len() as u64;
         server.peers.iter_mut().for_each(|peer| peer.sent = sent);
         cx.set_timer(Timer::Resend, config.resend_us);
         Ok(server)
     }
 
-    /// One input of the group, that is on disk.
-    fn act(&mut self, record: &Record) {
+    /// Applies a disk record to the state.
+    fn apply(&mut self, record: &Record) {
         match record {
             Record::Posted(text, request) => {
                 if let Some(id) = request {
-                    self.note_asked(*id);
+                    self.note_request(*id);
                 }
                 self.group.post(text.clone(), *request);
             }
@@ -188,19 +188,19 @@ impl Server {
         }
     }
 
-    fn note_asked(&mut self, id: RequestId) {
+    fn note_request(&mut self, id: RequestId) {
         self.asked.retain(|known| known.client != id.client);
         self.asked.push(id);
     }
 
-    // ---- what is asked ----
+    // ---- client requests ----
 
-    /// A client asks; its operation is done once, however often it asks.
+    /// Handles a client's request. A retry does not cause a second broadcast.
     pub fn on_ask(
         &mut self,
         client: NodeId,
         id: RequestId,
-        errand: &UnitRequest,
+        request: &UnitRequest,
         cx: &mut Context,
     ) {
         let known = self.asked.iter().find(|known| known.client == id.client);
@@ -210,8 +210,8 @@ impl Server {
             }
             return;
         }
-        self.note_asked(id);
-        self.broadcast(errand.said.clone(), Some(id), cx);
+        self.note_request(id);
+        self.broadcast(request.said.clone(), Some(id), cx);
     }
 
     /// Broadcasts a text once it is on disk.
@@ -221,18 +221,18 @@ impl Server {
             let write = cx.write(record.clone());
             self.pending.push((write, record));
         } else {
-            self.proceed(&record, cx);
+            self.apply_and_send(&record, cx);
         }
     }
 
-    // ---- what comes ----
+    // ---- receiving ----
 
-    /// An item of another process: it is taken and acknowledged once it is on disk.
+    /// Handles an item from another process. It is applied and acknowledged once it is on disk.
     pub fn on_item(&mut self, from: NodeId, number: u64, item: &Item, cx: &mut Context) {
         let Some(peer) = self.peers.get(from.index()) else { return };
         let once = self.config.rules.is_on(Rule::Once);
         if once && peer.knows(number) {
-            // The acknowledgement was lost, or is on its way.
+            // The acknowledgement was lost or is still in flight.
             cx.event(Event::Duplicate).peer(from).index(number).emit();
             cx.send(from, Message::Received(peer.got), WriteId::NONE);
             return;
@@ -242,33 +242,33 @@ impl Server {
             Record::Posted(..) => false,
         };
         if once && self.pending.iter().any(is_it) {
-            return; // it waits for the disk
+            return; // already written, and waiting to be synced
         }
         let record = Record::Got(from, number, item.clone());
         let write = cx.write(record.clone());
         if self.config.rules.is_on(Rule::SyncBeforeAck) {
             self.pending.push((write, record));
         } else {
-            self.proceed(&record, cx);
+            self.apply_and_send(&record, cx);
         }
     }
 
-    /// Records are on disk.
+    /// Processes the records that have just been synced.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         let (ready, pending): (Vec<_>, Vec<_>) =
             core::mem::take(&mut self.pending).into_iter().partition(|(write, _)| *write <= upto);
         self.pending = pending;
         for (_, record) in ready {
-            self.proceed(&record, cx);
+            self.apply_and_send(&record, cx);
         }
     }
 
-    /// Acts on a record, and tells what came of it: new items to all, an acknowledgement to
-    /// whoever sent it, answers to clients.
-    fn proceed(&mut self, record: &Record, cx: &mut Context) {
+    /// Applies a record and sends the results: an acknowledgement to the item's sender, replies to
+    /// clients, and any new items to all peers.
+    fn apply_and_send(&mut self, record: &Record, cx: &mut Context) {
         let (items, delivered) = (self.group.own.len(), self.group.delivered.len());
         let waited = self.group.waits();
-        self.act(record);
+        self.apply(record);
         match record {
             Record::Posted(..) => cx.event(Event::Post).index(items as u64 + 1).emit(),
             Record::Got(from, number, _) => {
@@ -279,9 +279,10 @@ impl Server {
                 }
             }
         }
-        for (place, one) in (delivered as u64 + 1..).zip(self.group.delivered.iter_from(delivered))
+        for (position, one) in
+            (delivered as u64 + 1..).zip(self.group.delivered.iter_from(delivered))
         {
-            cx.event(Event::Deliver).peer(one.origin).epoch(place).index(one.number).emit();
+            cx.event(Event::Deliver).peer(one.origin).epoch(position).index(one.number).emit();
             if let Some(id) = one.request {
                 cx.send(id.client, Message::Answer(id, ClientReply::Result(Done)), WriteId::NONE);
             }
@@ -293,7 +294,7 @@ impl Server {
 
     // ---- reliable links ----
 
-    /// A process has all items up to this one.
+    /// Handles a cumulative acknowledgement.
     pub fn on_received(&mut self, from: NodeId, upto: u64) {
         let most = self.group.own.len() as u64;
         if let Some(peer) = self.peers.get_mut(from.index()) {
@@ -301,7 +302,7 @@ impl Server {
         }
     }
 
-    /// Sends again what others don't have, although it was sent before the last time.
+    /// Resends the items that have gone unacknowledged for a full resend interval.
     pub fn on_resend(&mut self, cx: &mut Context) {
         for node in cx.peers() {
             let peer = &mut self.peers[node.index()];
@@ -321,7 +322,7 @@ impl Server {
     // ---- relaying ----
 
     /// A process has sent an item itself, so it is alive and will resend what is missing.
-    fn hear(&mut self, from: NodeId) {
+    fn note_alive(&mut self, from: NodeId) {
         if let Some(peer) = self.peers.get_mut(from.index()) {
             peer.overdue = 0;
         }
@@ -353,12 +354,12 @@ impl Server {
         }
     }
 
-    /// In which order messages are delivered.
+    /// The configuration of this run.
     pub(super) fn config(&self) -> &Config {
         &self.config
     }
 
-    /// Its place in the run.
+    /// This process's ID.
     pub(super) fn id(&self) -> NodeId {
         self.id
     }

@@ -1,4 +1,5 @@
-//! How things stand: how much the processes have delivered, and who holds messages back.
+//! Summarises the current state: how much has been delivered, and which processes hold messages
+//! back.
 
 use super::{Broadcast, Node};
 use crate::common::explain::situation::{nodes_that, nodes_where, number_of, processes};

@@ -1,5 +1,5 @@
-//! Why a process has not delivered a message that has come: which others it lacks first, by the
-//! order that is promised.
+//! Explains why a process has not delivered a message that has arrived, by naming the messages that
+//! must come first.
 
 use super::group::HeldBack;
 use super::message::{Item, Message};
@@ -9,7 +9,7 @@ use crate::world::{Question, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// So many processes are asked about.
+/// The maximum number of processes to explain.
 const QUESTIONS_MAX: usize = 5;
 
 type View<'a> = WorldView<'a, Broadcast>;
@@ -40,7 +40,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     because
 }
 
-/// Of each process that holds a message back: why not the first of them.
+/// For each process that holds messages back, explains what blocks the first one.
 pub(super) fn waits(view: &View) -> Vec<WhyNot> {
     let of = |id: NodeId| undelivered(view, id, server(view, id)?);
     view.servers().filter(|&id| view.is_running(id)).filter_map(of).take(QUESTIONS_MAX).collect()
@@ -67,9 +67,9 @@ fn undelivered(view: &View, me: NodeId, of: &Server) -> Option<WhyNot> {
             (Message::Item(known, _), _) => *known == number,
             _ => false,
         };
-        let place = view.locate(other, me, &is);
-        let where_it_is = if let Some(place) = place {
-            place.words().into()
+        let location = view.locate(other, me, &is);
+        let where_it_is = if let Some(location) = location {
+            location.words().into()
         } else if let Some(hindrance) = view.why_unreachable(me, other) {
             match of.config().order {
                 Order::Causal => format!("{hindrance}, so {name} will ask the others to relay it"),

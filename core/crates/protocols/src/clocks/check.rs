@@ -1,5 +1,5 @@
-//! What the stamps must say, against what really happened before, which the checks follow on
-//! their own: with a vector for each event, by the numbers that messages carry for them.
+//! Checks timestamps against the true happens-before relation. The checker tracks that relation
+//! with its own vector clocks, using the event numbers that messages carry.
 
 use super::declare::Invariant;
 use super::{ClockKind, Conclusion, Node, Record, Stamp};
@@ -10,7 +10,7 @@ use alloc::format;
 use core::cmp::Ordering;
 use happens_before_primitives::clocks::VectorClock;
 
-/// An event as it really stands, and its stamp.
+/// An event's true causal past, and the timestamp that the protocol gave it.
 #[derive(Clone, Debug)]
 pub(super) struct Known {
     pub(super) past: VectorClock<NodeId>,
@@ -22,15 +22,16 @@ pub(super) struct Known {
 /// The events of one process.
 #[derive(Clone, Debug, Default)]
 struct Lane {
-    /// By their numbers, from 1. Events that the process has forgotten are replaced.
+    /// Indexed by event number minus 1. Events lost in a restart are overwritten.
     events: Chunked<Known>,
-    /// The last event that its disk or its memory knows, if any.
+    /// The process's latest event, either in memory or recovered from disk.
     last: Option<u64>,
-    /// The latest event that a restart must not undo: one that was sent, or any without a disk.
+    /// The latest event that a restart must not undo. With storage, that is the latest send that
+    /// has left the process; without, it is the latest event.
     binding: u64,
-    /// Such an event that a restart has undone, until the next event is compared with it.
+    /// The `binding` event that a restart undid, kept until the next event is compared with it.
     forgotten: Option<(u64, Stamp)>,
-    /// It has forgotten such an event, so a number in one of its messages is ambiguous.
+    /// A restart has undone a `binding` event, so the event numbers in its messages are ambiguous.
     has_forgotten: bool,
 }
 
@@ -38,7 +39,7 @@ struct Lane {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     lanes: Vec<Lane>,
-    /// How far wall clocks have been behind and ahead of true time at events, µs.
+    /// The lowest and highest offset of any wall clock from true time at an event, in µs.
     skew_us: Option<(i64, i64)>,
     examined: Examined,
     /// For each check, the cases that it had to skip because of an ambiguous event number.
@@ -67,8 +68,8 @@ impl Invariants {
         self.lanes.get(node.index()).is_none_or(|lane| lane.has_forgotten)
     }
 
-    /// Another event of a process: its causes must have smaller stamps.
-    fn count(&mut self, node: NodeId, process: &Node, found: &mut Findings) {
+    /// Records a process's new event, and checks that its causes have smaller timestamps.
+    fn record_event(&mut self, node: NodeId, process: &Node, found: &mut Findings) {
         let concluded = process.concluded.filter(|known| known.own + 1 == process.events);
         let own = self.lanes[node.index()].last.map(|event| (node, event));
         let sent = concluded.map(|known| (known.from, known.sent));
@@ -100,14 +101,14 @@ impl Invariants {
                 chain = stamp.count();
             }
         }
-        // Only vectors claim to tell; an order of numbers is read into them at one's own risk.
+        // Only vector clocks promise that the timestamp order implies happens-before.
         if let Some(known) = concluded.filter(|_| process.config.clock == ClockKind::Vector) {
             // The causal past of any event may depend on a message that was skipped.
             if self.lanes.iter().any(|lane| lane.has_forgotten) {
                 self.skipped.note(Invariant::Strong.index());
             } else {
                 self.examined.note(Invariant::Strong.index());
-                self.conclude(node, known, found);
+                self.check_conclusion(node, known, found);
             }
         }
         past.set(node, process.events);
@@ -120,8 +121,8 @@ impl Invariants {
         }
     }
 
-    /// What a process concludes from two stamps must be true.
-    fn conclude(&self, node: NodeId, known: Conclusion, found: &mut Findings) {
+    /// Checks that the order a process inferred from two timestamps is the true causal order.
+    fn check_conclusion(&self, node: NodeId, known: Conclusion, found: &mut Findings) {
         let of = |node, event| Some(&self.known(node, event)?.past);
         let (Some(own), Some(sent)) = (of(node, known.own), of(known.from, known.sent)) else {
             return;
@@ -150,9 +151,16 @@ impl Invariants {
         );
     }
 
-    /// The bounds of Kulkarni et al. 2014: l is not behind the wall clock, and ahead of it by no
-    /// more than wall clocks differ; c counts a chain of causes with the same l.
-    fn bound(&mut self, node: NodeId, process: &Node, now_us: u64, found: &mut Findings) {
+    /// Checks the bounds of Kulkarni et al. 2014. The time `l` is never behind the wall clock, and
+    /// is ahead by at most the clock skew. The counter `c` is at most the length of the longest
+    /// causal chain with the same `l`.
+    fn check_hlc_bounds(
+        &mut self,
+        node: NodeId,
+        process: &Node,
+        now_us: u64,
+        found: &mut Findings,
+    ) {
         let Stamp::Hlc(stamp) = &process.stamp else { return };
         let skew_us = process.wall_us as i64 - (WALL_START_US + now_us) as i64;
         let (low, high) = self.skew_us.unwrap_or((skew_us, skew_us));
@@ -163,7 +171,7 @@ impl Invariants {
         let ahead_us = stamp.wall() as i64 - process.wall_us as i64;
         let spread_us = high - low;
         let most_us = process.config.max_offset_us as i64;
-        let said = if ahead_us < 0 {
+        let problem = if ahead_us < 0 {
             format!("is {} behind its wall clock", span(-ahead_us))
         } else if ahead_us > spread_us {
             let (ahead, spread) = (span(ahead_us), span(spread_us));
@@ -176,7 +184,7 @@ impl Invariants {
         } else {
             return;
         };
-        let statement = format!("n{}'s hybrid clock {said}.", node.0 + 1);
+        let statement = format!("n{}'s hybrid clock {problem}.", node.0 + 1);
         found.push(violation(Invariant::Bound, node, node, statement));
     }
 }
@@ -221,7 +229,7 @@ impl Checker<Node> for Invariants {
 
     fn booted(&mut self, node: NodeId, _: &Node, records: &Chunked<Record>) {
         let Some(lane) = self.lanes.get_mut(node.index()) else { return };
-        // What is not on its disk has reached nobody, if it keeps a disk at all.
+        // With storage, no other process has seen an event that is not on disk, so it may be lost.
         lane.last = records.last().map(|(_, event)| *event);
         let kept = lane.last.unwrap_or(0);
         if kept < lane.binding {
@@ -248,17 +256,17 @@ impl Checker<Node> for Invariants {
             }
         }
         if process.events == lane.last.unwrap_or(0) {
-            return; // no event: a refused message, a word from the disk
+            return; // no new event: a message was refused, or a sync completed
         }
-        self.count(node, process, found);
+        self.record_event(node, process, found);
         if process.config.clock == ClockKind::Hlc {
-            self.bound(node, process, kernel.now_us, found);
+            self.check_hlc_bounds(node, process, kernel.now_us, found);
         }
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
-        let of = |(place, lane): (usize, &Lane)| {
-            let later = later.and_then(|later| later.lanes.get(place));
+        let of = |(index, lane): (usize, &Lane)| {
+            let later = later.and_then(|later| later.lanes.get(index));
             lane.events.weight(later.map(|lane| &lane.events), |_| 128)
         };
         self.lanes.iter().enumerate().map(of).sum()

@@ -6,7 +6,7 @@ use crate::kit::Synchrony::{Asynchronous, Synchronous};
 use crate::kit::*;
 
 choices! {
-    /// The words of `set clock`. The released `ClockKind` has its variants in another order.
+    /// The values of `set clock`. The released `ClockKind` has its variants in a different order.
     enum Clock {
         Lamport = "lamport",
         Vector = "vector",
@@ -88,8 +88,8 @@ checks! {
     }
 }
 
-/// Wall clocks promise nothing: that is why there are logical ones. How near a hybrid clock is to
-/// the wall depends on wall clocks that behave. A clock in memory lasts as long as its process.
+/// Wall clocks guarantee nothing. The bound on a hybrid clock needs well-behaved wall clocks, and a
+/// clock that is kept only in memory is correct only if its process never restarts.
 const PROMISES: &[Promise] = &[
     Invariant::Condition.promised(&[("clock", "lamport"), ("storage", "on")], Asynchronous),
     Invariant::Condition.promised(&[("clock", "lamport")], Asynchronous).crash_stop(),

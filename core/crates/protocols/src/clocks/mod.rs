@@ -1,10 +1,11 @@
-//! Logical clocks: processes that send each other messages and stamp their events with the
-//! clock that is chosen (Lamport 1978; Fidge 1988 and Mattern 1989; Kulkarni et al. 2014), or
-//! with what their wall clocks show. There is nothing else to it: what the stamps are good for,
-//! and what not, is what one sees.
+//! Logical clocks. Processes exchange messages and timestamp their events with a Lamport clock
+//! (Lamport 1978), a vector clock (Fidge 1988; Mattern 1989), a hybrid logical clock (Kulkarni et
+//! al. 2014) or the wall clock. The runs show what each kind of timestamp can and cannot tell you
+//! about the order of events.
 //!
-//! A start, an order, a timer and a receipt are one event each; what is sent at it carries its
-//! stamp. That is how `crate::stamps` counts, too, so that both give the same stamps.
+//! Starting up, handling a command, a timer firing and receiving a message each count as one event.
+//! A message carries the timestamp of the event that sent it. `crate::stamps` counts events the
+//! same way, so both produce the same timestamps.
 
 mod check;
 mod declare;
@@ -27,13 +28,13 @@ use declare::{Admin, Event, Kind, State};
 /// The protocol.
 pub struct Clocks;
 
-/// A message: nothing but the stamp of its sending.
+/// A message, which carries a timestamp and no payload.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// The sending's stamp.
+    /// The timestamp of the send event.
     pub stamp: Stamp,
-    /// Which of the sender's events it is, from 1. Nobody decides by it: the checks tell by it
-    /// what really happened before.
+    /// The number of the send event at the sender, from 1. The clocks ignore it; the checker uses
+    /// it to track the true causal order.
     pub event: u64,
 }
 
@@ -52,20 +53,21 @@ impl Wire for Message {
 /// What a process keeps on its disk: its clock after an event, and that event's number.
 pub type Record = (Stamp, u64);
 
-/// The time to say something.
+/// The timer that triggers a spontaneous send or local event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Chatter;
 
-/// What a process has concluded at its last receipt about its own event before and the sending.
+/// The order that a process inferred, on receiving a message, between its previous event and the
+/// send event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Conclusion {
-    /// Its own event before, by its number.
+    /// The number of the receiver's previous event.
     pub own: u64,
     /// The sender.
     pub from: NodeId,
-    /// The sending, by its number.
+    /// The number of the send event.
     pub sent: u64,
-    /// Own event against the sending; none is concurrent.
+    /// How the receiver's event compares with the send. `None` means concurrent.
     pub order: Option<Ordering>,
 }
 
@@ -74,25 +76,25 @@ pub struct Conclusion {
 pub struct Node {
     config: Config,
     id: NodeId,
-    /// So many processes.
+    /// The number of processes.
     of: u16,
     /// The stamp of the last event.
     stamp: Stamp,
-    /// Events so far, those of earlier lives included if they are known.
+    /// The number of events so far, including those recovered from disk.
     events: u64,
     /// What the wall clock showed at the last event, µs.
     wall_us: u64,
     concluded: Option<Conclusion>,
-    /// The last stamps, oldest first, as the rack shows them.
+    /// The latest timestamps, oldest first, for the log table.
     shown: Vec<String>,
 }
 
-/// The rack shows so many events.
+/// How many events the log table shows.
 const SHOWN: usize = 64;
 
 impl Node {
-    /// Another event: `stamp` is its stamp by now.
-    fn counted(&mut self, cx: &mut Context<Self>) {
+    /// Records a new event. `stamp` must already have been advanced.
+    fn record_event(&mut self, cx: &mut Context<Self>) {
         self.events += 1;
         self.wall_us = cx.wall_us();
         if self.shown.len() == SHOWN {
@@ -106,10 +108,11 @@ impl Node {
 
     fn own_event(&mut self, cx: &mut Context<Self>) {
         self.stamp.tick(self.id, cx.wall_us());
-        self.counted(cx);
+        self.record_event(cx);
     }
 
-    /// What it sends waits for its disk, so that nobody knows of an event that it may forget.
+    /// Sends a message once the clock is on disk, so that no peer sees a timestamp that a crash
+    /// could erase.
     fn send(&mut self, to: NodeId, cx: &mut Context<Self>) {
         self.own_event(cx);
         cx.event(Event::Send).peer(to).index(self.number()).emit();
@@ -126,7 +129,7 @@ impl Node {
         }
     }
 
-    fn talk_later(&self, cx: &mut Context<Self>) {
+    fn schedule_chatter(&self, cx: &mut Context<Self>) {
         if self.config.chatter_us > 0 {
             let delay_us = cx.random(1, 2 * self.config.chatter_us);
             cx.set_timer(Chatter, delay_us);
@@ -171,7 +174,7 @@ impl Process for Node {
         })?;
         if cx.role() == Role::Server {
             node.own_event(cx);
-            node.talk_later(cx);
+            node.schedule_chatter(cx);
         }
         Ok(node)
     }
@@ -184,7 +187,7 @@ impl Process for Node {
         let order = self.stamp.compare(&message.stamp, self.config.rules);
         let (own, sent) = (self.events, message.event);
         self.stamp.receive(&message.stamp, self.id, cx.wall_us(), self.config.rules);
-        self.counted(cx);
+        self.record_event(cx);
         self.concluded = Some(Conclusion { own, from, sent, order });
         cx.event(Event::Receive).peer(from).index(self.number()).emit();
         match order {
@@ -195,14 +198,14 @@ impl Process for Node {
     }
 
     fn on_timer(&mut self, _timer: Chatter, cx: &mut Context<Self>) {
-        self.talk_later(cx);
+        self.schedule_chatter(cx);
         let others = u64::from(self.of - 1);
         if others == 0 || cx.random(0, 9) == 0 {
             self.own_event(cx);
             return cx.event(Event::Local).index(self.number()).emit();
         }
-        let place = cx.random(0, others - 1) as u16;
-        self.send(NodeId(if place >= self.id.0 { place + 1 } else { place }), cx);
+        let drawn = cx.random(0, others - 1) as u16;
+        self.send(NodeId(if drawn >= self.id.0 { drawn + 1 } else { drawn }), cx);
     }
 
     fn on_command(&mut self, command: u8, arguments: &[u64], cx: &mut Context<Self>) {
@@ -230,7 +233,7 @@ impl Process for Node {
             Some(Ordering::Greater) => "earlier",
             _ => "concurrent",
         });
-        // Of a time of day the seconds, to the ms: hours and minutes do not pass here.
+        // Show a time of day as seconds and milliseconds only, since runs are short.
         let state = match stamp.rsplit_once(':') {
             Some((_, seconds)) => {
                 let (time, count) = seconds.split_once(' ').unwrap_or((seconds, ""));
@@ -257,7 +260,7 @@ impl Process for Node {
     }
 }
 
-/// What never happens: nobody asks a process.
+/// A placeholder for requests and responses, since this protocol has no client operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Nothing(Text);
 

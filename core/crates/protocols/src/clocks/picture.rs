@@ -11,7 +11,7 @@ use core::cmp::Ordering;
 
 /// A process's events. Each dot's text is the event's number, which is not drawn.
 const EVENTS: &str = "events";
-/// The latest receipt is looked for among so many events of the trace.
+/// How many trace events to search backwards for the latest receipt.
 const EVENTS_SEARCHED: usize = 200;
 /// With more chips than this in the lanes, only lettered events and the latest ones have labels.
 const CHIPS_MAX: usize = 120;
@@ -186,7 +186,7 @@ fn sign(order: Option<Ordering>) -> Chip {
     Chip::outlined(order.map_or("", |order| ["<", "=", ">"][(order as i8 + 1) as usize]))
 }
 
-/// What really holds between two events, and what their timestamps say about it.
+/// Returns the true causal order of two events and a note on what their timestamps imply.
 fn verdict(view: &WorldView<Clocks>, a: &Lettered, b: &Lettered) -> (String, String) {
     let (x, y) = (a.letter, b.letter);
     let really =
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn rings_the_event_whose_timestamp_went_back() {
+    fn marks_the_event_whose_timestamp_went_back() {
         let diagram = play(include_str!("scenarios/counter-forgotten.hb")).diagram();
         let Panel::Lanes(lanes) = &diagram.panels[0] else { panic!("no lanes") };
         let events = lanes.lanes[0].points.iter().map(|it| (&*it.labels[0].text, it.dot.is_wrong));

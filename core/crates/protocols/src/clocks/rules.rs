@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who makes that mistake.
+//! The rules that a scenario can switch off, each with a source for the resulting bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +8,8 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A receipt takes over what the message knows (Lamport 1978, IR2).
+        /// A receiver takes the maximum of its clock and the message's timestamp (Lamport 1978,
+        /// IR2).
         MaxOnReceive = bug(
             "no-max",
             "Take the maximum on receipt",
@@ -16,7 +17,7 @@ rules! {
              timestamp than its send.",
             "Lamport 1978, IR2",
         ),
-        /// A receipt is an event and counts as one (Mattern 1989, section 6).
+        /// A receipt is an event, so it increments the clock (Mattern 1989, section 6).
         CountReceipt = bug(
             "receipt-not-counted",
             "Increment the clock on receipt",
@@ -24,7 +25,7 @@ rules! {
              its send.",
             "Mattern 1989, section 7: a process ticks before each of its events",
         ),
-        /// After a restart a clock goes on from its disk.
+        /// After a restart, a process recovers its clock from disk.
         KeepCounter = bug(
             "forget-counter",
             "Recover the clock from disk",

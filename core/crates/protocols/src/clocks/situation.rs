@@ -1,4 +1,4 @@
-//! How things stand: which process has stamped the most events.
+//! Summarises the current state: the number of events, and the busiest process's timestamp.
 
 use super::Clocks;
 use crate::common::explain::situation::{number_of, processes};

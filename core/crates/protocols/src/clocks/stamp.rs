@@ -11,31 +11,31 @@ use happens_before_primitives::clocks::{Hlc, Lamport, VectorClock};
 /// Which clock stamps the events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClockKind {
-    /// What the wall clock shows.
+    /// The physical time of day.
     Wall,
-    /// Lamport's.
+    /// A Lamport clock.
     Lamport,
-    /// Fidge's and Mattern's.
+    /// A vector clock (Fidge and Mattern).
     Vector,
-    /// Hybrid.
+    /// A hybrid logical clock.
     Hlc,
 }
 
-/// The stamp of an event, and the clock that gives the next.
+/// An event's timestamp, which is also the clock's state after that event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stamp {
     /// µs since midnight.
     Wall(u64),
-    /// A number.
+    /// A single counter.
     Lamport(Lamport),
-    /// A number for each process.
+    /// One counter per process.
     Vector(VectorClock<NodeId>),
-    /// Wall time and count.
+    /// A wall time and a counter.
     Hlc(Hlc),
 }
 
 impl Stamp {
-    /// Before the first event.
+    /// The clock's value before the first event.
     pub fn zero(kind: ClockKind) -> Stamp {
         match kind {
             ClockKind::Wall => Stamp::Wall(0),
@@ -45,7 +45,7 @@ impl Stamp {
         }
     }
 
-    /// The stamp of an event of its own, or of a sending.
+    /// Advances the clock for a local event or a send.
     pub fn tick(&mut self, own: NodeId, wall_us: u64) {
         match self {
             Stamp::Wall(time) => *time = wall_us,
@@ -59,7 +59,7 @@ impl Stamp {
         }
     }
 
-    /// The stamp of a receipt.
+    /// Advances the clock for the receipt of a message with timestamp `carried`.
     pub fn receive(&mut self, carried: &Stamp, own: NodeId, wall_us: u64, rules: Rules) {
         if !rules.is_on(Rule::MaxOnReceive) {
             return self.tick(own, wall_us);
@@ -82,8 +82,8 @@ impl Stamp {
         }
     }
 
-    /// How this event is related to that one, as far as the stamps say: numbers that are
-    /// ordered are taken for an order of the events, as whoever sorts by them takes it.
+    /// Compares two timestamps. Scalar timestamps are totally ordered, so they order even
+    /// concurrent events. Vectors return `None` for those.
     pub fn compare(&self, other: &Stamp, rules: Rules) -> Option<Ordering> {
         match (self, other) {
             (Stamp::Vector(a), Stamp::Vector(b)) if rules.is_on(Rule::CompareEntries) => {
@@ -97,12 +97,13 @@ impl Stamp {
         }
     }
 
-    /// Whether it is smaller, by the meaning of such stamps.
+    /// Whether this timestamp is smaller than `other`, ignoring any bug that is switched on.
     pub fn is_before(&self, other: &Stamp) -> bool {
         self.compare(other, Rules::without(0)) == Some(Ordering::Less)
     }
 
-    /// As text: `7`; `[1 0 2]` for so many processes; a time of day.
+    /// Formats the timestamp as a number (`7`), a vector with one entry per process (`[1 0 2]`) or
+    /// a time of day.
     pub fn text(&self, processes: u16) -> String {
         match self {
             Stamp::Wall(us) => wall_text(*us),

@@ -29,8 +29,8 @@ pub(crate) fn server(number: u64) -> Name {
     Name { prefix: 'n', number: number as u16 }
 }
 
-/// Makes a generic random run last so many latencies, with faults in all but its first and last
-/// tenth.
+/// Shortens a generic random run to `latencies` times the latency, with faults in all but its first
+/// and last tenth.
 pub(crate) fn shorten(draft: &mut crate::language::Draft, latency_us: u64, latencies: u64) {
     let end_us = latency_us * latencies;
     let chaos = draft.get("chaos").and_then(|line| line.split_once(" from "));

@@ -1,5 +1,5 @@
-//! What a failure detector owes, judged from outside, where it is known who lives: completeness
-//! and accuracy (Chandra and Toueg 1996, §3), and what the verdicts add to them.
+//! Checks the failure detector against the true state of each member: completeness and accuracy
+//! (Chandra and Toueg 1996, §3), plus the guarantees of each kind of verdict.
 
 use super::declare::{Event, Invariant};
 use super::message::{Record, Standing};
@@ -8,28 +8,28 @@ use crate::kit::*;
 use crate::view::Status;
 use alloc::format;
 
-/// One member, from outside.
+/// The checker's record of one member.
 #[derive(Clone, Debug, Default)]
 struct Life {
-    /// Since when it is up, or down, virtual µs.
+    /// When it last went up or down, in virtual µs.
     since_us: u64,
     up: bool,
-    /// What is to be noted with the time of the next event.
+    /// It has just gone up or down, and `since_us` will be set at the next event.
     turned: bool,
     /// When it was last seen paused or down, virtual µs.
     stopped_us: u64,
     was_paused: bool,
     /// Some member has noticed its latest crash.
     is_noticed: bool,
-    /// Whom it has ever found silent.
+    /// For each member, whether this one has ever found it silent.
     silent: Vec<bool>,
-    /// Of whom it held that it is dead, and in which incarnation.
+    /// For each member, the incarnation in which this one considers it dead.
     dead: Vec<Option<u64>>,
-    /// Incarnations of it that somebody has suspected, in increasing order.
+    /// The incarnations of this member that any member has suspected, in increasing order.
     suspected: Vec<u64>,
 }
 
-/// Who lives, and who has said what of whom.
+/// Tracks which members are really up, and what each believes about the others.
 #[derive(Clone, Debug)]
 pub struct Invariants {
     lives: Vec<Life>,
@@ -61,7 +61,7 @@ fn false_death(node: NodeId, target: NodeId) -> Finding {
 
 impl Invariants {
     pub(super) fn judgement(&self, view: &WorldView<Detector>, check: u8) -> Judgement {
-        // A running member, and another of which it has the wrong idea.
+        // Finds a running member and another member about which it is wrong.
         let mistaken = |is_wrong: &dyn Fn(&Member, NodeId) -> bool| {
             view.servers().filter(|&node| view.is_running(node)).find_map(|node| {
                 let process = view.process(node)?;
@@ -104,16 +104,16 @@ impl Invariants {
         why.map_or_else(|| self.examined.judgement(check, singular, plural), Judgement::TooEarly)
     }
 
-    /// Up or down without a break for longer than this.
-    fn lasts(&self, member: NodeId, up: bool, now_us: u64, longer_us: u64) -> bool {
+    /// Whether `member` has been continuously up (or down, if `up` is false) for over `longer_us`.
+    fn has_lasted(&self, member: NodeId, up: bool, now_us: u64, longer_us: u64) -> bool {
         let life = self.lives.get(member.index());
         life.is_some_and(|life| {
             life.up == up && !life.turned && now_us - life.since_us.min(now_us) > longer_us
         })
     }
 
-    /// A member finds another silent, suspects it, or takes it for dead.
-    fn said(
+    /// Checks an event in which a member finds another silent, suspects it or declares it dead.
+    fn check_event(
         &mut self,
         (node, target): (NodeId, NodeId),
         (what, incarnation): (Event, u64),
@@ -130,14 +130,14 @@ impl Invariants {
                 if let Some(silent) = self.lives[node.index()].silent.get_mut(target.index()) {
                     *silent = true;
                 }
-                let both = self.lasts(target, true, now_us, detection_us)
-                    && self.lasts(node, true, now_us, detection_us);
+                let both = self.has_lasted(target, true, now_us, detection_us)
+                    && self.has_lasted(node, true, now_us, detection_us);
                 (is_running && both).then(|| false_suspicion(node, target))
             }
             Event::Suspect => {
                 let suspected = &mut self.lives[target.index()].suspected;
-                if let Err(place) = suspected.binary_search(&incarnation) {
-                    suspected.insert(place, incarnation);
+                if let Err(index) = suspected.binary_search(&incarnation) {
+                    suspected.insert(index, incarnation);
                 }
                 self.examined.note(Invariant::Confirmed.index());
                 None
@@ -174,15 +174,15 @@ impl Invariants {
                     );
                 }
                 let long_us = detection_us + config.suspicion_us;
-                (is_running && self.lasts(target, true, now_us, long_us))
+                (is_running && self.has_lasted(target, true, now_us, long_us))
                     .then(|| false_death(node, target))
             }
             _ => None,
         }
     }
 
-    /// Compares a member's view with the truth. [`said`](Self::said) excuses a mistake that is
-    /// made just after a start, so this catches one that is never corrected.
+    /// Compares a member's view with the truth. [`check_event`](Self::check_event) excuses a
+    /// mistake made just after a start, so this catches one that is never corrected.
     fn review(&mut self, node: NodeId, process: &Member, now_us: u64, found: &mut Findings) {
         let config = process.config();
         let grace_us = config.timeout_us + 3 * config.period_us;
@@ -205,45 +205,47 @@ impl Invariants {
         }
     }
 
-    /// Who is down for long is suspected by everybody who is up for long.
-    fn missed(&self, node: NodeId, process: &Member, now_us: u64) -> Option<Finding> {
+    /// Checks completeness: a member that has been down for long enough must be suspected by every
+    /// member that has been up for that long.
+    fn check_completeness(&self, node: NodeId, process: &Member, now_us: u64) -> Option<Finding> {
         let config = process.config();
         let bound_us = 2 * config.timeout_us + 3 * config.period_us;
-        if config.kind == Kind::Phi || !self.lasts(node, true, now_us, bound_us) {
+        if config.kind == Kind::Phi || !self.has_lasted(node, true, now_us, bound_us) {
             return None;
         }
-        let missed = |place: &usize| {
-            trusts(process, *place) && self.lasts(NodeId(*place as u16), false, now_us, bound_us)
+        let missed = |index: &usize| {
+            trusts(process, *index)
+                && self.has_lasted(NodeId(*index as u16), false, now_us, bound_us)
         };
-        let place = (0..process.others.len().min(self.lives.len())).find(missed)?;
-        let text = format!("n{} does not suspect n{}, which is down.", node.0 + 1, place + 1);
-        Some(Invariant::Completeness.finding(node, text).nodes([node, NodeId(place as u16)]))
+        let index = (0..process.others.len().min(self.lives.len())).find(missed)?;
+        let text = format!("n{} does not suspect n{}, which is down.", node.0 + 1, index + 1);
+        Some(Invariant::Completeness.finding(node, text).nodes([node, NodeId(index as u16)]))
     }
 
-    /// Who is dead in one incarnation lives in a higher one or not at all.
-    fn risen(&mut self, node: NodeId, process: &Member) -> Option<Finding> {
+    /// Checks that a member declared dead only comes back with a higher incarnation number.
+    fn check_no_resurrection(&mut self, node: NodeId, process: &Member) -> Option<Finding> {
         if process.config().verdict != Verdict::Refutable {
             return None;
         }
         let mut risen = None;
-        for (place, other) in process.others.iter().enumerate() {
-            let Some(dead) = self.lives[node.index()].dead.get_mut(place) else { continue };
+        for (index, other) in process.others.iter().enumerate() {
+            let Some(dead) = self.lives[node.index()].dead.get_mut(index) else { continue };
             let (view, held) = (other.view, *dead);
             let is_dead = view.standing == Standing::Dead;
             *dead = if is_dead { Some(view.incarnation) } else { None };
             if !is_dead && held.is_some_and(|held| view.incarnation <= held) {
-                risen = Some((place, view.incarnation));
+                risen = Some((index, view.incarnation));
             }
         }
-        let (place, incarnation) = risen?;
-        let (n, t) = (node.0 + 1, place + 1);
+        let (index, incarnation) = risen?;
+        let (n, t) = (node.0 + 1, index + 1);
         let text =
             format!("n{n} revives n{t}, which was declared dead in incarnation {incarnation}.");
         Some(
             Invariant::NoResurrection
                 .finding(node, text)
-                .nodes([node, NodeId(place as u16)])
-                .cite(Event::Dead.cited().at(node).peer(NodeId(place as u16)))
+                .nodes([node, NodeId(index as u16)])
+                .cite(Event::Dead.cited().at(node).peer(NodeId(index as u16)))
                 .value(incarnation),
         )
     }
@@ -269,7 +271,7 @@ impl Checker<Member> for Invariants {
     fn ended(&mut self, node: NodeId, _records: &Chunked<Record>) {
         if let Some(life) = self.lives.get_mut(node.index()) {
             (life.up, life.turned, life.is_noticed) = (false, true, false);
-            // What it had learned was in memory.
+            // Its beliefs about the others were only in memory.
             life.dead.iter_mut().for_each(|dead| *dead = None);
         }
     }
@@ -301,11 +303,11 @@ impl Checker<Member> for Invariants {
             let Some(target) = mark.peer.filter(|peer| peer.index() < self.lives.len()) else {
                 continue;
             };
-            found.extend(self.said((node, target), (event, mark.index), process, kernel));
+            found.extend(self.check_event((node, target), (event, mark.index), process, kernel));
         }
         self.review(node, process, kernel.now_us, found);
-        found.extend(self.missed(node, process, kernel.now_us));
-        found.extend(self.risen(node, process));
+        found.extend(self.check_completeness(node, process, kernel.now_us));
+        found.extend(self.check_no_resurrection(node, process));
     }
 
     fn heap_size(&self, _later: Option<&Self>) -> usize {

@@ -1,5 +1,5 @@
-//! A member: it listens, suspects, hears itself suspected. Three detectors say when a silence is
-//! too long, three verdicts what follows from that.
+//! A group member, which monitors the others. The detector (`Kind`) decides when a silence has
+//! lasted too long, and the `Verdict` decides what follows from that.
 
 use super::declare::Event;
 use super::message::{Message, Record, Standing, View, Views};
@@ -11,20 +11,20 @@ use crate::kit::*;
 /// The phi detector needs this many heartbeat intervals.
 const PHI_SAMPLES_MIN: u32 = 3;
 
-/// What a member holds of another.
+/// A member's state for one other member.
 #[derive(Clone, Debug, Hash)]
 pub struct Other {
-    /// As it tells it.
+    /// This member's view of it, which is included in every message.
     pub view: View,
     timeout: Timeout,
     phi: PhiAccrual,
     /// Its incarnation when it was last heard.
     life: u64,
-    /// When it last asked, where it asks; and whether that is answered.
+    /// When the oldest unanswered ping to it was sent, in µs of the local clock.
     asked_us: Option<u64>,
-    /// Since when it is suspected, µs of the local clock.
+    /// When the suspicion began, in µs of the local clock.
     suspect_us: u64,
-    /// Whom this one finds silent, as it last said.
+    /// The members that it finds silent, according to its latest message.
     finds_silent: Vec<bool>,
 }
 
@@ -35,11 +35,11 @@ pub struct Member {
     me: NodeId,
     /// Its own incarnation.
     pub incarnation: u64,
-    /// Everybody, itself among them.
+    /// One entry for each member, including this one.
     pub others: Vec<Other>,
-    /// When it started, µs of the local clock: before that it has heard nobody.
+    /// When it started, in µs of the local clock.
     pub started_us: u64,
-    /// A majority takes it for dead; it does nothing that only a member may do.
+    /// A majority considers it dead, so it has stepped down.
     pub outvoted: bool,
 }
 
@@ -55,7 +55,7 @@ impl Member {
         replay(disk, |Record(known), _| incarnation = incarnation.max(*known))?;
         let now_us = cx.now_us();
         let other = |_| {
-            // Who was never heard counts as heard at the start: else it would never be missed.
+            // Start the timeout now, so that a member that never sends anything is suspected too.
             let mut timeout = Timeout::new(config.timeout_us);
             timeout.heard(now_us);
             Other {
@@ -77,19 +77,19 @@ impl Member {
             started_us: now_us,
             outvoted: false,
         };
-        member.raise(incarnation + 1, cx);
-        // Not all at the same time.
+        member.raise_incarnation(incarnation + 1, cx);
+        // Stagger the members' heartbeats.
         let first_us = cx.random(1, config.period_us);
         cx.set_timer(Timer::Period, first_us);
         Ok(member)
     }
 
-    /// For how long another has been silent at this time of the local clock, µs.
+    /// How long another member has been silent at local time `now_us`, in µs.
     pub(super) fn silence_us(&self, other: NodeId, now_us: u64) -> Option<u64> {
         self.others.get(other.index())?.timeout.silence_us(now_us)
     }
 
-    /// For how long it has waited for another's answer, µs; none while it has asked nothing.
+    /// How long a ping to another member has gone unanswered, in µs. `None` if none is outstanding.
     pub(super) fn awaits_us(&self, other: NodeId, now_us: u64) -> Option<u64> {
         Some(now_us.saturating_sub(self.others.get(other.index())?.asked_us?))
     }
@@ -101,8 +101,8 @@ impl Member {
         (phi.samples() >= PHI_SAMPLES_MIN).then(|| phi.milli_phi(now_us))
     }
 
-    /// A higher incarnation: kept, so that the next life's is higher still.
-    fn raise(&mut self, to: u64, cx: &mut Cx<'_>) {
+    /// Raises the incarnation number and writes it to disk, so that a restart gets a higher one.
+    fn raise_incarnation(&mut self, to: u64, cx: &mut Cx<'_>) {
         self.incarnation = to;
         cx.write(Record(to));
         let me = self.me.index();
@@ -115,7 +115,7 @@ impl Member {
         self.others.iter().map(|other| other.view).collect::<Vec<View>>().into()
     }
 
-    // ---- what it says ----
+    // ---- sending ----
 
     pub(super) fn on_period(&mut self, cx: &mut Cx<'_>) {
         cx.set_timer(Timer::Period, self.config.period_us);
@@ -130,19 +130,20 @@ impl Member {
                 cx.send(peer, Message::Heartbeat(views.clone()), after);
             }
         }
-        self.look(cx);
+        self.check_silence(cx);
     }
 
-    // ---- what it hears ----
+    // ---- receiving ----
 
-    pub(super) fn hear(&mut self, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
         let now_us = cx.now_us();
-        // To be asked is no answer to what one has asked.
+        // An incoming ping does not answer our own, so it does not reset the timeout.
         let counts = !matches!(message, Message::Ping(_));
         if let Some(other) = self.others.get_mut(from.index()) {
             if counts {
                 other.timeout.heard(now_us);
-                // Each start raises it; so does a refutation, which costs one interval.
+                // A new incarnation usually means a restart, so φ must not count the gap as an
+                // interval. After a refutation, this only loses one sample.
                 let life = message.views().get(from.index()).map_or(0, |own| own.incarnation);
                 if core::mem::replace(&mut other.life, life) == life {
                     other.phi.heard(now_us);
@@ -164,13 +165,13 @@ impl Member {
         }
         match self.config.verdict {
             Verdict::Alone => {}
-            Verdict::Majority => self.count(cx),
+            Verdict::Majority => self.count_votes(cx),
             Verdict::Refutable => self.merge(message.views(), cx),
         }
     }
 
-    /// Alone a member that is heard again is alive. A majority, or an incarnation, has to say so
-    /// where that is what decides.
+    /// Clears the suspicion of a member that has been heard again, if each member decides alone.
+    /// The other verdicts need a new vote or a higher incarnation.
     fn revive(&mut self, member: NodeId) {
         let other = &mut self.others[member.index()];
         if self.config.verdict == Verdict::Alone {
@@ -180,28 +181,28 @@ impl Member {
 
     // ---- detection ----
 
-    /// Whether its silence is too long.
+    /// Whether another member has been silent for too long.
     fn is_silent(&self, other: &Other, now_us: u64) -> bool {
         match self.config.kind {
             Kind::Heartbeat => other.timeout.suspects(now_us),
-            // Not silent who has not been asked.
+            // Only an unanswered ping counts as silence.
             Kind::Ping => other
                 .asked_us
                 .is_some_and(|asked| now_us.saturating_sub(asked) > self.config.timeout_us),
-            // Before there are intervals to compare with, a fixed timeout has to do.
+            // Use the fixed timeout until there are enough intervals to estimate φ.
             Kind::Phi if other.phi.samples() < PHI_SAMPLES_MIN => other.timeout.suspects(now_us),
             Kind::Phi => other.phi.suspects(now_us, self.config.threshold_tenths * 100),
         }
     }
 
-    /// Looks who is silent: every period, and a few times in it.
-    pub(super) fn look(&mut self, cx: &mut Cx<'_>) {
+    /// Checks which members are silent. Runs four times per period.
+    pub(super) fn check_silence(&mut self, cx: &mut Cx<'_>) {
         cx.set_timer(Timer::Look, (self.config.period_us / 4).max(1));
         let now_us = cx.now_us();
         for peer in cx.peers() {
-            let place = peer.index();
-            let silent = self.is_silent(&self.others[place], now_us);
-            let other = &mut self.others[place];
+            let index = peer.index();
+            let silent = self.is_silent(&self.others[index], now_us);
+            let other = &mut self.others[index];
             if silent && !other.view.silent {
                 other.view.silent = true;
                 cx.event(Event::Silent).peer(peer).index(other.view.incarnation).emit();
@@ -215,17 +216,18 @@ impl Member {
         }
         match self.config.verdict {
             Verdict::Alone => {}
-            Verdict::Majority => self.count(cx),
+            Verdict::Majority => self.count_votes(cx),
             Verdict::Refutable => self.confirm(cx),
         }
     }
 
     // ---- a majority decides ----
 
-    /// Who finds this member silent: oneself, and those who said so and are not silent themselves.
+    /// Counts the votes against `member`: this member's own, plus those reported by members that
+    /// are not silent themselves.
     pub(super) fn votes(&self, member: usize) -> u64 {
-        let says = |(place, other): (usize, &Other)| {
-            let own = place == self.me.index();
+        let says = |(index, other): (usize, &Other)| {
+            let own = index == self.me.index();
             if own {
                 self.others[member].view.silent
             } else {
@@ -235,20 +237,20 @@ impl Member {
         self.others
             .iter()
             .enumerate()
-            .filter(|(place, _)| *place != member)
+            .filter(|(index, _)| *index != member)
             .filter(|&one| says(one))
             .count() as u64
     }
 
     /// “A node that is declared dead by a quorum must be considered dead, even if it still very
     /// much feels alive” (Designing Data-Intensive Applications, chapter 8).
-    fn count(&mut self, cx: &mut Cx<'_>) {
+    fn count_votes(&mut self, cx: &mut Cx<'_>) {
         let all = self.others.len() as u64;
         let half = !self.config.rules.is_on(Rule::Majority);
         let enough = if half { (all / 2).max(1) } else { all / 2 + 1 };
-        for place in 0..self.others.len() {
-            let member = NodeId(place as u16);
-            let votes = self.votes(place);
+        for index in 0..self.others.len() {
+            let member = NodeId(index as u16);
+            let votes = self.votes(index);
             let dead = votes >= enough;
             if member == self.me {
                 if dead != self.outvoted {
@@ -258,7 +260,7 @@ impl Member {
                 }
                 continue;
             }
-            let standing = &mut self.others[place].view.standing;
+            let standing = &mut self.others[index].view.standing;
             if dead && *standing != Standing::Dead {
                 *standing = Standing::Dead;
                 cx.event(Event::Dead).peer(member).index(votes).emit();
@@ -272,9 +274,9 @@ impl Member {
     // ---- suspicion that can be refuted (SWIM §4.2) ----
 
     fn merge(&mut self, theirs: &Views, cx: &mut Cx<'_>) {
-        for (place, view) in theirs.iter().enumerate() {
-            let member = NodeId(place as u16);
-            let Some(known) = self.others.get(place).map(|other| other.view) else { continue };
+        for (index, view) in theirs.iter().enumerate() {
+            let member = NodeId(index as u16);
+            let Some(known) = self.others.get(index).map(|other| other.view) else { continue };
             if member == self.me {
                 if view.standing != Standing::Alive && view.incarnation >= self.incarnation {
                     self.refute(view.incarnation, cx);
@@ -282,14 +284,15 @@ impl Member {
                 continue;
             }
             if self.overrides(view, &known) {
-                self.take(member, view, cx);
+                self.adopt_view(member, view, cx);
             }
         }
     }
 
-    /// “{Alive, i} overrides {Suspect, j} and {Alive, j} for i > j; {Suspect, i} overrides
-    /// {Suspect, j} for i > j and {Alive, j} for i >= j; {Confirm} overrides both.” A confirmation is
-    /// of an incarnation, too, so that a member may come back in its next life.
+    /// SWIM's precedence rules: “{Alive, i} overrides {Suspect, j} and {Alive, j} for i > j;
+    /// {Suspect, i} overrides {Suspect, j} for i > j and {Alive, j} for i >= j; {Confirm} overrides
+    /// both.” Here a confirmation also applies to only one incarnation, so a restarted member can
+    /// rejoin.
     fn overrides(&self, new: &View, old: &View) -> bool {
         let (i, j) = (new.incarnation, old.incarnation);
         match (new.standing, old.standing) {
@@ -302,7 +305,7 @@ impl Member {
         }
     }
 
-    fn take(&mut self, member: NodeId, view: &View, cx: &mut Cx<'_>) {
+    fn adopt_view(&mut self, member: NodeId, view: &View, cx: &mut Cx<'_>) {
         let now_us = cx.now_us();
         let per_incarnation = self.config.rules.is_on(Rule::SuspectIncarnation);
         let other = &mut self.others[member.index()];
@@ -326,16 +329,16 @@ impl Member {
         }
     }
 
-    /// It lives, whatever they say.
+    /// Refutes a suspicion of this member by raising its incarnation number.
     fn refute(&mut self, incarnation: u64, cx: &mut Cx<'_>) {
         if !self.config.rules.is_on(Rule::Refute) {
             return;
         }
-        self.raise(incarnation + 1, cx);
+        self.raise_incarnation(incarnation + 1, cx);
         cx.event(Event::Refute).index(self.incarnation).emit();
     }
 
-    /// A suspicion that nobody has refuted in time is confirmed.
+    /// Declares dead any suspect that has not refuted the suspicion in time.
     fn confirm(&mut self, cx: &mut Cx<'_>) {
         let (now_us, suspicion_us) = (cx.now_us(), self.config.suspicion_us);
         let per_incarnation = self.config.rules.is_on(Rule::SuspectIncarnation);
@@ -351,26 +354,26 @@ impl Member {
         }
     }
 
-    /// Whether incarnations decide anything: only a suspicion that can be refuted is of one.
-    pub(super) fn tells_incarnations(&self) -> bool {
+    /// Whether incarnation numbers matter. Only refutable suspicions use them.
+    pub(super) fn uses_incarnations(&self) -> bool {
         self.config.verdict == Verdict::Refutable
     }
 
-    /// How many it takes for dead.
+    /// How many members it considers dead.
     pub(super) fn dead(&self) -> usize {
         self.others.iter().filter(|other| other.view.standing == Standing::Dead).count()
     }
 
-    /// How many it suspects, or finds silent.
+    /// How many members it suspects or finds silent.
     pub(super) fn suspects(&self) -> usize {
         let me = self.me.index();
-        let is = |(place, other): &(usize, &Other)| {
-            *place != me && (other.view.standing == Standing::Suspect || other.view.silent)
+        let is = |(index, other): &(usize, &Other)| {
+            *index != me && (other.view.standing == Standing::Suspect || other.view.silent)
         };
         self.others.iter().enumerate().filter(is).count()
     }
 
-    /// What was set.
+    /// The configuration of this run.
     pub fn config(&self) -> &Config {
         &self.config
     }

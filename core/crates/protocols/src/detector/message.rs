@@ -1,36 +1,36 @@
-//! What travels, what is stored.
+//! The messages and disk records.
 
 use crate::kit::*;
 use core::fmt;
 
-/// What is held of a member.
+/// A member's status, as another member sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Standing {
-    /// It was heard in time.
+    /// It is believed to be running.
     Alive,
-    /// It was not.
+    /// It has been silent for too long.
     Suspect,
-    /// It is off the list.
+    /// It has been declared dead.
     Dead,
 }
 
-/// What somebody holds of a member: "suspect M, incarnation i" (SWIM §4.2).
+/// One member's view of another, such as "suspect M, incarnation i" (SWIM §4.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct View {
-    /// How it stands.
+    /// The member's status.
     pub standing: Standing,
-    /// Of which of its lives, or of its refutations, that is said.
+    /// The incarnation that the status applies to. A restart or a refutation starts a new one.
     pub incarnation: u64,
-    /// The sender itself finds it silent: a vote.
+    /// The sender itself finds the member silent. This counts as a vote.
     pub silent: bool,
 }
 
-/// All that a node holds of all members, by their place. SWIM sends the latest changes only; with
-/// a hundred members at most all of them fit.
+/// A member's view of every member, indexed by node. SWIM sends only recent changes, but with at
+/// most 100 members the whole list fits in a message.
 pub type Views = Rc<[View]>;
 
 messages! {
-    /// Between members. Every message carries the sender's view of all members.
+    /// A message between members. Each one carries the sender's view of all members.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         Heartbeat(Views) = message("heartbeat", Symbol::Pulse, "heartbeat"),
@@ -40,7 +40,7 @@ messages! {
 }
 
 impl Message {
-    /// What its sender holds.
+    /// The sender's view of all members.
     pub fn views(&self) -> &Views {
         let (Message::Heartbeat(views) | Message::Ping(views) | Message::Ack(views)) = self;
         views
@@ -56,11 +56,11 @@ impl Wire for Message {
     }
 }
 
-/// On disk: the incarnation, which goes up with every start.
+/// The disk record: the incarnation number, which increases with every start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Record(pub u64);
 
-/// What never happens: nobody asks a member.
+/// A placeholder for requests and responses, since this protocol has no client operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Order(Text);
 

@@ -1,10 +1,12 @@
-//! Failure detection: who is dead, and who says so. Heartbeats or pings with a fixed timeout
-//! (Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems", 1996),
-//! or phi-accrual (Hayashibara et al. 2004), as `crate::detect` has them. What a silence leads to:
-//! each decides alone, a majority decides (Kleppmann, "Designing Data-Intensive Applications",
-//! chapter 8, "The Truth Is Defined by the Majority"), or a suspicion goes round that can be
-//! refuted (Das, Gupta and Motivala, "SWIM", 2002, §4.2). Of SWIM that is the suspicion with its
-//! incarnations; here everybody asks everybody, and nobody asks for somebody else.
+//! Failure detection. Members detect silence with heartbeats or pings and a fixed timeout (Chandra
+//! and Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems", 1996), or with the
+//! phi accrual detector (Hayashibara et al. 2004), using `crate::detect`.
+//!
+//! There are three ways to reach a verdict: each member decides alone, a majority votes (Kleppmann,
+//! "Designing Data-Intensive Applications", chapter 8, "The Truth Is Defined by the Majority"), or
+//! members spread a suspicion that the suspect can refute (Das, Gupta and Motivala, "SWIM", 2002,
+//! §4.2). Only SWIM's suspicion mechanism and incarnation numbers are modelled: every member
+//! monitors every other, and there are no indirect probes.
 
 mod check;
 mod declare;
@@ -31,12 +33,12 @@ use declare::State;
 /// The protocol.
 pub struct Detector;
 
-/// What a member waits for.
+/// A member's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// The next heartbeat or ping.
     Period,
-    /// The next look at who is silent.
+    /// The next check for silent members.
     Look,
 }
 
@@ -57,13 +59,13 @@ impl Process for Member {
     }
 
     fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Self>) {
-        self.hear(from, message, cx);
+        self.receive(from, message, cx);
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context<Self>) {
         match timer {
             Timer::Period => self.on_period(cx),
-            Timer::Look => self.look(cx),
+            Timer::Look => self.check_silence(cx),
         }
     }
 
@@ -75,7 +77,7 @@ impl Process for Member {
             0 => State::Member,
             _ => State::Suspects,
         };
-        state.in_epoch(if self.tells_incarnations() { self.incarnation } else { 0 })
+        state.in_epoch(if self.uses_incarnations() { self.incarnation } else { 0 })
     }
 
     fn inspect(&self) -> Inspection<Timer> {
@@ -86,7 +88,7 @@ impl Process for Member {
                 .iter()
                 .enumerate()
                 .filter(has)
-                .map(|(place, _)| server_name(NodeId(place as u16)))
+                .map(|(index, _)| server_name(NodeId(index as u16)))
                 .collect();
             if those.is_empty() { "none".to_string() } else { those.join(" ") }
         };
@@ -102,10 +104,10 @@ impl Process for Member {
             .field("outvoted", if self.outvoted { "yes" } else { "no" })
     }
 
-    /// A cell for each member: what this one holds of it.
+    /// One cell per member, showing this member's view of it.
     fn cells(&self, most: usize) -> Cells {
         let cell = |other: &member::Other| Cell {
-            epoch: if self.tells_incarnations() { other.view.incarnation } else { 0 },
+            epoch: if self.uses_incarnations() { other.view.incarnation } else { 0 },
             safety: match other.view.standing {
                 Standing::Alive => Safety::Committed,
                 Standing::Suspect => Safety::OnDisk,

@@ -1,4 +1,4 @@
-//! How things stand: whom the members suspect or have declared dead, and whether they are right.
+//! Summarises the current state: which members are suspected or declared dead, and whether rightly.
 
 use super::Detector;
 use super::message::Standing;

@@ -20,14 +20,14 @@ fn a_detector_that_never_suspects_and_one_that_always_does_are_both_caught() {
         violated(&play(&text))
     };
     assert_eq!(text("250ms", "at 1s crash n3\n"), [""; 0]);
-    // Shorter than the interval: everybody is suspected all the time.
+    // The timeout is shorter than the heartbeat interval, so every member is suspected.
     assert!(text("40ms", "").contains(&Invariant::Accuracy.row().formal));
-    // A word from before the crash that comes long after it.
+    // A heartbeat sent before the crash arrives long after it.
     let deaf = text("250ms", "delay n3->n1 heartbeat #12 by 950ms\nat 1s crash n3\n");
     assert!(deaf.contains(&Invariant::Completeness.row().formal), "{deaf:?}");
 }
 
-/// What is asked at an instant, with the sentences of the answer.
+/// The "why not" questions at a given time, each with the sentences of its answer.
 fn asked(text: &str, time_us: u64) -> Vec<(String, Vec<String>)> {
     let mut run = Run::new(text).expect("parses");
     run.seek(time_us);
@@ -38,10 +38,10 @@ fn asked(text: &str, time_us: u64) -> Vec<(String, Vec<String>)> {
 }
 
 #[test]
-fn why_nobody_suspects_who_is_down() {
+fn explains_why_a_crashed_member_is_not_suspected() {
     let text = |lines: &str| format!("protocol detector\nnodes 5\nlatency 20ms\n{lines}end 6s\n");
     let says = |lines: &str, time_us: u64| asked(&text(lines), time_us).swap_remove(0);
-    // Long after the timeout: nobody waits for that any more.
+    // The timeout expired long ago, so the explanation must not mention it.
     let (question, because) = says("set verdict majority\nat 1s crash n3 n4 n5\n", 5_000_000);
     assert_eq!(question, "Why has n3 not been declared dead?");
     assert_eq!(
@@ -50,7 +50,7 @@ fn why_nobody_suspects_who_is_down() {
             "As far as n1 knows, only 2 of 5 members have found n3 silent. A verdict needs more than half."
         ]
     );
-    // A ping is waited for from when it was sent.
+    // A ping's timeout runs from when the ping was sent.
     for time_us in (1_000_000..1_400_000).step_by(7_000) {
         let asked = asked(&text("set detector ping\nat 1s crash n3\n"), time_us);
         let sentences = asked.iter().flat_map(|(_, because)| because);
@@ -76,8 +76,8 @@ fn phi_notices_the_second_death_as_soon_as_the_first() {
     assert!(first < 3_300_000 && second < 15_300_000, "{noticed:?}");
 }
 
-/// False suspicions a minute between all five, and the mean time until all four others have
-/// noticed a crash, ms; over some seeds.
+/// Returns the false suspicions per minute among five members, and the mean time in ms for a member
+/// to notice a crash, averaged over `seeds` runs.
 fn cost(lines: &str, seeds: u64) -> (f64, f64) {
     let header = |seed: u64| {
         format!(
@@ -92,7 +92,7 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
     let (mut wrong, mut delay_us, mut noticed) = (0, 0, 0);
     for seed in fixed_seeds(0..seeds) {
         wrong += silent(&play(&format!("{}end 60s\n", header(seed))), 5_000_000).len();
-        // The beat before the crash comes at another moment for every seed.
+        // Vary the crash time relative to the last heartbeat.
         let crash_us = 20_000_000 + seed * 7_919;
         let text = format!("{}at {crash_us}us crash n5\nend 40s\n", header(seed));
         let run = play(&text);
@@ -104,7 +104,7 @@ fn cost(lines: &str, seeds: u64) -> (f64, f64) {
                 first.get_or_insert(mark.time_us);
             }
         }
-        // One who suspected it before by mistake has nothing left to notice.
+        // Skip members that already suspected it by mistake before the crash.
         for at_us in last.into_iter().flatten() {
             delay_us += at_us - crash_us;
             noticed += 1;

@@ -1,15 +1,15 @@
-//! Why a member that is down is not suspected yet: since when it is silent, and how long a silence
-//! is too long; or, where a majority decides, who finds it silent.
+//! Explains why a stopped member is not suspected yet, by comparing its silence with the timeout.
+//! With majority verdicts, also explains why there are too few votes to declare it dead.
 
 use super::message::Standing;
 use super::{Detector, Kind, Member, Timer};
 use crate::kit::*;
 use alloc::format;
 
-/// So many members are asked about.
+/// The maximum number of members to explain.
 const QUESTIONS_MAX: usize = 5;
 
-/// Of each member that does not run while others take it for alive.
+/// One question for each stopped member that others still believe to be alive.
 pub(super) fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
     let of = |down: NodeId| {
         let trusts = |id: NodeId| {
@@ -31,7 +31,7 @@ pub(super) fn waits(view: &WorldView<Detector>) -> Vec<WhyNot> {
     view.servers().filter(|&id| !view.is_running(id)).filter_map(of).take(QUESTIONS_MAX).collect()
 }
 
-/// Nobody of these finds it silent: how long a silence is too long.
+/// Explains that the members in `who` have not timed out yet.
 fn unnoticed(
     view: &WorldView<Detector>,
     down: NodeId,
@@ -67,7 +67,7 @@ fn unnoticed(
     WhyNot { question, because: alloc::vec![Reason::new(sentence, "")] }
 }
 
-/// All that run find it silent, and are too few to decide.
+/// Explains that the running members all find it silent, but are too few for a majority.
 fn outvoted(
     view: &WorldView<Detector>,
     down: NodeId,

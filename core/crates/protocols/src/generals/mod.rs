@@ -1,9 +1,9 @@
-//! Two generals (Akkoyunlu, Ekanadham and Huber 1975; Gray 1978, "Notes on Data Base Operating
-//! Systems"; Lynch 1996, chapter 5): they win if both attack and lose if one does, and their
-//! only means is a messenger who may be caught. The first proposes, the other acknowledges, the
-//! first acknowledges that, and so on, as often as is set. At dawn a general attacks if every
-//! messenger came whom it expected. Whoever sends the last message never learns whether it
-//! arrived, and attacks.
+//! The two generals problem (Akkoyunlu, Ekanadham and Huber 1975; Gray 1978, "Notes on Data Base
+//! Operating Systems"; Lynch 1996, chapter 5). The generals must both attack or both stay, and can
+//! only communicate by messengers who may be captured. The first sends the plan, the second
+//! acknowledges it, the first acknowledges that, and so on for a configured number of messages. At
+//! dawn, a general attacks if every expected message has arrived. The sender of the last message
+//! never learns whether it arrived, so if it is lost, that general attacks alone.
 
 mod check;
 mod declare;
@@ -27,7 +27,7 @@ use declare::{Event, Kind, State};
 /// The protocol.
 pub struct TwoGenerals;
 
-/// A messenger: 0 carries the plan, every other acknowledges the one before.
+/// A numbered message. Number 0 carries the plan, and each later one acknowledges its predecessor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Messenger(pub u64);
 
@@ -52,19 +52,19 @@ fn message_name(number: u64) -> String {
     }
 }
 
-/// The hours of the night.
+/// A general's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// The first general sends the plan.
     Plan,
-    /// Both decide.
+    /// Both generals decide whether to attack.
     Dawn,
 }
 
 /// What a general has decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
-    /// It is night.
+    /// It has not decided, because dawn has not come yet.
     None,
     /// It attacks.
     Attack,
@@ -77,27 +77,27 @@ pub enum Decision {
 pub struct General {
     config: Config,
     first: bool,
-    /// Messengers that came so far: the next that is expected.
+    /// The number of the next message it expects.
     next: u64,
     decision: Decision,
 }
 
 impl General {
-    /// The last messenger that this general waits for; none if it waits for nobody. The first
-    /// gets the odd ones, the second the even ones.
+    /// The number of the last message that this general expects, if any. The first general receives
+    /// the odd numbers, and the second the even ones.
     fn expects(&self) -> Option<u64> {
         let last = self.config.last;
         let own = u64::from(self.first);
         if last < own { None } else { Some(last - (last - own) % 2) }
     }
 
-    /// Whether all came.
+    /// Whether every expected message has arrived.
     fn is_sure(&self) -> bool {
         self.expects().is_none_or(|last| self.next > last)
     }
 }
 
-/// What never happens: nobody asks a general.
+/// A placeholder for requests and responses, since this protocol has no client operations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Order(Text);
 
@@ -148,7 +148,7 @@ impl Process for General {
 
     fn on_message(&mut self, from: NodeId, message: &Messenger, cx: &mut Context<Self>) {
         if message.0 != self.next {
-            return; // he came twice
+            return; // a duplicate
         }
         self.next += 2;
         cx.event(Event::Hear).peer(from).index(message.0).emit();

@@ -118,17 +118,18 @@ fn dawn(view: &View, id: NodeId) -> Part {
 }
 
 fn note(view: &View, past: &Past) -> Option<Note> {
-    let place = |id| format!("dawn-{}", view.name(id));
+    let dawn_cell = |id| format!("dawn-{}", view.name(id));
     if let Some(id) =
         view.servers().find(|&id| view.process(id).is_some_and(|it| is_alone(view, it)))
     {
         let title = format!("{} attacks alone", view.name(id));
-        return Some(Note::new(place(id), title, "").wrong_if(true));
+        return Some(Note::new(dawn_cell(id), title, "").wrong_if(true));
     }
     let last = view.config().last;
     let title = format!("{} cannot be sure", view.name(sender(last)));
     let text = format!("Nothing acknowledges {}.", super::message_name(last));
-    (fate(view, past, last) != Fate::Unsent).then(|| Note::new(place(sender(last)), title, text))
+    (fate(view, past, last) != Fate::Unsent)
+        .then(|| Note::new(dawn_cell(sender(last)), title, text))
 }
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {

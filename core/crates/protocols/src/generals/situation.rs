@@ -1,4 +1,4 @@
-//! How things stand: what each general has decided.
+//! Summarises what each general has decided.
 
 use super::TwoGenerals;
 use crate::kit::*;

@@ -1,18 +1,19 @@
-//! However many acknowledgements: with all messengers through both attack, and without the last
-//! one attacks alone.
+//! For any number of acknowledgements, both generals attack if every message arrives, and one
+//! attacks alone if the last message is lost.
 
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// The night with so many acknowledgements and this messenger caught.
-fn night(acknowledgements: u64, caught: Option<u64>) -> (Vec<String>, bool) {
+/// Plays a run in which message `caught` is lost. Returns both decisions, and whether the check
+/// failed.
+fn play_with_loss(acknowledgements: u64, caught: Option<u64>) -> (Vec<String>, bool) {
     let caught = caught.map_or(String::new(), |number| {
         let (from, to) = if number.is_multiple_of(2) { (1, 2) } else { (2, 1) };
         let (kind, count) = match number {
             0 => ("plan", 1),
-            // n1 sends the even ones, the plan among them; n2 the odd ones.
+            // n1 sends the even-numbered messages, including the plan, and n2 the odd ones.
             _ => ("acknowledgement", number.div_ceil(2)),
         };
         format!("drop n{from}->n{to} {kind} #{count}\n")
@@ -33,19 +34,19 @@ fn night(acknowledgements: u64, caught: Option<u64>) -> (Vec<String>, bool) {
 }
 
 #[test]
-fn when_all_come_through_both_attack() {
+fn both_attack_if_every_message_arrives() {
     for acknowledgements in 0..=20 {
-        let (decisions, violated) = night(acknowledgements, None);
+        let (decisions, violated) = play_with_loss(acknowledgements, None);
         assert_eq!((decisions, violated), (["attack", "attack"].map(String::from).to_vec(), false));
     }
 }
 
 #[test]
-fn the_last_messenger_decides_however_many_there_are() {
+fn losing_the_last_message_makes_its_sender_attack_alone() {
     for acknowledgements in 0..=20 {
-        let (decisions, violated) = night(acknowledgements, Some(acknowledgements));
+        let (decisions, violated) = play_with_loss(acknowledgements, Some(acknowledgements));
         assert!(violated, "{acknowledgements}: {decisions:?}");
-        // Whoever sent him attacks.
+        // The sender of the lost message attacks.
         let sender = usize::from(!acknowledgements.is_multiple_of(2));
         assert_eq!(decisions[sender], "attack");
         assert_eq!(decisions[1 - sender], "stay");
@@ -53,10 +54,10 @@ fn the_last_messenger_decides_however_many_there_are() {
 }
 
 #[test]
-fn without_any_other_both_stay() {
+fn both_stay_if_an_earlier_message_is_lost() {
     for acknowledgements in 1..=12 {
         for caught in 0..acknowledgements {
-            let (decisions, violated) = night(acknowledgements, Some(caught));
+            let (decisions, violated) = play_with_loss(acknowledgements, Some(caught));
             let both = ["stay", "stay"].map(String::from).to_vec();
             assert_eq!((decisions, violated), (both, false), "{caught} of {acknowledgements}");
         }

@@ -1,10 +1,10 @@
-//! Why a general is not sure that both attack: which messenger it expects, and where he is.
+//! Explains why a general is not ready to attack: which message it expects, and where that is.
 
 use super::{General, Messenger, TwoGenerals, message_name};
 use crate::kit::*;
 use alloc::format;
 
-/// Of each general that still expects somebody.
+/// One question for each general that still expects a message.
 pub(super) fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let general: &General = view.process(me).filter(|general| !general.is_sure())?;
@@ -17,10 +17,10 @@ pub(super) fn waits(view: &WorldView<TwoGenerals>) -> Vec<WhyNot> {
         } else {
             format!("{name} needs every message up to ack {last}, and still lacks {awaited}.")
         };
-        let place = view.locate(other, me, &|messenger: &Messenger| messenger.0 == expected);
+        let location = view.locate(other, me, &|messenger: &Messenger| messenger.0 == expected);
         let sent = view.has_sent(other, me, expected);
-        let (whose, place) = (view.name(other), place.map(|place| place.words()));
-        let why = match place {
+        let (whose, location) = (view.name(other), location.map(|location| location.words()));
+        let why = match location {
             Some(words) => format!("{whose} has sent {awaited}: {words}."),
             None if sent => format!("{whose} sent {awaited}, but it was lost."),
             None => format!("{whose} has not sent {awaited}."),

@@ -1,5 +1,5 @@
-//! What gossip must keep, looked at from outside: whatever a node knows was told somewhere, a
-//! stamp stands for one value, and no node goes back to what it had before.
+//! The gossip invariants: every stored value was written by a client, each stamp identifies one
+//! update, and no node goes back to an older update.
 
 use super::Node;
 use super::declare::Invariant;
@@ -9,29 +9,29 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use litemap::LiteMap;
 
-/// What a node last had of a key.
+/// The latest version of a key that a node has stored.
 #[derive(Clone, Debug)]
 struct Last {
     key: Text,
     stamp: Stamp,
-    /// It is there, and no death certificate.
+    /// The node holds a value for the key, rather than a tombstone or nothing.
     lives: bool,
-    /// It is there.
+    /// The node holds a value or a tombstone for the key.
     held: bool,
 }
 
-/// What has been told, and what each node last had.
+/// Tracks every update, and the latest version of each key at each node.
 #[derive(Clone, Debug)]
 pub struct Invariants {
     /// Every key and value that a client has asked for. A deletion has no value.
     requested: BTreeSet<(Text, Option<Text>)>,
-    /// By stamp: what was told, and how many nodes have had it.
+    /// Each update by its stamp, with the number of nodes that have received it.
     told: LiteMap<Stamp, (Update, u16)>,
-    /// Shared between copies until it changes: there may be a thousand.
+    /// Copy-on-write, because a run may have a thousand nodes.
     nodes: Vec<Rc<Vec<Last>>>,
     changes: Vec<u64>,
     servers: u16,
-    /// Updates that every node has had.
+    /// How many updates have reached every node.
     everywhere: u64,
     examined: Examined,
 }
@@ -62,8 +62,8 @@ impl Invariants {
         self.told.iter().rev().map(|(_, (update, nodes))| (update, self.servers.min(*nodes)))
     }
 
-    /// A node has this; what is wrong with that.
-    fn has(&mut self, node: NodeId, update: &Update, found: &mut Findings) {
+    /// Checks an update that a node has stored.
+    fn check_update(&mut self, node: NodeId, update: &Update, found: &mut Findings) {
         let wrong = |check: Invariant, text| check.finding(node, text).key(&update.key);
         let n = node.0 + 1;
         let key = &update.key;
@@ -145,13 +145,13 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         let Node::Server(server) = process else { return self.note_requests(fresh) };
-        // Most of what a node handles is no news.
+        // Most handlers do not change the node's data.
         if self.changes.get(node.index()).is_none_or(|known| *known == server.changes) {
             return;
         }
         self.changes[node.index()] = server.changes;
         for item in &server.items {
-            self.has(node, &item.update, found);
+            self.check_update(node, &item.update, found);
         }
         let last = Rc::make_mut(&mut self.nodes[node.index()]);
         for known in last.iter_mut().filter(|known| server.find(&known.key).is_none()) {
@@ -175,9 +175,9 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    /// What a power cut has taken nobody can be asked to remember: it has to come there again.
+    /// Resets the node's history to what survived on disk. It must receive the lost updates again.
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
-        // A stamp that nobody else has seen may be given again.
+        // A lost stamp that no other node has seen may safely be reused.
         let stamps = records.iter().filter_map(|record| match record {
             Record::Update(update) => Some(update.stamp),
             Record::Forgotten(_) => None,
@@ -185,7 +185,7 @@ impl Checker<Node> for Invariants {
         let kept: BTreeSet<Stamp> = stamps.collect();
         self.told
             .retain(|stamp, (_, nodes)| stamp.node != node || *nodes > 1 || kept.contains(stamp));
-        let Some(place) = self.nodes.get_mut(node.index()) else { return };
+        let Some(slot) = self.nodes.get_mut(node.index()) else { return };
         let mut last: Vec<Last> = Vec::new();
         for record in records.iter() {
             match record {
@@ -201,7 +201,7 @@ impl Checker<Node> for Invariants {
                 }
             }
         }
-        let before = core::mem::replace(place, Rc::new(last));
+        let before = core::mem::replace(slot, Rc::new(last));
         self.changes[node.index()] = u64::MAX;
         let is_kept = |known: &&Last| {
             let after = self.nodes[node.index()].iter();
@@ -217,11 +217,11 @@ impl Checker<Node> for Invariants {
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
-        let own = |place: usize, last: &Rc<Vec<Last>>| {
-            let shared = later.is_some_and(|later| Rc::ptr_eq(last, &later.nodes[place]));
+        let own = |index: usize, last: &Rc<Vec<Last>>| {
+            let shared = later.is_some_and(|later| Rc::ptr_eq(last, &later.nodes[index]));
             if shared { 0 } else { last.len() * size_of::<Last>() }
         };
-        let nodes = self.nodes.iter().enumerate().map(|(place, last)| own(place, last));
+        let nodes = self.nodes.iter().enumerate().map(|(index, last)| own(index, last));
         nodes.sum::<usize>()
             + self.requested.len() * size_of::<(Text, Option<Text>)>()
             + self.told.len() * size_of::<(Stamp, (Update, u16))>()

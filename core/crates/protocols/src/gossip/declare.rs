@@ -23,9 +23,9 @@ choices! {
     pub enum Stop {
         /// It spreads the rumour for ever.
         Never = "never",
-        /// After k contacts that count.
+        /// After k contacts, or with feedback, k contacts whose partner already knew the rumour.
         Counter = "counter",
-        /// With probability 1/k after each contact that counts.
+        /// With probability 1/k after each contact, or with feedback, each unnecessary contact.
         Coin = "coin",
     }
 }

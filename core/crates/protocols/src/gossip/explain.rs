@@ -22,8 +22,8 @@ fn reused_stamp(before: &[TraceEvent]) -> Option<(String, u64)> {
     let is_issue =
         |it: &&TraceEvent| matches!(Event::of(it), Some(Event::Tell | Event::Delete)) && it.b > 0;
     let issues: Vec<&TraceEvent> = before.iter().filter(is_issue).collect();
-    let (first, second) = issues.iter().enumerate().rev().find_map(|(place, second)| {
-        let first = issues[..place].iter().find(|it| (it.node, it.b) == (second.node, second.b))?;
+    let (first, second) = issues.iter().enumerate().rev().find_map(|(index, second)| {
+        let first = issues[..index].iter().find(|it| (it.node, it.b) == (second.node, second.b))?;
         Some((first, second))
     })?;
     let sentence = format!(

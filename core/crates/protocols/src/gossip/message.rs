@@ -1,29 +1,30 @@
-//! What travels, what is stored, what clients want.
+//! The messages, disk records and client operations.
 
 use crate::kit::*;
 use core::fmt::{self, Display};
 use litemap::LiteMap;
 
-/// Orders the updates of a key: a count that goes up (Lamport 1978), and whose it is.
+/// A Lamport timestamp (Lamport 1978) that orders the updates of a key. The node ID breaks ties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// One more than any that its node had seen.
+    /// One more than the highest count that the issuing node had seen.
     pub count: u64,
-    /// Who gave it.
+    /// The node that issued it.
     pub node: NodeId,
 }
 
-/// A key's value at a stamp; none is a death certificate.
+/// A timestamped write to a key. A deletion has no value; this is a tombstone, or death
+/// certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// Key.
+    /// The key.
     pub key: Text,
-    /// When it was told.
+    /// The update's logical timestamp.
     pub stamp: Stamp,
-    /// What was told.
+    /// The new value, or `None` for a deletion.
     pub value: Option<Text>,
-    /// When, by the wall clock of whoever gave the stamp, µs: only the age of a death certificate
-    /// is read off it.
+    /// The issuing node's wall clock at the time of the update, in µs. Used only to expire
+    /// tombstones.
     pub at_us: u64,
 }
 
@@ -37,7 +38,7 @@ impl Update {
 pub type Updates = Rc<[Update]>;
 
 messages! {
-    /// Between servers, and between clients and servers.
+    /// A message between two servers, or between a client and a server.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Hot rumours for a partner. With `pull`, the partner replies with its own.
@@ -45,7 +46,7 @@ messages! {
         /// Asks a partner for its hot rumours.
         Pull = message("pull", Symbol::Ask, "pull"),
         Tell(Updates) = message("tell", Symbol::Carry, "pull reply"),
-        /// For each rumour received, whether it was news.
+        /// For each rumour received, whether it was new to the receiver.
         Feedback(Rc<[(Stamp, bool)]>) = message("feedback", Symbol::Stored, "feedback"),
         /// Starts anti-entropy with all the updates that the sender has.
         Compare(Updates) = message("compare", Symbol::Ask, "anti-entropy"),
@@ -88,23 +89,23 @@ impl Wire for Message {
     }
 }
 
-/// On disk.
+/// A disk record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// A node has learned this.
+    /// The node has stored this update.
     Update(Update),
-    /// It has forgotten all of a key.
+    /// The node has removed this key, leaving no tombstone.
     Forgotten(Text),
 }
 
-/// What a client wants.
+/// A client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Call {
     /// Sets a key at one node, from where it spreads.
     Tell(Text, Text),
     /// Deletes a key at one node, from where that spreads.
     Delete(Text),
-    /// What this node has heard.
+    /// Reads one node's value of a key.
     Read(Text),
 }
 
@@ -127,12 +128,12 @@ impl Display for Call {
     }
 }
 
-/// An answer.
+/// The response to a client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Heard {
-    /// This node will tell it.
+    /// The node has accepted the write and will spread it.
     Taken,
-    /// What it has heard, if anything.
+    /// The node's value for the key, if it has one.
     Value(Option<Text>),
 }
 
@@ -146,7 +147,7 @@ impl Display for Heard {
     }
 }
 
-/// What a single copy would be; no client is promised that.
+/// The sequential specification: a single key-value map. Gossip does not promise to behave like it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Town(LiteMap<Text, Text>);
 
@@ -166,8 +167,8 @@ impl Machine for Town {
     }
 }
 
-/// Those of some updates for which this holds.
-pub(super) fn those<'a>(
+/// Collects the updates that satisfy a predicate.
+pub(super) fn matching<'a>(
     updates: impl Iterator<Item = &'a Update>,
     holds: impl Fn(&Update) -> bool,
 ) -> Updates {

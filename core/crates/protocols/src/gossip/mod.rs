@@ -1,9 +1,11 @@
-//! Gossip: every round each node exchanges what it has heard with one other, drawn at random
-//! (Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", 1987). Push, pull
-//! or both; rumours that are told until they are stale; anti-entropy, which compares all that
-//! two nodes have; death certificates for what is deleted. How many rounds it takes until
-//! everybody knows: Pittel, "On Spreading a Rumor", 1987, for push; Karp, Schindelhauer, Shenker
-//! and Vöcking, "Randomized Rumor Spreading", 2000, for both.
+//! Gossip: in every round, each node exchanges updates with one random partner (Demers et al.,
+//! "Epidemic Algorithms for Replicated Database Maintenance", 1987). This module implements push,
+//! pull and push-pull rumour mongering, anti-entropy, which compares all the data of two nodes, and
+//! tombstones (death certificates) for deletions.
+//!
+//! For the number of rounds needed to reach every node, see Pittel, "On Spreading a Rumor", 1987
+//! (push) and Karp, Schindelhauer, Shenker and Vöcking, "Randomized Rumor Spreading", 2000
+//! (push-pull).
 
 mod check;
 mod declare;
@@ -29,10 +31,10 @@ use server::Server;
 /// The protocol.
 pub struct Gossip;
 
-/// What a node waits for.
+/// The timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// Its next round.
+    /// Starts a server's next round.
     Round,
     /// A client's retry timeout.
     Retry,

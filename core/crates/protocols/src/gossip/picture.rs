@@ -11,13 +11,13 @@ type View<'a> = WorldView<'a, Gossip>;
 
 /// How many nodes have received an update.
 const INFORMED: &str = "informed";
-/// So many of the latest updates have a curve.
+/// How many of the latest updates get a curve.
 const CURVES_MAX: usize = 3;
-/// Among more nodes than this, the table counts them instead of listing them.
+/// With more nodes than this, the table counts them instead of listing them.
 const LISTED_MAX: u16 = 7;
-/// More nodes than this are in a grid.
+/// With more nodes than this, they are laid out in a grid instead of a ring.
 const RING_MAX: u16 = 12;
-/// Among more nodes than this, not even the pushes are drawn.
+/// With more nodes than this, not even the pushes are drawn.
 const TRAFFIC_MAX: u16 = 120;
 
 /// A node's part in spreading the latest update, in the terms of Demers et al.
@@ -85,7 +85,7 @@ pub(super) fn observe(view: &View, events: &[TraceEvent], history: &mut History)
         let (track, informed) = (track(update.stamp), i64::from(informed));
         let before = history.last_sample(INFORMED, track);
         if before != Some(informed) {
-            // The old count makes the curve a staircase. Without events, the history begins here.
+            // Repeat the old count to draw a step. If there are no events, the history starts here.
             if !events.is_empty() {
                 history.sample(INFORMED, track, before.unwrap_or(0));
             }
@@ -94,7 +94,7 @@ pub(super) fn observe(view: &View, events: &[TraceEvent], history: &mut History)
     }
 }
 
-/// A node shows what it has of the latest update's key. It is only outlined if that is out of date.
+/// Draws a node with its value for the latest update's key, in outline if that is out of date.
 fn node(view: &View, id: NodeId, latest: Option<&Update>) -> Part {
     let server = server(view, id);
     let own =

@@ -1,5 +1,6 @@
-//! The safety rules that can be switched off one by one, and who made that mistake. Sections
-//! are those of Demers et al., "Epidemic Algorithms for Replicated Database Maintenance" (1987).
+//! The safety rules that a scenario can switch off, each with a source for the resulting bug.
+//! Section numbers refer to Demers et al., "Epidemic Algorithms for Replicated Database
+//! Maintenance" (1987).
 
 use crate::kit::{self, Bug, bug, rules};
 
@@ -9,28 +10,28 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// What is deleted leaves a death certificate, which spreads as the value did (§2).
+        /// A deletion leaves a tombstone (death certificate), which spreads like any update (§2).
         DeathCertificate = bug(
             "no-tombstone",
             "Write a tombstone",
             "A deletion leaves no tombstone, so the value comes back from another node.",
             "Demers et al. §2: “the absence of an item does not spread”",
         ),
-        /// A death certificate is kept (§2: what comes after it was dropped rises again).
+        /// Tombstones never expire. Otherwise an old copy could resurrect the value (§2).
         KeepCertificate = bug(
             "tombstone-too-soon",
             "Keep the tombstone",
             "Tombstones expire, so a node that was away brings a deleted value back.",
             "in Cassandra, deleted data can return if a repair comes after gc_grace_seconds",
         ),
-        /// An update replaces only what is older (§1: the larger timestamp supersedes).
+        /// An update replaces only an older one (§1: the larger timestamp supersedes).
         NewerWins = bug(
             "old-over-new",
             "Keep the higher stamp",
             "The update that arrives last wins, so an old value can overwrite a newer one.",
             "Demers et al. §1",
         ),
-        /// A stamp is on disk before it travels: none is given twice.
+        /// A stamp is written to disk before it is sent, so it is never reused.
         StampsOnDisk = bug(
             "forget-stamps",
             "Store stamps on disk",
@@ -40,8 +41,8 @@ rules! {
     }
 }
 
-/// The rule that messages tell a tombstone from an empty value. It is a mask for [`Rules::has`],
-/// because callers may match on [`Rule`], which therefore cannot gain a variant.
+/// The rule that messages distinguish a tombstone from an empty value. It is a mask for
+/// [`Rules::has`], because callers may match on [`Rule`], which therefore cannot gain a variant.
 pub(super) const NULLABLE_VALUES: u32 = 1 << Rule::TABLE.len();
 
 pub(super) const BUGS: &[Bug] = &{

@@ -1,24 +1,24 @@
-//! A node of the town: what it has heard, what of it is still hot, and its rounds. In the order
-//! of Demers et al. (1987): anti-entropy (§1.3), rumour mongering (§1.4), deletion (§2).
+//! A gossip node. It implements anti-entropy (§1.3), rumour mongering (§1.4) and deletion (§2) from
+//! Demers et al. (1987).
 
 use super::declare::{Event, State};
-use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, those};
+use super::message::{Call, Heard, Message, Record, Stamp, Update, Updates, matching};
 use super::rules::{NULLABLE_VALUES, Rule};
 use super::{Config, Configs, Exchange, Node, Stop, Timer};
 use crate::kit::*;
 use alloc::format;
 
-/// Something heard.
+/// A stored update and its state as a rumour.
 #[derive(Clone, Debug, Hash)]
 pub struct Item {
-    /// What.
+    /// The update.
     pub update: Update,
-    /// A hot rumour: this node still tells it (Demers: infective). Else it has lost interest
-    /// (removed).
+    /// Whether the node is still spreading it ("infective" in Demers et al.) or has lost interest
+    /// ("removed").
     pub hot: bool,
-    /// Contacts that counted against it.
+    /// How many contacts have counted towards losing interest.
     count: u64,
-    /// In which of the node's rounds it was heard; it is told from the next one on.
+    /// The round in which it arrived. The node spreads it from the next round on.
     round: u64,
 }
 
@@ -26,13 +26,13 @@ pub struct Item {
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     config: Config,
-    /// Everything heard, a key once.
+    /// The latest update of each key.
     pub items: Vec<Item>,
     /// Rounds so far.
     pub round: u64,
-    /// The highest count of a stamp that it has seen.
+    /// The highest stamp count that it has seen.
     count: u64,
-    /// How often what it has heard has changed.
+    /// How many times `items` has changed. Lets the checker skip a node that is unchanged.
     pub changes: u64,
 }
 
@@ -48,7 +48,8 @@ impl Actor<Node> for Server {
             Record::Update(update) => server.put(update.clone()),
             Record::Forgotten(key) => server.items.retain(|item| item.update.key != *key),
         })?;
-        // Rounds together are the papers' synchronous ones; apart is how machines are.
+        // The papers assume synchronous rounds. With `apart`, they are staggered as on real
+        // machines.
         let round_us = config.round_us;
         let first_us =
             if config.apart { cx.random(1, round_us) } else { round_us - cx.now_us() % round_us };
@@ -60,10 +61,10 @@ impl Actor<Node> for Server {
         match message {
             Message::Push { updates, pull } => self.on_push(from, updates, *pull, cx),
             Message::Pull => self.on_pull(from, cx),
-            Message::Tell(updates) => self.hear(from, updates, Event::Learn, cx),
+            Message::Tell(updates) => self.merge_updates(from, updates, Event::Learn, cx),
             Message::Feedback(known) => self.on_feedback(known, cx),
             Message::Compare(theirs) => self.on_compare(from, theirs, cx),
-            Message::Differ(updates) => self.hear(from, updates, Event::Repair, cx),
+            Message::Differ(updates) => self.merge_updates(from, updates, Event::Repair, cx),
             Message::Request(id, call) => self.on_call(from, *id, call, cx),
             Message::Reply(..) => {}
         }
@@ -77,12 +78,12 @@ impl Actor<Node> for Server {
         if cx.servers() < 2 {
             return;
         }
-        // Any of the others, each as likely as the next.
+        // Pick a partner uniformly at random from the other nodes.
         let drawn = cx.random(0, u64::from(cx.servers()) - 2) as u16;
         let partner = NodeId(if drawn < cx.id().0 { drawn } else { drawn + 1 });
         let every = self.config.anti_entropy;
         let after = cx.written();
-        // Not all in the same round: that would be a burst.
+        // Stagger anti-entropy across the nodes to avoid a burst of traffic.
         if every > 0 && (self.round + u64::from(cx.id().0)).is_multiple_of(every) {
             cx.send(partner, Message::Compare(self.all()), after);
             return;
@@ -95,7 +96,7 @@ impl Actor<Node> for Server {
             exchange => {
                 let pull = exchange == Exchange::PushPull;
                 if !self.config.feedback {
-                    updates.iter().for_each(|update| self.contact(update.stamp, cx));
+                    updates.iter().for_each(|update| self.count_contact(update.stamp, cx));
                 }
                 cx.send(partner, Message::Push { updates, pull }, after);
             }
@@ -139,22 +140,22 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// What it has of a key.
+    /// The stored item for a key.
     pub fn find(&self, key: &str) -> Option<&Item> {
         self.items.iter().find(|item| &*item.update.key == key)
     }
 
     fn all(&self) -> Updates {
-        those(self.items.iter().map(|item| &item.update), |_| true)
+        matching(self.items.iter().map(|item| &item.update), |_| true)
     }
 
-    /// Hot rumours that it had when its round began.
+    /// The hot rumours that arrived before the current round.
     fn hot(&self) -> Updates {
         let hot = self.items.iter().filter(|item| item.hot && item.round < self.round);
-        those(hot.map(|item| &item.update), |_| true)
+        matching(hot.map(|item| &item.update), |_| true)
     }
 
-    /// Replaces what it has of the key.
+    /// Stores an update in memory as a hot rumour, replacing any other for its key.
     fn put(&mut self, update: Update) {
         self.count = self.count.max(update.stamp.count);
         self.changes += 1;
@@ -213,7 +214,7 @@ impl Server {
 
     // ---- rounds ----
 
-    /// Only where the rule `KeepCertificate` is off.
+    /// Discards expired tombstones, if the rule `KeepCertificate` is off.
     fn drop_certificates(&mut self, cx: &mut Context<Node>) {
         if self.config.rules.is_on(Rule::KeepCertificate) {
             return;
@@ -230,11 +231,11 @@ impl Server {
         }
     }
 
-    // ---- what others say ----
+    // ---- rumour mongering ----
 
     fn on_push(&mut self, from: NodeId, updates: &Updates, pull: bool, cx: &mut Context<Node>) {
         let own = self.hot();
-        self.hear(from, updates, Event::Learn, cx);
+        self.merge_updates(from, updates, Event::Learn, cx);
         if pull && !own.is_empty() {
             self.tell(from, own, cx);
         }
@@ -249,14 +250,21 @@ impl Server {
 
     fn tell(&mut self, to: NodeId, updates: Updates, cx: &mut Context<Node>) {
         if !self.config.feedback {
-            updates.iter().for_each(|update| self.contact(update.stamp, cx));
+            updates.iter().for_each(|update| self.count_contact(update.stamp, cx));
         }
         let after = cx.written();
         cx.send(to, Message::Tell(updates), after);
     }
 
-    /// Takes what is newer; says what was news where somebody wants to know.
-    fn hear(&mut self, from: NodeId, updates: &Updates, kind: Event, cx: &mut Context<Node>) {
+    /// Stores the updates that are newer than the local ones. With feedback, tells the sender which
+    /// were new.
+    fn merge_updates(
+        &mut self,
+        from: NodeId,
+        updates: &Updates,
+        kind: Event,
+        cx: &mut Context<Node>,
+    ) {
         let mut known: Vec<(Stamp, bool)> = Vec::new();
         for update in updates.iter() {
             let held = self.find(&update.key).map(|item| item.update.stamp);
@@ -286,14 +294,14 @@ impl Server {
     fn on_feedback(&mut self, known: &[(Stamp, bool)], cx: &mut Context<Node>) {
         for (stamp, news) in known {
             if !news {
-                self.contact(*stamp, cx);
+                self.count_contact(*stamp, cx);
             }
         }
     }
 
-    /// A contact that counts: every one if it is blind, the unnecessary ones with feedback
-    /// (§1.4). After it a node may lose interest.
-    fn contact(&mut self, stamp: Stamp, cx: &mut Context<Node>) {
+    /// Counts a contact towards losing interest in a rumour (§1.4). Without feedback every contact
+    /// counts; with feedback, only those whose partner already knew the rumour.
+    fn count_contact(&mut self, stamp: Stamp, cx: &mut Context<Node>) {
         let after = self.config.stop_after;
         let same = |item: &&mut Item| item.update.stamp == stamp && item.hot;
         let Some(item) = self.items.iter_mut().find(same) else { return };
@@ -314,15 +322,15 @@ impl Server {
     fn on_compare(&mut self, from: NodeId, theirs: &Updates, cx: &mut Context<Node>) {
         let of = |key: &str| theirs.iter().find(|update| &*update.key == key);
         let newer = |own: &Update| of(&own.key).is_none_or(|update| update.stamp < own.stamp);
-        let differ = those(self.items.iter().map(|item| &item.update), newer);
-        self.hear(from, theirs, Event::Repair, cx);
+        let differ = matching(self.items.iter().map(|item| &item.update), newer);
+        self.merge_updates(from, theirs, Event::Repair, cx);
         if !differ.is_empty() {
             let after = cx.written();
             cx.send(from, Message::Differ(differ), after);
         }
     }
 
-    /// What was set.
+    /// The configuration of this run.
     pub(super) fn config(&self) -> &Config {
         &self.config
     }

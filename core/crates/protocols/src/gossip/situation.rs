@@ -1,4 +1,4 @@
-//! How things stand: how far the latest update has spread.
+//! Summarises how far the latest update has spread.
 
 use super::{Gossip, Node};
 use crate::common::explain::situation::{are, nodes_where, quoted, share};

@@ -1,5 +1,5 @@
-//! Rounds, messages and residues against the papers' figures; rumours that nothing stops.
-//! Round r begins at r times 100 ms; a rumour is told at 50 ms.
+//! Compares rounds, traffic and residue with the figures in the papers, and tests spreading under
+//! faults. Round r begins at r × 100 ms, and the rumour starts before round 1.
 
 extern crate std;
 
@@ -55,7 +55,7 @@ fn mean(values: &[u64]) -> f64 {
     values.iter().sum::<u64>() as f64 / values.len() as f64
 }
 
-/// Rounds until all know, and messages a node, means over some seeds.
+/// The mean number of rounds to reach every node, and of messages per node, over `seeds` runs.
 fn rounds(nodes: u64, lines: &str, seeds: u64) -> (f64, f64) {
     let spreads: Vec<Spread> = (0..seeds).map(|seed| Spread::of(nodes, lines, seed, 45)).collect();
     for spread in &spreads {
@@ -84,13 +84,13 @@ fn push_takes_the_rounds_that_pittel_proved() {
 
 #[test]
 #[ignore = "long"]
-fn both_ways_take_fewer_rounds_and_pull_ends_quickly() {
+fn push_pull_takes_fewer_rounds_than_push_or_pull() {
     for (nodes, seeds) in [(10, 60), (100, 20), (1_000, 4)] {
         let n = nodes as f64;
         let (push, _) = rounds(nodes, "set exchange push", seeds);
         let (pull, _) = rounds(nodes, "set exchange pull", seeds);
         let (both, _) = rounds(nodes, "set exchange push-pull", seeds);
-        // Karp et al. 2000: log3 n + O(log log n) for both.
+        // Karp et al. 2000: push-pull takes log3 n + O(log log n) rounds.
         let karp = log(n) / log(3.0);
         std::println!("{nodes}: push {push:.2}, pull {pull:.2}, both {both:.2}; log3 n {karp:.2}");
         assert!(both < pull && pull < push + 1.0, "{nodes}: {push} {pull} {both}");
@@ -100,24 +100,24 @@ fn both_ways_take_fewer_rounds_and_pull_ends_quickly() {
 
 #[test]
 #[ignore = "long"]
-fn losing_a_third_hardly_matters() {
+fn losing_a_third_of_the_messages_adds_few_rounds() {
     let (calm, _) = rounds(300, "set exchange push-pull", 6);
-    // From when the rumour has been told: a client that hears nothing would tell it again.
+    // Start the loss after the client's reply, or the client would retry and start a second rumour.
     let (lossy, _) = rounds(300, "set exchange push-pull\nat 80ms loss 33%", 6);
     std::println!("push-pull, 300: {calm:.2} rounds; a third lost: {lossy:.2}");
-    // With a share p of the messages lost a round misses one who does not know with at most
-    // 1 - (1-p)^2, asking and being answered, where without loss pull leaves hardly anyone: so
-    // many rounds more at most, still in proportion to log n.
+    // A pull needs two messages, so with loss rate p it fails with probability 1 - (1-p)^2. That
+    // bounds the fraction of uninformed nodes left after each round, so the extra rounds are still
+    // O(log n).
     let missed: f64 = 1.0 - (2.0 / 3.0) * (2.0 / 3.0);
     let more = log(300.0) / -log(missed);
     assert!(lossy > calm && lossy < calm + more, "{calm} {lossy} {more}");
 }
 
-/// Residue, traffic, and when the last learned, means over some seeds.
+/// The residue, the traffic per node, and the average and last round of arrival, each as a mean
+/// over `seeds` runs.
 fn mongering(lines: &str, seeds: u64) -> (f64, f64, f64, f64) {
     let nodes = 1_000;
     let spreads: Vec<Spread> = (0..seeds).map(|seed| Spread::of(nodes, lines, seed, 60)).collect();
-    // A rumour that dies at once is no epidemic.
     let of = |value: &dyn Fn(&Spread) -> f64| {
         spreads.iter().map(value).sum::<f64>() / spreads.len() as f64
     };
@@ -137,8 +137,9 @@ fn rumours_die_with_the_residue_of_demers_table_1() {
         let (s, m, average, last) = mongering(&lines, 5);
         std::println!("table 1, k={k}: s={s:.4} m={m:.2} t_ave={average:.1} t_last={last:.1}");
         assert!((m - traffic).abs() < 0.25 * traffic, "k={k}: traffic {m}, the paper's {traffic}");
-        // A server that is told twice in one round says so to the second: rumours die a little
-        // sooner than where both count. What the paper derives for every variant holds, s = e^-m.
+        // A node that receives a rumour twice in one round tells the second sender that it already
+        // knew, so rumours die a little sooner than if both contacts counted as new. The relation s
+        // = e^-m, which the paper derives for every variant, still holds.
         let derived = libm::exp(-m);
         assert!((s - derived).abs() < 0.25 * derived, "k={k}: residue {s}, e^-m {derived}");
         assert!(s > residue && s < residue * 2.5, "k={k}: residue {s}, the paper's {residue}");
@@ -151,7 +152,7 @@ fn blind_coins_leave_the_residue_of_demers_table_2() {
     let table = [(2, 0.20, 1.6), (3, 0.060, 2.8), (4, 0.021, 3.9)];
     for (k, residue, traffic) in table {
         let lines = format!("set exchange push\nset stop coin\nset stop-after {k}");
-        // Some of these die in their first rounds; the paper's are those that spread.
+        // Some rumours die in their first rounds. Leave those out when comparing with the paper.
         let spreads: Vec<Spread> = (0..8).map(|seed| Spread::of(1_000, &lines, seed, 60)).collect();
         let alive: Vec<&Spread> = spreads.iter().filter(|s| s.learned.len() > 500).collect();
         let of = |value: &dyn Fn(&Spread) -> f64| {
@@ -170,23 +171,23 @@ fn blind_coins_leave_the_residue_of_demers_table_2() {
 }
 
 #[test]
-fn anti_entropy_reaches_those_whom_a_dead_rumour_left_out() {
+fn anti_entropy_reaches_the_nodes_that_a_rumour_missed() {
     let lines = "set exchange push\nset stop counter\nset feedback on\nset stop-after 1";
     let alone = Spread::of(200, lines, 1, 60);
     let backed = Spread::of(200, &format!("{lines}\nset anti-entropy 5"), 1, 60);
     assert!(alone.learned.len() < 200 && backed.learned.len() == 200);
 }
 
-/// How many know at these times, ms.
+/// How many times the rumour has been learned by each of these times, given in ms.
 fn known(run: &Run, at_ms: &[u64]) -> Vec<u64> {
     let times: Vec<u64> = run.events().iter().filter(learns).map(|event| event.time_us).collect();
     let count = |ms: &u64| times.iter().filter(|time_us| **time_us <= ms * 1_000).count() as u64;
     at_ms.iter().map(count).collect()
 }
 
-/// n2 forgets what it has heard and hears it again, and n3 never does.
+/// n2 loses the update in a crash and receives it again, while n3 never receives it.
 #[test]
-fn who_hears_twice_counts_once() {
+fn a_node_that_relearns_an_update_counts_once() {
     let run = play(
         "protocol gossip\nnodes 3\nlatency 5ms\ndisk 60ms\nclient c1 at n1\n\
          at 1ms partition n1 n2 c1 | n3\nat 30ms c1 tell x 1\nwhen learn of n2: crash n2\n\
@@ -197,7 +198,7 @@ fn who_hears_twice_counts_once() {
 }
 
 #[test]
-fn why_not_everybody_has_heard() {
+fn explains_why_an_update_has_not_reached_every_node() {
     let says = |lines: &str, time_us: u64| -> String {
         let text = format!(
             "protocol gossip\nnodes 3\nlatency 5ms\nclient c1 at n1\n{lines}\n\
@@ -254,13 +255,13 @@ fn a_picture_of_a_thousand_nodes_is_of_bounded_size() {
 }
 
 #[test]
-fn what_nobody_told_is_seen() {
+fn a_value_that_no_client_wrote_is_detected() {
     let text = "protocol gossip\nnodes 3\nclient c1 at n1\nat 10ms c1 tell x 1\nend 2s";
     let mut world = testing::world::<Gossip>(text);
     while world.next_time().is_some_and(|time_us| time_us < 2_000_000) {
         world.step();
     }
-    // The witness has not seen n1 tell it.
+    // The witness has not seen the client's request.
     let mut witness = Witness::<Gossip>::new(&world);
     witness.sees(&world, NodeId(1), NodeId(1), &[]);
     assert!(witness.objects(Invariant::NoCreation.row().formal));

@@ -1,4 +1,5 @@
-//! Why not everybody has heard the newest rumour: who tells it still, and who cannot hear.
+//! Explains why the newest update has not reached every node: how many nodes still spread it, and
+//! how many are down.
 
 use super::message::Stamp;
 use super::{Exchange, Gossip, Node, Server, Timer};
@@ -12,7 +13,7 @@ fn server<'a>(view: &'a WorldView<Gossip>, id: NodeId) -> Option<&'a Server> {
     }
 }
 
-/// One question, if somebody lacks the newest update.
+/// Returns one question if any node lacks the newest update.
 pub(super) fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
     let all = || view.servers().filter_map(|id| Some((id, server(view, id)?)));
     let updates = all().flat_map(|(_, server)| server.items.iter().map(|item| &item.update));
@@ -36,7 +37,7 @@ pub(super) fn waits(view: &WorldView<Gossip>) -> Vec<WhyNot> {
     alloc::vec![WhyNot { question, because }]
 }
 
-/// How many still tell it, and when the next of them does; where all ask, who asks next.
+/// Says how many nodes still spread the update, and which node will push or pull next.
 fn spreads(view: &WorldView<Gossip>, key: &str, stamp: Stamp) -> Reason {
     let of = |id: NodeId| server(view, id).filter(|_| view.is_running(id));
     let tells = |server: &Server| {

@@ -1,7 +1,7 @@
-//! What must hold of mutual exclusion, checked after every handler for the process that it
-//! touched. Lamport's conditions (1978): (I) who has the resource releases it before another
-//! gets it, (II) requests are granted in the order in which they are made. Who is inside and
-//! when it asked is all that is looked at, never a queue or a reply.
+//! The mutual exclusion invariants, checked after every handler for the process that ran it. These
+//! are Lamport's conditions (1978): (I) the holder releases the resource before another process
+//! gets it, and (II) requests are granted in the order in which they are made. The checker looks
+//! only at each process's state and request timestamp, never at queues or replies.
 
 use super::Node;
 use super::declare::{Event, Invariant};
@@ -16,7 +16,7 @@ pub struct Invariants {
     wants: Vec<Want>,
     /// The last request that was granted.
     granted: Option<Stamp>,
-    /// How many were.
+    /// How many requests have been granted.
     entries: u64,
 }
 

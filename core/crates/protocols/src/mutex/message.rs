@@ -2,8 +2,8 @@
 
 use crate::kit::*;
 
-/// When a request was made: Lamport's total order of events (1978, "Ordering the Events
-/// Totally"): by clock, then by process.
+/// A request's timestamp. Timestamps are totally ordered, by clock value and then by process ID
+/// (Lamport 1978, "Ordering the Events Totally").
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
     /// The logical clock; Ricart and Agrawala's sequence number.
@@ -12,26 +12,26 @@ pub struct Stamp {
     pub node: NodeId,
 }
 
-/// A message; between processes with its number on its channel.
+/// A network message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// From process to process: its number on the channel, and what it says.
+    /// A message between processes, with its sequence number on the channel.
     Channel(u64, Body),
-    /// A client asks.
+    /// A client's request.
     Ask(RequestId, UnitRequest),
-    /// A process answers.
+    /// The reply to a client's request.
     Answer(RequestId, ClientReply<Done>),
 }
 
-/// What processes say to each other.
+/// The content of a message between processes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
-    /// The sender wants the resource since this time.
+    /// Requests the resource, with this timestamp.
     Request(u64),
-    /// Lamport's acknowledgement, sent at this time of the sender's clock; Ricart and
-    /// Agrawala's reply, which carries no time.
+    /// Lamport's acknowledgement, with the sender's timestamp, or Ricart and Agrawala's reply,
+    /// where the timestamp is unused and 0.
     Reply(u64),
-    /// The sender has left, at this time of its clock. Lamport's only.
+    /// Releases the resource, with the sender's timestamp. Only Lamport's algorithm uses it.
     Release(u64),
 }
 
@@ -66,6 +66,6 @@ impl Wire for Message {
     }
 }
 
-/// That the process has started: whoever finds it has lost what it knew.
+/// A disk record written at start-up. A process that finds one knows that it has lost its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Started;

@@ -1,11 +1,10 @@
-//! Mutual exclusion among processes that share nothing but messages: Lamport, "Time, Clocks, and
-//! the Ordering of Events in a Distributed System", CACM 21(7), 1978, and Ricart and Agrawala,
-//! "An Optimal Algorithm for Mutual Exclusion in Computer Networks", CACM 24(1), 1981. The rules
-//! stand in `server`, what must hold in `check`.
+//! Distributed mutual exclusion by message passing: Lamport, "Time, Clocks, and the Ordering of
+//! Events in a Distributed System", CACM 21(7), 1978, and Ricart and Agrawala, "An Optimal
+//! Algorithm for Mutual Exclusion in Computer Networks", CACM 24(1), 1981. `server` implements both
+//! algorithms, and `check` the invariants.
 //!
-//! Assumed, as in the papers: no process fails, no message is lost. Channels that keep the
-//! order, which Lamport needs and Ricart and Agrawala don't, the room makes itself by numbers
-//! (`channel`).
+//! Like the papers, this assumes that no process fails and no message is lost. Lamport's algorithm
+//! also needs FIFO channels, which `channel` provides with sequence numbers.
 
 mod check;
 mod declare;
@@ -37,7 +36,7 @@ pub struct Mutex;
 pub enum Timer {
     /// A client's retry timeout.
     Retry,
-    /// A process has been inside for long enough.
+    /// Ends a process's stay in the critical section.
     Leave,
 }
 
@@ -97,12 +96,12 @@ impl Protocol for Mutex {
             .then_some("is not in the critical section")
     }
 
-    /// Nobody commits anything: whoever is inside is inside.
+    /// Always true, since this protocol has no log to commit to.
     fn can_commit(_: &Node, _: u16, _: &[(NodeId, &Node)]) -> bool {
         true
     }
 
-    /// Everybody must answer.
+    /// Every process must be up, because each one must reply to every request.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
     }

@@ -15,13 +15,13 @@ const FIRST: &str = "first";
 /// The name of the critical section.
 const SECTION: &str = "section";
 
-/// More processes than this are only circles, and have no lanes.
+/// With more processes than this, they are drawn as plain circles, without lanes.
 const BOXES_MAX: usize = 6;
 /// With more processes than this, their messages are only dots.
 const LABELLED_MAX: usize = 3;
 /// A request that has been released stays in a queue for this long, struck through.
 const RELEASED_SHOWN_US: u64 = ms(40);
-/// A list shows at most so many of its first entries.
+/// The maximum number of entries that a list shows.
 const LISTED_MAX: usize = 5;
 
 fn server<'a>(view: &'a WorldView<Mutex>, id: NodeId) -> Option<&'a Server> {
@@ -159,7 +159,7 @@ fn section(view: &WorldView<Mutex>, holders: &[NodeId]) -> Part {
     Part::frame("Critical section").named(SECTION).with(inside)
 }
 
-/// From each process that is inside or waits, to the critical section.
+/// An arrow to the critical section from a process that is inside or waiting.
 fn claim(view: &WorldView<Mutex>, id: NodeId) -> Option<Connector> {
     let fill = own_chip(server(view, id)?)?.fill;
     let is_inside = fill == Fill::Settled;

@@ -8,14 +8,14 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// Requests of the same time are ordered by their processes.
+        /// Requests with equal timestamps are ordered by process ID.
         Ties = bug(
             "ignore-ties",
             "Break ties by process ID",
             "When two requests have the same timestamp, neither waits for the other.",
             "Lamport 1978, the relation ⇒; Ricart and Agrawala 1981",
         ),
-        /// Lamport's queue is in the order of the stamps.
+        /// The request queue is sorted by timestamp (Lamport).
         QueueByStamp = bug(
             "first-come",
             "Sort the queue by timestamp",
@@ -23,7 +23,7 @@ rules! {
              differ.",
             "Lamport 1978, rule 5(i)",
         ),
-        /// Lamport's process enters when it has heard something later from every other.
+        /// A process enters only after receiving a later timestamp from every other (Lamport).
         HearAll = bug(
             "enter-unheard",
             "Wait to hear from every process",
@@ -31,21 +31,21 @@ rules! {
              request may be in flight.",
             "Lamport 1978, rule 5(ii)",
         ),
-        /// Channels keep the order (Lamport).
+        /// Channels are FIFO (Lamport).
         InOrder = bug(
             "overtaking",
             "Use FIFO channels",
             "Messages can be reordered, so an acknowledgement can overtake an earlier request.",
             "Lamport 1978: messages are received in the order in which they are sent",
         ),
-        /// Whoever wants the resource since earlier puts off its reply (Ricart and Agrawala).
+        /// A waiting process defers its reply to a later request (Ricart and Agrawala).
         Defer = bug(
             "reply-while-wanting",
             "Defer the reply",
             "A process that is waiting for the resource still gives permission to a later request.",
             "Ricart and Agrawala 1981: the reply is deferred",
         ),
-        /// A clock is set beyond every time that it hears of.
+        /// A clock advances past every timestamp that it receives.
         Advance = bug(
             "no-maximum",
             "Take the maximum on receipt",

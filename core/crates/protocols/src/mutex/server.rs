@@ -1,6 +1,6 @@
-//! A process that wants a resource now and then. Lamport's five rules (CACM 21(7), 1978,
-//! "Ordering the Events Totally") and Ricart and Agrawala's three (CACM 24(1), 1981) stand
-//! side by side; the switch between them is at the top of each handler.
+//! A process that competes for the resource. It implements both Lamport's five rules (CACM 21(7),
+//! 1978, "Ordering the Events Totally") and Ricart and Agrawala's three (CACM 24(1), 1981). Each
+//! handler branches on the configured algorithm.
 
 use super::declare::{Admin, Event, State};
 use super::message::{Body, Message, Stamp, Started};
@@ -11,21 +11,21 @@ use alloc::format;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// For whom a process enters.
+/// On whose behalf a process enters the critical section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Requester {
-    /// An operator's order.
+    /// An operator's command.
     Told,
     /// A client's operation.
     Asked(RequestId),
 }
 
-/// How far a process is.
+/// A process's state with respect to the critical section.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Want {
-    /// It wants nothing.
+    /// It has not requested the resource.
     Nothing,
-    /// It has asked.
+    /// It has requested the resource and is waiting.
     Waiting(Stamp),
     /// It has the resource.
     Inside(Stamp),
@@ -49,30 +49,30 @@ impl Want {
     }
 }
 
-/// A process. Nothing of it survives a crash.
+/// A process. None of its state survives a crash.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     config: Rc<Config>,
     id: NodeId,
     channels: Channels<Body>,
-    /// Nothing leaves before the disk says that this process has started.
+    /// The write of the `Started` record. Every message waits until that is on disk.
     started: WriteId,
     /// Lamport's clock; Ricart and Agrawala's highest sequence number.
     pub(super) clock: u64,
     pub(super) want: Want,
-    /// Lamport's request queue, in the order of the stamps.
+    /// Lamport's request queue, sorted by timestamp.
     pub(super) queue: Vec<Stamp>,
-    /// Lamport: by process, the latest time that was heard from it.
+    /// Lamport: the latest timestamp received from each process.
     heard: Vec<u64>,
-    /// Ricart and Agrawala: by process, whether its reply is missing.
+    /// Ricart and Agrawala: for each process, whether its reply is still outstanding.
     awaits: Vec<bool>,
-    /// Ricart and Agrawala: who is answered when this process leaves.
+    /// Ricart and Agrawala: the processes to reply to on leaving the critical section.
     pub(super) deferred: Vec<NodeId>,
-    /// For whom it enters next; for the first it has asked already.
+    /// The queue of local requesters. The first is the one being served.
     errands: Vec<Requester>,
-    /// The last operation done for each client.
+    /// The last completed operation of each client, for deduplication.
     done: Vec<RequestId>,
-    /// How often it has been inside.
+    /// How many times it has entered the critical section.
     pub(super) entered: u64,
 }
 
@@ -141,8 +141,8 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// Starts. One that finds on its disk that it has run before has lost its place in every
-    /// queue: it does not take part again (neither paper knows of crashes).
+    /// Starts the process. If the disk shows that it has run before, it refuses to start, because
+    /// it has lost its queue and neither paper covers crash recovery.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Started>,
@@ -153,7 +153,7 @@ impl Server {
                 return Err(BootError("it has forgotten who waits"));
             }
         }
-        // Ricart and Agrawala's messages need not keep the order.
+        // Ricart and Agrawala's algorithm does not need FIFO channels.
         let ordered = config.algorithm == Algorithm::Lamport && config.rules.is_on(Rule::InOrder);
         let servers = cx.servers();
         Ok(Server {
@@ -173,23 +173,23 @@ impl Server {
         })
     }
 
-    fn say(&mut self, to: NodeId, body: Body, cx: &mut Context) {
+    fn send(&mut self, to: NodeId, body: Body, cx: &mut Context) {
         let number = self.channels.next_to(to.index());
         cx.send(to, Message::Channel(number, body), self.started);
     }
 
-    fn say_to_all(&mut self, body: &Body, cx: &mut Context) {
+    fn send_to_all(&mut self, body: &Body, cx: &mut Context) {
         for peer in cx.peers() {
-            self.say(peer, body.clone(), cx);
+            self.send(peer, body.clone(), cx);
         }
     }
 
-    // ---- for whom ----
+    // ---- clients and commands ----
 
-    /// A client asks; its operation is done once, however often it asks.
+    /// Handles a client's request. A retry does not cause a second entry.
     pub fn on_ask(&mut self, client: NodeId, id: RequestId, cx: &mut Context) {
         match self.done.iter().find(|known| known.client == id.client) {
-            // Its client has gone on to another one.
+            // A stale retry: the client has already completed a later operation.
             Some(last) if last.number > id.number => {}
             Some(last) if *last == id => {
                 cx.send(client, Message::Answer(id, ClientReply::Result(Done)), self.started);
@@ -202,7 +202,7 @@ impl Server {
         }
     }
 
-    /// An operator wants it to enter.
+    /// Handles an operator's command to enter the critical section.
     pub fn told_to_enter(&mut self, cx: &mut Context) {
         self.errands.push(Requester::Told);
         self.next(cx);
@@ -216,9 +216,9 @@ impl Server {
 
     // ---- the rules ----
 
-    /// Lamport's rule 1: the request goes with its time to every other process and into the own
-    /// queue. Ricart and Agrawala: a process chooses a number above all that it has heard of, and
-    /// sends its request to all others.
+    /// Requests the resource. Lamport's rule 1: add a timestamped request to the local queue and
+    /// send it to every other process. Ricart and Agrawala: choose a sequence number higher than
+    /// any seen so far, and send the request to every other process.
     fn request(&mut self, cx: &mut Context) {
         self.clock += 1; // IR1
         let stamp = Stamp { time: self.clock, node: self.id };
@@ -231,11 +231,11 @@ impl Server {
                 self.awaits[self.id.index()] = false;
             }
         }
-        self.say_to_all(&Body::Request(stamp.time), cx);
+        self.send_to_all(&Body::Request(stamp.time), cx);
         self.enter_if_granted(cx);
     }
 
-    /// A message comes along a channel.
+    /// Handles a message from another process.
     pub fn on_channel(&mut self, from: NodeId, number: u64, body: &Body, cx: &mut Context) {
         for (_, body) in self.channels.take(from.index(), number, body) {
             match self.config.algorithm {
@@ -252,16 +252,15 @@ impl Server {
         let heard = &mut self.heard[from.index()];
         *heard = (*heard).max(time);
         match body {
-            // Rule 2: the request goes into the queue, and an acknowledgement with its own time
-            // goes back.
+            // Rule 2: queue the request and send back a timestamped acknowledgement.
             Body::Request(_) => {
                 self.enqueue(Stamp { time, node: from });
                 self.clock += 1;
                 cx.event(Event::Reply).peer(from).index(self.clock).emit();
-                self.say(from, Body::Reply(self.clock), cx);
+                self.send(from, Body::Reply(self.clock), cx);
             }
             Body::Reply(_) => {}
-            // Rule 4: the sender's request goes from the queue.
+            // Rule 4: remove the sender's request from the queue.
             Body::Release(_) => self.queue.retain(|stamp| stamp.node != from),
         }
     }
@@ -276,7 +275,7 @@ impl Server {
                     self.deferred.push(from);
                 } else {
                     cx.event(Event::Reply).peer(from).index(*time).emit();
-                    self.say(from, Body::Reply(0), cx);
+                    self.send(from, Body::Reply(0), cx);
                 }
             }
             Body::Reply(_) => self.awaits[from.index()] = false,
@@ -284,8 +283,8 @@ impl Server {
         }
     }
 
-    /// Lamport's IR2: after a message the clock is beyond the message's time. Ricart and Agrawala
-    /// keep the highest number that they have heard of: the next is one above that.
+    /// Lamport's rule IR2: advances the clock past a received timestamp. Ricart and Agrawala only
+    /// track the highest sequence number seen; the next request uses one more.
     fn advance(&mut self, time: u64) {
         if self.config.rules.is_on(Rule::Advance) {
             self.clock = self.clock.max(time);
@@ -295,8 +294,8 @@ impl Server {
         }
     }
 
-    /// Ricart and Agrawala: the reply is put off by who is inside, and by who wants to enter and
-    /// has the lower number, or the same number and the lower name.
+    /// Ricart and Agrawala: a process defers its reply if it is in the critical section, or if its
+    /// own request has a lower sequence number. The lower process ID wins a tie.
     fn defers(&self, theirs: Stamp) -> bool {
         match self.want {
             Want::Nothing => false,
@@ -307,19 +306,19 @@ impl Server {
         }
     }
 
-    /// Whether a request of this process stands before another's.
+    /// Whether this process's request has priority over another's.
     fn before(&self, mine: Stamp, theirs: Stamp) -> bool {
         if self.config.rules.is_on(Rule::Ties) { mine < theirs } else { mine.time < theirs.time }
     }
 
     fn enqueue(&mut self, stamp: Stamp) {
         let by_stamp = self.config.rules.is_on(Rule::QueueByStamp);
-        let place = if by_stamp {
+        let index = if by_stamp {
             self.queue.partition_point(|&known| known < stamp)
         } else {
             self.queue.len()
         };
-        self.queue.insert(place, stamp);
+        self.queue.insert(index, stamp);
     }
 
     fn enter_if_granted(&mut self, cx: &mut Context) {
@@ -337,13 +336,13 @@ impl Server {
         if self.config.algorithm == Algorithm::RicartAgrawala {
             return !self.awaits.contains(&true);
         }
-        // Rule 5(i): its own request stands before every other in its queue.
+        // Rule 5(i): its own request is first in its queue.
         let is_first = if self.config.rules.is_on(Rule::Ties) {
             self.queue.first() == Some(&mine)
         } else {
             self.queue.iter().all(|stamp| stamp.time >= mine.time)
         };
-        // Rule 5(ii): it has heard something from every other process that is later than its
+        // Rule 5(ii): every other process has sent a message with a later timestamp than the
         // request.
         let later = |(node, &time): (usize, &u64)| {
             node == self.id.index() || Stamp { time, node: NodeId(node as u16) } > mine
@@ -353,8 +352,9 @@ impl Server {
         is_first && has_heard
     }
 
-    /// It leaves. Lamport's rule 3: its request goes from its queue, and a release with its time
-    /// to every other process. Ricart and Agrawala: it sends the replies that it has put off.
+    /// Leaves the critical section. Lamport's rule 3: remove the request from the local queue and
+    /// send a timestamped release to every other process. Ricart and Agrawala: send the deferred
+    /// replies.
     pub fn leave(&mut self, cx: &mut Context) {
         let Want::Inside(stamp) = self.want else { return };
         self.want = Want::Nothing;
@@ -364,12 +364,12 @@ impl Server {
             Algorithm::Lamport => {
                 self.queue.retain(|known| known.node != self.id);
                 self.clock += 1;
-                self.say_to_all(&Body::Release(self.clock), cx);
+                self.send_to_all(&Body::Release(self.clock), cx);
             }
             Algorithm::RicartAgrawala => {
                 for node in core::mem::take(&mut self.deferred) {
                     cx.event(Event::Reply).peer(node).emit();
-                    self.say(node, Body::Reply(0), cx);
+                    self.send(node, Body::Reply(0), cx);
                 }
             }
         }
@@ -383,12 +383,12 @@ impl Server {
         self.next(cx);
     }
 
-    /// Others from whom it has what it needs to enter.
+    /// How many other processes have answered its request.
     pub(super) fn heard_from(&self) -> u16 {
         if self.want == Want::Nothing { 0 } else { self.others() - self.lacks().len() as u16 }
     }
 
-    /// Others from whom it has not heard what it needs to enter.
+    /// The processes whose answer it still needs in order to enter.
     pub(super) fn lacks(&self) -> Vec<NodeId> {
         let Some(mine) = self.want.stamp() else { return Vec::new() };
         let heard = |node: NodeId| match self.config.algorithm {
@@ -399,17 +399,17 @@ impl Server {
         others.filter(|&node| !heard(node)).collect()
     }
 
-    /// Whose algorithm it follows.
+    /// The algorithm that it runs.
     pub(super) fn algorithm(&self) -> Algorithm {
         self.config.algorithm
     }
 
-    /// Whether what it asks for, or has, is for this operation.
+    /// Whether its current request or stay in the critical section is for this client operation.
     pub(super) fn serves(&self, id: RequestId) -> bool {
         self.errands.first() == Some(&Requester::Asked(id))
     }
 
-    /// How many others there are.
+    /// The number of other processes.
     pub(super) fn others(&self) -> u16 {
         self.heard.len() as u16 - 1
     }

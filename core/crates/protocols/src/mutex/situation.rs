@@ -1,4 +1,4 @@
-//! How things stand: who is in the critical section, and who waits for it.
+//! Summarises which processes are in the critical section and which are waiting.
 
 use super::server::Want;
 use super::{Mutex, Node, Rule};

@@ -1,5 +1,5 @@
-//! Why a process is not inside: who is, who stands before it, and from whom it has not heard what it
-//! needs to enter.
+//! Explains why a process has not entered: which process is inside, which requests are ahead of its
+//! own, and whose replies are missing.
 
 use super::message::{Body, Message};
 use super::server::Want;
@@ -9,7 +9,7 @@ use crate::world::{Exchange, Question, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// So many processes are asked about.
+/// The maximum number of processes to explain.
 const QUESTIONS_MAX: usize = 5;
 
 type View<'a> = WorldView<'a, Mutex>;
@@ -21,7 +21,7 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     }
 }
 
-/// What became of the client's question, and what its process waits for.
+/// Explains why a client's request has not been answered.
 pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     let Question::Answer(id) = question else { return Vec::new() };
     let target = match view.process(id.client) {
@@ -41,7 +41,7 @@ pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     }
 }
 
-/// Of each process that wants to enter.
+/// One question for each process that is waiting to enter.
 pub(super) fn waits(view: &View) -> Vec<WhyNot> {
     let of = |id: NodeId| {
         let server = server(view, id).filter(|server| matches!(server.want, Want::Waiting(_)))?;

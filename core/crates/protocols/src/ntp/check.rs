@@ -1,5 +1,5 @@
-//! What must hold of clocks that are led, asserted against the world's real ones: what a process
-//! never sees.
+//! The clock synchronisation invariants. They are checked against true time and the real state of
+//! every clock, which the processes cannot see.
 
 use super::declare::{Event, Invariant};
 use super::filter::{STAGES, dispersion_us};
@@ -13,13 +13,13 @@ use crate::world::WALL_START_US;
 use alloc::format;
 use litemap::LiteMap;
 
-/// What a node's clocks really show at an instant, µs.
+/// True time and the readings of a node's clocks at one instant, in µs.
 #[derive(Clone, Copy, Debug)]
 struct Shown {
     true_us: i64,
     monotonic_us: i64,
     wall_us: i64,
-    /// What a slew will still move the wall clock by.
+    /// The correction that the current slew has yet to apply to the wall clock.
     left_us: i64,
 }
 
@@ -35,59 +35,59 @@ impl Shown {
         }
     }
 
-    /// By how much the wall clock is wrong.
-    fn wrong_us(&self) -> i64 {
+    /// The wall clock's error relative to true time.
+    fn clock_error_us(&self) -> i64 {
         self.wall_us - WALL_START_US as i64 - self.true_us
     }
 
-    /// By how much the monotonic clock has gained, or lost, since the run began.
+    /// How far the monotonic clock has drifted since the run began.
     fn drifted_us(&self) -> i64 {
         self.monotonic_us - self.true_us
     }
 }
 
-/// What is really true of an answer that a host has taken.
+/// The true values behind a sample that a host has accepted.
 #[derive(Clone, Copy, Debug)]
 struct Truth {
     /// The poll's number.
     number: u64,
-    /// When it was taken, by the host's monotonic clock, µs.
+    /// When it was accepted, by the host's monotonic clock, in µs.
     taken_us: i64,
-    /// Both ways together, by the host's monotonic clock and the source's wall clock, µs.
+    /// The round-trip delay, excluding the source's processing time, in µs.
     delay_us: i64,
-    /// How wrong the offset may be, µs: half the delay, and what the clocks drifted meanwhile.
+    /// The bound on the offset's error in µs: half the delay, plus drift during the exchange.
     bound_us: i64,
-    /// By how much the source's wall clock was ahead of the host's monotonic one, µs.
+    /// How far the source's wall clock was ahead of the host's monotonic clock, in µs.
     ahead_us: i64,
     /// The root distance that the reply stated, µs.
     root_us: i64,
     lineage: Option<Lineage>,
 }
 
-/// An answer that has left.
+/// A reply that has been sent.
 #[derive(Clone, Copy, Debug)]
 struct Answered {
     number: u64,
-    /// The sender's clocks when the poll came, and when it answered.
+    /// The sender's clocks when the poll arrived and when the reply was sent.
     received: Shown,
     transmitted: Shown,
     root_us: i64,
     lineage: Option<Lineage>,
 }
 
-/// One source and one host: what was sent lately, with the clocks at that instant, and what was
-/// taken. All by the poll's number, the oldest first.
+/// The recent polls, replies and samples between one host and one source, with the true clock
+/// readings. Each list is oldest first, and its entries are identified by poll number.
 #[derive(Clone, Debug, Default)]
 struct Pair {
-    /// Polls that left, by the host's clocks.
+    /// The polls sent, with the host's clocks.
     polls: Vec<(u64, Shown)>,
-    /// Polls that the source took its time over: its clocks when they came.
+    /// The polls that the source did not answer at once, with its clocks when they arrived.
     received: Vec<(u64, Shown)>,
     answers: Vec<Answered>,
     taken: Vec<Truth>,
 }
 
-/// So many of each are remembered: a sample from an older exchange makes verdicts unknown.
+/// How many polls and replies are remembered. A sample from an older one makes verdicts unknown.
 const KNOWN_MAX: usize = 64;
 
 fn remember<T>(list: &mut Vec<T>, most: usize, item: T) {
@@ -102,7 +102,7 @@ fn remember<T>(list: &mut Vec<T>, most: usize, item: T) {
 pub struct Invariants {
     /// By host and source.
     pairs: LiteMap<(NodeId, NodeId), Pair>,
-    /// Tasks that are being done, by node, client and number: the clocks at their beginning.
+    /// The clocks at the start of each running task, by node, client and request number.
     tasks: LiteMap<(NodeId, NodeId, u64), Shown>,
     /// Where the time of each synchronised host has come from.
     lineages: LiteMap<NodeId, Lineage>,
@@ -114,7 +114,7 @@ pub struct Invariants {
     has_wrong_sample: bool,
 }
 
-/// Readings are whole microseconds: a sum of some of them is off by this much, µs.
+/// Allowance for rounding, in µs, since each clock reading is a whole number of microseconds.
 const ROUNDING_US: i64 = 3;
 
 impl Invariants {
@@ -138,15 +138,15 @@ impl Invariants {
         self.pairs.entry((host, source)).or_default()
     }
 
-    /// A poll or an answer leaves.
-    fn sent(&mut self, from: NodeId, to: NodeId, message: &Message, now: Shown) {
+    /// Records a poll or a reply as it is sent.
+    fn record_send(&mut self, from: NodeId, to: NodeId, message: &Message, now: Shown) {
         match message {
             Message::Poll { number, .. } => {
                 remember(&mut self.pair(from, to).polls, KNOWN_MAX, (*number, now));
             }
             _ if let Some(Reply { number, received, stratum, root, .. }) = Reply::of(message) => {
                 let lineage = match stratum {
-                    1 => Some(Lineage::of_source(from, now.wrong_us())),
+                    1 => Some(Lineage::of_source(from, now.clock_error_us())),
                     _ => self.lineages.get(&from).map(|it| it.aged(now.drifted_us())),
                 };
                 let pair = self.pair(to, from);
@@ -162,10 +162,16 @@ impl Invariants {
         }
     }
 
-    /// How wrong the offset may be that a host has read off an answer. With one way of length p
-    /// and one of q it is (p - q) / 2 off, hence no more than half of p + q; and what the two
-    /// clocks gain on true time between the four readings comes on top.
-    fn truth(&mut self, node: NodeId, taken: &Taken, host: Shown, source: Shown) -> Option<Truth> {
+    /// Records the true values of an exchange, including the bound on its offset error. With
+    /// one-way delays p and q the error is (p - q) / 2, which is at most half the round trip. Any
+    /// drift of the two clocks between the four readings is added to that.
+    fn record_exchange(
+        &mut self,
+        node: NodeId,
+        taken: &Taken,
+        host: Shown,
+        source: Shown,
+    ) -> Option<Truth> {
         let pair = self.pair(node, taken.source);
         let number = taken.number;
         let (_, left) = pair.polls.iter().rev().find(|known| known.0 == number)?;
@@ -175,7 +181,7 @@ impl Invariants {
         };
         let answer = pair.answers.iter().rev().find(same)?;
         let (received, answered) = (&answer.received, &answer.transmitted);
-        let apart = |a: &Shown, b: &Shown| (a.wrong_us() - b.wrong_us()).abs();
+        let apart = |a: &Shown, b: &Shown| (a.clock_error_us() - b.clock_error_us()).abs();
         let at_source =
             apart(received, answered) + apart(received, &source) + apart(answered, &source);
         let at_host = (host.drifted_us() - left.drifted_us()).abs();
@@ -194,9 +200,9 @@ impl Invariants {
         Some(truth)
     }
 
-    /// How far from a source's clock the best sample may lead a host, µs: of the unexpired samples
-    /// that with the least delay and dispersion, and what the clocks have drifted since. With
-    /// `around`, anywhere in that sample's span.
+    /// How far from a source's clock the best sample may put a host, in µs. This is the error bound
+    /// of the unexpired sample with the least delay and dispersion, plus the drift since it was
+    /// taken. With `around`, the host may aim anywhere in that sample's interval.
     fn bound_us(
         &self,
         (host, now): (NodeId, Shown),
@@ -217,9 +223,9 @@ impl Invariants {
         best.map(|truth| truth.bound_us + (ahead_us - truth.ahead_us).abs() + half_us).max()
     }
 
-    /// The host has corrected its clock, or has seen no need to: where that leads is where more
-    /// than half of its reachable sources are.
-    fn agrees(
+    /// Checks that, once its correction is complete, the host's clock will agree with a majority of
+    /// its reachable sources.
+    fn check_agreement(
         &mut self,
         node: NodeId,
         host: &Host,
@@ -264,8 +270,8 @@ impl Invariants {
         Some(Invariant::Agreement.finding(node, statement).value(duration(apart_us)))
     }
 
-    /// A host has taken an answer.
-    fn taken(
+    /// Checks the offset of a sample that a host has just accepted, and the resulting correction.
+    fn check_sample(
         &mut self,
         node: NodeId,
         host: &Host,
@@ -274,7 +280,7 @@ impl Invariants {
     ) -> Option<Finding> {
         let taken = host.taken?;
         let (now, source) = (Shown::of(kernel, node), Shown::of(kernel, taken.source));
-        if let Some(truth) = self.truth(node, &taken, now, source) {
+        if let Some(truth) = self.record_exchange(node, &taken, now, source) {
             self.examined.note(Invariant::Offset.index());
             let real_us = source.wall_us - now.wall_us;
             let wrong_us = (taken.offset_us - real_us).abs();
@@ -302,11 +308,12 @@ impl Invariants {
         } else {
             self.has_unknown_sample = true;
         }
-        self.agrees(node, host, fresh, kernel)
+        self.check_agreement(node, host, fresh, kernel)
     }
 
-    /// A host has chosen the sample on which its error bound rests, and may have stepped its clock.
-    fn bounded(
+    /// Checks that a host's true error is within its root distance, after any step it has just
+    /// made.
+    fn check_root_distance(
         &mut self,
         node: NodeId,
         host: &Host,
@@ -325,11 +332,17 @@ impl Invariants {
         }
         self.examined.note(Invariant::RootDistance.index());
         let root = reference.root_at((now.monotonic_us as u64, now.wall_us as u64));
-        lineage.aged(now.drifted_us()).judge(node, now.wrong_us(), root.distance_us())
+        lineage.aged(now.drifted_us()).judge(node, now.clock_error_us(), root.distance_us())
     }
 
-    /// A node tells how long a task took.
-    fn told(&mut self, node: NodeId, id: RequestId, took_us: i64, now: Shown) -> Option<Finding> {
+    /// Checks the duration that a node reports for a task.
+    fn check_duration(
+        &mut self,
+        node: NodeId,
+        id: RequestId,
+        took_us: i64,
+        now: Shown,
+    ) -> Option<Finding> {
         let begun = self.tasks.remove(&(node, id.client, id.number))?;
         self.examined.note(Invariant::Duration.index());
         let passed_us = now.true_us - begun.true_us;
@@ -368,7 +381,7 @@ impl Checker<Node> for Invariants {
     }
 
     fn booted(&mut self, node: NodeId, _process: &Node, _records: &Chunked<()>) {
-        // A process that restarts has no samples and does no tasks.
+        // A restarted process has lost its samples and its running tasks.
         self.tasks.retain(|(known, ..), _| *known != node);
         for (_, pair) in self.pairs.iter_mut().filter(|((host, _), _)| *host == node) {
             pair.taken.clear();
@@ -400,16 +413,16 @@ impl Checker<Node> for Invariants {
                 }
                 Effect::Mark(mark) if mark.event == Event::Sample.index() => {
                     if let Duty::Host(host) = &server.duty {
-                        found.extend(self.taken(node, host, fresh, kernel));
+                        found.extend(self.check_sample(node, host, fresh, kernel));
                         if server.has_strata() {
-                            found.extend(self.bounded(node, host, fresh, now));
+                            found.extend(self.check_root_distance(node, host, fresh, now));
                         }
                     }
                 }
                 Effect::Send { message: Message::Told(id, Answer::Took(us)), .. } => {
-                    found.extend(self.told(node, *id, *us, now));
+                    found.extend(self.check_duration(node, *id, *us, now));
                 }
-                Effect::Send { to, message, .. } => self.sent(node, *to, message, now),
+                Effect::Send { to, message, .. } => self.record_send(node, *to, message, now),
                 // Every correction sets the slew, even one that then steps the clock.
                 Effect::SlewClock { .. } => self.examined.note(Invariant::Monotone.index()),
                 Effect::StepClock(by_us) if *by_us < 0 => {

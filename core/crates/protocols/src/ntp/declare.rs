@@ -115,7 +115,7 @@ checks! {
     }
 }
 
-/// None of it needs a bound on time: where nothing arrives nothing is claimed.
+/// No check assumes bounded delays, since each one only judges replies that did arrive.
 const PROMISES: &[Promise] = &[
     Invariant::Offset.promised(&[], Asynchronous),
     Invariant::Monotone.promised(&[("correction", "slew")], Asynchronous),

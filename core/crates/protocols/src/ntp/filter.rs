@@ -1,41 +1,41 @@
-//! The clock filter (RFC 5905, section 10): of the last eight samples of a source the one with
-//! the least delay is the best, since an offset is wrong by half the delay at most. Samples age:
-//! clocks drift apart, so the possible error of a sample grows with time.
+//! The clock filter (RFC 5905, section 10). It keeps the last eight samples from a source and
+//! prefers the one with the lowest delay, since an offset's error is at most half the delay.
+//! Because clocks drift apart, a sample's error bound grows with its age.
 
 use super::strata::Root;
 use alloc::vec::Vec;
 
-/// So many samples are kept of each source.
+/// How many samples are kept for each source.
 pub const STAGES: usize = 8;
 
 /// How fast two clocks are assumed to drift apart, in µs per second. RFC 5905 assumes 15 (PHI)
 /// for a clock whose frequency is disciplined. Ours is not, so this is a plain quartz's tolerance.
 const TOLERANCE_PPM: u64 = 100;
 
-/// The error that a sample of this age has gained, µs. As in RFC 5905 it grows once a second.
+/// The dispersion of a sample of this age, in µs. As in RFC 5905, it grows once a second.
 pub(super) fn dispersion_us(age_us: u64) -> i64 {
     (age_us / 1_000_000 * TOLERANCE_PPM) as i64
 }
 
-/// What one exchange has told of a source.
+/// The result of one exchange with a source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sample {
     /// The poll's number.
     pub number: u64,
-    /// By how much the source's wall clock is ahead of this node's *monotonic* one, µs. Against
-    /// that a sample stays true when the wall clock is set: only drift makes it old.
+    /// How far the source's wall clock is ahead of this node's *monotonic* clock, in µs. Using the
+    /// monotonic clock keeps the sample valid when the local wall clock is adjusted.
     pub ahead_us: i64,
-    /// Both ways together, µs.
+    /// The round-trip delay, in µs.
     pub delay_us: i64,
 }
 
 impl Sample {
-    /// The offset is wrong by no more than this, µs.
+    /// The maximum error of the offset, in µs.
     pub fn error_us(&self) -> i64 {
         (self.delay_us + 1).div_euclid(2)
     }
 
-    /// From where to where the source's clock may be ahead, µs.
+    /// The interval that contains the true value of `ahead_us`.
     pub fn span(&self) -> (i64, i64) {
         (self.ahead_us - self.error_us(), self.ahead_us + self.error_us())
     }
@@ -54,12 +54,12 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// One more; the oldest goes.
+    /// Adds a sample, dropping the oldest if the filter is full.
     pub fn add(&mut self, sample: Sample) {
         self.add_with_root(sample, Root::default());
     }
 
-    /// The same for a sample from a clock that has an error of its own.
+    /// Like [`add`](Self::add), for a server whose own clock has the error bound `root`.
     pub(super) fn add_with_root(&mut self, sample: Sample, root: Root) {
         if self.samples.len() == STAGES {
             self.remove_oldest();
@@ -75,10 +75,10 @@ impl Filter {
         self.roots.remove(0);
     }
 
-    /// The root values of a clock that is set by this sample now.
+    /// The root delay and dispersion that a clock would have if it were set from this sample now.
     pub(super) fn root_after(&self, sample: &Sample) -> Option<Root> {
-        let place = self.samples.iter().rposition(|it| it == sample)?;
-        let (root, age_us) = (self.roots[place], self.now_us - self.taken_us[place]);
+        let index = self.samples.iter().rposition(|it| it == sample)?;
+        let (root, age_us) = (self.roots[index], self.now_us - self.taken_us[index]);
         Some(Root {
             delay_us: root.delay_us + sample.delay_us,
             dispersion_us: root.dispersion_us + dispersion_us(age_us),
@@ -109,18 +109,18 @@ impl Filter {
         self.aged().min_by_key(|(sample, dispersion_us)| sample.delay_us + 2 * dispersion_us)
     }
 
-    /// The sample with the smallest possible error: half its delay, plus what it has gained with
-    /// age. The newest wins a tie.
+    /// The sample with the smallest error bound: half its delay plus its dispersion. The newest
+    /// wins a tie.
     pub fn best(&self) -> Option<Sample> {
         self.best_aged().map(|(sample, _)| sample)
     }
 
-    /// The last one.
+    /// The most recent sample.
     pub fn newest(&self) -> Option<Sample> {
         self.samples.last().copied()
     }
 
-    /// All of them, the oldest first.
+    /// All samples, oldest first.
     pub fn samples(&self) -> &[Sample] {
         &self.samples
     }
@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_least_delay_of_the_last_eight_counts() {
+    fn the_best_sample_has_the_lowest_delay_of_the_last_eight() {
         let mut filter = Filter::default();
         assert_eq!((filter.best(), filter.newest()), (None, None));
         let delays = [40, 30, 30, 90, 80, 70, 60, 50, 45, 99];

@@ -1,5 +1,6 @@
-//! A node whose clock is led: it polls the sources, turns each answer into a sample, and sets its
-//! wall clock by the best of them (RFC 5905, sections 8 to 11, without the frequency loop).
+//! A host, which synchronises its clock with the sources. It polls them, turns each reply into a
+//! sample, and corrects its wall clock from the best samples (RFC 5905, sections 8 to 11, without
+//! frequency discipline).
 
 use super::declare::{Discipline, Event};
 use super::filter::{Filter, STAGES, Sample};
@@ -10,7 +11,7 @@ use super::{Config, Node, Rule, Timer};
 use crate::kit::*;
 use happens_before_primitives::clocks::{Exchange, marzullo};
 
-/// A poll that has left.
+/// A poll that has been sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Sent {
     number: u64,
@@ -18,14 +19,14 @@ struct Sent {
     origin: u64,
     /// The same moment by the monotonic clock, µs.
     left_us: u64,
-    /// No answer has been taken yet.
+    /// No reply has been accepted yet.
     open: bool,
 }
 
-/// What is known of one source.
+/// A host's state for one source.
 #[derive(Clone, Debug, Hash)]
 pub struct Association {
-    /// Which.
+    /// The source's node ID.
     pub source: NodeId,
     sent: Option<Sent>,
     /// The number of the last poll that it answered.
@@ -42,25 +43,25 @@ impl Association {
     }
 }
 
-/// An answer that has been taken.
+/// A reply that has been accepted as a sample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Taken {
-    /// Whose.
+    /// The source that sent it.
     pub source: NodeId,
     /// The poll's number.
     pub number: u64,
-    /// The four stamps, µs since midnight.
+    /// The four timestamps, in µs since midnight.
     pub exchange: Exchange,
-    /// By how much the source is ahead of this node's wall clock, as it reckons, µs.
+    /// The estimate of how far the source is ahead of this node's wall clock, in µs.
     pub offset_us: i64,
 }
 
-/// How a clock was moved.
+/// An adjustment of the wall clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Correction {
-    /// By how much, µs.
+    /// The size of the adjustment, in µs.
     pub by_us: i64,
-    /// At once.
+    /// Whether the clock was stepped rather than slewed.
     pub step: bool,
 }
 
@@ -70,16 +71,16 @@ pub struct Host {
     config: Rc<Config>,
     /// The sources, n1 first.
     pub associations: Vec<Association>,
-    /// The last answer taken.
+    /// The last reply that was accepted.
     pub taken: Option<Taken>,
     /// The last correction.
     pub correction: Option<Correction>,
-    /// Where its wall clock should be ahead of its monotonic one, µs; none when no majority of
-    /// the sources agrees.
+    /// How far its wall clock should be ahead of its monotonic clock, in µs. `None` if no majority
+    /// of the sources agrees.
     pub target_us: Option<i64>,
-    /// What its error bound rests on. It is set exactly while `target_us` is.
+    /// The sample that its error bound is based on. It is set exactly when `target_us` is.
     pub(super) reference: Option<Reference>,
-    /// The server whose reply it has discarded as unfit, until it takes a sample.
+    /// The server whose reply it last discarded as unfit. Cleared by the next accepted sample.
     pub(super) unfit: Option<NodeId>,
     /// Its stratum while it is synchronised.
     stratum: u16,
@@ -91,7 +92,7 @@ impl core::hash::Hash for Host {
         self.taken.hash(state);
         self.correction.hash(state);
         self.target_us.hash(state);
-        // Only the next stratum acts on it, so without one it must not tell states apart.
+        // Only a host in the next stratum uses this, so otherwise it must not affect the hash.
         if self.config.strata > 2 {
             self.reference.hash(state);
         }
@@ -99,7 +100,7 @@ impl core::hash::Hash for Host {
 }
 
 impl Host {
-    /// Polls first when one interval has passed.
+    /// Starts the host. The first poll is sent after one poll interval.
     pub fn boot(config: &Rc<Config>, cx: &mut Context<Node>) -> Host {
         let association = |node| Association {
             source: NodeId(node),
@@ -120,8 +121,8 @@ impl Host {
         }
     }
 
-    /// Polls all sources (RFC 5905, section 13: the poll process). An answer that comes after the
-    /// next poll has left is too late.
+    /// Polls all sources (RFC 5905, section 13: the poll process). Replies to earlier polls are
+    /// discarded from now on.
     pub fn on_poll_due(&mut self, cx: &mut Context<Node>) {
         for association in &mut self.associations {
             let number = association.sent.map_or(0, |sent| sent.number) + 1;
@@ -150,12 +151,12 @@ impl Host {
         cx.send(from, reply.into(), WriteId::NONE);
     }
 
-    /// How many sources have a say in the selection.
+    /// How many sources are reachable, and so take part in the selection.
     pub(super) fn reachable(&self) -> usize {
         self.associations.iter().filter(|known| known.is_reachable()).count()
     }
 
-    /// An answer comes, with t1, t2 and t3; t4 is read.
+    /// Handles a reply, which carries t1, t2 and t3. The arrival time t4 is read from the clock.
     pub(super) fn on_reply(&mut self, from: NodeId, reply: Reply, cx: &mut Context<Node>) {
         let rules = self.config.rules;
         let number = reply.number;
@@ -173,7 +174,7 @@ impl Host {
         }
         sent.open = false;
         let t4 = cx.wall_us() as i64;
-        // t1 as the clock would have shown it that has not been set meanwhile.
+        // Derive t1 from the monotonic clock, in case the wall clock was adjusted since the poll.
         let t1 = if rules.is_on(Rule::MonotonicExchange) {
             t4 - cx.now_us().saturating_sub(sent.left_us) as i64
         } else {
@@ -182,7 +183,7 @@ impl Host {
         let exchange = Exchange { t1, t2: reply.received as i64, t3: reply.transmitted as i64, t4 };
         let delay_us = exchange.delay();
         if delay_us < 0 {
-            // A clock was set in between, here or there.
+            // One of the two clocks was adjusted during the exchange.
             return cx.event(Event::Bogus).peer(from).index(number).emit();
         }
         if let Some(event) = unfitness(reply, delay_us, self.config.distance_max_us) {
@@ -207,7 +208,7 @@ impl Host {
         self.correct(cx);
     }
 
-    /// The sample that counts of a source, with its dispersion in µs.
+    /// The sample to use for a source, with its dispersion in µs.
     pub(super) fn chosen(&self, association: &Association) -> Option<(Sample, i64)> {
         if self.config.rules.is_on(Rule::ClockFilter) {
             association.filter.best_aged()
@@ -216,9 +217,8 @@ impl Host {
         }
     }
 
-    /// Where the samples say that the clock should be: in the middle of what more than half of
-    /// the reachable sources hold for possible (RFC 5905, section 11.2.1, where it goes on to
-    /// choose among those that agree).
+    /// The target offset: the midpoint of the interval on which a majority of the reachable sources
+    /// agree (RFC 5905, section 11.2.1, without the clustering step that follows it).
     fn target(&self) -> Option<i64> {
         let samples = self.associations.iter().filter_map(|known| self.chosen(known));
         if !self.config.rules.is_on(Rule::Majority) {
@@ -235,8 +235,8 @@ impl Host {
         is_majority.then_some(low + (high - low).div_euclid(2))
     }
 
-    /// The sample that gives the smallest error bound for this target. Whatever lies between the
-    /// sample and the target counts as dispersion.
+    /// The sample that gives the smallest error bound for this target. The distance from the sample
+    /// to the target is added to its dispersion.
     fn reference(&self, target_us: i64, now_us: u64) -> Option<Reference> {
         let of = |known: &Association| {
             let (sample, _) = self.chosen(known)?;
@@ -266,14 +266,14 @@ impl Host {
         }
         let by_us = target_us - (cx.wall_us() as i64 - cx.now_us() as i64);
         if by_us == 0 {
-            // It is right: what still leads it elsewhere ends.
+            // The clock is already correct, so cancel any slew in progress.
             return cx.slew_clock(0, self.config.slew_ppm);
         }
         let may_step =
             self.config.correction == Discipline::Step || !self.config.rules.is_on(Rule::OnlyLead);
         let step = may_step && by_us.unsigned_abs() > self.config.threshold_us;
         if step {
-            // What is still being slewed would come on top.
+            // Cancel any slew in progress, or it would be added to the step.
             cx.slew_clock(0, self.config.slew_ppm);
             cx.step_clock(by_us);
         } else {

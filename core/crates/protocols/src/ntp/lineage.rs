@@ -1,20 +1,20 @@
-//! The check of the root distance. It follows each time from a source down the strata, by the real
-//! clocks, and so knows which source's clock a host is really an estimate of.
+//! The root distance check. It traces each host's time back through the strata using the real
+//! clocks, so it knows which source the host's clock actually estimates.
 
 use super::declare::Invariant;
 use super::message::duration;
 use crate::kit::*;
 use alloc::format;
 
-/// Where a node's time has come from.
+/// The source that a node's time derives from, and the drift accumulated since.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Lineage {
     source: NodeId,
-    /// How wrong the source's clock was when it replied.
+    /// The error of the source's clock when it replied.
     source_wrong_us: i64,
-    /// What the clocks on the way have really drifted, which no node can know.
+    /// The total drift of the clocks along the chain, which no node can measure.
     slack_us: i64,
-    /// What the node's monotonic clock had gained on true time when `slack_us` was computed.
+    /// The drift of the node's monotonic clock when `slack_us` was computed.
     drifted_us: i64,
 }
 
@@ -23,12 +23,12 @@ impl Lineage {
         Lineage { source, source_wrong_us, slack_us: 0, drifted_us: 0 }
     }
 
-    /// The same later, when the node's monotonic clock has gained this much in all.
+    /// Adds the node's own drift since the last update. `drifted_us` is its total drift now.
     pub fn aged(self, drifted_us: i64) -> Lineage {
         self.passed_on((drifted_us - self.drifted_us).abs(), drifted_us)
     }
 
-    /// The same at the next node, after an exchange during which the clocks moved by `moved_us`.
+    /// The lineage at the next node, after an exchange during which the clocks moved by `moved_us`.
     pub fn passed_on(self, moved_us: i64, drifted_us: i64) -> Lineage {
         Lineage { slack_us: self.slack_us + moved_us, drifted_us, ..self }
     }

@@ -1,4 +1,4 @@
-//! What travels, what clients ask and hear. Nothing is stored: a clock does not need a disk.
+//! The messages and client operations. This protocol stores nothing on disk.
 
 use super::reply::Reply;
 use crate::kit::*;
@@ -6,13 +6,13 @@ use crate::language::Span;
 use crate::stamps::wall_text;
 use core::fmt::{self, Display};
 
-/// What a client asks of a node.
+/// A client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Call {
-    /// What time it is.
+    /// Reads the node's wall clock.
     Time,
-    /// To do something that takes so long, µs, and to say how long it took. Without a length:
-    /// as long as the text sets.
+    /// Runs a task of this length in µs, and reports how long it took. Without a length, the `task`
+    /// parameter applies.
     Task(Option<u64>),
 }
 
@@ -26,12 +26,12 @@ impl Display for Call {
     }
 }
 
-/// What it hears.
+/// The response to a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
     /// The node's wall clock, µs since midnight.
     Time(u64),
-    /// So long the task took, says the node, µs.
+    /// The task's duration as the node measured it, in µs.
     Took(i64),
 }
 
@@ -44,7 +44,7 @@ impl Display for Answer {
     }
 }
 
-/// A duration as people write it: `50ms`, `-4950ms`.
+/// Formats a signed duration, such as `50ms` or `-4950ms`.
 pub fn duration(us: i64) -> impl Display {
     struct Signed(i64);
     impl Display for Signed {
@@ -56,8 +56,8 @@ pub fn duration(us: i64) -> impl Display {
     Signed(us)
 }
 
-/// Clocks are no copies of one object: what a client hears is judged by the room's own checks,
-/// and this machine explains no answer but that at midnight.
+/// A placeholder state machine that always answers midnight. Clocks are not replicas of one object,
+/// so replies are judged by this protocol's own checks instead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Midnight;
 
@@ -73,38 +73,37 @@ impl Machine for Midnight {
 }
 
 messages! {
-    /// Between nodes, and between nodes and clients. Times are wall clocks', µs since midnight.
+    /// A network message. Timestamps are wall clock readings, in µs since midnight.
     #[derive(Clone, Copy, PartialEq, Eq, Hash)]
     pub enum Message {
-        /// A node asks a source for the time (NTP's mode 3). The number stands for what NTP puts
-        /// into the low bits of the origin timestamp: it tells two polls from each other that left
-        /// at the same time by the clock.
+        /// A host asks a source for the time (NTP mode 3). `number` models the random low bits of
+        /// NTP's origin timestamp, which distinguish two polls sent at the same clock reading.
         Poll {
-            /// Counts the node's polls of this source.
+            /// The host's count of its polls to this source.
             number: u64,
-            /// t1: the node's clock.
+            /// t1: the host's clock when it sent the poll.
             origin: u64,
         } = message("poll", Symbol::Ask, "poll"),
         /// The source answers (mode 4). A host that serves time puts its stratum, root delay and
         /// root dispersion into the high bits of `number` and `origin`.
         Stamps {
-            /// Of the poll.
+            /// The poll's number.
             number: u64,
-            /// t1, as the poll has it.
+            /// t1, copied from the poll.
             origin: u64,
-            /// t2: the source's clock when the poll came.
+            /// t2: the source's clock when the poll arrived.
             received: u64,
-            /// t3: the source's clock now.
+            /// t3: the source's clock when it sent the reply.
             transmitted: u64,
         } = message("stamps", Symbol::Carry, "reply with t1 to t3"),
-        /// A client asks.
+        /// A client's request.
         Ask(RequestId, Call) = message("ask", Symbol::Request, "request"),
-        /// It is answered.
+        /// The reply to a client's request.
         Told(RequestId, Answer) = message("told", Symbol::Reply, "reply"),
     }
 }
 
-/// Counterexamples print messages, so a host's reply shows its header apart from the other fields.
+/// Counterexamples print messages, so this unpacks the stratum and root values of a host's reply.
 impl fmt::Debug for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,9 +1,10 @@
-//! Clocks that are led by others: NTP's exchange of four timestamps, its clock filter, its
-//! choice among several sources, and the discipline that slews a clock or steps it (Mills,
-//! "Internet Time Synchronization: the Network Time Protocol", 1991; RFC 5905). The first nodes
-//! are *sources*: their wall clocks are right unless a line moves them. The others, *hosts*, poll
-//! them and set their own wall clocks. Every node has a monotonic clock, too, which nobody sets,
-//! and measures its tasks by both.
+//! Clock synchronisation with NTP: the four-timestamp exchange, the clock filter, the selection
+//! among several sources, and the clock discipline that slews or steps a clock (Mills, "Internet
+//! Time Synchronization: the Network Time Protocol", 1991; RFC 5905).
+//!
+//! The first nodes are *sources*, whose wall clocks are correct unless the scenario changes them.
+//! The others are *hosts*, which poll the sources and adjust their own wall clocks. Every node also
+//! has a monotonic clock, which is never adjusted, and times its tasks with both clocks.
 
 mod check;
 mod declare;
@@ -43,13 +44,13 @@ pub struct NetworkTime;
 /// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A client asks again.
+    /// A client's retry timeout.
     Retry,
-    /// A host polls.
+    /// A host's next poll is due.
     Poll,
-    /// A source answers.
+    /// A source has finished processing a poll.
     Answer,
-    /// A task is done.
+    /// A task has finished.
     Task,
 }
 
@@ -164,12 +165,12 @@ impl Protocol for NetworkTime {
     fn request(call: &OperationCall, _fresh: u64) -> Option<Call> {
         match Op::of(call)? {
             Op::Time => Some(Call::Time),
-            // A length that is no span of time leaves it to the text.
+            // If the argument is not a duration, the `task` parameter applies.
             Op::Task => Some(Call::Task(call.arguments.first().and_then(|word| span_us(word)))),
         }
     }
 
-    /// Nobody stands in for another: a client's node must be up.
+    /// Every node must be up, because clients never fail over.
     fn suffices(_config: &Config, servers: u16, up: &[NodeId]) -> bool {
         up.len() == usize::from(servers)
     }

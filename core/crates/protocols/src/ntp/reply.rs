@@ -1,8 +1,9 @@
 //! The reply to a poll, and its conversion to and from [`Message::Stamps`].
 //!
 //! That message is a released type and has no fields for the stratum or the root values. So a host
-//! puts its stratum and root delay above the poll's number, and its root dispersion above the origin
-//! timestamp. A source puts nothing there. No other module knows this.
+//! packs its stratum and root delay into the high bits of the poll number, and its root dispersion
+//! into the high bits of the origin timestamp. A source packs nothing. Only this module depends on
+//! the encoding.
 
 use super::strata::Root;
 use super::{Host, Message, Node};
@@ -13,9 +14,9 @@ use crate::kit::{Context, NodeId};
 pub(super) struct Reply {
     /// The poll's number.
     pub number: u64,
-    /// t1, as the poll has it. Compare it with [`Reply::repeats`].
+    /// t1, copied from the poll. Compare it using [`Reply::repeats`].
     pub origin: u64,
-    /// t2: the sender's clock when the poll came.
+    /// t2: the sender's clock when the poll arrived.
     pub received: u64,
     /// t3: the sender's clock when the reply left.
     pub transmitted: u64,
@@ -27,7 +28,8 @@ pub(super) struct Reply {
 
 /// At one poll a millisecond, this is enough for a year.
 const NUMBER_BITS: u32 = 35;
-/// Root values have the 24 bits above these. They stop at 16.7 s, which no `max-distance` accepts.
+/// Root values use the 24 bits above these. They saturate at 16.7 s, which exceeds any
+/// `max-distance`.
 const LOW_BITS: u32 = 40;
 
 fn low(value: u64, bits: u32) -> u64 {

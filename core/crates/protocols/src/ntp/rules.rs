@@ -1,4 +1,4 @@
-//! The rules that can be switched off one by one, and who makes that mistake.
+//! The rules that a scenario can switch off, each with a source for the resulting bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -17,28 +17,28 @@ rules! {
             "Cloudflare, How and why the leap second affected Cloudflare DNS, 1 January 2017; Go \
              issue 12914",
         ),
-        /// A clock that is only to be led is never set.
+        /// A clock that is configured to slew is never stepped.
         OnlyLead = bug(
             "step-back",
             "Slew the clock",
             "A host that should slew its clock steps it instead, so the clock can go backwards.",
             "RFC 5905, section 11.3: below the step threshold the clock is slewed",
         ),
-        /// Of the last eight samples the one with the least delay counts.
+        /// A host uses the sample with the lowest delay among the last eight.
         ClockFilter = bug(
             "no-filter",
             "Use the sample with the lowest delay",
             "A host follows its latest sample, even if a long delay has made it inaccurate.",
             "RFC 5905, section 10: the clock filter algorithm",
         ),
-        /// What the source takes between receiving and answering is no part of the way.
+        /// The source's processing time is excluded from the network delay.
         BothSourceStamps = bug(
             "ignore-processing",
             "Use all four timestamps",
             "A host ignores t2, so it mistakes the source's processing time for network delay.",
             "RFC 5905, section 8: four timestamps, not three",
         ),
-        /// An answer must be to the last poll, and to none twice.
+        /// A host accepts only the first reply to its latest poll.
         OriginCheck = bug(
             "any-origin",
             "Check the origin timestamp",
@@ -53,7 +53,7 @@ rules! {
             "A host follows the nearest time source, even if all the others disagree with it.",
             "Marzullo and Owicki 1983; RFC 5905, section 11.2.1: falsetickers",
         ),
-        /// A node measures its own part of an exchange by its monotonic clock.
+        /// A host times the round trip with its monotonic clock.
         MonotonicExchange = bug(
             "exchange-across-step",
             "Time the round trip with the monotonic clock",

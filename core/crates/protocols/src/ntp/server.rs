@@ -1,4 +1,5 @@
-//! A node, source or host: tells the time, and does tasks that it measures by both of its clocks.
+//! A node, which is either a source or a host. It also serves clients: it reports the time, and
+//! runs tasks that it times with both of its clocks.
 
 use super::declare::{Discipline, Event, State};
 use super::filter::{STAGES, Sample};
@@ -11,16 +12,16 @@ use crate::kit::*;
 use crate::language::Shift;
 use alloc::format;
 
-/// What a node is for, besides tasks.
+/// A node's role in clock synchronisation.
 #[derive(Clone, Debug, Hash)]
 pub enum Duty {
-    /// It gives the time.
+    /// It serves the reference time.
     Source(Source),
-    /// It takes it.
+    /// It synchronises its clock with other nodes.
     Host(Host),
 }
 
-/// A task that is being done, and what the clocks showed at its beginning, µs.
+/// A running task, with the clock readings at its start, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Task {
     id: RequestId,
@@ -29,24 +30,24 @@ struct Task {
     monotonic_us: u64,
 }
 
-/// How long a task took by either clock, µs.
+/// A task's duration according to each clock, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Measured {
-    /// By the wall clock: less than nothing, if that was set back.
+    /// By the wall clock. It can be negative if that clock was stepped back.
     pub wall_us: i64,
     /// By the monotonic clock.
     pub monotonic_us: i64,
 }
 
-/// See the file's head. In memory only.
+/// A source or a host, with its running tasks. Its state is kept only in memory.
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Rc<Config>,
     /// Source or host.
     pub duty: Duty,
-    /// The first due first.
+    /// The running tasks, sorted by due time.
     tasks: Vec<Task>,
-    /// The last task.
+    /// The duration of the last task to finish.
     pub measured: Option<Measured>,
 }
 
@@ -121,8 +122,8 @@ impl Actor<Node> for Server {
         seen
     }
 
-    /// The delays of the samples in ms, that which counts standing out; of several sources only
-    /// that of each.
+    /// Shows each sample's delay in ms and highlights the best. With several sources, shows only
+    /// the best sample from each.
     fn cells(&self, most: usize) -> Cells {
         let Duty::Host(host) = &self.duty else {
             return Cells::default();
@@ -137,7 +138,7 @@ impl Actor<Node> for Server {
             let best = known.filter.best();
             let samples = known.filter.samples().iter();
             cells.extend(samples.map(|sample| cell(sample, Some(*sample) == best)));
-            // The rack has one column less than the filter has stages.
+            // The log table has one column fewer than the filter has stages.
             if cells.len() == STAGES {
                 cells.remove(usize::from(cells[0].safety == Safety::Committed));
             }
@@ -160,7 +161,7 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// The first nodes are sources.
+    /// Starts a node. The first `sources` nodes become sources, and the rest become hosts.
     pub fn boot(config: &Rc<Config>, cx: &mut Context<Node>) -> Server {
         let duty = if cx.id().0 < config.sources {
             Duty::Source(Source::new(config.processing_us))
@@ -179,7 +180,7 @@ impl Server {
         self.config.correction == Discipline::Step
     }
 
-    /// A node or a client speaks.
+    /// Handles a message from a node or a client.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context<Node>) {
         match (message, &mut self.duty) {
             (Message::Poll { number, origin }, Duty::Source(source)) => {
@@ -196,7 +197,7 @@ impl Server {
         }
     }
 
-    /// A timer runs out.
+    /// Handles a timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context<Node>) {
         match (timer, &mut self.duty) {
             (Timer::Poll, Duty::Host(host)) => host.on_poll_due(cx),
@@ -212,16 +213,16 @@ impl Server {
                 let told = Message::Told(id, Answer::Time(cx.wall_us()));
                 cx.send(id.client, told, WriteId::NONE);
             }
-            // Asked again while it is being done: it will be answered.
+            // A retry of a task that is still running. The reply is sent when the task finishes.
             Call::Task(_) if self.tasks.iter().any(|task| task.id == id) => {}
             Call::Task(length_us) => {
                 let length_us = length_us.unwrap_or(self.config.task_us);
                 let (wall_us, monotonic_us) = (cx.wall_us(), cx.now_us());
                 let due_us = monotonic_us + length_us;
-                let place = self.tasks.partition_point(|task| task.due_us <= due_us);
-                self.tasks.insert(place, Task { id, due_us, wall_us, monotonic_us });
+                let index = self.tasks.partition_point(|task| task.due_us <= due_us);
+                self.tasks.insert(index, Task { id, due_us, wall_us, monotonic_us });
                 cx.event(Event::Begin).peer(id.client).epoch(length_us).index(id.number).emit();
-                self.rest(cx);
+                self.arm_task_timer(cx);
             }
         }
     }
@@ -244,16 +245,16 @@ impl Server {
             let told = Message::Told(task.id, Answer::Took(took_us));
             cx.send(task.id.client, told, WriteId::NONE);
         }
-        self.rest(cx);
+        self.arm_task_timer(cx);
     }
 
-    fn rest(&self, cx: &mut Context<Node>) {
+    fn arm_task_timer(&self, cx: &mut Context<Node>) {
         if let Some(next) = self.tasks.first() {
             cx.set_timer(Timer::Task, next.due_us.saturating_sub(cx.now_us()));
         }
     }
 
-    /// Tasks that are being done.
+    /// The number of running tasks.
     pub fn busy(&self) -> usize {
         self.tasks.len()
     }

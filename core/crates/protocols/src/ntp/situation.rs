@@ -1,4 +1,4 @@
-//! How things stand: how far apart the clocks are.
+//! Summarises how far apart the clocks are.
 
 use super::server::Duty;
 use super::{NetworkTime, Node};

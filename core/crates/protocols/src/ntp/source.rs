@@ -1,5 +1,5 @@
-//! A source of time: it answers every poll with when that came and when the answer leaves. It
-//! keeps nothing of who asks.
+//! A time source. It answers each poll with the times at which the poll arrived and the reply was
+//! sent, and keeps no other state about hosts.
 
 use super::declare::Event;
 use super::reply::Reply;
@@ -7,10 +7,10 @@ use super::strata::Root;
 use super::{Node, Timer};
 use crate::kit::*;
 
-/// A poll that has come and is not answered yet.
+/// A poll that has arrived but has not been answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Waiting {
-    /// By the monotonic clock, µs.
+    /// When to reply, by the monotonic clock, in µs.
     due_us: u64,
     from: NodeId,
     number: u64,
@@ -18,22 +18,22 @@ struct Waiting {
     received: u64,
 }
 
-/// See the file's head. In memory only.
+/// A time source. Its state is kept only in memory.
 #[derive(Clone, Debug, Hash)]
 pub struct Source {
-    /// How long an answer takes: shortest and longest, µs.
+    /// The minimum and maximum time to process a poll, in µs.
     processing_us: (u64, u64),
-    /// The first due first.
+    /// The unanswered polls, sorted by due time.
     waiting: Vec<Waiting>,
 }
 
 impl Source {
-    /// Takes so long over each answer, drawn.
+    /// Creates a source whose processing time is drawn at random from this range.
     pub fn new(processing_us: (u64, u64)) -> Source {
         Source { processing_us, waiting: Vec::new() }
     }
 
-    /// A poll comes: t2 is read.
+    /// Handles a poll, reading t2 on arrival.
     pub fn on_poll(&mut self, from: NodeId, number: u64, origin: u64, cx: &mut Context<Node>) {
         let (low, high) = self.processing_us;
         let takes_us = if low == high { low } else { cx.random(low, high) };
@@ -44,33 +44,33 @@ impl Source {
             return answer(&waiting, cx);
         }
         cx.event(Event::Work).peer(from).epoch(takes_us).index(number).emit();
-        let place = self.waiting.partition_point(|other| other.due_us <= due_us);
-        self.waiting.insert(place, waiting);
-        self.rest(cx);
+        let index = self.waiting.partition_point(|other| other.due_us <= due_us);
+        self.waiting.insert(index, waiting);
+        self.arm_timer(cx);
     }
 
-    /// What is due leaves.
+    /// Sends the replies that are due.
     pub fn on_due(&mut self, cx: &mut Context<Node>) {
         let due = self.waiting.partition_point(|waiting| waiting.due_us <= cx.now_us());
         for waiting in self.waiting.drain(..due).collect::<Vec<_>>() {
             answer(&waiting, cx);
         }
-        self.rest(cx);
+        self.arm_timer(cx);
     }
 
-    fn rest(&self, cx: &mut Context<Node>) {
+    fn arm_timer(&self, cx: &mut Context<Node>) {
         if let Some(next) = self.waiting.first() {
             cx.set_timer(Timer::Answer, next.due_us.saturating_sub(cx.now_us()));
         }
     }
 
-    /// Polls that wait for their answers.
+    /// The number of unanswered polls.
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
 }
 
-/// An answer leaves: t3 is read.
+/// Reads t3 and sends the reply.
 fn answer(waiting: &Waiting, cx: &mut Context<Node>) {
     let Waiting { number, origin, received, .. } = *waiting;
     let (transmitted, root) = (cx.wall_us(), Root::default());

@@ -1,4 +1,4 @@
-//! Strata: who polls whom, and the root delay and root dispersion that each stratum passes to the
+//! The hierarchy of strata, and the root delay and root dispersion that each stratum passes to the
 //! next (RFC 5905, sections 7.3 and 11.2.3).
 
 use super::filter::dispersion_us;
@@ -28,12 +28,12 @@ pub(super) const BUGS: &[Bug] = &{
 pub(super) const UNSYNCHRONISED: u16 = 16;
 
 impl Config {
-    /// The most strata that leave at least one node for the last.
+    /// The largest number of strata that leaves at least one node for the last stratum.
     pub(super) fn strata_max(&self, servers: u16) -> u16 {
         2 + servers.saturating_sub(self.sources + 1) / self.secondaries
     }
 
-    /// A node's place in the hierarchy. The sources are stratum 1.
+    /// A node's stratum. The sources are stratum 1.
     pub(super) fn stratum_of(&self, id: NodeId) -> u16 {
         id.0.checked_sub(self.sources).map_or(1, |at| (2 + at / self.secondaries).min(self.strata))
     }
@@ -66,7 +66,7 @@ impl Root {
     }
 }
 
-/// The sample on which a host's error bound rests. RFC 5905 calls its sender the system peer.
+/// The sample that a host's error bound is based on. RFC 5905 calls its sender the system peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reference {
     pub source: NodeId,
@@ -76,7 +76,7 @@ pub(super) struct Reference {
     pub root: Root,
     /// How far the wall clock should be ahead of the monotonic one.
     pub target_us: i64,
-    /// By the monotonic clock.
+    /// When it was chosen, by the monotonic clock.
     pub updated_us: u64,
 }
 

@@ -1,4 +1,4 @@
-//! Why a host has not set its clock: how many sources it has heard, and whether they agree.
+//! Explains why a host is not synchronised: how many sources have replied, and whether they agree.
 
 use super::message::Message;
 use super::server::Duty;
@@ -8,10 +8,10 @@ use crate::world::{Exchange, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// So many hosts are asked about.
+/// The maximum number of hosts to explain.
 const QUESTIONS_MAX: usize = 5;
 
-/// Of each host that no majority of its sources tells the time.
+/// One question for each host that has no majority of agreeing sources.
 pub(super) fn waits(view: &WorldView<NetworkTime>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let Some(Node::Server(server)) = view.process(me) else { return None };

@@ -13,9 +13,9 @@ use litemap::LiteMap;
 /// One operation at its server.
 #[derive(Clone, Debug, Default)]
 struct Traced {
-    /// The counter after each time that it was executed. A crash removes the effects that it erases.
+    /// The counter's value after each execution. Effects lost in a crash are removed.
     totals: Vec<Total>,
-    /// It has written an effect, although that may be gone.
+    /// An effect was written at some point, even if a crash has since lost it.
     has_written: bool,
     is_answered: bool,
 }
@@ -26,7 +26,7 @@ impl Traced {
     }
 }
 
-/// What is known of one server.
+/// The checker's record of one server.
 #[derive(Clone, Debug, Default)]
 struct Log {
     /// By client, then request number.
@@ -239,9 +239,9 @@ impl Checker<Node> for Invariants {
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let mut weight = self.compatibility.heap_size(later.map(|it| &it.compatibility));
-        for (place, log) in self.servers.iter().enumerate() {
+        for (index, log) in self.servers.iter().enumerate() {
             for (client, operations) in log.operations.iter() {
-                let later = later.and_then(|later| later.servers[place].operations.get(client));
+                let later = later.and_then(|later| later.servers[index].operations.get(client));
                 weight += operations.weight(later, |traced| size_of_val(&*traced.totals));
             }
         }

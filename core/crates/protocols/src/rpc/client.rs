@@ -1,4 +1,4 @@
-//! The client. All that it can ever see is its own clock, its own wish, and an answer or none.
+//! The client. It sees only its own request, its clock, and whether a reply arrives.
 
 use super::declare::{Event, State};
 use super::schema::Addition;
@@ -11,20 +11,20 @@ use alloc::format;
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     pub(super) config: Rc<Config>,
-    /// The server whose counter it uses; it never asks another one.
+    /// The server that it uses. It never fails over to another.
     pub server: NodeId,
-    /// The operation that it waits for, and how often it has asked.
+    /// The outstanding operation, and the number of attempts so far.
     pub open: Option<(RequestId, Call, u32)>,
-    /// The last operation that it was answered, and what.
+    /// The last completed operation and its result.
     pub last: Option<(Call, Total)>,
     queue: Vec<(RequestId, Call)>,
     /// The version and bytes of its latest addition. A retry repeats them, even after an upgrade.
     pub(super) encoded: Option<(u8, u64)>,
-    /// The latest reply that it has acted on was a rejection of this operation.
+    /// Set to the operation's ID if the latest reply was a rejection.
     pub(super) rejected: Option<RequestId>,
 }
 
-/// Tries that share a number under the bug `key-per-try`.
+/// With the bug `key-per-try`, a key's number is the request number times this, plus the attempt.
 pub(super) const TRIES_MAX: u64 = 1_000_000;
 
 impl Actor<Node> for Client {
@@ -131,7 +131,8 @@ impl Client {
         self.encoded.map(|(_, packed)| packed)
     }
 
-    /// The same for every try, and nobody else's.
+    /// The idempotency key. Without bugs it is unique to this client and operation, and the same
+    /// for every attempt.
     fn key(&self, id: RequestId, attempt: u32) -> Key {
         let rules = self.config.rules;
         let of_try = id.number * TRIES_MAX + u64::from(attempt);

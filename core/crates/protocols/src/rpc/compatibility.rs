@@ -1,5 +1,5 @@
-//! The checks of the two versions. They compare what a server does with what the client meant, and
-//! never decode a message themselves.
+//! Checks compatibility between the two versions. The checks compare what a server does with what
+//! the client intended, and never decode a message themselves.
 
 use super::declare::{Event, Invariant};
 use super::server::Server;
@@ -16,7 +16,7 @@ struct Intent {
     tip: u64,
 }
 
-/// What is known of one server.
+/// The checker's record of one server.
 #[derive(Clone, Debug, Default)]
 struct Observed {
     /// Its counter before the step that is being judged.

@@ -1,15 +1,15 @@
-//! What travels and what is stored.
+//! The messages, disk records and client operations.
 
 use super::wire::{self, ENCODED, REJECTED};
 use crate::kit::*;
 use core::fmt::{self, Display};
 
-/// What a client wants of a server's counter.
+/// An operation on a server's counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Call {
-    /// Adds this much: to do it twice is another effect than once.
+    /// Adds this amount. The operation is not idempotent.
     Add(u64),
-    /// Reads it.
+    /// Reads the counter.
     Read,
 }
 
@@ -42,7 +42,7 @@ impl Display for Total {
     }
 }
 
-/// What each server has: a counter.
+/// The sequential specification of a server: a counter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counter(u64);
 
@@ -61,17 +61,17 @@ impl Machine for Counter {
     }
 }
 
-/// An idempotency key: by it a server knows a retry when it sees one.
+/// An idempotency key, which lets a server recognise a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
-    /// Whose it is.
+    /// The client that issued it.
     pub client: u16,
-    /// Which operation of that client; it goes up.
+    /// The client's operation number, which increases with each operation.
     pub number: u64,
 }
 
 messages! {
-    /// Between a client and its server.
+    /// A message between a client and its server.
     #[derive(Clone, PartialEq, Eq, Hash)]
     pub enum Message {
         /// `attempt` counts from 1 and is only for display. The key identifies a retry. With
@@ -94,7 +94,7 @@ impl Message {
         matches!(self, Message::Reply { id, .. } if id.number & REJECTED != 0)
     }
 
-    /// The operation that it asks for or answers.
+    /// The ID of the operation that this request or reply belongs to.
     pub(super) fn id(&self) -> RequestId {
         let (Message::Request { id, .. } | Message::Reply { id, .. }) = *self;
         RequestId { number: id.number & !REJECTED, ..id }
@@ -140,25 +140,25 @@ impl Wire for Message {
     }
 }
 
-/// On a server's disk.
+/// A record on a server's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// An operation has taken effect; with its key, so that both are stored or neither is.
+    /// An operation's effect. The key is in the same record, so that both are stored atomically.
     Effect {
-        /// Whose; only the checks read it.
+        /// The operation's ID. Only the checks read it.
         id: RequestId,
-        /// Added to the counter. With `set encoding protobuf`, the bytes of the addition.
+        /// The amount added. With `set encoding protobuf`, the bytes of the addition.
         amount: u64,
-        /// The counter after it.
+        /// The counter's new value.
         total: Total,
         /// The key, if it is stored with the effect.
         key: Option<Key>,
     },
-    /// A key by itself: only where the rule `OneRecord` is off.
+    /// A key stored separately from its effect. Used only when the rule `OneRecord` is off.
     Entry {
         /// The key.
         key: Key,
-        /// What its operation was answered.
+        /// The reply to its operation.
         total: Total,
     },
 }

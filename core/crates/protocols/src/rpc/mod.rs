@@ -1,8 +1,9 @@
-//! A remote procedure call and its retries: a client asks one server to add to a counter, and
-//! hears an answer or nothing. What it may do then, and what the effect can be: at most once, at
-//! least once, exactly once (Birrell and Nelson, "Implementing Remote Procedure Calls", 1984,
-//! §3; Spector, "Performing Remote Operations Efficiently", 1982). Why no answer says nothing:
-//! Kleppmann, "Designing Data-Intensive Applications" (2017), chapter 8, "Unreliable Networks".
+//! Remote procedure calls with retries. A client asks a server to add to a counter, and gets either
+//! a reply or a timeout. Depending on the settings, the call has at-most-once, at-least-once or
+//! exactly-once semantics (Birrell and Nelson, "Implementing Remote Procedure Calls", 1984, §3;
+//! Spector, "Performing Remote Operations Efficiently", 1982). For why a timeout does not reveal
+//! what happened, see Kleppmann, "Designing Data-Intensive Applications" (2017), chapter 8,
+//! "Unreliable Networks".
 //!
 //! - `retry never`, `keys off`: the client asks once. The effect is had once or not at all.
 //! - `retry until-answered`, `keys off`: it asks again. The effect is had once or more often.

@@ -1,4 +1,4 @@
-//! The safety rules that can be switched off one by one, and who made that mistake.
+//! The safety rules that a scenario can switch off, each with a source for the resulting bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,14 +8,14 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A key belongs to an operation, not to one try of it.
+        /// Every attempt of an operation uses the same idempotency key.
         KeyPerOperation = bug(
             "key-per-try",
             "Reuse the key for retries",
             "Each attempt has a new idempotency key, so the server executes a retry again.",
             "gocardless-pro-python#12: a new key was generated for each attempt",
         ),
-        /// A key says whose it is: two clients may use the same number.
+        /// A key includes the client's ID, since two clients may use the same number.
         KeyNamesClient = bug(
             "key-without-client",
             "Include the client in the key",
@@ -23,14 +23,14 @@ rules! {
             "Truxify#2382: all unauthenticated clients shared one identity; the IETF draft of the \
              Idempotency-Key header warns about this",
         ),
-        /// The table of keys is on disk, as what it protects is.
+        /// The idempotency table is on disk, so it is as durable as the effects.
         TableOnDisk = bug(
             "table-in-memory",
             "Store the keys on disk",
             "A restart loses the keys but not the effects, so a retry is executed again.",
             "rabbitmq-message-deduplication#92: the queue was persistent, but its cache was not",
         ),
-        /// An effect and its key are one record: no power cut comes between them.
+        /// An effect and its key are written as one record, so a crash cannot separate them.
         OneRecord = bug(
             "two-records",
             "Store effect and key atomically",
@@ -45,7 +45,7 @@ rules! {
             "Solaris documents this for a duplicate request cache that is too small \
              (rpcmod:cotsmaxdupreqs); stregsystemet-rs#54 keeps only 256 keys",
         ),
-        /// An answer leaves when the effect is on disk.
+        /// The server replies only once the effect is on disk.
         SyncBeforeAnswer = bug(
             "answer-before-sync",
             "Sync before replying",

@@ -1,28 +1,28 @@
-//! The server: a counter on disk, and beside it the table of keys. Of each client it holds the
-//! last operation and its answer, as the client-table of Viewstamped Replication does (Liskov
-//! and Cowling 2012, §4.1): a client begins its next operation when it has done with this one.
+//! The server: a counter and an idempotency table, both on disk. The table holds each client's
+//! latest operation and its reply, like the client table of Viewstamped Replication (Liskov and
+//! Cowling 2012, §4.1). That suffices because a client has only one operation outstanding.
 
 use super::declare::{Event, State};
 use super::wire;
 use super::{Call, Config, Key, Message, Node, Record, Rule, Timer, Total};
 use crate::kit::*;
 
-/// What was last done for a client.
+/// An entry in the idempotency table: a client's latest operation and its reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Whose, and which of its operations.
+    /// The operation's idempotency key.
     pub key: Key,
-    /// What it was answered.
+    /// The stored reply.
     pub total: Total,
 }
 
-/// What a request is, seen from the table.
+/// The result of looking up a request in the idempotency table.
 enum Known {
-    /// Not there: to be done.
+    /// The request has not been seen before, and must be executed.
     New,
-    /// Done: this was the answer.
+    /// The request has already been executed, with this result.
     Done(Total),
-    /// From before the last one: its client has gone on and waits no longer.
+    /// The request is older than the client's latest, so the client is no longer waiting for it.
     Stale,
 }
 
@@ -32,11 +32,11 @@ pub struct Server {
     pub(super) config: Rc<Config>,
     /// The counter.
     pub total: Total,
-    /// At most one entry a client, the last used at the end.
+    /// At most one entry per client, with the most recent last.
     pub table: Vec<Entry>,
-    /// Operations that have taken effect: their amount, the counter then, and where on disk.
+    /// For each executed addition: its amount, the resulting total and its disk write.
     pub effects: Vec<(u64, Total, WriteId)>,
-    /// The disk has said that it holds all up to here.
+    /// All writes up to this one have been synced.
     pub durable: WriteId,
     /// If requests are encoded, the bytes that it has stored for each of `effects`.
     pub(super) stored: Vec<u64>,
@@ -194,7 +194,7 @@ impl Server {
         }
     }
 
-    /// A read is done again each time: it has no effect that could be had twice.
+    /// Executes an operation. Reads are idempotent, so they are not entered in the table.
     fn execute(
         &mut self,
         from: NodeId,

@@ -1,4 +1,4 @@
-//! How things stand: what the counter is, and how many calls were answered.
+//! Summarises the counter's value and how many calls were answered.
 
 use super::{Node, Rpc};
 use crate::common::explain::situation::{answered, processes};

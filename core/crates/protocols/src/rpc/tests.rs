@@ -9,11 +9,11 @@ use alloc::vec::Vec;
 use happens_before::catalogue::find;
 use happens_before::run::Run;
 
-/// All that a client can know: what it handled, what it sent, and its clock at that. The place
-/// of an operation in the history is ours, not the client's.
+/// Everything a client can observe: the events it handled, what it sent, and when. An operation's
+/// index in the history is masked, because only the simulator knows it.
 fn seen_by(run: &Run, client: &str) -> Vec<(u64, TraceEventKind, u32, u32)> {
-    let place = run.names().iter().position(|name| name == client).expect("a client");
-    let own = run.events().iter().filter(|event| event.node.index() == place);
+    let index = run.names().iter().position(|name| name == client).expect("a client");
+    let own = run.events().iter().filter(|event| event.node.index() == index);
     own.filter(|event| {
         let own = [
             TraceEventKind::Boot,
@@ -38,7 +38,7 @@ fn seen_by(run: &Run, client: &str) -> Vec<(u64, TraceEventKind, u32, u32)> {
 const CLIENTS: [&str; 6] = ["c1", "c2", "c3", "c4", "c5", "c6"];
 
 #[test]
-fn the_six_silences_are_the_same_to_the_client() {
+fn six_different_failures_look_the_same_to_the_client() {
     let run = play(find("six-silences").expect("in the catalogue").text);
     let until_gave_up = |client| -> Vec<_> {
         let seen = seen_by(&run, client);
@@ -59,8 +59,8 @@ fn the_six_silences_are_the_same_to_the_client() {
     for client in CLIENTS {
         assert_eq!(until_gave_up(client), first, "{client}");
     }
-    // And yet six different things have happened: n1 and n3 have done nothing, n5 and n6 have
-    // added 1 before that, n2 and n4 after it.
+    // Yet the outcomes differ: n1 and n3 never executed the request, n5 and n6 executed it before
+    // the client gave up, and n2 and n4 afterwards.
     let executed = |server: usize| {
         let marks = run.events().iter().filter(|event| event.what == TraceEventKind::Mark);
         marks.filter(|event| event.node.index() == server).map(|event| event.time_us).next()
@@ -74,7 +74,7 @@ fn the_six_silences_are_the_same_to_the_client() {
 }
 
 #[test]
-fn only_the_choice_of_the_client_decides_what_the_silences_cost() {
+fn retries_and_keys_decide_how_often_a_call_takes_effect() {
     let counters = |name: &str| -> Vec<String> {
         let run = play(find(name).expect("in the catalogue").text);
         let counter = |server: &str| {
@@ -83,14 +83,14 @@ fn only_the_choice_of_the_client_decides_what_the_silences_cost() {
         };
         ["n1", "n2", "n3", "n4", "n5", "n6"].map(counter).to_vec()
     };
-    // n3 stays down in the first.
+    // In the first scenario, n3 never restarts.
     assert_eq!(counters("six-silences"), ["0", "1", "", "1", "1", "1"]);
     assert_eq!(counters("asking-again"), ["1", "2", "1", "2", "2", "2"]);
     assert_eq!(counters("with-a-key"), ["1"; 6]);
 }
 
 #[test]
-fn who_was_answered_in_vain_is_named_as_people_do() {
+fn a_lost_effect_is_reported_with_the_clients_name() {
     let run = play(
         "protocol rpc with bug answer-before-sync\nnodes 2\nlatency 5ms\ndisk 100ms\n\
          client c1 at n2\nat 100ms c1 add 1\nat 130ms crash n2\nat 200ms restart n2\nend 1s\n",

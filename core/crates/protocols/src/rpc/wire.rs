@@ -1,8 +1,8 @@
 //! The wire format of Protocol Buffers, for fields that are varints.
 //!
-//! The released messages and records have no field for bytes. So the bytes of an addition take the
-//! place of its amount, first byte lowest, and a bit of the attempt number says so. No tag and no
-//! varint here ends in a zero byte, so the length needs no place of its own.
+//! The released messages and records have no field for bytes. So an addition's bytes are packed
+//! into its amount, little-endian, and a bit of the attempt number marks it as encoded. No tag or
+//! varint here contains a zero byte, so the length need not be stored.
 
 use crate::kit::*;
 
@@ -44,8 +44,8 @@ pub(super) fn decode(packed: u64) -> Vec<WireField> {
     let (mut bytes, mut fields) = (bytes(packed), Vec::new());
     while let Some(tag) = bytes.next() {
         let mut value = 0;
-        for (place, byte) in bytes.by_ref().enumerate() {
-            value |= u64::from(byte & 0x7f) << (7 * place);
+        for (index, byte) in bytes.by_ref().enumerate() {
+            value |= u64::from(byte & 0x7f) << (7 * index);
             if byte < 0x80 {
                 break;
             }

@@ -1,5 +1,5 @@
-//! A branch of the bank: a process of Chandy and Lamport's paper, whose state is its money. The
-//! two rules of §3.2 stand in `record` (marker-sending) and in `on_marker` (marker-receiving).
+//! A bank branch: a process in Chandy and Lamport's algorithm, whose state is its balance. The two
+//! rules of §3.2 are implemented in `record` (marker-sending) and `on_marker` (marker-receiving).
 
 use super::checkpoint::{Content, Record};
 use super::declare::{Admin, Event, Op, State};
@@ -11,51 +11,51 @@ use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// Without the rules `MarkerFirst` and `RecordAtOnce`: how long that is put off, µs.
+/// How long markers or recording are delayed when `MarkerFirst` or `RecordAtOnce` is off, in µs.
 const PUT_OFF_US: u64 = 20_000;
-/// Without the rule `Markers`: so long ahead is the appointment, µs.
+/// How far in the future the recording time is set when `Markers` is off, in µs.
 const APPOINTED_US: u64 = 100_000;
 
 /// A branch's part of one snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Recording {
-    /// Number of the snapshot.
+    /// The snapshot's number.
     pub snapshot: u64,
-    /// The state of the process: its money.
+    /// The recorded state of the process: its balance.
     pub balance: u64,
-    /// By node the state of the channel from there.
+    /// The state of each incoming channel, indexed by sender.
     pub channels: Vec<Channel>,
 }
 
 /// The state of one channel, as it is being recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Channel {
-    /// The marker has not come along it.
+    /// Whether it is still being recorded, because its marker has not arrived.
     pub open: bool,
-    /// Transfers that came along it since the process was recorded.
+    /// The transfers that arrived on it after the process recorded its own state.
     pub transfers: Vec<u64>,
 }
 
 impl Recording {
-    /// Whether all markers have come.
+    /// Whether a marker has arrived on every channel.
     pub(super) fn is_complete(&self) -> bool {
         self.channels.iter().all(|channel| !channel.open)
     }
 
-    /// What was on its way.
+    /// The total amount that was in flight on the incoming channels.
     pub fn on_the_way(&self) -> u64 {
         self.channels.iter().flat_map(|channel| &channel.transfers).sum()
     }
 }
 
-/// What the initiator of a snapshot has been told of it.
+/// The reports that a snapshot's initiator has collected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Collected {
-    /// Number of the snapshot.
+    /// The snapshot's number.
     pub snapshot: u64,
-    /// Parts that have come.
+    /// How many branches have reported.
     pub parts: u16,
-    /// Money in them, in processes and channels.
+    /// The total of the reported balances and channel states.
     pub total: u64,
 }
 
@@ -65,27 +65,29 @@ pub struct Branch {
     pub(super) config: Rc<Config>,
     id: NodeId,
     servers: u16,
-    /// What it has.
+    /// Its current balance.
     pub(super) balance: u64,
     channels: Channels<Body>,
-    /// Nothing leaves before this record is on disk.
+    /// Outgoing messages wait until this write is on disk.
     pub(super) last_write: WriteId,
-    /// Snapshots that it has begun.
+    /// How many snapshots it has initiated.
     begun: u64,
     /// Its parts of snapshots that are not complete.
     pub(super) open: Vec<Recording>,
-    /// The last one that was completed, behind others of the same step: a message that others
-    /// waited for brings the markers of several snapshots at once.
+    /// Its most recently completed parts. One step can complete several, when a late message
+    /// releases the markers that were queued behind it.
     pub(super) complete: Vec<Recording>,
-    /// The last snapshot for which it recorded.
+    /// The number of the last snapshot for which it recorded its state.
     pub(super) last: u64,
-    /// What it has been told of snapshots that it has begun and that are not complete.
+    /// The reports so far for the unfinished snapshots that it initiated.
     collecting: Vec<Collected>,
-    /// The last one that is.
+    /// The last snapshot for which it has collected every report.
     pub(super) collected: Option<Collected>,
-    /// Snapshots whose markers, or whose recording, are put off.
+    /// Work that a bug has delayed: a snapshot's markers to send, or a marker from this node to
+    /// handle.
     put_off: Vec<(u64, Option<NodeId>)>,
-    /// An appointment: time of the wall clock, µs, and number of the snapshot.
+    /// When `Markers` is off: the wall clock time at which to record, in µs, and the snapshot's
+    /// number.
     pub(super) appointment: Option<(u64, u64)>,
     pub(super) recovery: Recovery,
 }
@@ -152,7 +154,7 @@ impl Actor<Node> for Branch {
     }
 }
 
-/// "90 and 10 and 5": what was in a branch, and what came along its channels.
+/// Lists a recorded balance and the recorded transfers, as in "90 and 10 and 5".
 fn sum(recording: &Recording) -> String {
     let mut out = recording.balance.to_string();
     for amount in recording.channels.iter().flat_map(|channel| &channel.transfers) {
@@ -163,8 +165,8 @@ fn sum(recording: &Recording) -> String {
 }
 
 impl Branch {
-    /// Opens the branch. One that finds on its disk that it has been open before has lost its
-    /// money and its part in every snapshot: it does not open again (the paper knows no crashes).
+    /// Starts the branch. If the disk shows that it has run before, it refuses to start, because it
+    /// has lost its balance and its snapshots. The paper does not cover crashes.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Opened>,
@@ -208,18 +210,18 @@ impl Branch {
         self.appointment = None;
     }
 
-    fn say(&mut self, to: NodeId, body: Body, cx: &mut Context) -> u64 {
+    fn send(&mut self, to: NodeId, body: Body, cx: &mut Context) -> u64 {
         let number = self.channels.next_to(to.index());
         cx.send(to, self.packet(number, body), self.last_write);
         number
     }
 
-    /// Another step: of what was completed before only the last is kept.
+    /// Drops all but the last completed part. Called at the start of a step.
     fn forget_complete(&mut self) {
         self.complete.drain(..self.complete.len().saturating_sub(1));
     }
 
-    /// A message comes along a channel.
+    /// Handles a message from a branch or a client.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.forget_complete();
         match message {
@@ -233,7 +235,7 @@ impl Branch {
                     }
                 }
             }
-            Message::Request(id, errand) => self.on_client_request(from, *id, errand, cx),
+            Message::Request(id, request) => self.on_client_request(from, *id, request, cx),
             Message::Reply(..) => {}
         }
     }
@@ -242,28 +244,28 @@ impl Branch {
         &mut self,
         client: NodeId,
         id: RequestId,
-        errand: &UnitRequest,
+        request: &UnitRequest,
         cx: &mut Context,
     ) {
-        if &*errand.word == Op::Snapshot.row().name {
+        if &*request.word == Op::Snapshot.row().name {
             self.begin(cx);
         } else {
             let amount = cx.random(1, self.config.money.max(1));
-            let place = cx.random(1, u64::from(self.servers.max(2)) - 1) as u16;
-            let to = NodeId((self.id.0 + place) % self.servers);
+            let offset = cx.random(1, u64::from(self.servers.max(2)) - 1) as u16;
+            let to = NodeId((self.id.0 + offset) % self.servers);
             self.transfer(to, amount, cx);
         }
         cx.send(client, Message::Reply(id, ClientReply::Result(Done)).into(), self.last_write);
     }
 
-    /// Sends money, at most what there is.
+    /// Sends `amount`, or the whole balance if that is less.
     pub fn transfer(&mut self, to: NodeId, amount: u64, cx: &mut Context) {
         if self.refusal(to, amount).is_some() {
             return;
         }
         let amount = amount.min(self.balance);
         self.balance -= amount;
-        let number = self.say(to, Body::Transfer(amount), cx);
+        let number = self.send(to, Body::Transfer(amount), cx);
         self.recovery.totals[to.index()].sent += amount;
         cx.event(Event::Transfer)
             .peer(to)
@@ -290,8 +292,8 @@ impl Branch {
             .epoch(amount)
             .index(self.recovery.trace_index(number))
             .emit();
-        // A channel's state is what came along it after the process was recorded and before the
-        // marker came (§3.2).
+        // A channel's state is the messages that arrive after the process has recorded its own
+        // state and before that channel's marker (§3.2).
         let records = self.config.rules.is_on(Rule::RecordChannels);
         for recording in self.open.iter_mut().filter(|_| records) {
             if let Some(channel) = recording.channels.get_mut(from.index()).filter(|c| c.open) {
@@ -300,13 +302,14 @@ impl Branch {
         }
     }
 
-    /// Begins a snapshot, as any process may of its own accord: it records and sends markers.
+    /// Initiates a snapshot by recording the local state and sending markers. Any process may do
+    /// so.
     pub fn begin(&mut self, cx: &mut Context) {
         let snapshot = self.next_number();
         self.begin_numbered(snapshot, cx);
     }
 
-    /// No two branches ever choose the same number.
+    /// Allocates a snapshot number. No two branches ever choose the same one.
     pub(super) fn next_number(&mut self) -> u64 {
         self.begun += 1;
         (self.begun - 1) * u64::from(self.servers) + u64::from(self.id.0) + 1
@@ -327,19 +330,19 @@ impl Branch {
         }
         let wall_us = cx.wall_us() + APPOINTED_US;
         for peer in cx.peers() {
-            self.say(peer, Body::Appointment(snapshot, wall_us), cx);
+            self.send(peer, Body::Appointment(snapshot, wall_us), cx);
         }
         self.appoint(snapshot, wall_us, cx);
     }
 
-    /// Records the state of the process. Marker-sending rule (§3.2): along each of its channels
-    /// it sends one marker, after it has recorded and before it sends anything else there.
+    /// Records the state of the process, and applies the marker-sending rule (§3.2): send one
+    /// marker on each outgoing channel before any other message.
     fn record(&mut self, snapshot: u64, marker_from: Option<NodeId>, cx: &mut Context) {
         cx.event(Event::Record).peer(marker_from).epoch(self.balance).index(snapshot).emit();
         self.last = snapshot;
         let markers = self.config.rules.is_on(Rule::Markers);
-        // The channel along which the first marker came is empty: all that was sent there before
-        // the marker has come. Of the others it does not know yet.
+        // The channel that delivered the first marker is recorded as empty, since everything sent
+        // before that marker has arrived. The others are recorded until their markers arrive.
         let open = |node: NodeId| node != self.id && Some(node) != marker_from && markers;
         let channel = |node| Channel { open: open(node), transfers: Vec::new() };
         let channels = (0..self.servers).map(NodeId).map(channel).collect();
@@ -355,12 +358,13 @@ impl Branch {
 
     fn send_markers(&mut self, snapshot: u64, cx: &mut Context) {
         for peer in cx.peers() {
-            self.say(peer, Body::Marker(snapshot), cx);
+            self.send(peer, Body::Marker(snapshot), cx);
         }
     }
 
-    /// Marker-receiving rule (§3.2): whoever has not recorded does so now, and the marker's
-    /// channel is empty; for whoever has, the state of that channel is what came along it since.
+    /// The marker-receiving rule (§3.2). On its first marker, a process records its state, and
+    /// records that channel as empty. A later marker ends the recording of the channel on which it
+    /// arrives.
     fn on_marker(&mut self, from: NodeId, snapshot: u64, cx: &mut Context) {
         if self.config.rules.is_on(Rule::RecordAtOnce) {
             self.take_marker(from, snapshot, cx);
@@ -381,7 +385,7 @@ impl Branch {
         self.complete(cx);
     }
 
-    /// What a wrong branch has put off.
+    /// Sends or handles the markers that a bug has delayed.
     pub fn on_put_off(&mut self, cx: &mut Context) {
         self.forget_complete();
         for (snapshot, first) in core::mem::take(&mut self.put_off) {
@@ -392,12 +396,12 @@ impl Branch {
         }
     }
 
-    /// Termination (§3.3): a process is done when it has recorded its state and the state of
-    /// all incoming channels. How the parts are collected the paper leaves open: they are sent
-    /// to whoever began.
+    /// Termination (§3.3): a process is done once it has recorded its own state and that of all
+    /// incoming channels. The paper leaves open how the parts are collected. Here, each process
+    /// reports to the initiator.
     fn complete(&mut self, cx: &mut Context) {
-        while let Some(place) = self.open.iter().position(Recording::is_complete) {
-            let done = self.open.remove(place);
+        while let Some(index) = self.open.iter().position(Recording::is_complete) {
+            let done = self.open.remove(index);
             cx.event(Event::Complete)
                 .epoch(done.balance + done.on_the_way())
                 .index(done.snapshot)
@@ -413,19 +417,19 @@ impl Branch {
             if began == self.id {
                 self.on_report(report, cx);
             } else {
-                self.say(began, Body::Report(report), cx);
+                self.send(began, Body::Report(report), cx);
             }
         }
     }
 
     fn on_report(&mut self, report: Report, cx: &mut Context) {
         let known = self.collecting.iter().position(|known| known.snapshot == report.snapshot);
-        let Some(place) = known else { return };
-        let collected = &mut self.collecting[place];
+        let Some(index) = known else { return };
+        let collected = &mut self.collecting[index];
         collected.parts += 1;
         collected.total += report.balance + report.on_the_way;
         if collected.parts == self.servers {
-            let collected = self.collecting.remove(place);
+            let collected = self.collecting.remove(index);
             cx.event(Event::Total).epoch(collected.total).index(collected.snapshot).emit();
             self.collected = Some(collected);
             self.finish_checkpoint(collected.snapshot, cx);
@@ -439,7 +443,7 @@ impl Branch {
         }
     }
 
-    /// The appointed time has come, by this branch's clock.
+    /// Records the state when this branch's wall clock reaches the agreed time.
     pub fn on_appointed(&mut self, cx: &mut Context) {
         if let Some((snapshot, _)) = self.appointment.take() {
             self.record(snapshot, None, cx);

@@ -1,6 +1,5 @@
-//! What must hold of snapshots, checked after every handler for the branch that it touched. All
-//! of it is judged by what this check itself has seen leave and arrive, channel by channel;
-//! what branches recorded is only compared with it.
+//! The snapshot invariants, checked after every handler for the branch that ran it. The checker
+//! tracks the transfers on each channel itself, and compares what the branches recorded with that.
 
 use super::declare::{Event, Invariant};
 use super::packet::{Packet, Payload};
@@ -10,7 +9,8 @@ use crate::kit::*;
 use crate::process::Mark;
 use alloc::format;
 
-/// What went along one channel: number and amount of each transfer.
+/// The transfers on one channel: the sequence number and amount of each one sent, and the numbers
+/// received.
 #[derive(Clone, Debug, Default)]
 struct Channel {
     sent: Chunked<(u64, u64)>,
@@ -19,15 +19,15 @@ struct Channel {
     highest: u64,
 }
 
-/// Where a branch's record lies, on each of its channels.
+/// Where the cut crosses one branch: its true balance and its position on each channel.
 #[derive(Clone, Debug)]
 struct Place {
     balance: u64,
-    /// By node: transfers sent there before.
+    /// For each peer, how many transfers had been sent to it before the cut.
     sent: Vec<usize>,
-    /// By node: transfers received from there before, and the highest number among them.
+    /// For each peer, how many transfers had arrived from it, and their highest sequence number.
     received: Vec<(usize, u64)>,
-    /// What it recorded of itself and its channels, once it is complete.
+    /// The total of its recorded balance and channels, once its part is complete.
     recorded: Option<u64>,
 }
 
@@ -42,14 +42,14 @@ struct Taken {
 #[derive(Clone, Debug)]
 pub struct Invariants {
     servers: usize,
-    /// What all branches have together.
+    /// The total money in the bank.
     money: u64,
     /// By sender, then receiver.
     channels: Vec<Channel>,
-    /// What each branch must have, by what it has sent and received.
+    /// Each branch's true balance, computed from its transfers.
     balances: Vec<Option<u64>>,
     taken: Vec<Taken>,
-    /// Snapshots that are complete.
+    /// How many snapshots are complete.
     complete: u64,
     pub(super) rollbacks: Rollbacks,
     examined: Examined,
@@ -106,7 +106,12 @@ impl Checker<Node> for Invariants {
                     if let Message::Channel(number, Body::Transfer(sum)) = message
                         && *round == self.rollbacks.round
                     {
-                        self.sends(at, to.index(), branch.recovery.trace_index(*number), *sum);
+                        self.record_send(
+                            at,
+                            to.index(),
+                            branch.recovery.trace_index(*number),
+                            *sum,
+                        );
                     }
                 }
                 Effect::Mark(mark) => self.marked(at, branch, mark, found),
@@ -123,13 +128,14 @@ impl Checker<Node> for Invariants {
     }
 
     fn heap_size(&self, later: Option<&Invariants>) -> usize {
-        let channels = self.channels.iter().enumerate().map(|(place, channel)| {
-            let later = later.and_then(|later| later.channels.get(place));
+        let channels = self.channels.iter().enumerate().map(|(index, channel)| {
+            let later = later.and_then(|later| later.channels.get(index));
             channel.sent.weight(later.map(|later| &later.sent), |_| 0)
                 + channel.received.weight(later.map(|later| &later.received), |_| 0)
         });
-        let place = self.servers * (size_of::<Place>() + 3 * size_of::<usize>() * self.servers);
-        size_of_val(&*self.channels) + channels.sum::<usize>() + self.taken.len() * place
+        let snapshot_bytes =
+            self.servers * (size_of::<Place>() + 3 * size_of::<usize>() * self.servers);
+        size_of_val(&*self.channels) + channels.sum::<usize>() + self.taken.len() * snapshot_bytes
     }
 
     fn committed(&self) -> u64 {
@@ -152,7 +158,7 @@ impl Invariants {
         }
     }
 
-    fn sends(&mut self, from: usize, to: usize, number: u64, amount: u64) {
+    fn record_send(&mut self, from: usize, to: usize, number: u64, amount: u64) {
         if let Some(channel) = self.channels.get_mut(from * self.servers + to) {
             // A transfer that has waited for the disk is seen again when it leaves.
             if channel.sent.last().is_some_and(|(last, _)| *last >= number) {
@@ -165,7 +171,7 @@ impl Invariants {
         }
     }
 
-    fn receives(&mut self, from: usize, to: usize, number: u64, amount: u64) {
+    fn record_receipt(&mut self, from: usize, to: usize, number: u64, amount: u64) {
         if let Some(channel) = self.channels.get_mut(from * self.servers + to) {
             channel.received.push(number);
             channel.highest = channel.highest.max(number);
@@ -186,9 +192,9 @@ impl Invariants {
             _ if !self.rollbacks.is_current(at) => {}
             (Some(Event::Recovered), _) => self.balances[at] = Some(mark.epoch),
             (Some(Event::Receive), Some(from)) => {
-                self.receives(from.index(), at, mark.index, mark.epoch);
+                self.record_receipt(from.index(), at, mark.index, mark.epoch);
             }
-            (Some(Event::Record), _) => self.records(at, mark.index, mark.epoch, found),
+            (Some(Event::Record), _) => self.record_cut(at, mark.index, mark.epoch, found),
             (Some(Event::Complete), _) => {
                 // A restarted branch may reuse the number of a snapshot from before the rollback.
                 let done = branch.complete.iter().rfind(|done| done.snapshot == mark.index);
@@ -202,22 +208,23 @@ impl Invariants {
         }
     }
 
-    /// A branch records: the cut goes through it here.
-    fn records(&mut self, at: usize, number: u64, balance: u64, found: &mut Findings) {
+    /// Notes where the cut crosses a branch that has just recorded, and checks its balance and the
+    /// cut's consistency.
+    fn record_cut(&mut self, at: usize, number: u64, balance: u64, found: &mut Findings) {
         let servers = self.servers;
         let channel = |from: usize, to: usize| &self.channels[from * servers + to];
         let received = |from: usize| (channel(from, at).received.len(), channel(from, at).highest);
-        let place = Place {
+        let cut_point = Place {
             balance: self.balances[at].unwrap_or(0),
             sent: (0..servers).map(|to| channel(at, to).sent.len()).collect(),
             received: (0..servers).map(received).collect(),
             recorded: None,
         };
-        if balance != place.balance {
+        if balance != cut_point.balance {
             let statement = format!(
                 "{} records ${balance} in snapshot {number}, but its balance is ${}.",
                 name(at),
-                place.balance
+                cut_point.balance
             );
             found.push(found_at(Invariant::State, [at, at], number, statement));
         }
@@ -228,7 +235,7 @@ impl Invariants {
         });
         let places = &mut self.taken[of].places;
         if places[at].is_none() {
-            places[at] = Some(place);
+            places[at] = Some(cut_point);
             let is_whole = places.iter().all(Option::is_some);
             self.examined.add(Invariant::Consistent.index(), is_whole.into());
         }
@@ -238,15 +245,15 @@ impl Invariants {
         }
     }
 
-    /// What `to` received from `from` before the cut was sent before it (Chandy and Lamport
-    /// 1985, §2: no event after the recording at one process comes before it at another).
+    /// Checks that everything `to` received from `from` before the cut was also sent before the cut
+    /// (Chandy and Lamport 1985, §2).
     fn check_consistent(&self, of: usize, from: usize, to: usize, found: &mut Findings) {
         let taken = &self.taken[of];
         let (Some(sender), Some(receiver)) = (&taken.places[from], &taken.places[to]) else {
             return;
         };
         let sent = &self.channels[from * self.servers + to].sent;
-        let last = sender.sent[to].checked_sub(1).and_then(|place| sent.get(place));
+        let last = sender.sent[to].checked_sub(1).and_then(|index| sent.get(index));
         if receiver.received[from].1 > last.map_or(0, |(number, _)| *number) {
             let after = sent.iter_from(sender.sent[to]);
             let amount = after.map(|(_, amount)| *amount).next().unwrap_or(0);
@@ -260,7 +267,8 @@ impl Invariants {
         }
     }
 
-    /// The recorded channels hold what was sent before the cut and received after it.
+    /// Checks that each recorded channel holds exactly the transfers that were sent before the cut
+    /// and received after it.
     fn check_recorded(&self, at: usize, done: &Recording, found: &mut Findings) {
         let Some(taken) = self.taken.iter().find(|taken| taken.number == done.snapshot) else {
             return;
@@ -270,7 +278,8 @@ impl Invariants {
             let Some(sender) = &taken.places[from] else { continue };
             let channel = &self.channels[from * self.servers + at];
             let (count, highest) = own.received[from];
-            // The first so many, if it is those that were received: else each is looked for.
+            // Fast path: skip the received transfers if they are a prefix of those sent. Otherwise,
+            // look each one up.
             let is_first = count > 0
                 && channel.sent.get(count - 1).is_some_and(|(number, _)| *number == highest);
             let skipped = if is_first { count } else { 0 };
@@ -297,15 +306,16 @@ impl Invariants {
         }
     }
 
-    /// When all parts are there they hold all the money.
+    /// Checks that a complete snapshot adds up to the money in the bank.
     fn check_sum(&mut self, at: usize, done: &Recording, found: &mut Findings) {
         let Some(of) = self.taken.iter().position(|taken| taken.number == done.snapshot) else {
             return;
         };
-        if let Some(Some(place)) = self.taken[of].places.get_mut(at) {
-            place.recorded = Some(done.balance + done.on_the_way());
+        if let Some(Some(cut_point)) = self.taken[of].places.get_mut(at) {
+            cut_point.recorded = Some(done.balance + done.on_the_way());
         }
-        let parts = self.taken[of].places.iter().flatten().filter_map(|place| place.recorded);
+        let parts =
+            self.taken[of].places.iter().flatten().filter_map(|cut_point| cut_point.recorded);
         let parts: Vec<u64> = parts.collect();
         if parts.len() < self.servers {
             return;

@@ -30,7 +30,7 @@ impl Checkpoint {
     }
 }
 
-/// What a branch tells all others when it stops for a rollback.
+/// The list of checkpoints that a branch sends to all others when it stops for a rollback.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Offer {
     /// The number of this rollback.

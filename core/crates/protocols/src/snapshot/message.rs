@@ -1,39 +1,40 @@
-//! What the bank's branches and their clients send each other, and what is written to disk.
+//! The messages and disk records of the bank's branches and their clients.
 
 use crate::kit::*;
 
-/// A message; between branches with its number on its channel.
+/// A network message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// On a channel from branch to branch: its number there, and what it says.
+    /// A message between branches, with its sequence number on the channel.
     Channel(u64, Body),
-    /// A client asks.
+    /// A client's request.
     Request(RequestId, UnitRequest),
-    /// A branch answers.
+    /// The reply to a client's request.
     Reply(RequestId, ClientReply<Done>),
 }
 
-/// What branches say to each other.
+/// The content of a message between branches.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
-    /// Money.
+    /// A transfer of this amount.
     Transfer(u64),
-    /// The marker of the snapshot of this number.
+    /// A marker, with its snapshot's number.
     Marker(u64),
-    /// A part of a snapshot, complete, for whoever began it.
+    /// A branch's completed part of a snapshot, sent to the initiator.
     Report(Report),
-    /// Only without the rule `Markers`: at this time of the wall clock, µs, everybody records.
+    /// A snapshot's number and the wall clock time, in µs, at which every branch should record it.
+    /// Sent only when the rule `Markers` is off.
     Appointment(u64, u64),
 }
 
 /// A branch's part of a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Report {
-    /// Number of the snapshot.
+    /// The snapshot's number.
     pub snapshot: u64,
-    /// What was in the branch.
+    /// The branch's recorded balance.
     pub balance: u64,
-    /// What was on its way to it.
+    /// The total that was in flight to the branch.
     pub on_the_way: u64,
 }
 
@@ -80,6 +81,6 @@ impl Wire for Message {
     }
 }
 
-/// That the branch has been opened: whoever finds it has lost what it knew.
+/// A disk record written at start-up. A branch that finds one knows that it has lost its state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Opened;

@@ -1,9 +1,9 @@
-//! Chandy and Lamport, "Distributed Snapshots: Determining Global States of Distributed
-//! Systems", TOCS 3(1), 1985: a bank whose branches send each other money, and a snapshot of it
-//! taken while they go on. The two rules stand in `branch`, what must hold in `check`.
+//! Chandy and Lamport, "Distributed Snapshots: Determining Global States of Distributed Systems",
+//! TOCS 3(1), 1985. The branches of a bank send each other money, and a consistent snapshot is
+//! taken without stopping them. `branch` implements the algorithm, and `check` the invariants.
 //!
-//! Assumed, as in the paper: no process fails, no message is lost. Channels that keep the order
-//! the room makes itself, by numbers (`channel`).
+//! Like the paper, this assumes that no process fails and no message is lost. It also needs FIFO
+//! channels, which `channel` provides with sequence numbers.
 //!
 //! `recovery` goes beyond the paper: it saves snapshots as checkpoints, and rolls back to them.
 
@@ -43,9 +43,9 @@ pub struct Snapshot;
 pub enum Timer {
     /// A client's retry timeout.
     Retry,
-    /// A wrong branch does what it has put off.
+    /// Sends or handles the markers that a bug has delayed.
     PutOff,
-    /// A wrong branch records.
+    /// The agreed time to record has come. Used only when the rule `Markers` is off.
     Appointed,
 }
 

@@ -1,4 +1,4 @@
-//! What travels on the network: a [`Message`] with what rollbacks need to know about it.
+//! The network's message type: a [`Message`] plus the metadata that rollbacks need.
 
 use super::checkpoint::Offer;
 use super::message::{Kind, Message};

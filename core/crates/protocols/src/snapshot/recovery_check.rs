@@ -1,4 +1,5 @@
-//! What must hold of rollbacks: they restore all the money, and never undo a finished checkpoint.
+//! The rollback invariants: a rollback restores all the money, and never undoes a finished
+//! checkpoint.
 
 use super::Branch;
 use super::checkpoint::Checkpoint;
@@ -16,7 +17,7 @@ pub(super) struct Observed {
     finished: u64,
     /// Its balance on completing the latest rollback.
     pub recovered: Option<u64>,
-    /// Its checkpoints, for the picture, which shows them also while it is down.
+    /// Its checkpoints, so that the picture can show them even while it is down.
     pub checkpoints: Rc<Vec<Checkpoint>>,
     /// The checkpoint that it restored last, for the picture.
     pub restored: Option<u64>,

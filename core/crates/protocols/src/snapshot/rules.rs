@@ -8,7 +8,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// The marker goes along each channel before any further message does.
+        /// A process sends its marker on each channel before any further message.
         MarkerFirst = bug(
             "marker-late",
             "Send the marker first",
@@ -16,21 +16,21 @@ rules! {
              between is counted twice.",
             "Chandy and Lamport 1985, §3.2, the marker-sending rule",
         ),
-        /// What comes along a channel between the recording and the marker is the channel's state.
+        /// A channel's state is the messages that arrive between the recording and its marker.
         RecordChannels = bug(
             "forget-channels",
             "Record the channels",
             "Only the processes are recorded, so the snapshot misses money that is in flight.",
             "Chandy and Lamport 1985, §3.2, the marker-receiving rule",
         ),
-        /// Channels keep the order.
+        /// Channels are FIFO.
         InOrder = bug(
             "overtaking",
             "Use FIFO channels",
             "Transfers and markers can overtake each other, so money is missed or counted twice.",
             "Chandy and Lamport 1985, §2: channels deliver messages in the order sent",
         ),
-        /// Markers say when to record, not clocks.
+        /// Markers trigger the recording, rather than wall clocks.
         Markers = bug(
             "by-wall-clock",
             "Use markers",
@@ -38,7 +38,7 @@ rules! {
              makes the cut inconsistent.",
             "Chandy and Lamport 1985, §1: processes do not share clocks",
         ),
-        /// Whoever gets a marker first records before it takes anything else.
+        /// A process records on its first marker, before it handles any other message.
         RecordAtOnce = bug(
             "record-later",
             "Record at the first marker",

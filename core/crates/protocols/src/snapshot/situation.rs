@@ -1,4 +1,4 @@
-//! How things stand: how many snapshots are complete, and who is still recording.
+//! Summarises how many snapshots are complete, and which branches are still recording.
 
 use super::{Node, Snapshot};
 use crate::common::explain::situation::{are, nodes_that, nodes_where};

@@ -1,4 +1,5 @@
-//! Why a snapshot is not complete: whose markers have not come, and whose reports.
+//! Explains why a snapshot or rollback is not complete, by naming the missing markers or checkpoint
+//! lists.
 
 use super::message::{Body, Message};
 use super::{Node, Packet, Snapshot};
@@ -7,10 +8,10 @@ use crate::world::{Exchange, Reason, WhyNot, WorldView};
 use alloc::format;
 use alloc::vec::Vec;
 
-/// So many branches are asked about.
+/// The maximum number of branches to explain.
 const QUESTIONS_MAX: usize = 5;
 
-/// Of each branch that records: why its part of the oldest snapshot is not complete.
+/// For each branch that is recording, explains why its part of the oldest snapshot is incomplete.
 pub(super) fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
     let of = |me: NodeId| {
         let Some(Node::Branch(branch)) = view.process(me) else { return None };
@@ -31,7 +32,7 @@ pub(super) fn waits(view: &WorldView<Snapshot>) -> Vec<WhyNot> {
             view.list(silent.iter().copied())
         );
         let mut because = alloc::vec![Reason::new(sentence, "Chandy and Lamport 1985, §3.2")];
-        // Who has not recorded itself sends no marker before it has had one.
+        // A branch that has not recorded yet sends no marker until it receives one.
         let exchange = Exchange {
             asks: me,
             question: &|message| is_marker(message, snapshot),

@@ -3,7 +3,7 @@
 
 mod processes;
 
-use super::check::said;
+use super::check::describe;
 use super::declare::Event;
 use super::message::{Item, Kind, Message, Post};
 use super::{Broadcast, Delivered, Node, Order, Server};
@@ -46,7 +46,7 @@ fn delivered(one: &Delivered) -> Chip {
     Chip::settled(&*one.text).colour(message_colour(one.origin, &one.text))
 }
 
-/// A message with whatever decides its place in the order.
+/// A chip for a message, labelled with the timestamp, vector or number that orders it.
 fn stamped(order: Order, fill: Fill, origin: NodeId, number: u64, post: &Post) -> Chip {
     let text = match order {
         Order::Total => format!("{} t={}", post.text, post.time),
@@ -96,7 +96,7 @@ pub(super) fn observe(
                 let Some(one) = one else { continue };
                 let is_wrong = view.violations().iter().any(|it| {
                     (it.time_us, it.nodes.first()) == (event.time_us, Some(&id))
-                        && view.evidence(it).values.contains(&said(one))
+                        && view.evidence(it).values.contains(&describe(one))
                 });
                 if is_wrong {
                     history.sample(WRONG, id, event.a.into());

@@ -25,7 +25,7 @@ fn latest<'a>(view: &'a View, id: NodeId, count: usize) -> Vec<(i64, &'a Deliver
     (skipped as i64 + 1..).zip(group.delivered.iter_from(skipped)).collect()
 }
 
-/// What a process compares with a message to decide whether it is next.
+/// The local vector or timestamps that decide whether a message can be delivered.
 fn knowledge(view: &View, Server { group, .. }: &Server) -> String {
     let entries = |entry: &dyn Fn(NodeId) -> u64| {
         view.servers().map(|of| entry(of).to_string()).collect::<Vec<_>>().join(", ")
@@ -53,9 +53,9 @@ pub fn part(view: &View, past: &Past, id: NodeId) -> Part {
     let wrong = past.samples(WRONG, id);
     let done = latest(view, id, DELIVERED_MAX).into_iter();
     let done =
-        done.map(|(place, one)| delivered(one).wrong_if(wrong.iter().any(|it| it.1 == place)));
+        done.map(|(ordinal, one)| delivered(one).wrong_if(wrong.iter().any(|it| it.1 == ordinal)));
     let held: Vec<Chip> = held.collect();
-    // Under the weaker orders the queue is rarely used, and a phone needs its room for the lanes.
+    // The weaker orders rarely use the queue, so omit it to leave space for the lanes on a phone.
     let has_queue = matches!(order, Order::Causal | Order::Total)
         || !held.is_empty()
         || view.servers().take(BOXES_MAX).any(|id| !past.spans(HOLDING, id).is_empty());
@@ -87,19 +87,19 @@ fn position(list: &[(i64, &Delivered)], one: &Delivered) -> Option<usize> {
     list.iter().position(|(_, it)| (it.origin, &it.text) == (one.origin, &one.text))
 }
 
-/// A delivery that came before that of a message which its sender had already seen.
+/// A note on a message that was delivered before one of its causes.
 fn overtaking(view: &View, past: &Past, id: NodeId) -> Option<Note> {
     let own = latest(view, id, COMPARED_MAX);
-    let is_whole = own.first().is_some_and(|(place, _)| *place == 1);
+    let is_whole = own.first().is_some_and(|(ordinal, _)| *ordinal == 1);
     let shown = own.iter().enumerate().rev().take(DELIVERED_MAX);
-    shown.filter(|_| view.config().order != Order::Total).find_map(|(at, &(place, effect))| {
+    shown.filter(|_| view.config().order != Order::Total).find_map(|(at, &(ordinal, effect))| {
         let seen = latest(view, effect.origin, COMPARED_MAX);
         let is_late = |it: &&(i64, &Delivered)| position(&own, it.1).map_or(is_whole, |it| it > at);
         let (_, cause) = seen[..position(&seen, effect)?].iter().rfind(is_late)?;
         let title = format!("“{}” overtakes “{}”", effect.text, cause.text);
         let verb = if cause.origin == effect.origin { "sent" } else { "seen" };
         let text = format!("{} had {verb} “{}” first.", view.name(effect.origin), cause.text);
-        let is_wrong = past.samples(WRONG, id).iter().any(|it| it.1 == place);
+        let is_wrong = past.samples(WRONG, id).iter().any(|it| it.1 == ordinal);
         Some(Note::new(name(view, "process", id), title, text).wrong_if(is_wrong))
     })
 }
@@ -108,9 +108,9 @@ fn overtaking(view: &View, past: &Past, id: NodeId) -> Option<Note> {
 fn disagreement(view: &View, a: NodeId, b: NodeId) -> Option<Note> {
     let is_total = view.config().order == Order::Total;
     let (these, those) = (latest(view, a, DELIVERED_MAX), latest(view, b, DELIVERED_MAX));
-    let (one, other) = these.iter().find_map(|&(place, one)| {
+    let (one, other) = these.iter().find_map(|&(ordinal, one)| {
         let (_, other) =
-            those.iter().find(|it| it.0 == place && position(&[**it], one).is_none())?;
+            those.iter().find(|it| it.0 == ordinal && position(&[**it], one).is_none())?;
         let are_swapped = position(&those, one).is_some() && position(&these, other).is_some();
         (is_total || are_swapped).then_some((one, *other))
     })?;
@@ -130,7 +130,7 @@ fn violation(view: &View, past: &Past, id: NodeId) -> Option<Note> {
     )
 }
 
-/// The one thing to point out about these processes.
+/// The most important note about these processes.
 pub fn note(view: &View, past: &Past, shown: &[NodeId]) -> Option<Note> {
     let ids = || shown.iter().copied();
     let mut pairs = ids().flat_map(|b| ids().filter(move |a| *a < b).map(move |a| (a, b)));

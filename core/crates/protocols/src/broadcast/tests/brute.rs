@@ -1,5 +1,5 @@
-//! The orders as they are defined, by brute force over the trace of small random runs: the
-//! checks must say the same, of correct runs and of wrong ones.
+//! Evaluates the definition of each order by brute force on the traces of small random runs. The
+//! checker must agree, both on correct runs and on buggy ones.
 
 use super::{play, violated};
 use crate::broadcast::declare::Event;
@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// A message: who broadcast it, and its number there.
+/// A message's sender and sequence number.
 type Message = (u16, u32);
 
 /// A broadcast (`true`) or a delivery at a node.
@@ -27,8 +27,9 @@ fn steps(run: &Run) -> Vec<Step> {
         .collect()
 }
 
-/// Of each message those whose broadcast happened before its own: along each node's steps and
-/// from a broadcast to its deliveries (Lamport 1978; Birman, Schiper and Stephenson 1991, §3).
+/// For each message, the messages whose broadcast happened before its own. The relation follows
+/// each node's steps, and each broadcast to its deliveries (Lamport 1978; Birman, Schiper and
+/// Stephenson 1991, §3).
 fn causes(steps: &[Step]) -> BTreeMap<Message, Vec<Message>> {
     let mut past: BTreeMap<u16, Vec<Message>> = BTreeMap::new();
     let mut causes: BTreeMap<Message, Vec<Message>> = BTreeMap::new();
@@ -55,15 +56,15 @@ fn deliveries(steps: &[Step]) -> BTreeMap<u16, Vec<Message>> {
     all
 }
 
-/// The orders that a run breaks, by definition.
+/// Whether the run violates FIFO, causal and total order, according to their definitions.
 fn broken(run: &Run) -> (bool, bool, bool) {
     let steps = steps(run);
     let (causes, deliveries) = (causes(&steps), deliveries(&steps));
     let (mut fifo, mut causal, mut total) = (false, false, false);
     for sequence in deliveries.values() {
-        for (place, message) in sequence.iter().enumerate() {
+        for (index, message) in sequence.iter().enumerate() {
             for cause in causes.get(message).into_iter().flatten() {
-                let late = !sequence[..place].contains(cause);
+                let late = !sequence[..index].contains(cause);
                 causal |= late;
                 fifo |= late && cause.0 == message.0;
             }
@@ -87,7 +88,7 @@ fn small(seed: u64, order: &str, bug: &str) -> String {
 }
 
 #[test]
-fn checks_say_what_the_definitions_say() {
+fn checks_agree_with_the_definitions() {
     let (mut right, mut wrong) = (0, [0; 3]);
     let kinds = [
         ("fifo", ""),
@@ -120,8 +121,8 @@ fn checks_say_what_the_definitions_say() {
     assert!(right >= 75 && wrong.iter().all(|&count| count > 5), "{right} {wrong:?}");
 }
 
-/// Without an order nothing is promised, and something is missed: FIFO order allows what causal
-/// order forbids, and causal order what total order forbids.
+/// Each order is strictly weaker than the next: unordered delivery can violate FIFO order, FIFO
+/// delivery can violate causal order, and causal delivery can violate total order.
 #[test]
 fn each_order_allows_what_the_next_forbids() {
     let broken_in =

@@ -1,4 +1,4 @@
-//! Broadcast as the orders define it: by brute force on small runs.
+//! Tests of the broadcast protocol.
 
 mod brute;
 mod picture;

@@ -1,4 +1,4 @@
-//! What the picture shows at telling instants.
+//! Tests of the picture at key moments.
 
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::*;

@@ -1,4 +1,4 @@
-//! What a group does, and what it cannot do with a process down.
+//! End-to-end tests of delivery, message cost and behaviour while a process is down.
 
 use super::play;
 use crate::process::NodeId;
@@ -13,9 +13,10 @@ use happens_before::run::Run;
 
 const ORDERS: [&str; 4] = ["none", "fifo", "causal", "total"];
 
-/// Lost, doubled, overtaken, a power cut: at rest everybody has everything.
+/// Despite loss, duplication, reordering and crashes, every process eventually delivers every
+/// message.
 #[test]
-fn at_rest_everybody_has_delivered_everything() {
+fn every_process_eventually_delivers_every_message() {
     for order in ORDERS {
         for seed in random_seeds(0..10) {
             let run = play(&format!(
@@ -34,9 +35,9 @@ fn at_rest_everybody_has_delivered_everything() {
     }
 }
 
-/// With a process down FIFO and causal order go on; total order waits for its stamp.
+/// FIFO and causal delivery continue while a process is down. Total order waits for its timestamp.
 #[test]
-fn total_order_waits_for_who_is_down_and_the_others_do_not() {
+fn only_total_order_blocks_while_a_process_is_down() {
     for (order, expected) in [("none", "3"), ("fifo", "3"), ("causal", "3"), ("total", "0")] {
         let text = format!(
             "protocol broadcast\nnodes 3\nset order {order}\nat 100ms crash n3\n\
@@ -56,10 +57,10 @@ fn total_order_waits_for_who_is_down_and_the_others_do_not() {
     }
 }
 
-/// A broadcast to N-1 others with an acknowledgement from each; total order adds everybody's
-/// stamp to everybody, acknowledged as well.
+/// A broadcast costs N-1 messages and their acknowledgements. In total order, each receiver also
+/// sends a timestamp to every other process, and those are acknowledged too.
 #[test]
-fn what_a_broadcast_costs() {
+fn a_broadcast_sends_the_expected_number_of_messages() {
     for nodes in [3u64, 5] {
         let others = nodes - 1;
         for (order, messages) in
@@ -75,7 +76,7 @@ fn what_a_broadcast_costs() {
 }
 
 #[test]
-fn a_client_that_asks_again_is_heard_once() {
+fn a_retried_request_is_broadcast_once() {
     for order in ORDERS {
         let run = play(&format!(
             "protocol broadcast\nnodes 3\nset order {order}\nset client-timeout 20ms\n\

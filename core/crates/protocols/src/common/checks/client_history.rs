@@ -1,5 +1,5 @@
-//! All reads and writes of a run's clients, judged for causal convergence and for sequential
-//! consistency as they happen. Nothing is forgotten, and a step usually costs the same in a long run.
+//! Checks the clients' reads and writes for causal convergence and sequential consistency as they
+//! happen. The whole history is kept, but the cost of a step usually does not grow with its length.
 //!
 //! The checkers in `check::causal` decide the same for a finished history, and the tests compare
 //! with them. Calling them after each read would take quadratic time.
@@ -22,12 +22,12 @@ pub(crate) fn quoted(text: &str) -> String {
     shorten(text, 24)
 }
 
-/// The same for the result of a read.
+/// Quotes the result of a read.
 pub(crate) fn result(value: Option<&Text>) -> String {
     quoted(value.map_or("nothing", |value| value))
 }
 
-/// A write's place in the protocol's own order, such as its term and index. It only makes the
+/// A write's position in the protocol's own order, such as its term and index. It only makes the
 /// checks faster: a wrong rank cannot change a verdict.
 pub(crate) type Rank = (u64, u64);
 
@@ -47,14 +47,14 @@ pub(crate) struct Checks {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Access {
-    /// Gives a key its first value, nothing, before all other operations.
+    /// Initialises a key to "no value", before all other operations.
     Initial,
     Write(Rank),
-    /// With the place of the write that it returned.
+    /// A read, with the index of the write that it returned.
     Read(usize),
 }
 
-/// An operation. It refers only to operations at earlier places.
+/// An operation. It refers only to operations with lower indexes.
 #[derive(Clone, Debug)]
 struct Op {
     client: NodeId,
@@ -73,7 +73,7 @@ struct Begun {
     key: Text,
     value: Text,
     previous: Option<usize>,
-    /// Its place among the operations, once it has been acknowledged or read.
+    /// Its index among the operations, once it has been acknowledged or read.
     place: Option<usize>,
 }
 
@@ -84,12 +84,13 @@ struct Session {
     writes: Chunked<Begun>,
 }
 
-/// A write counts from when it is acknowledged or read. So one that its client gave up follows that
-/// client's earlier operations, but may take effect at any later time or never.
+/// The history of all clients. A write is added once it is acknowledged or read. So a write that
+/// timed out is ordered after its client's earlier operations, but may take effect at any later
+/// time, or never.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientHistory {
     ops: Chunked<Op>,
-    /// By key number: the place of the key's initial write.
+    /// The index of each key's initial write, by key number.
     initial: Vec<usize>,
     key_numbers: LiteMap<Text, usize>,
     /// By node.
@@ -178,7 +179,7 @@ impl ClientHistory {
         }
     }
 
-    /// Makes up for a postponed search, with a larger budget.
+    /// Runs any postponed search with a larger budget, and gives the final verdict.
     pub fn final_sequential_judgement(
         &self,
         checks: Checks,
@@ -200,9 +201,9 @@ impl ClientHistory {
         }
     }
 
-    /// About how many bytes it owns on the heap that a `later` state does not share.
+    /// The approximate heap size in bytes, excluding what is shared with `later`.
     pub fn weight(&self, later: Option<&Self>) -> usize {
-        // What the two checks and the sessions keep for an operation is in chunks of the same size.
+        // An estimate that also covers the checks' and the sessions' data for each operation.
         const BYTES_PER_OPERATION: usize = 300;
         self.ops.weight(later.map(|later| &later.ops), |_| BYTES_PER_OPERATION)
     }
@@ -230,7 +231,8 @@ impl ClientHistory {
         number
     }
 
-    /// Adds a write to the operations, unless it is there. There is none if no client began it.
+    /// Returns a write's index, adding it to the operations if necessary. Returns `None` if no
+    /// client began it.
     fn place_of_write(&mut self, id: RequestId, rank: Rank) -> Option<usize> {
         let writes = &self.sessions.get(id.client.index())?.writes;
         let position = writes.partition_point(|write| write.number < id.number);
@@ -278,7 +280,7 @@ impl ClientHistory {
         None
     }
 
-    /// What violates causal convergence violates sequential consistency too.
+    /// Marks both models as violated, since sequential consistency implies causal convergence.
     fn refute(&mut self, anomaly: Anomaly) -> Option<Anomaly> {
         let [is_news, _] = self.open_models();
         (self.causal, self.sequential) = (Verdict::Violated, Verdict::Violated);

@@ -1,8 +1,9 @@
-//! What a checker makes of a disk at each restart, without reading the whole disk each time.
+//! Folds a disk's records into a state incrementally, so a checker need not reread the whole disk
+//! at each restart.
 
 use crate::kit::*;
 
-/// A state that follows from a disk's first records.
+/// The state after applying a prefix of a disk's records.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Folded<S> {
     records: usize,
@@ -10,8 +11,8 @@ pub(crate) struct Folded<S> {
 }
 
 impl<S: Default> Folded<S> {
-    /// Applies the records that are new. Call it whenever the node has stopped, so that it notices
-    /// each loss of records before others take their place.
+    /// Applies the new records. Call it whenever the node stops, so that it notices lost records
+    /// before new ones replace them.
     pub fn follow<R: Clone>(&mut self, records: &Chunked<R>, apply: impl Fn(&mut S, &R)) -> &S {
         if records.len() < self.records {
             *self = Folded::default();

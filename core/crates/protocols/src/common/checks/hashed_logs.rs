@@ -47,7 +47,7 @@ impl HashedLog {
         self.disk.follow(records, change);
     }
 
-    /// Moves out what outlasts the server's process: the log on disk.
+    /// Moves out the part that survives a crash: the log on disk.
     pub fn take_disk(&mut self) -> HashedLog {
         HashedLog { disk: core::mem::take(&mut self.disk), ..HashedLog::default() }
     }
@@ -75,7 +75,7 @@ impl HashedLog {
     }
 }
 
-/// Who led each epoch and who first had each entry, over the whole run.
+/// The leader of each epoch and the first holder of each entry, over the whole run.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct EpochHistory {
     /// Each epoch and its leader, in the order in which they took over.

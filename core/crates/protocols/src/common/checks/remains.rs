@@ -4,8 +4,8 @@ use super::survival::{confirm_loss, kept_nowhere};
 use crate::kit::*;
 use alloc::format;
 
-/// For a protocol none of whose checks is about stored data. They judge events as these happen, so
-/// no loss can hide a violation from them.
+/// For a protocol that has no checks about stored data. Its checks judge events as they happen, so
+/// data loss cannot hide a violation from them.
 pub(crate) fn nothing_at_stake<P: Protocol>(_: &WorldView<P>, _: u8) -> Remains {
     Remains::Intact
 }
@@ -36,9 +36,9 @@ fn of_conclusion(conclusion: Result<Judgement, Finding>) -> Remains {
     }
 }
 
-/// Data that no server has any more violates `check`. If another check's search has found the loss,
-/// `check` is only about disks, and is violated only if some disk has really been erased. Otherwise the
-/// protocol has overwritten the data.
+/// Reports data that no server has any more as a violation of `check`. If the loss was found for a
+/// different check, then `check` concerns only disks, and fails only if a disk really was erased.
+/// Otherwise the protocol itself overwrote the data.
 pub(crate) fn lost<P: Protocol>(view: &WorldView<P>, check: u8, loss: Option<Finding>) -> Remains {
     let Some(mut loss) = loss else { return Remains::Intact };
     if loss.check != check {
@@ -51,7 +51,7 @@ pub(crate) fn lost<P: Protocol>(view: &WorldView<P>, check: u8, loss: Option<Fin
     of_conclusion(confirm_loss(view, loss))
 }
 
-/// Doubts the data while a disk is damaged, or a node that has lost records is down.
+/// Returns `InDoubt` while a disk is damaged, or while a node that has lost records is down.
 pub(crate) fn unrecovered<P: Protocol>(view: &WorldView<P>) -> Remains {
     let doubt = |id: NodeId| {
         if view.is_damaged(id) {
@@ -64,7 +64,8 @@ pub(crate) fn unrecovered<P: Protocol>(view: &WorldView<P>) -> Remains {
     view.servers().chain(view.services()).find_map(doubt).map_or(Remains::Intact, Remains::InDoubt)
 }
 
-/// Doubts data that is on fewer intact disks than it needs. `what` names it, as in "entry 3".
+/// Returns `InDoubt` if data is on fewer intact disks than it needs. `what` names the data, as in
+/// "entry 3".
 pub(crate) fn on_disks(copies: usize, needed: usize, what: impl FnOnce() -> String) -> Remains {
     match copies {
         _ if copies >= needed => Remains::Intact,
@@ -74,7 +75,8 @@ pub(crate) fn on_disks(copies: usize, needed: usize, what: impl FnOnce() -> Stri
     }
 }
 
-/// Doubts data that one of these nodes lacks since it has lost records, or has on a damaged disk.
+/// Returns `InDoubt` if one of these nodes has lost the data and not caught up, or has it on a
+/// damaged disk.
 pub(crate) fn caught_up<P: Protocol>(
     view: &WorldView<P>,
     mut nodes: impl Iterator<Item = NodeId>,
@@ -94,8 +96,8 @@ fn damage<P: Protocol>(view: &WorldView<P>, id: NodeId) -> String {
     format!("{}'s disk has a damaged record", view.name(id))
 }
 
-/// For a picture of a node that is down and has lost records: what it would start from now, which is no
-/// longer what it last showed.
+/// The state that a node would recover now, if it is down and has lost records. Pictures show this
+/// instead of its last state, which is out of date.
 pub(crate) fn after_loss<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Option<P::Process> {
     (view.process(id).is_none() && view.has_lost_records(id)).then(|| view.recovered(id))?
 }

@@ -42,7 +42,7 @@ pub(crate) fn only_in_transit() -> Judgement {
     Judgement::TooEarly("a write is on no server, but a message may still carry it".into())
 }
 
-/// Says that a check has looked at each of its cases only once, at this moment.
+/// Adds to a passing judgement that each case was checked only once, at `moment`.
 pub(crate) fn only_when(judgement: Judgement, moment: &str) -> Judgement {
     match judgement {
         Judgement::Holds(cases) => Judgement::Holds(format!("{cases}, at the moment of {moment}")),
@@ -50,14 +50,15 @@ pub(crate) fn only_when(judgement: Judgement, moment: &str) -> Judgement {
     }
 }
 
-/// The first index, from 1, of a log of this length that has not survived. Whoever has an entry
-/// must have all earlier ones.
+/// The first lost index, from 1, in a log of this length. Assumes that a server with an entry also
+/// has all earlier entries.
 pub(crate) fn first_lost(length: usize, survives: impl Fn(usize) -> bool) -> Option<u64> {
     let lost = (0..length).rev().take_while(|place| !survives(*place)).last()?;
     Some(lost as u64 + 1)
 }
 
-/// The cause of such a loss, in place of a protocol's account of a failover that never happened.
+/// The explanation for a write that no server has. Use it instead of the protocol's usual
+/// explanation, which assumes a failover.
 pub(crate) fn kept_nowhere() -> Cause {
     rule_only("A write survives only as long as some server keeps it in memory or on disk.")
 }

@@ -3,7 +3,7 @@
 use crate::kit::*;
 use alloc::{format, vec};
 
-/// A node's ID, and the node that it takes for the leader.
+/// A node's ID, and the node that it believes to be the leader.
 #[derive(Clone, Copy)]
 pub(crate) struct Belief {
     pub id: u64,
@@ -13,9 +13,9 @@ pub(crate) struct Belief {
 /// How long a correct protocol may take in a synchronous system.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Limits {
-    /// For an old leader to learn that it has been replaced.
+    /// The time for an old leader to learn that it has been replaced.
     pub handover_us: u64,
-    /// For all nodes to know the leader, after the last crash or restart.
+    /// The time for all nodes to learn the leader, after the last crash or restart.
     pub settle_us: u64,
 }
 
@@ -34,7 +34,7 @@ pub(crate) struct Referee {
     members: Vec<Option<Member>>,
     /// Since when some node has not known the rightful leader. A crash or restart resets it.
     unsettled_since_us: Option<u64>,
-    /// The longest that any node's settings allow.
+    /// The largest limits that any node's settings require.
     limits: Limits,
     /// How often a node has become the leader, and how often it won an election to do so.
     leaders: u64,
@@ -87,7 +87,7 @@ impl Referee {
         found.extend(self.uninformed(kernel));
     }
 
-    /// What one of the three [`CHECKS`](super::CHECKS) has judged.
+    /// The verdict so far for one of the three [`CHECKS`](super::CHECKS).
     pub fn judgement(&self, check: u8, kernel: &Kernel) -> Judgement {
         match check {
             0 => {

@@ -39,7 +39,7 @@ pub(crate) fn have(count: u64, noun: &str) -> String {
     format!("{} {}", number_of(count, noun), if count == 1 { "has" } else { "have" })
 }
 
-/// A number whose noun has just been said, with its verb: "none have", "1 has" or "3 have".
+/// A count and its verb, for when the noun was just mentioned: "none have", "1 has" or "3 have".
 pub(crate) fn others(count: u64, [one, many]: [&str; 2]) -> String {
     let number = if count == 0 { "none".into() } else { thousands(count) };
     format!("{number} {}", if count == 1 { one } else { many })
@@ -60,7 +60,7 @@ pub(crate) fn share(part: usize, all: usize, noun: &str, [one, many]: [&str; 2])
     }
 }
 
-/// Some nodes with the singular or the plural form of a predicate, unless there are none.
+/// Lists the nodes, followed by the singular or plural predicate. `None` if there are no nodes.
 pub(crate) fn nodes_that(kernel: &Kernel, nodes: &[NodeId], forms: [&str; 2]) -> Option<String> {
     let names = || listed(nodes.iter().map(|id| kernel.name_of(*id)).collect::<Vec<_>>());
     match nodes.len() {
@@ -130,7 +130,7 @@ pub(crate) fn no_majority(kernel: &Kernel, noun: &str) -> Option<String> {
     no_quorum(kernel, &mut servers(kernel), majority(kernel.servers).into(), noun)
 }
 
-/// The servers that take themselves for the leader, each with its epoch.
+/// The servers that believe they are the leader, each with its epoch.
 pub(crate) fn leaders<P: Protocol>(view: &WorldView<P>) -> Vec<(NodeId, u64)> {
     let leading = |id| {
         let status = view.process(id)?.status();
@@ -140,7 +140,7 @@ pub(crate) fn leaders<P: Protocol>(view: &WorldView<P>) -> Vec<(NodeId, u64)> {
     view.servers().filter_map(leading).collect()
 }
 
-/// A replicated log: who leads it, how far it has come, and why it can go no further. `title` is
+/// Summarises a replicated log: its leader, its progress, and why it is stuck, if it is. `title` is
 /// the protocol's word for a leader, and `epoch` its word for an epoch.
 pub(crate) fn replicated_log(
     kernel: &Kernel,
@@ -176,7 +176,7 @@ pub(crate) fn replicated_log(
     situation.stuck("nothing new can be committed", obstacle)
 }
 
-/// An election, from whom each node that is up takes for the leader.
+/// Summarises an election, given the leader that each running node believes in.
 pub(crate) fn election(kernel: &Kernel, beliefs: &[(NodeId, Option<NodeId>)]) -> Situation {
     let those = |matches: &dyn Fn(NodeId, Option<NodeId>) -> bool| -> Vec<NodeId> {
         beliefs.iter().filter(|it| matches(it.0, it.1)).map(|it| it.0).collect()
@@ -239,7 +239,7 @@ pub(crate) fn service<P: Protocol>(view: &WorldView<P>) -> Situation {
 }
 
 fn traffic(meter: &Meter, now_us: u64, operations: &Chunked<Operation>) -> Situation {
-    /// With fewer requests in a second, the totals say more.
+    /// Below this many requests per second, report the totals instead of the recent rates.
     const RECENT_MIN: u64 = 10;
     let [load, good, bad] =
         [Measure::Load, Measure::Goodput, Measure::Errors].map(|it| meter.total(it));

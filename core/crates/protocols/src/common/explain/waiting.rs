@@ -1,5 +1,5 @@
-//! Why a stock client has no answer, as far as it lies with the client and its links: shared by
-//! the protocols that say why not. What the servers do with the operation they say themselves.
+//! Shared "Why not?" answers for a stock client that has no reply. They cover the client and its
+//! links; each protocol adds what its servers are doing with the operation.
 
 use crate::kit::client::{Client, Served};
 use crate::process::{NodeId, RequestId};
@@ -8,12 +8,13 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// No server speaks with as many as it needs: the largest group, and what keeps the others out.
-/// `what` says what is needed: "A leader needs promises of 3 servers".
+/// Explains that no server can reach a quorum, by naming the largest connected group and why the
+/// others are unreachable. `what` states the requirement, as in "A leader needs promises of 3
+/// servers".
 pub fn too_few<P: Protocol>(view: &WorldView<P>, what: &str, source: &'static str) -> Vec<Reason> {
     let group = |id: NodeId| view.servers().filter(move |&other| view.reaches(id, other));
     let runs = view.servers().filter(|&id| view.is_running(id));
-    // Of groups of one size that of the first server.
+    // Among groups of equal size, prefer that of the lowest-numbered server.
     let Some(id) = runs.max_by_key(|&id| (group(id).count(), core::cmp::Reverse(id))) else {
         return alloc::vec![Reason::new("No server is running.".into(), "")];
     };
@@ -26,7 +27,7 @@ pub fn too_few<P: Protocol>(view: &WorldView<P>, what: &str, source: &'static st
     because
 }
 
-/// Nobody has begun to lead: whose timer runs out next.
+/// Explains that no server has tried to become leader yet, and names the next to time out.
 pub fn timers<P: Protocol>(
     view: &WorldView<P>,
     servers: impl Iterator<Item = NodeId>,
@@ -46,7 +47,7 @@ pub fn timers<P: Protocol>(
     alloc::vec![Reason::new(sentence, source)]
 }
 
-/// It is done, and the client has not heard of it.
+/// Explains that the operation is complete, but its reply has not reached the client.
 pub fn answer_is_lost<P: Protocol<Process: Served>>(
     view: &WorldView<P>,
     client: &Client<P::Process>,
@@ -69,7 +70,7 @@ pub fn answer_is_lost<P: Protocol<Process: Served>>(
     alloc::vec![Reason::new(sentence, "")]
 }
 
-/// "c1 asks n2 again in 40 ms"
+/// Describes the client's next retry, as in "c1 will retry with n2 in 40 ms".
 fn again<P: Protocol<Process: Served>>(
     view: &WorldView<P>,
     client: &Client<P::Process>,
@@ -81,22 +82,22 @@ fn again<P: Protocol<Process: Served>>(
     format!("{} will retry with {whom} {due}", view.name(id.client))
 }
 
-/// A client asks, and the server that could do it has not heard of it.
+/// A client's request that has not reached the server that could execute it.
 pub struct Asking {
     /// The operation.
     pub id: RequestId,
-    /// Who could do it.
+    /// The server that could execute it.
     pub leads: NodeId,
-    /// The kind of message that asks.
+    /// The message kind of a request.
     pub ask: u8,
-    /// The kind that answers.
+    /// The message kind of a reply.
     pub reply: u8,
-    /// The kind that refers it to another server.
+    /// The message kind of a redirect to another server.
     pub elsewhere: Option<u8>,
 }
 
 impl Asking {
-    /// Whom it asks, and why that is of no use.
+    /// Explains which server the client is trying, and why it has no reply yet.
     pub fn why<P: Protocol<Process: Served>>(
         &self,
         view: &WorldView<P>,
@@ -135,24 +136,24 @@ impl Asking {
     }
 }
 
-/// Somebody asks others and needs the answers of some of them.
+/// A node that has sent a request to several others, and is waiting for a quorum of replies.
 pub struct Asked<'a> {
-    /// "c1 asks the replicas what they have": what is asked.
+    /// The start of the explanation, such as "c1 has sent its read to the replicas".
     pub what: &'a str,
-    /// How many answers count.
+    /// How many usable replies have arrived.
     pub have: usize,
     /// How many are needed.
     pub need: usize,
-    /// Who has not answered.
+    /// The nodes that have not replied.
     pub silent: &'a [NodeId],
-    /// The section of the rule.
+    /// The citation for the quorum rule.
     pub source: &'static str,
 }
 
 impl Asked<'_> {
-    /// How many answers are missing, whether they can come at all, and why each has not.
-    /// `sure` more do not hang on those that are silent: they come from the asking node itself, came
-    /// and said no, or can come from others in their place.
+    /// Explains how many replies are missing, whether a quorum is still possible, and why each
+    /// silent node has not replied. `sure` counts further replies that do not depend on the silent
+    /// nodes: the node's own, refusals that have arrived, and replies from substitutes.
     pub fn why<P: Protocol>(
         &self,
         view: &WorldView<P>,

@@ -32,7 +32,8 @@ impl PriorEvents<'_> {
             .then(|| crate::language::listed(nodes.iter().map(|node| self.name(*node))))
     }
 
-    /// One sentence for each node and kind of fault that can upset a lock, at its latest occurrence.
+    /// One sentence for each node and kind of fault that can affect a lock, at its latest
+    /// occurrence.
     fn faults(&self, events: &[TraceEvent], is_relevant: impl Fn(&TraceEvent) -> bool) -> String {
         let mut latest: Vec<(&TraceEvent, &str)> = Vec::new();
         for event in events.iter().filter(|event| is_relevant(event)) {

@@ -1,4 +1,4 @@
-//! Files and names, as the clients of a lock service believe that they see them.
+//! The sequential specification of the files and names that a lock service's clients use.
 
 use crate::kit::{Argument, Operation, operation, operations};
 use crate::language::OperationCall;
@@ -9,20 +9,20 @@ use alloc::vec::Vec;
 use core::fmt::{self, Display};
 use litemap::LiteMap;
 
-/// So many of a file's last edits are shown.
+/// How many of a file's latest edits are shown.
 const SHOWN: usize = 4;
 
-/// A file: what its edits have come to.
+/// A file's contents, summarised as an edit count and the latest edits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct File {
     /// How many edits it has.
     pub edits: u64,
-    /// The last ones.
+    /// The latest edits, separated by spaces.
     pub tail: Text,
 }
 
 impl File {
-    /// Read, changed, to be written back: one edit more.
+    /// A copy of the file with one more edit appended.
     #[must_use]
     pub fn edited(&self, value: &str) -> File {
         let mut words: Vec<&str> = self.tail.split(' ').filter(|word| !word.is_empty()).collect();
@@ -40,16 +40,16 @@ impl Display for File {
     }
 }
 
-/// What clients ask for.
+/// A client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Reads a file, adds an edit, writes it back: under its lock.
+    /// Reads a file, appends an edit and writes it back, all under the file's lock.
     Edit(Text, Text),
-    /// The same with two files, under both locks, taken in this order.
+    /// Edits two files while holding both locks, which are acquired in this order.
     Both(Text, Text, Text),
     /// Reads a file.
     Read(Text),
-    /// Registers a name for somebody, if nobody has it.
+    /// Registers a name for an owner, unless it is already taken.
     Claim(Text, Text),
 }
 
@@ -69,7 +69,7 @@ operations! {
 pub const OPERATIONS: &[Operation] = Op::TABLE;
 
 impl Command {
-    /// One of `OPERATIONS`; `fresh` stands for a value left out.
+    /// Parses one of `OPERATIONS`. `fresh` is used if the value is omitted.
     pub fn parse(call: &OperationCall, fresh: u64) -> Option<Command> {
         let argument =
             |place: usize| call.arguments.get(place).map(|text| -> Text { text.as_str().into() });
@@ -93,7 +93,7 @@ impl Command {
         }
     }
 
-    /// What it adds to a file.
+    /// The value that it writes.
     pub fn value(&self) -> &str {
         match self {
             Command::Edit(_, value) | Command::Both(_, _, value) | Command::Claim(_, value) => {
@@ -115,12 +115,12 @@ impl Display for Command {
     }
 }
 
-/// What they are told.
+/// The response to a client operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// The files as they are now.
+    /// The current contents of the files.
     Files(Vec<File>),
-    /// Whether the name is the claimer's.
+    /// Whether the name now belongs to the claimant.
     Claimed(bool),
 }
 
@@ -137,7 +137,7 @@ impl Display for Answer {
     }
 }
 
-/// One copy of everything.
+/// A single copy of all files and names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Files {
     files: LiteMap<Text, File>,
@@ -181,7 +181,7 @@ impl Machine for Files {
         matches!(command, Command::Read(_))
     }
 
-    /// Files that are edited together are one part; each name is one of its own.
+    /// All files form one partition, since they can be edited together. Each name is independent.
     fn part<'a>(&self, command: &'a Command) -> &'a str {
         match command {
             Command::Claim(name, _) => name,

@@ -1,7 +1,7 @@
-//! A store of files beside a lock service: what clients do with a lock once they have it (DDIA,
-//! chapter 8: "a client first needs to read the file, make some changes, and write it back").
-//! The lock service and Redlock share its state machine, its rules and its checks. It sends no
-//! messages itself; the protocol does.
+//! A file store protected by a lock service. A client that holds a lock reads a file and writes it
+//! back (DDIA, chapter 8: "a client first needs to read the file, make some changes, and write it
+//! back"). The lock service and Redlock share the store's state machine, rules and checks. The
+//! store sends no messages itself; the protocol does.
 
 mod explain;
 mod machine;

@@ -12,13 +12,13 @@ use happens_before_primitives::order::CompactSort;
 pub(crate) const BELIEF: &str = "belief";
 /// Whether two clients think that they hold the same lock, noted under the first server.
 const OVERLAP: (&str, NodeId) = ("overlap", NodeId(0));
-/// The picture is about so many of the latest operations.
+/// How many of the latest operations the picture covers.
 const OPERATIONS_MAX: usize = 100;
-/// So many locks and so many clients get a lane.
+/// The maximum numbers of locks and of clients that get a lane.
 pub(crate) const LOCK_LANES_MAX: usize = 3;
 pub(crate) const CLIENT_LANES_MAX: usize = 6;
 
-/// What the latest operations are about, in alphabetical order.
+/// The files and names that the latest operations use, in alphabetical order.
 #[derive(Default)]
 pub(crate) struct Subjects<'a> {
     pub files: Vec<&'a str>,
@@ -55,7 +55,7 @@ impl<'a> Subjects<'a> {
     }
 }
 
-/// Tracks belong to nodes, so a file's track goes by a hash of its name.
+/// Tracks are keyed by node ID, so a file's track uses a hash of its name.
 pub(crate) fn track_of(name: &str) -> NodeId {
     NodeId(name.bytes().fold(0, |hash: u16, byte| hash.wrapping_mul(257).wrapping_add(byte.into())))
 }
@@ -105,7 +105,7 @@ pub(crate) fn reply_label(told: &Told) -> Option<Chip> {
     }
 }
 
-/// What a client says between operations: the outcome of its latest one.
+/// The label of an idle client: the outcome of its latest operation.
 pub(crate) fn outcome<P: Protocol>(view: &WorldView<P>, id: NodeId) -> String {
     match operations::latest(view, id).next() {
         _ if view.process(id).is_none() => String::new(),
@@ -142,7 +142,7 @@ pub(crate) fn observe_overlap(history: &mut History, mut locks: Vec<Text>) {
     history.state(OVERLAP.0, OVERLAP.1, overlaps.then(|| Chip::plain("both think they hold it")));
 }
 
-/// Rings the interval in which a node violated a check, if `concerns` accepts the violation.
+/// Marks the interval in which a node violated a check, if `concerns` accepts the violation.
 pub(crate) fn accuse<P: Protocol>(
     view: &WorldView<P>,
     mut spans: Vec<Span>,

@@ -1,5 +1,5 @@
-//! The store: it keeps files, notes the highest token that it has seen of each, and applies
-//! each operation once. What it answers may leave when what it has written is on disk.
+//! The file store. It tracks the highest fencing token seen for each file, and applies each
+//! operation at most once. A reply may be sent only after the store's writes are on disk.
 
 use super::machine::File;
 use crate::fencing::{Store, Token};
@@ -10,104 +10,104 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
-/// Which of its rules are on.
+/// The safeguards that the store applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Guard {
     /// A token lower than the highest seen is refused (DDIA, chapter 8, "Fencing tokens").
     pub tokens: bool,
-    /// A file that has changed since it was read is not written: compare-and-set.
+    /// Compare-and-set: a write is refused if the file has changed since it was read.
     pub versions: bool,
-    /// Who reads in order to write shows its token, too.
+    /// The read of a read-modify-write is fenced too: its token is checked and recorded.
     pub reads: bool,
     /// The highest token survives a restart.
     pub keeps: bool,
-    /// The same token again is welcome.
+    /// A write whose token equals the highest seen is accepted.
     pub equal: bool,
-    /// Lower ones are refused, not higher ones.
+    /// Tokens are compared the right way round: lower ones are refused, not higher ones.
     pub forward: bool,
 }
 
 /// One file to be written.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    /// Which.
+    /// The file's name.
     pub file: Text,
-    /// The holder's token; none without a lock.
+    /// The writer's fencing token, or `Token::NONE` if it has no lock.
     pub token: Token,
-    /// How many edits it had when it was read.
+    /// The file's edit count when the writer read it.
     pub from: u64,
-    /// What it is to be.
+    /// The new contents.
     pub content: File,
 }
 
-/// What a client asks of the store. `attempt` tells its tries of one operation apart.
+/// A request to the store. `attempt` distinguishes the attempts of one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Ask {
-    /// To read files in order to write them.
+    /// Reads files as the first half of a read-modify-write.
     Fetch {
         /// The operation.
         id: RequestId,
-        /// Which try.
+        /// The attempt number.
         attempt: u64,
-        /// Files and the tokens for them.
+        /// The files to read, each with its fencing token.
         files: Rc<[(Text, Token)]>,
     },
-    /// To write files, all or none.
+    /// Writes files atomically.
     Write {
         /// The operation.
         id: RequestId,
-        /// Which try.
+        /// The attempt number.
         attempt: u64,
         /// The files.
         writes: Rc<[Write]>,
     },
-    /// To read a file.
+    /// Reads a file without a lock.
     Read {
         /// The operation.
         id: RequestId,
-        /// Which.
+        /// The file's name.
         file: Text,
     },
 }
 
-/// What the store answers.
+/// A reply from the store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Told {
-    /// The files as they are.
+    /// The current contents of the fetched files.
     Fetched {
         /// The operation.
         id: RequestId,
-        /// Which try.
+        /// The attempt number.
         attempt: u64,
-        /// In the order asked for.
+        /// The files, in the order requested.
         files: Rc<[File]>,
     },
-    /// Written, now or by an earlier try.
+    /// The write succeeded, in this attempt or an earlier one.
     Written {
         /// The operation.
         id: RequestId,
-        /// The files as they were then.
+        /// The files' contents just after the write.
         files: Rc<[File]>,
     },
-    /// Somebody with a higher token has been here.
+    /// The request was refused because its fencing token is stale.
     Refused {
         /// The operation.
         id: RequestId,
-        /// Which try.
+        /// The attempt number.
         attempt: u64,
-        /// The token that was shown.
+        /// The request's token.
         token: Token,
-        /// The highest seen.
+        /// The highest token that the store has seen for the file.
         seen: Token,
     },
     /// A file has changed since it was read.
     Conflict {
         /// The operation.
         id: RequestId,
-        /// Which try.
+        /// The attempt number.
         attempt: u64,
     },
-    /// A file, for who only reads.
+    /// The reply to a plain read.
     Content {
         /// The operation.
         id: RequestId,
@@ -116,25 +116,25 @@ pub enum Told {
     },
 }
 
-/// What the store has on disk.
+/// A record on the store's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// The highest token seen of a file.
+    /// The highest token seen for a file.
     Seen(Text, Token),
     /// An operation's writes.
     Written(RequestId, Rc<[Write]>),
 }
 
-/// What has become of a question.
+/// The result of handling a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
-    /// The answer.
+    /// The reply, if there is one.
     pub told: Option<Told>,
-    /// To be written first.
+    /// Records that must be on disk before the reply is sent.
     pub records: Vec<Record>,
-    /// The place at which an operation was applied.
+    /// For a write that was applied, its position in the store's order of writes.
     pub applied: Option<u64>,
-    /// The place behind which a read was answered.
+    /// For a read, the position of the latest write that it reflects.
     pub read: Option<u64>,
 }
 
@@ -145,19 +145,19 @@ pub struct Storage {
     /// Whether its node rejects a token without the lock service's signature.
     pub(crate) verifies_signatures: bool,
     files: LiteMap<Text, Store<File>>,
-    /// The last operation written for each client, and what came of it.
+    /// Each client's last write and its result, for deduplication.
     sessions: LiteMap<NodeId, (u64, Rc<[File]>)>,
-    /// Operations written so far.
+    /// How many operations have been applied.
     place: u64,
-    /// The last writes, for people.
+    /// The latest writes, for display.
     shown: Vec<(Token, Text)>,
 }
 
-/// So many writes are kept for people.
+/// How many writes are kept for display.
 const SHOWN: usize = 64;
 
 impl Storage {
-    /// From what is on disk.
+    /// Recovers the store from its disk records.
     pub fn boot<'a, P: Process>(
         guard: Guard,
         records: impl Iterator<Item = &'a Record>,
@@ -194,17 +194,17 @@ impl Storage {
         storage
     }
 
-    /// The highest token seen of a file.
+    /// The highest token seen for a file.
     pub fn highest(&self, file: &str) -> Token {
         self.files.get(file).map_or(Token::NONE, Store::highest)
     }
 
-    /// The highest token seen of any file.
+    /// The highest token seen for any file.
     pub fn highest_of_all(&self) -> Token {
         self.files.iter().map(|(_, store)| store.highest()).max().unwrap_or_default()
     }
 
-    /// A file as it is.
+    /// A file's current contents.
     pub fn file(&self, file: &str) -> File {
         self.files.get(file).map(|store| store.peek().clone()).unwrap_or_default()
     }
@@ -214,7 +214,7 @@ impl Storage {
         self.files.iter()
     }
 
-    /// "x = 1 2", the files in order, without those that nobody has written.
+    /// A summary of the files that have been written, such as "x = 1 2".
     pub fn short(&self) -> String {
         let words: Vec<String> = self
             .files
@@ -225,7 +225,7 @@ impl Storage {
         words.join(", ")
     }
 
-    /// The last writes: token and what was added.
+    /// The latest writes as a token and the resulting text, with the position of the first of them.
     pub fn shown(&self) -> (u64, &[(Token, Text)]) {
         (self.place + 1 - self.shown.len() as u64, &self.shown)
     }
@@ -244,7 +244,7 @@ impl Storage {
         if !self.guard.forward {
             return highest > Token::NONE && token > highest;
         }
-        // "Reject only token < highest": the same holder may come again.
+        // Reject only lower tokens, since one holder may write more than once.
         token < highest || (token == highest && !self.guard.equal && token > Token::NONE)
     }
 
@@ -272,7 +272,7 @@ impl Storage {
         files
     }
 
-    /// Says where an operation stands.
+    /// Reports an operation's position in the store's order to the simulator.
     pub fn place<P: Process>(id: RequestId, outcome: &Outcome, cx: &mut Context<P>) {
         if let Some(place) = outcome.applied {
             cx.applied(place, Some(id));
@@ -282,7 +282,7 @@ impl Storage {
         }
     }
 
-    /// Answers.
+    /// Handles a request.
     pub fn on_ask(&mut self, ask: &Ask) -> Outcome {
         match ask {
             Ask::Fetch { id, attempt, files } => self.on_fetch(*id, *attempt, files),
@@ -295,7 +295,8 @@ impl Storage {
         }
     }
 
-    /// An operation that has been written is not written again; an older one is nobody's any more.
+    /// Deduplicates requests: a retry of the client's last write gets the same reply, and an older
+    /// request gets none.
     fn known(&self, id: RequestId) -> Option<Outcome> {
         let (last, files) = self.sessions.get(&id.client)?;
         let told = Told::Written { id, files: files.clone() };
@@ -331,7 +332,7 @@ impl Storage {
         out
     }
 
-    /// Of a reader only what is lower is refused, also where a writer's equal token is.
+    /// A read is refused only for a lower token, even if `equal` is off.
     fn refuses_reader(&self, file: &str, token: Token) -> bool {
         self.guard.tokens && self.guard.forward && token < self.highest(file)
     }
@@ -356,7 +357,7 @@ impl Storage {
         }
     }
 
-    /// Its fields, for people.
+    /// The fields shown when the store is inspected.
     pub fn fields(&self) -> Vec<(String, String)> {
         let highest = ("token".to_string(), self.highest_of_all().to_string());
         let files =

@@ -1,5 +1,5 @@
-//! What must hold of a store: looks at what it writes and refuses, and remembers by itself what
-//! the store ought to remember.
+//! The store's invariants. The checker watches what the store writes and refuses, and keeps its own
+//! record of each file's highest token and edit count.
 
 use super::store::{Record, Storage, Told, Write};
 use crate::chunks::Chunked;
@@ -9,36 +9,36 @@ use alloc::format;
 use alloc::string::String;
 use litemap::LiteMap;
 
-/// What is wrong.
+/// A violation, with its description.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Found {
-    /// A write from an older holder than one that has been here.
+    /// The store accepted a write with a lower token than one it had already seen.
     Older(String),
-    /// A write of a file that was not as the writer had read it.
+    /// A lost update: the file had changed since the writer read it.
     Lost(String),
-    /// The highest token went back.
+    /// The store's highest token decreased.
     Back(String),
-    /// The newest holder was refused.
+    /// The store refused the holder of the highest token.
     Newest(String),
 }
 
-/// What is known of a file.
+/// The checker's record of one file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Known {
-    /// The highest token that wrote or read it in order to write.
+    /// The highest token of any write or fenced read.
     highest: Token,
-    /// Its edits.
+    /// Its edit count.
     edits: u64,
-    /// The highest token as the store itself said last.
+    /// The highest token in the store's own state when it was last inspected.
     said: Token,
 }
 
-/// What is known of all files.
+/// The checker's record of all files, and the number of operations written.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Watch(LiteMap<Text, Known>, u64);
 
 impl Watch {
-    /// What the store has just written, before it is noted.
+    /// Checks and notes a record that the store has just written.
     pub fn written(&mut self, record: &Record, found: &mut impl FnMut(Found)) {
         match record {
             Record::Seen(file, token) => {
@@ -53,7 +53,7 @@ impl Watch {
         }
     }
 
-    /// Operations that are written.
+    /// How many operations have been written.
     pub fn count(&self) -> u64 {
         self.1
     }
@@ -81,7 +81,7 @@ impl Watch {
         self.0.insert(write.file.clone(), known);
     }
 
-    /// What the store answers.
+    /// Checks a reply: the store must not refuse the highest token.
     pub fn told(&self, files: &[Text], told: &Told, found: &mut impl FnMut(Found)) {
         let Told::Refused { token, seen, .. } = told else { return };
         let newest = files.iter().map(|file| self.of(file).highest).max().unwrap_or_default();
@@ -93,7 +93,7 @@ impl Watch {
         }
     }
 
-    /// What the store says of itself.
+    /// Checks that the store's highest token for each file has not decreased.
     pub fn seen(&mut self, storage: &Storage, found: &mut impl FnMut(Found)) {
         for (file, store) in storage.files() {
             let mut known = self.of(file);
@@ -111,7 +111,7 @@ impl Watch {
         }
     }
 
-    /// Its process has ended; these records are left. What was not on disk it may forget.
+    /// Resets the checker to the records that survived a crash. The store may forget anything else.
     pub fn ended<'a>(&mut self, records: impl Iterator<Item = &'a Record>) {
         let mut left = Watch::default();
         for record in records {
@@ -132,7 +132,7 @@ pub(crate) struct Synced {
 }
 
 impl Synced {
-    /// Reads on to the last synced record. `of_store` unwraps a protocol's record.
+    /// Catches up to the last synced record. `of_store` unwraps a protocol's record.
     pub fn follow<R: Clone>(
         &mut self,
         records: &Chunked<R>,
@@ -146,7 +146,8 @@ impl Synced {
         self.records += fresh;
     }
 
-    /// Reports what a crash has erased. It has left so many records, which amount to `left`.
+    /// Reports synced data that a crash has erased. `records` counts the surviving records, and
+    /// `left` is the state that they produce.
     pub fn compare(&mut self, left: &Watch, records: usize, found: &mut impl FnMut(Found)) {
         if records >= self.records {
             return;

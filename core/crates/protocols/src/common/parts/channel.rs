@@ -4,32 +4,33 @@
 
 use alloc::vec::Vec;
 
-/// One end of the channels from and to every other process.
+/// One process's end of its channels to and from every other process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Channels<M> {
     ends: Vec<End<M>>,
     ordered: bool,
 }
 
-/// What is known of the channels to and from one process.
+/// The state of the channels to and from one peer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct End<M> {
-    /// Messages sent there.
+    /// How many messages have been sent to the peer.
     sent: u64,
-    /// Messages from there up to which all have been taken.
+    /// All messages from the peer up to this sequence number have been delivered.
     taken: u64,
-    /// Those that came early, by number; without a content when they have been taken.
+    /// Messages that arrived early, with their numbers. The content is `None` if already delivered.
     early: Vec<(u64, Option<M>)>,
 }
 
 impl<M: Clone> Channels<M> {
-    /// Between so many processes. Not `ordered`: each message is taken as it comes, once.
+    /// Creates channels among `processes` processes. Unless `ordered`, messages are deduplicated
+    /// but delivered as they arrive.
     pub fn new(processes: u16, ordered: bool) -> Channels<M> {
         let end = End { sent: 0, taken: 0, early: Vec::new() };
         Channels { ends: alloc::vec![end; usize::from(processes)], ordered }
     }
 
-    /// The number of the next message to this process, from 1.
+    /// Allocates the sequence number, from 1, of the next message to this process.
     pub fn next_to(&mut self, to: usize) -> u64 {
         self.ends.get_mut(to).map_or(0, |end| {
             end.sent += 1;
@@ -37,12 +38,12 @@ impl<M: Clone> Channels<M> {
         })
     }
 
-    /// A message has come; gives what is to be taken now, in order, with its numbers.
+    /// Accepts a message. Returns those that can now be delivered, in order, with their numbers.
     pub fn take(&mut self, from: usize, number: u64, message: &M) -> Vec<(u64, M)> {
         let Some(end) = self.ends.get_mut(from) else { return Vec::new() };
         let known = end.early.iter().any(|(early, _)| *early == number);
         if number <= end.taken || known {
-            return Vec::new(); // it came twice
+            return Vec::new(); // a duplicate
         }
         let mut now = Vec::new();
         let kept = if self.ordered { Some(message.clone()) } else { None };
@@ -58,12 +59,12 @@ impl<M: Clone> Channels<M> {
         now
     }
 
-    /// Messages that came too early and wait.
+    /// How many messages arrived early and are held back.
     pub fn waiting(&self) -> usize {
         self.ends.iter().flat_map(|end| &end.early).filter(|(_, kept)| kept.is_some()).count()
     }
 
-    /// About how many bytes it owns on the heap.
+    /// The approximate heap size in bytes.
     pub fn weight(&self) -> usize {
         size_of_val(&*self.ends)
             + self.ends.iter().map(|end| size_of_val(&*end.early)).sum::<usize>()
@@ -77,7 +78,7 @@ mod tests {
     use crate::rng::Rng;
     use crate::test_seeds::random_seeds;
 
-    /// All messages in a drawn order, some of them twice.
+    /// Every message number twice, in random order.
     fn arrivals(seed: u64, count: u64) -> Vec<u64> {
         let mut rng = Rng::new(seed, Purpose::Generate, 401);
         let mut left: Vec<u64> = (1..=count).flat_map(|n| [n, n]).collect();

@@ -1,6 +1,6 @@
-//! A log whose entries carry the epoch of the leader that made them, the state machine that it
-//! drives, and a checker's view of it on disk. It serves the protocols in which a leader replicates
-//! without a quorum, and knows nothing of leaders itself.
+//! A log whose entries carry the epoch of the leader that created them, the state machine that it
+//! drives, and a checker's view of it on disk. It is used by protocols in which a leader replicates
+//! without a quorum, and contains no leadership logic itself.
 
 use crate::draw::{StableHasher, mix};
 use crate::kit::*;
@@ -11,20 +11,20 @@ use litemap::LiteMap;
 /// An entry of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    /// Epoch of the leader that made it; 0 where nobody counts epochs.
+    /// The epoch of the leader that created it, or 0 if the protocol has no epochs.
     pub epoch: u64,
-    /// The client's command and its session; none in a starting log.
+    /// The client's request ID and command. `None` for an entry of a scenario's initial log.
     pub command: Option<(RequestId, Command)>,
 }
 
 impl Entry {
-    /// About how many bytes it takes on the wire.
+    /// Its approximate size on the wire, in bytes.
     pub fn bytes(&self) -> usize {
         16 + self.command.as_ref().map_or(0, |(_, command)| command.bytes())
     }
 }
 
-/// Entries by index 1..., each with the write that puts it on disk.
+/// The entries, indexed from 1, each with the write that puts it on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     entries: Chunked<(Entry, WriteId)>,
@@ -46,7 +46,7 @@ impl Log {
         if index == 0 { Some(0) } else { self.get(index).map(|entry| entry.epoch) }
     }
 
-    /// An entry.
+    /// The entry at an index.
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.entries.get((index as usize).checked_sub(1)?).map(|(entry, _)| entry)
     }
@@ -62,7 +62,7 @@ impl Log {
         self.entries.push((entry, write));
     }
 
-    /// Removes all from `index` on.
+    /// Removes the entries from `index` on.
     pub fn truncate_from(&mut self, index: u64) {
         self.entries.truncate((index.max(1) - 1) as usize);
     }
@@ -77,8 +77,8 @@ impl Log {
         self.entries.partition_point(|(_, write)| *write <= durable) as u64
     }
 
-    /// First index of the entries of an epoch, and the first behind them; where it has none,
-    /// twice the place where they would stand. Epochs rise along a log.
+    /// The half-open range of indexes of an epoch's entries. If it has none, the range is empty and
+    /// starts where they would be. Relies on epochs never decreasing along a log.
     pub fn range_of(&self, epoch: u64) -> (u64, u64) {
         let first = self.entries.partition_point(|(entry, _)| entry.epoch < epoch);
         let end = self.entries.partition_point(|(entry, _)| entry.epoch <= epoch);
@@ -131,30 +131,31 @@ impl Log {
         before.into_iter().chain(epochs).collect::<Vec<_>>().join(" ")
     }
 
-    /// Takes over from another log the chunks that say the same.
+    /// Saves memory by sharing identical chunks with another log.
     pub fn share(&mut self, other: &Log) {
         self.entries.share(&other.entries);
     }
 
-    /// About how many bytes it owns that a `later` state does not share.
+    /// The approximate heap size in bytes, excluding what is shared with `later`.
     pub fn weight(&self, later: Option<&Log>) -> usize {
         self.entries.weight(later.map(|later| &later.entries), |_| 0)
     }
 }
 
-/// The machine as a log has left it up to some index, and who was answered what.
+/// The state machine after applying a prefix of the log, with each client's latest reply.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Replica {
-    /// The machine.
+    /// The state machine.
     pub machine: KeyValue,
-    /// Applied up to here.
+    /// The index of the last entry applied.
     pub index: u64,
     /// Last command applied for each client, and its answer.
     sessions: LiteMap<NodeId, (u64, Answer)>,
 }
 
 impl Replica {
-    /// Applies a client's command, with `once` not a second time; the answer if it is known.
+    /// Applies a client's command and returns its result. With `once`, a duplicate is not applied
+    /// again: it gets the stored result if it is the client's latest command, and `None` otherwise.
     pub fn apply(&mut self, id: RequestId, command: &Command, once: bool) -> Option<Answer> {
         if once && let Some((last, answer)) = self.sessions.get(&id.client) {
             if id.number == *last {
@@ -169,20 +170,20 @@ impl Replica {
         Some(answer)
     }
 
-    /// Whether an operation has been applied, or a later one of the same client; and the
-    /// answer if it was the last one.
+    /// `Some` if this operation, or a later one from the same client, has been applied. It holds
+    /// the stored result if this operation is the client's latest.
     pub fn answered(&self, id: RequestId) -> Option<Option<&Answer>> {
         let (last, answer) = self.sessions.get(&id.client)?;
         (id.number <= *last).then(|| (id.number == *last).then_some(answer))
     }
 
-    /// About how many bytes it owns on the heap.
+    /// The approximate heap size in bytes.
     pub fn weight(&self) -> usize {
         self.machine.weight() + self.sessions.len() * size_of::<(NodeId, (u64, Answer))>()
     }
 }
 
-/// The log up to an entry, as one number.
+/// A hash of the log up to and including `entry`, given the hash of the entries before it.
 pub fn chain(before: Option<&u64>, entry: &Entry) -> u64 {
     let mut hasher = StableHasher::with_state(mix(before.copied().unwrap_or(0)));
     entry.hash(&mut hasher);
@@ -193,28 +194,28 @@ pub fn chain(before: Option<&u64>, entry: &Entry) -> u64 {
 pub enum Change<'a> {
     /// Adds an entry.
     Entry(&'a Entry),
-    /// Removes all from this index on.
+    /// Removes the entries from this index on.
     Truncate(u64),
-    /// Nothing.
+    /// Leaves the log unchanged.
     None,
 }
 
-/// The log as a disk holds it, synced or not, as a check follows it: chained hashes, each with
-/// the position of its record.
+/// A checker's view of the log on disk, including unsynced records: the chained hash at each index,
+/// with the position of that entry's record.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct OnDisk {
     log: Chunked<(u64, u64)>,
-    /// Records that `log` covers.
+    /// How many disk records `log` reflects.
     records: usize,
-    /// So many of them hold every record that removes entries.
+    /// The position of the last truncation record. If that is lost, `log` must be rebuilt.
     settled: usize,
 }
 
 impl OnDisk {
-    /// Brings it to these records: more of them than it covers, or the first of those.
+    /// Catches up with the disk, whose records must extend or be a prefix of those seen so far.
     pub fn follow<R: Clone>(&mut self, records: &Chunked<R>, change: impl Fn(&R) -> Change<'_>) {
         if records.len() < self.settled {
-            // What a lost record had removed is back: read everything again.
+            // A lost truncation brings its entries back, so reread everything.
             *self = OnDisk::default();
         } else if records.len() < self.records {
             let kept = self.log.partition_point(|(_, write)| *write <= records.len() as u64);
@@ -237,17 +238,17 @@ impl OnDisk {
         self.records = records.len();
     }
 
-    /// The log up to `index` as one number, and the position of that entry's record.
+    /// The chained hash at `index`, and the position of that entry's record.
     pub fn get(&self, index: u64) -> Option<(u64, u64)> {
         self.log.get((index as usize).checked_sub(1)?).copied()
     }
 
-    /// Takes over from an earlier state the chunks that say the same.
+    /// Saves memory by sharing identical chunks with an earlier state.
     pub fn share(&mut self, earlier: &OnDisk) {
         self.log.share(&earlier.log);
     }
 
-    /// About how many bytes it owns that a `later` state does not share.
+    /// The approximate heap size in bytes, excluding what is shared with `later`.
     pub fn weight(&self, later: Option<&OnDisk>) -> usize {
         self.log.weight(later.map(|later| &later.log), |_| 0)
     }

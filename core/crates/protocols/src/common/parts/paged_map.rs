@@ -4,7 +4,7 @@
 use alloc::collections::BTreeMap;
 use alloc::rc::Rc;
 
-/// A number that decides the page, and one that tells its entries apart.
+/// The first number selects the page, and the second distinguishes entries with the same first.
 pub type Key = (u64, u32);
 
 /// Keys share a page if their first numbers differ only in the lowest `BITS` bits.
@@ -34,7 +34,7 @@ impl<V: Clone, const BITS: u32> PagedMap<V, BITS> {
         Rc::make_mut(self.pages.get_mut(&(key.0 >> BITS))?).get_mut(&key)
     }
 
-    /// The key's value, which is `first` if it had none.
+    /// The key's value, after inserting `first` if it had none.
     pub fn or_insert(&mut self, key: Key, first: V) -> &mut V {
         let page = Rc::make_mut(self.pages.entry(key.0 >> BITS).or_default());
         page.entry(key).or_insert_with(|| {
@@ -63,7 +63,7 @@ impl<V: Clone, const BITS: u32> PagedMap<V, BITS> {
         pages.flat_map(move |(_, page)| page.range(first..)).map(|(key, value)| (*key, value))
     }
 
-    /// About how many bytes it owns that a `later` clone does not share.
+    /// The approximate heap size in bytes, excluding pages shared with a `later` clone.
     pub fn heap_size(&self, later: Option<&Self>) -> usize {
         let own = self.pages.iter().filter(|(number, page)| {
             !later.and_then(|it| it.pages.get(number)).is_some_and(|it| Rc::ptr_eq(it, page))

@@ -48,7 +48,7 @@ pub fn send<P: Process>(to: NodeId, message: P::Message, cx: &mut Context<P>) {
     cx.send(to, message, cx.written());
 }
 
-/// Whether traitors that equivocate tell this node their second story. It goes to n2, n4 and so on.
+/// Whether equivocating traitors send this node the altered value. That is so for n2, n4 and so on.
 pub fn is_deceived(node: NodeId) -> bool {
     node.0 % 2 == 1
 }

@@ -102,7 +102,7 @@ pub(crate) struct Logs {
     discarded: Vec<Option<Chip>>,
     names: Vec<String>,
     indexes: RangeInclusive<u64>,
-    /// What a place in the log is called, such as "index" or "slot".
+    /// The word for a position in the log, such as "index" or "slot".
     noun: &'static str,
 }
 
@@ -152,7 +152,7 @@ impl Logs {
         }
     }
 
-    /// The cell for a place in a server's log, which is an empty slot without a chip.
+    /// The cell at an index of a server's log. Without a chip, it is an empty slot.
     pub(crate) fn cell(&self, id: NodeId, index: u64, chip: Option<Chip>) -> Part {
         let texts = self.tails.iter().filter_map(|tail| Some(&*tail.get(index)?.text));
         let widest = texts.chain(["no-op"]).max_by_key(|text| text.chars().count());

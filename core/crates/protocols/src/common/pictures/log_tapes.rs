@@ -15,10 +15,10 @@ const COMMIT: &str = "commit";
 /// Each point has the entries that a server discarded in one step. The dot's colour is the index of
 /// the first.
 const DISCARDED: &str = "discarded";
-/// Discarded entries stay until the log has grown so far beyond the first of them.
+/// Discarded entries stay visible until the log has grown this far past the first of them.
 const DISCARDED_SHOWN_FOR: u64 = 2;
 
-/// A server's log, as a tape reads it.
+/// A server's log, as a tape needs to see it.
 pub(crate) trait ShownLog {
     /// The last index that holds anything.
     fn end(&self) -> u64;

@@ -5,7 +5,7 @@ use crate::kit::*;
 use crate::world::Operation;
 use alloc::format;
 
-/// Operations are looked for among this many of the latest.
+/// How many of the latest operations are searched.
 const SEARCHED_MAX: usize = 200;
 
 /// The latest operations of all clients, the newest first.
@@ -37,7 +37,7 @@ pub(crate) fn is_wrong<P: Protocol>(view: &WorldView<P>, operation: &Operation) 
     operation.returned_us.is_some_and(|it| violation_at(view, operation.id.client, it).is_some())
 }
 
-/// A client as a small square, with its latest operation and what came of it.
+/// A client as a small square, with its latest operation and the outcome.
 pub(crate) fn client<P: Protocol>(view: &WorldView<P>, id: NodeId) -> Part {
     let Some(operation) = latest(view, id).next() else {
         return Part::node(id, Chip::outlined("")).title("Client").subtitle("idle");

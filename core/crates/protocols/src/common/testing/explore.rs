@@ -36,12 +36,12 @@ impl<P: Explored, C: Checker<P::Process> + Hash + 'static> Explored for Checked<
     }
 }
 
-/// One request, with so many timeouts and crashes.
+/// Bounds for one request, with the given numbers of timeouts and crashes.
 pub(crate) fn bounds(timeouts: u8, crashes: u8) -> Bounds {
     Bounds { campaigns: timeouts, crashes, ..Bounds::default() }
 }
 
-/// The same, and a crash can come between a write and its sync.
+/// Like [`bounds`], but a crash can also come between a write and its sync.
 pub(crate) fn with_split_syncs(timeouts: u8, crashes: u8) -> Bounds {
     Bounds { split_sync: true, ..bounds(timeouts, crashes) }
 }

@@ -39,7 +39,7 @@ impl<T: Copy, Item> Alarms<T, Item> {
         id
     }
 
-    /// The timer stays set, and may then find nothing due.
+    /// Cancels an alarm. The timer stays set, and may fire with nothing due.
     pub fn cancel(&mut self, id: AlarmId) -> Option<Item> {
         self.items.remove(&id)
     }

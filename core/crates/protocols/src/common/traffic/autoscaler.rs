@@ -3,11 +3,12 @@
 /// Nothing changes while the utilisation is this close to the target, as a percentage of it.
 const TOLERANCE_PERCENT: u64 = 10;
 
-/// The servers that would bring the `ready` ones' utilisation to the target. Both are percentages.
+/// The number of servers that would bring the `ready` servers' utilisation to the target.
+/// `utilisation` and `target` are percentages.
 pub fn recommend(replicas: u16, ready: u16, utilisation: u64, target: u64) -> u16 {
     let demand = u64::from(ready) * utilisation;
-    // Before scaling out, count the servers that are not ready yet as idle. Otherwise the same
-    // shortage would be made up for again at each decision.
+    // Before scaling out, count the servers that are not ready yet as idle. Otherwise every
+    // decision would add servers for the same shortage.
     let is_short = utilisation > target;
     let supply = u64::from(if is_short { replicas.max(ready) } else { ready }) * target;
     if demand.abs_diff(supply) * 100 <= supply * TOLERANCE_PERCENT {

@@ -74,8 +74,9 @@ impl Picker {
         Some(picked.backend)
     }
 
-    /// nginx's smooth weighted round robin. Each candidate earns its weight, and the richest is
-    /// picked and pays what all have earned. That spreads a heavy backend's turns evenly.
+    /// nginx's smooth weighted round robin. Each candidate gains its weight in credit. The one with
+    /// the most credit is picked, and loses the sum of all weights. That spreads a heavy backend's
+    /// turns evenly.
     fn smooth_weighted<'a>(&mut self, candidates: &'a [Candidate]) -> Option<&'a Candidate> {
         self.credits.resize(self.credits.len().max(candidates.last()?.backend + 1), 0);
         candidates.iter().for_each(|it| self.credits[it.backend] += it.weight as i64);

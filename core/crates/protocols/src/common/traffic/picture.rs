@@ -14,7 +14,7 @@ pub const RETRY: u64 = 2;
 /// The cells in the queue of a [`station`].
 pub const STATION_SLOTS: usize = 10;
 
-/// A series is thinned to about so many samples.
+/// A series is downsampled to about this many samples.
 const SAMPLES_MAX: usize = 300;
 
 /// A measure's samples, for a line of a plot.
@@ -34,7 +34,7 @@ pub fn with_lines(plot: Plot, meter: &Meter, now_us: u64, lines: &[(Measure, Chi
             Some(value) => label.text += &alloc::format!(" {value}"),
             None => {}
         }
-        // Thinning spreads the samples of a long run, and that must not open gaps.
+        // Downsampling spaces out the samples of a long run, which must not be drawn as gaps.
         let gap_us = secs(1).max(4 * now_us / SAMPLES_MAX as u64);
         plot.series_with_gaps(label, samples(meter, *measure, now_us), gap_us)
     })
@@ -108,7 +108,8 @@ pub fn per_second(points: &[Point], now_us: u64) -> u64 {
             (points.len() as u64 - 1) * secs(1) / (now_us - first.time_us).max(1)
         }
         _ => {
-            // The second moves in steps, so that the number stays still long enough to be read.
+            // The one-second window moves in steps, so that the number stays still long enough to
+            // be read.
             let until_us = now_us - now_us % SAMPLE_US;
             let second = until_us.saturating_sub(secs(1))..until_us;
             let count = points.iter().filter(|it| second.contains(&it.time_us)).count() as u64;
@@ -141,8 +142,8 @@ pub fn token(mut chip: Chip) -> Part {
     Part::cell(chip).small()
 }
 
-/// The chips of a queue's cells, the next to be served first. If it has room for more than `slots`
-/// requests, each cell stands for several.
+/// The chips of a queue's cells, starting with the next to be served. If its capacity exceeds
+/// `slots`, each cell represents several requests.
 pub fn queue_cells(queue: &Queue, slots: usize) -> Vec<Chip> {
     let length = queue_length(queue);
     let step = queue.capacity.unwrap_or(0).max(length).max(slots as u64);
@@ -162,7 +163,7 @@ pub fn queue_length(queue: &Queue) -> u64 {
 }
 
 /// A queue of constant size whose head is at its end. Its cells are named `NAME-0` and so on, from
-/// the head, and every second one gives way on a phone.
+/// the head. Every second cell is hidden on a phone.
 pub fn queue_strip(name: &str, cells: impl IntoIterator<Item = Part>, slots: usize) -> Part {
     let blanks = core::iter::repeat_with(|| token(Chip::plain("")));
     let cell = |(slot, cell): (usize, Part)| {
@@ -186,8 +187,8 @@ pub fn worker_row(queue: &Queue, cell: impl Fn(Chip) -> Part) -> Part {
     Part::row().with_all(queue.workers.iter().map(worker))
 }
 
-/// A queue that leads to its server, in one shaded lane. Every second cell gives way on a phone.
-/// `cell` draws a request, or the blank that keeps its place.
+/// A queue that leads to its server, in one shaded lane. Every second cell is hidden on a phone.
+/// `cell` draws a request or an empty slot.
 pub fn station(name: &str, queue: &Queue, cell: fn(Chip) -> Part, server: Part) -> Part {
     let mut chips = queue_cells(queue, STATION_SLOTS);
     chips.resize(STATION_SLOTS, Chip::plain(""));

@@ -1,5 +1,5 @@
 //! A pool of workers behind a bounded queue. The owner decides how long a job holds its worker: for
-//! a drawn service time, and perhaps while it waits for other services.
+//! a random service time, and perhaps while it waits for other services.
 
 use super::load::Spread;
 use crate::kit::*;
@@ -65,7 +65,7 @@ pub struct Pool<Job> {
     idle: BinaryHeap<Reverse<Worker>>,
     busy: usize,
     waiting: VecDeque<Job>,
-    /// The queue depth that the meter knows of.
+    /// The queue depth last reported to the meter.
     reported: usize,
 }
 
@@ -101,7 +101,7 @@ impl<Job> Pool<Job> {
         Some(worker)
     }
 
-    /// Like [`start_next`](Self::start_next), but last come, first served.
+    /// Like [`start_next`](Self::start_next), but takes the newest job (LIFO).
     pub fn start_newest<P: Process>(&mut self, work: &Work, cx: &mut Context<P>) -> Option<Worker> {
         if self.busy < work.workers && !self.waiting.is_empty() {
             self.waiting.rotate_right(1);

@@ -56,7 +56,7 @@ const TOKEN: u64 = 1_000_000;
 /// rate algorithm (GCRA) does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct TokenBucket {
-    /// What a full bucket lacked at `refilled_us`.
+    /// How far the bucket was from full at `refilled_us`.
     missing: u64,
     refilled_us: u64,
 }

@@ -48,7 +48,7 @@ impl Setting for Backoff {
 impl Backoff {
     pub const NONE: Backoff = Backoff { base_us: 0, cap_us: 0, jitter: Jitter::None };
 
-    /// The pause after so many failures in a row. `previous_us` is the last pause, or 0.
+    /// The backoff after `failures` consecutive failures. `previous_us` is the last backoff, or 0.
     pub fn pause_us<P: Process>(self, failures: u32, previous_us: u64, cx: &mut Context<P>) -> u64 {
         let ceiling_us = (self.base_us << failures.min(32)).min(self.cap_us);
         match self.jitter {

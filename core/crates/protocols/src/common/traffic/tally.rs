@@ -5,7 +5,7 @@ use happens_before_sim::measure::SAMPLE_US;
 
 /// A rate covers this many intervals, which is one second.
 const INTERVALS: usize = (secs(1) / SAMPLE_US) as usize;
-/// A series is thinned to about so many samples.
+/// A series is downsampled to about this many samples.
 const SAMPLES_MAX: usize = 300;
 
 /// How often something has happened. It is sampled at the same times as the run's meter.

@@ -4,13 +4,13 @@
 //! An offered load is the arrival rate times the mean service time, which is the mean number of
 //! workers that the requests would keep busy. Times are multiples of the mean service time.
 
-/// Erlang B: the share of requests that are refused by so many workers without a queue.
+/// Erlang B: the fraction of requests that are refused by `workers` workers without a queue.
 pub fn erlang_b(workers: usize, offered: f64) -> f64 {
     (1..=workers).fold(1.0, |refused, count| offered * refused / (count as f64 + offered * refused))
 }
 
-/// M/M/c: the mean time in a system of so many workers behind one unbounded queue. For M/M/1 it is
-/// 1 / (1 - offered). There is none if the queue grows for ever.
+/// M/M/c: the mean time in a system of `workers` workers behind one unbounded queue. For M/M/1 it
+/// is 1 / (1 - offered). Returns `None` if the queue grows without bound.
 pub fn mmc_time(workers: usize, offered: f64) -> Option<f64> {
     let (spare, refused) = (workers as f64 - offered, erlang_b(workers, offered));
     let waiting_share = workers as f64 * refused / (spare + offered * refused);

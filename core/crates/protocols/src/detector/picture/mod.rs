@@ -1,5 +1,5 @@
-//! The picture: one member's heartbeats and what the others make of its silence, or every member's
-//! view of the group. Colour tells a heartbeat from a suspicion and a verdict.
+//! The picture: either one member's heartbeats and how the others react to its silence, or every
+//! member's view of the group. Colour distinguishes heartbeats, suspicions and verdicts.
 
 mod belief;
 #[cfg(test)]
@@ -15,7 +15,7 @@ use belief::Belief;
 
 type View<'a> = WorldView<'a, Detector>;
 
-/// Among more members than this, beliefs are counted and there are no lanes.
+/// With more members than this, the picture shows counts of beliefs instead of lanes.
 const LISTED_MAX: u16 = 7;
 
 pub(super) fn observe(view: &View, node: NodeId, history: &mut History) {

@@ -16,7 +16,7 @@ const OWN: &str = "own";
 /// For each [`pair`]: the observer's doubts about the subject, and its value of φ.
 const DOUBT: &str = "doubt";
 const PHI: &str = "phi";
-/// Ticks are looked for among this many of the latest events.
+/// How many trace events to search backwards for ticks.
 const EVENTS_SEARCHED_MAX: usize = 4_000;
 const TICKS_MAX: usize = 24;
 const HEARTBEAT_COLOUR: u64 = 1;
@@ -61,7 +61,7 @@ pub(super) fn observe(view: &View, node: NodeId, history: &mut History) {
         true => Some(Chip::held("steps down").colour(HEARTBEAT_COLOUR)),
         false => {
             Some(Chip::held(format!("incarnation {}", member.incarnation)).colour(HEARTBEAT_COLOUR))
-                .filter(|_| member.tells_incarnations())
+                .filter(|_| member.uses_incarnations())
         }
     });
     history.state(OWN, node, own);
@@ -149,7 +149,7 @@ fn lanes(view: &View, past: &Past, subject: NodeId) -> Lanes {
     let every = format!("every {}", duration_text(view.config_of(subject).period_us));
     let mut lanes = Lanes::new(format!("{title} {}", view.name(subject)), every);
     let beat = Chip::outlined("").colour(HEARTBEAT_COLOUR);
-    for (place, &id) in order.iter().enumerate() {
+    for (index, &id) in order.iter().enumerate() {
         if id == subject {
             lanes = lanes.lanes([Lane::of(view, id).spans(past.spans(OWN, id))]);
             continue;
@@ -160,10 +160,10 @@ fn lanes(view: &View, past: &Past, subject: NodeId) -> Lanes {
         });
         let flying = flying.take(TICKS_MAX).map(|(it, _)| (it.sent_us, it.planned_us));
         for (sent_us, heard_us) in ticks.iter().copied().chain(flying) {
-            lanes = lanes.arrow((middle, sent_us), (place, heard_us), beat.clone());
+            lanes = lanes.arrow((middle, sent_us), (index, heard_us), beat.clone());
         }
         for (sent_us, heard_us) in deliveries(view, id, subject, MessageKind::Ping) {
-            lanes = lanes.arrow((place, sent_us), (middle, heard_us), Chip::outlined(""));
+            lanes = lanes.arrow((index, sent_us), (middle, heard_us), Chip::outlined(""));
         }
         let dot = Chip::settled("").colour(HEARTBEAT_COLOUR);
         let points = ticks.iter().map(|&(_, at_us)| Point::new(at_us, dot.clone(), []));

@@ -31,7 +31,7 @@ fn member(view: &View, id: NodeId) -> Part {
     let frame = frame.with_all(others.map(|other| entry(view, id, member, other)));
     match member.outvoted {
         true => frame.title("Stepped down"),
-        false if member.tells_incarnations() => frame.subtitle(format!("#{}", member.incarnation)),
+        false if member.uses_incarnations() => frame.subtitle(format!("#{}", member.incarnation)),
         false => frame,
     }
 }

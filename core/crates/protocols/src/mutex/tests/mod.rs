@@ -1,4 +1,4 @@
-//! Both algorithms as their papers count and order them.
+//! Checks the message counts and grant order of both algorithms against their papers.
 
 mod picture;
 mod random;
@@ -12,7 +12,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::{Counts, Run};
 
-/// Who entered, in the order of time, with the time of its request.
+/// Each entry into the critical section in order, as the process and its request's timestamp.
 fn entries(run: &Run) -> Vec<(u16, u32)> {
     let enter = |event: &&TraceEvent| Event::of(event) == Some(Event::Enter);
     run.events().iter().filter(enter).map(|event| (event.node.0 + 1, event.b)).collect()
@@ -20,8 +20,8 @@ fn entries(run: &Run) -> Vec<(u16, u32)> {
 
 const ALGORITHMS: [&str; 2] = ["lamport", "ricart-agrawala"];
 
-/// Messages per entry of one process alone, and of all at once: 3(N-1) for Lamport's, 2(N-1) for
-/// Ricart and Agrawala's (case C1).
+/// An entry costs 3(N-1) messages with Lamport's algorithm and 2(N-1) with Ricart and Agrawala's,
+/// whether one process requests the resource or all do at once.
 #[test]
 fn an_entry_costs_what_the_papers_say() {
     for nodes in [3, 5, 7] {
@@ -42,7 +42,7 @@ fn an_entry_costs_what_the_papers_say() {
 }
 
 #[test]
-fn requests_of_one_time_are_granted_by_process() {
+fn equal_timestamps_are_granted_in_order_of_process_id() {
     for algorithm in ALGORITHMS {
         let run = play(&format!(
             "protocol mutex\nnodes 4\nset algorithm {algorithm}\nat 100ms tell n4 n2 n3 n1 enter\n\
@@ -53,10 +53,10 @@ fn requests_of_one_time_are_granted_by_process() {
     }
 }
 
-/// Lamport's condition II is about what was made first as far as anybody can tell: who has heard
-/// of a request asks after it.
+/// Lamport's condition II uses happens-before: a request made after receiving another is granted
+/// after it.
 #[test]
-fn who_has_heard_of_a_request_goes_after_it() {
+fn a_request_made_after_receiving_another_is_granted_later() {
     for algorithm in ALGORITHMS {
         let run = play(&format!(
             "protocol mutex\nnodes 3\nset algorithm {algorithm}\nlatency 20ms\nlatency n2->n1 200ms\n\
@@ -67,10 +67,10 @@ fn who_has_heard_of_a_request_goes_after_it() {
     }
 }
 
-/// Neither paper knows of crashes: one that is down and nobody enters; one that comes back has
-/// forgotten who waits and does not take part.
+/// Neither algorithm tolerates crashes. While one process is down no other can enter, and a
+/// restarted process has lost its state and does not rejoin.
 #[test]
-fn a_crash_of_anybody_stops_everybody() {
+fn one_crash_blocks_every_process() {
     for algorithm in ALGORITHMS {
         let run = play(&format!(
             "protocol mutex\nnodes 5\nset algorithm {algorithm}\nclient c1 at n1\n\
@@ -82,9 +82,9 @@ fn a_crash_of_anybody_stops_everybody() {
     }
 }
 
-/// Its question comes twice, the second time long after its client has gone on.
+/// A retry arrives long after the client has completed its next operation.
 #[test]
-fn a_question_that_comes_late_is_not_done_again() {
+fn a_late_retry_is_not_executed_again() {
     for algorithm in ALGORITHMS {
         let run = play(&format!(
             "protocol mutex\nnodes 2\nset algorithm {algorithm}\nset client-timeout 30ms\n\

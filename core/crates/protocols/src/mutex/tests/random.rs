@@ -1,5 +1,5 @@
-//! Random runs inside the fault model: nothing breaks, everybody gets in once the faults are
-//! over, and grants agree with a brute-force reading of Lamport's condition II on the trace.
+//! Random runs within the fault model: no check fails, requests are eventually granted, and the
+//! grant order matches a brute-force evaluation of Lamport's condition II on the trace.
 
 use super::{play, violated};
 use crate::kit::TraceEvent;
@@ -12,9 +12,9 @@ use alloc::vec::Vec;
 use happens_before::explore::random_text_of;
 use happens_before::run::Run;
 
-/// For each event the events that happened before it, as bits: by program order at a node and
-/// from send to receive, nothing else (Lamport 1978). Only the algorithm's own messages count, and one
-/// that overtakes another is received after it, because the channels are FIFO.
+/// For each event, a bit set of the events that happened before it, by program order and from send
+/// to receive (Lamport 1978). Only messages between processes count. Channels are FIFO, so a
+/// message that overtakes another counts as received after it.
 fn pasts(events: &[TraceEvent], nodes: usize) -> Vec<Vec<u64>> {
     let words = events.len().div_ceil(64);
     let mut last: Vec<Option<usize>> = alloc::vec![None; nodes];
@@ -49,7 +49,7 @@ fn pasts(events: &[TraceEvent], nodes: usize) -> Vec<Vec<u64>> {
     pasts
 }
 
-/// Requests with the events of asking and of entering, none if that has not come.
+/// The trace index of each request, and of its entry if it has been granted.
 fn requests(run: &Run) -> Vec<(usize, Option<usize>)> {
     let is = |event: &TraceEvent, kind| Event::of(event) == Some(kind);
     let asked = run.events().iter().enumerate().filter(|(_, e)| is(e, Event::Request));
@@ -61,12 +61,12 @@ fn requests(run: &Run) -> Vec<(usize, Option<usize>)> {
 }
 
 #[test]
-fn random_runs_break_nothing_and_let_everybody_in() {
+fn random_runs_are_safe_and_grant_every_early_request() {
     let (mut entered, seeds) = (0, crate::test_seeds::test_seeds(60));
     for seed in seeds.clone() {
         let run = play(&random_text_of("mutex", seed, &[]));
         assert_eq!(violated(&run), [""; 0], "seed {seed}");
-        // The faults end at nine tenths; who asked in the first half has been in.
+        // Faults stop at 90% of the run, so every request from the first half must be granted.
         let half_us = run.end_us().unwrap_or(0) / 2;
         for (ask, enter) in requests(&run) {
             let early = run.events()[ask].time_us < half_us;
@@ -78,7 +78,7 @@ fn random_runs_break_nothing_and_let_everybody_in() {
 }
 
 #[test]
-fn what_happened_before_is_granted_before() {
+fn requests_are_granted_in_happens_before_order() {
     let mut pairs = 0;
     // With the last seed, a request overtakes a release.
     for seed in random_seeds(0..12).chain([987_654_327]) {

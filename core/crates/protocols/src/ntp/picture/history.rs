@@ -100,7 +100,7 @@ fn lane(view: &View, past: &Past, id: NodeId, has_timestamps: bool) -> Lane {
         .unwrap_or(points.len().saturating_sub(2));
     let first_labelled = if has_timestamps { first_labelled } else { points.len() };
     points[..first_labelled].iter_mut().for_each(|point| point.labels.clear());
-    // Once there are exchanges, the step that set the clock up would only squeeze them together.
+    // Once there are exchanges, omit the initial step, which would only compress the time axis.
     let is_idle = points.is_empty();
     let is_setup = |it: &Point| it.time_us == 0 && it.labels[0].text.starts_with("step");
     points.extend(past.points(INCIDENTS, id).into_iter().filter(|it| is_idle || !is_setup(it)));
@@ -125,13 +125,13 @@ pub(super) fn exchanges(view: &View, past: &Past, has_timestamps: bool) -> Lanes
 /// A clock's error over time, with a corner wherever a slew was completed between two events.
 fn errors(view: &View, past: &Past, id: NodeId) -> Vec<(u64, i64)> {
     let mut samples = past.samples(ERROR, id);
-    // A clock that is set at the very start has never been right.
+    // If the clock was stepped at time 0, drop the sample from before the step.
     samples.drain(..samples.partition_point(|(time_us, _)| *time_us == 0).saturating_sub(1));
     samples.push((view.now_us(), error_us(view, id)));
     let slews = past.samples(SLEW_END, id);
-    for (place, (_, end_us)) in slews.iter().enumerate() {
+    for (index, (_, end_us)) in slews.iter().enumerate() {
         let end_us = end_us.unsigned_abs();
-        let is_replaced = slews.get(place + 1).is_some_and(|(start_us, _)| *start_us < end_us);
+        let is_replaced = slews.get(index + 1).is_some_and(|(start_us, _)| *start_us < end_us);
         let next = samples.partition_point(|(time_us, _)| *time_us < end_us);
         if !is_replaced && next < samples.len() {
             samples.insert(next, (end_us, samples[next].1));
@@ -151,5 +151,5 @@ pub(super) fn plot(view: &View, past: &Past) -> Plot {
 /// When a host last took a sample.
 pub(super) fn sampled_us(past: &Past, id: NodeId) -> u64 {
     let readings = past.points(TIMESTAMPS, id);
-    latest(&readings, "t4").map_or(0, |place| readings[place].time_us)
+    latest(&readings, "t4").map_or(0, |index| readings[index].time_us)
 }

@@ -1,4 +1,4 @@
-//! Cards with what a host has worked out, and with what its clocks have told its clients.
+//! Cards that show a host's calculations and the readings that its clients received.
 
 use super::super::Rule;
 use super::super::declare::Invariant;
@@ -9,7 +9,7 @@ use crate::kit::figure::Part;
 use crate::kit::*;
 use crate::stamps::wall_text;
 
-/// Readings are looked for among this many of the latest operations.
+/// How many of the latest operations to search for readings.
 const OPERATIONS_SEARCHED_MAX: usize = 40;
 
 /// A card whose value may not be known yet.

@@ -11,7 +11,7 @@ use alloc::format;
 /// With more nodes than this, each shows only its error and its bound, in one cell.
 const DETAILED_MAX: usize = 4;
 
-/// Whole milliseconds, unless that would leave too little.
+/// Rounds to whole milliseconds, except below 10 ms.
 fn rounded_us(us: i64) -> i64 {
     if us.abs() < 10_000 { us } else { (us + us.signum() * 500) / 1_000 * 1_000 }
 }
@@ -62,7 +62,7 @@ fn machine(view: &View, id: NodeId, scale_us: u64) -> Part {
     frame.with(Part::meter(chip, distance_us, scale_us).named(format!("bound-{name}"))).with(values)
 }
 
-/// The link to one of a host's servers. It is solid if the host's bound rests on that server.
+/// The link to one of a host's servers. It is solid if the host's bound is based on that server.
 fn link(view: &View, server: NodeId, id: NodeId) -> Connector {
     let followed = host(view, id).filter(|it| it.reference.is_some_and(|it| it.source == server));
     let sample = followed
@@ -97,7 +97,7 @@ pub(super) fn figure(view: &View) -> Figure {
         .linger(0)
 }
 
-/// Points at a host that has no time because its servers are unfit.
+/// A note on a host that is unsynchronised because its servers are unfit.
 fn refusal(view: &View, id: NodeId) -> Option<Note> {
     let host = host(view, id).filter(|it| it.reference.is_none())?;
     let name = view.name(host.unfit?);

@@ -17,12 +17,12 @@ const CAUGHT_BY: &[(&str, &str)] = &[
 ];
 
 #[test]
-fn random_runs_find_each_mistake() {
+fn random_runs_find_each_bug() {
     assert_eq!(CAUGHT_BY.len(), crate::ntp::strata::BUGS.len());
     for (bug, check) in CAUGHT_BY {
         let found = (0..200).find(|&seed| {
             let text = random_text_of("ntp", seed, &[bug.to_string()]);
-            // What a step may break is no news.
+            // A host that may step its clock can go back without the bug, so require slewing.
             let slew = *bug != "step-back" || text.contains("set correction slew");
             slew && violated(&play(&text)).contains(check)
         });

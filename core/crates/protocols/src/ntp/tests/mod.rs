@@ -1,4 +1,4 @@
-//! Clocks that are led: against the world's real ones, which no process sees.
+//! Tests of clock synchronisation against true time, which the processes cannot see.
 
 mod bugs;
 mod random;
@@ -23,12 +23,12 @@ fn wall_us(run: &Run, node: usize) -> i64 {
     node.wall.read_us(node.clock.local_us(run.time_us())) as i64
 }
 
-/// By how much it is wrong, µs.
-fn wrong_us(run: &Run, node: usize) -> i64 {
+/// The error of a node's wall clock, in µs.
+fn clock_error_us(run: &Run, node: usize) -> i64 {
     wall_us(run, node) - (WALL_START_US + run.time_us()) as i64
 }
 
-/// Times and amounts of what moved a node's wall clock.
+/// The time and size of each step or slew of a node's wall clock.
 fn moves(run: &Run, node: u16, what: TraceEventKind) -> Vec<(u64, i64)> {
     let by = |a: u32, b: u32| (u64::from(b) << 32 | u64::from(a)) as i64;
     let of = run.events().iter().filter(|e| e.what == what && e.node == NodeId(node));
@@ -38,7 +38,7 @@ fn moves(run: &Run, node: u16, what: TraceEventKind) -> Vec<(u64, i64)> {
 const TWO: &str = "protocol ntp\nnodes 2\nlatency 20ms\nset poll 100ms\n";
 
 #[test]
-fn a_process_sets_its_clock_as_a_line_does_and_the_trace_says_so() {
+fn a_hosts_steps_and_slews_appear_in_the_trace() {
     let run = play(&format!("{TWO}at 0ms step n2 by -5s\nend 150ms\n"));
     assert_eq!(moves(&run, 1, TraceEventKind::Step), [(0, -5_000_000), (140_000, 5_000_000)]);
     assert_eq!(
@@ -46,7 +46,7 @@ fn a_process_sets_its_clock_as_a_line_does_and_the_trace_says_so() {
         [],
         "the end of a slew that there was none of"
     );
-    assert_eq!(wrong_us(&run, 1), 0);
+    assert_eq!(clock_error_us(&run, 1), 0);
     let step = run.events().iter().rposition(|e| e.what == TraceEventKind::Step).expect("a step");
     assert_eq!(words_of(&run, step as u32), "n2: wall clock steps by +5s");
     let cause = run.events()[run.events()[step].cause as usize];
@@ -56,10 +56,10 @@ fn a_process_sets_its_clock_as_a_line_does_and_the_trace_says_so() {
         "{TWO}set correction slew\nset slew-rate 100000\nat 0ms step n2 by 5s\nend 190ms\n"
     ));
     assert_eq!(moves(&run, 1, TraceEventKind::Slew), [(140_000, -5_000_000)]);
-    assert_eq!(wrong_us(&run, 1), 5_000_000 - 5_000, "a tenth of 50 ms");
+    assert_eq!(clock_error_us(&run, 1), 5_000_000 - 5_000, "a tenth of 50 ms");
     let slew = run.events().iter().rposition(|e| e.what == TraceEventKind::Slew).expect("a slew");
     assert_eq!(words_of(&run, slew as u32), "n2: wall clock slews by -5s at 100000ppm");
-    // Whoever reads the trace alone knows what the clocks showed.
+    // The wall clock readings can be reconstructed from the trace alone.
     let stamps = Stamps::of(2, run.events());
     let last = (0..run.events().len() as u32)
         .rev()
@@ -74,21 +74,21 @@ fn a_process_sets_its_clock_as_a_line_does_and_the_trace_says_so() {
 
 #[test]
 fn a_step_ends_a_slew_that_is_under_way() {
-    // 100 ms are slewed, 300 are stepped; by then 40 ms have passed at half speed.
+    // The 100 ms error is slewed. After 100 ms at half speed, the -400 ms jump forces a step.
     let run = play(&format!(
         "{TWO}set slew-rate 500000\nat 0ms step n2 by 100ms\nat 190ms step n2 by -400ms\nend 900ms\n"
     ));
     assert_eq!(moves(&run, 1, TraceEventKind::Slew)[..1], [(140_000, -100_000)]);
     let (at_us, by_us) = moves(&run, 1, TraceEventKind::Step)[2];
     assert_eq!((at_us, by_us), (240_000, 350_000));
-    assert_eq!(wrong_us(&run, 1), 0);
+    assert_eq!(clock_error_us(&run, 1), 0);
     assert_eq!(violated(&run), [""; 0]);
 }
 
-/// The offset is off by half of the difference of the two ways, exactly; and the clocks agree
-/// within half the delay from then on.
+/// The offset's error is exactly half the difference between the two one-way delays, so the clocks
+/// agree to within half the round trip.
 #[test]
-fn clocks_agree_within_half_of_what_the_ways_differ_by() {
+fn the_error_is_half_the_delay_asymmetry() {
     for seed in random_seeds(0..60) {
         let mut rng = Rng::new(seed, Purpose::Generate, 26);
         let [there, back] = [rng.between(1, 60_000), rng.between(1, 60_000)];
@@ -104,13 +104,13 @@ fn clocks_agree_within_half_of_what_the_ways_differ_by() {
             0
         );
         let asymmetry = (there as i64 - back as i64).div_euclid(2);
-        assert_eq!(wrong_us(&run, 1), asymmetry, "seed {seed}: {there} there, {back} back");
+        assert_eq!(clock_error_us(&run, 1), asymmetry, "seed {seed}: {there} there, {back} back");
         assert!(asymmetry.unsigned_abs() <= (there + back).div_ceil(2));
     }
 }
 
 #[test]
-fn a_clock_that_is_only_led_never_goes_back() {
+fn a_slewed_clock_never_goes_back() {
     for seed in random_seeds(0..40) {
         let mut rng = Rng::new(seed, Purpose::Generate, 27);
         let skew = 100 * (rng.between(0, 20_000) as i64 - 10_000);
@@ -136,12 +136,12 @@ fn a_clock_that_is_only_led_never_goes_back() {
 }
 
 #[test]
-fn the_sample_with_the_least_delay_counts() {
-    // Every third answer is late; what it says would be off by tens of milliseconds.
+fn the_sample_with_the_lowest_delay_is_used() {
+    // Every third reply is delayed, which makes its offset wrong by tens of milliseconds.
     let late: String =
         (2..30).step_by(3).map(|k| format!("delay n1->n2 stamps #{k} by 55ms\n")).collect();
     let run = play(&format!("{TWO}{late}set slew-rate 500000\nend 3s\n"));
-    assert_eq!((wrong_us(&run, 1), moves(&run, 1, TraceEventKind::Slew)), (0, Vec::new()));
+    assert_eq!((clock_error_us(&run, 1), moves(&run, 1, TraceEventKind::Slew)), (0, Vec::new()));
     let naive = play(
         &format!("{TWO}{late}set slew-rate 500000\nend 3s\n")
             .replace("protocol ntp", "protocol ntp with bug no-filter"),
@@ -150,7 +150,7 @@ fn the_sample_with_the_least_delay_counts() {
 }
 
 #[test]
-fn as_long_as_most_sources_are_right_the_others_have_no_say() {
+fn a_correct_majority_outvotes_falsetickers() {
     for liars in 0..=2 {
         let lies: String =
             (1..=liars).map(|n| format!("at 0ms step n{n} by {}s\n", 10 * n)).collect();
@@ -159,14 +159,19 @@ fn as_long_as_most_sources_are_right_the_others_have_no_say() {
              {lies}at 0ms step n6 by -200ms\nend 3s\n"
         ));
         assert_eq!(violated(&run), [""; 0], "{liars} liars");
-        assert!(wrong_us(&run, 5).abs() <= 15_000, "{liars} liars: {}", wrong_us(&run, 5));
+        assert!(
+            clock_error_us(&run, 5).abs() <= 15_000,
+            "{liars} liars: {}",
+            clock_error_us(&run, 5)
+        );
     }
-    // Three of five in three directions: nobody knows, and nobody moves.
+    // Three of five sources are wrong in different ways, so no majority agrees and the host does
+    // nothing.
     let run = play(
         "protocol ntp\nnodes 6\nset sources 5\nset poll 100ms\nat 0ms step n1 by 10s\n\
          at 0ms step n2 by 20s\nat 0ms step n3 by 30s\nat 0ms step n6 by -200ms\nend 3s\n",
     );
-    assert_eq!(wrong_us(&run, 5), -200_000);
+    assert_eq!(clock_error_us(&run, 5), -200_000);
     assert_eq!(run.stage().nodes[5].role, "not set");
 }
 
@@ -175,19 +180,19 @@ fn emitted(run: &Run, kind: Event) -> usize {
 }
 
 #[test]
-fn only_the_answer_to_the_last_poll_counts_and_once() {
+fn stale_and_duplicate_replies_are_discarded() {
     let bogus = |run: &Run| emitted(run, Event::Bogus);
     assert_eq!(bogus(&play(&format!("{TWO}end 1s\n"))), 0);
     assert_eq!(bogus(&play(&format!("{TWO}duplicate n1->n2 stamps #2\nend 1s\n"))), 1);
     assert_eq!(bogus(&play(&format!("{TWO}delay n1->n2 stamps #2 by 90ms\nend 1s\n"))), 1);
-    // One from before a restart, with the number of one from after it.
+    // A reply to a poll from before a restart has the same number as a poll from after it.
     let again = "delay n1->n2 stamps #1 by 170ms\nat 150ms kill n2\nat 160ms restart n2\n";
     let run = play(&format!("{TWO}{again}end 350ms\n"));
     assert_eq!((bogus(&run), violated(&run)), (1, Vec::new()));
 }
 
 #[test]
-fn a_task_asked_for_twice_is_done_once_at_a_time() {
+fn retrying_a_running_task_does_not_start_it_again() {
     let run = play(&format!(
         "{TWO}set client-timeout 100ms\nclient c1 at n2\nat 10ms c1 task 120ms\nend 400ms\n"
     ));
@@ -197,11 +202,11 @@ fn a_task_asked_for_twice_is_done_once_at_a_time() {
 }
 
 #[test]
-fn a_clock_that_drifts_is_kept_within_what_it_drifts_between_samples() {
+fn the_error_is_bounded_by_the_drift_between_samples() {
     // 1000 ppm and a poll every 100 ms: eight samples are 800 ms, 800 µs of drift.
     let run = play(&format!("{TWO}set slew-rate 500000\nat 0ms drift n2 1000ppm\nend 20s\n"));
     assert_eq!(violated(&run), [""; 0]);
-    assert!(wrong_us(&run, 1).abs() <= 1_000, "{}", wrong_us(&run, 1));
+    assert!(clock_error_us(&run, 1).abs() <= 1_000, "{}", clock_error_us(&run, 1));
     assert!(run.world().kernel.nodes[1].wall.moved_us(20_000_000) < -15_000);
     assert!(run.stage().nodes[1].ails.iter().all(|ail| ail.fault != "step"), "led, and right");
 }

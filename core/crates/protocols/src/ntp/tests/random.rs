@@ -1,4 +1,4 @@
-//! What is promised holds under random faults, of clocks above all.
+//! Tests of the guarantees under random faults, especially clock faults.
 
 use super::violated;
 use alloc::vec::Vec;
@@ -6,7 +6,7 @@ use happens_before::explore::random_text_of;
 use happens_before::run::Run;
 
 #[test]
-fn a_clock_that_may_be_set_goes_back_in_some_run() {
+fn a_clock_that_may_be_stepped_goes_back_in_some_run() {
     let goes_back = |seed: u64| {
         let text = random_text_of("ntp", seed, &[]);
         let mut run = Run::new(&text).expect("parses");

@@ -1,6 +1,6 @@
 //! Root delay and root dispersion, against the formulas of RFC 5905, appendix A.5.5.
 
-use super::{field, play, violated, wrong_us};
+use super::{clock_error_us, field, play, violated};
 use crate::common::testing::pictures::diagram_at;
 use crate::kit::{NodeId, TraceEvent, TraceEventKind};
 use crate::ntp::Message;
@@ -20,7 +20,7 @@ fn errors_and_delays_add_up_along_a_chain() {
     assert_eq!(violated(&run), [""; 0]);
     for hops in 1..9 {
         let value = |name| field(&run, &format!("n{}", hops + 1), name);
-        assert_eq!(wrong_us(&run, hops), 10_000 * hops as i64);
+        assert_eq!(clock_error_us(&run, hops), 10_000 * hops as i64);
         assert_eq!(value("stratum"), format!("{}", hops + 1));
         assert_eq!(value("root-delay"), format!("{}ms", 40 * hops));
         assert_eq!(value("root-distance"), format!("{}ms", 20 * hops));
@@ -61,7 +61,7 @@ fn an_error_too_large_for_the_header_is_still_refused() {
         "{THREE}set correction slew\nset max-distance 8s\nat 0s step n2 by 3600s\nend 5s\n"
     ));
     assert_eq!(field(&run, "n3", "stratum"), "16");
-    assert_eq!(wrong_us(&run, 2), 0);
+    assert_eq!(clock_error_us(&run, 2), 0);
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_host_survives_the_loss_of_one_of_its_servers() {
          at 2500ms crash n2\nat 15s step n5 by -1s\nend 17s\n",
     );
     assert_eq!(violated(&run), [""; 0]);
-    assert_eq!((field(&run, "n5", "stratum"), wrong_us(&run, 4)), ("3".into(), 0));
+    assert_eq!((field(&run, "n5", "stratum"), clock_error_us(&run, 4)), ("3".into(), 0));
 }
 
 #[test]

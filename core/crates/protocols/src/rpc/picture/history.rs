@@ -7,9 +7,9 @@ use crate::kit::*;
 use crate::world::Loss;
 use alloc::format;
 
-/// The latest failure that a client's operation has met. The client itself cannot see it.
+/// The latest failure that affected a client's operation. The client itself cannot see it.
 pub(super) const FAILURE: &str = "failure";
-/// A server's counter and its latest effect, which stay in the notes while it is down.
+/// A server's counter and its latest effect, which are still shown while it is down.
 pub(super) const COUNTER: &str = "counter";
 pub(super) const EFFECT: &str = "effect";
 /// A client's entry in its server's idempotency table.
@@ -17,10 +17,10 @@ pub(super) const KEY: &str = "key";
 /// The effects that a server has lost, and the keys of a client that it has lost, with the reason.
 pub(super) const LOST_EFFECT: &str = "lost effect";
 pub(super) const LOST_KEY: &str = "lost key";
-/// When a server took a client's request for a retry.
+/// The times at which a server recognised a request as a retry.
 pub(super) const REPEAT: &str = "repeat";
 
-/// What is keeping the reply from a client now. `events` are its own or its server's.
+/// Why a client has no reply yet. `events` are its own or its server's.
 fn failure(view: &View, id: NodeId, events: &[TraceEvent]) -> Option<String> {
     let (request, ..) = client(view, id)?.open?;
     let server = server_of(view, id);

@@ -1,5 +1,5 @@
-//! The picture: the inside of a server beside its clients, or many calls side by side, each with
-//! the failure that it has met. Colour is the client.
+//! The picture: the inside of a server beside its clients, or many calls side by side, each
+//! labelled with its failure. Colour is the client.
 
 mod history;
 mod storage;
@@ -40,19 +40,19 @@ fn client<'a>(view: &'a View, id: NodeId) -> Option<&'a Client> {
 }
 
 /// A client's position among the clients.
-fn place(view: &View, client: NodeId) -> u16 {
+fn client_index(view: &View, client: NodeId) -> u16 {
     client.0.saturating_sub(view.kernel().servers)
 }
 
 fn colour(view: &View, client: NodeId) -> u64 {
-    u64::from(place(view, client)) + 1
+    u64::from(client_index(view, client)) + 1
 }
 
 /// A client's server, also while the client is down.
 fn server_of(view: &View, client: NodeId) -> NodeId {
-    let place = place(view, client);
-    let named = view.config().first_servers.get(usize::from(place)).copied().flatten();
-    named.unwrap_or(NodeId(place % view.kernel().servers.max(1)))
+    let index = client_index(view, client);
+    let named = view.config().first_servers.get(usize::from(index)).copied().flatten();
+    named.unwrap_or(NodeId(index % view.kernel().servers.max(1)))
 }
 
 fn clients_of<'a>(view: &'a View, server: NodeId) -> impl Iterator<Item = NodeId> + 'a {
@@ -100,7 +100,7 @@ fn call(view: &View, id: NodeId) -> Part {
         .as_wide_as("add 10")
 }
 
-/// The failure that a client's call has met, on the way where it happened.
+/// An arrow labelled with a call's failure, pointing in the direction of the affected message.
 fn failure_arrow(view: &View, past: &Past, id: NodeId) -> Connector {
     let (failure, server) = (past.state(FAILURE, id), server_of(view, id));
     let label = failure.unwrap_or(Chip::outlined(""));

@@ -1,4 +1,4 @@
-//! The inside of a server: its counter, the effects that make it up, and its idempotency table.
+//! The inside of a server: its counter, the additions applied to it, and its idempotency table.
 
 use super::super::declare::Invariant;
 use super::super::server::{Entry, Server};
@@ -9,9 +9,9 @@ use crate::kit::figure::{Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// So many of a server's latest effects are shown.
+/// How many of a server's latest effects are shown.
 const EFFECTS_MAX: usize = 4;
-/// What is lost stays for this many client timeouts, which is long enough to see the retry.
+/// Lost data stays visible for this many client timeouts, which is long enough to see the retry.
 const TIMEOUTS_SHOWN: u64 = 3;
 
 fn stored(is_on_disk: bool, text: String) -> Chip {
@@ -24,7 +24,7 @@ fn recent(view: &View, past: &Past, track: &'static str, id: NodeId) -> Option<P
     past.points(track, id).pop().filter(|it| view.now_us() < it.time_us.saturating_add(shown_us))
 }
 
-/// The name of a part. Only the parts of further servers have the server's name in theirs.
+/// The name of a part. For every server but the first, it ends in the server's name.
 pub(super) fn name(view: &View, id: NodeId, part: &str) -> String {
     if id.0 == 0 { part.to_string() } else { format!("{part}-{}", view.name(id)) }
 }

@@ -1,4 +1,4 @@
-//! The figure `versions`: the fields that each client writes, and what its server makes of them.
+//! The figure `versions`: the fields that each client writes, and how its server reads them.
 
 use super::super::declare::Invariant;
 use super::super::schema::{Addition, Schema};
@@ -9,7 +9,7 @@ use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// So many of a server's latest records are shown.
+/// How many of a server's latest records are shown.
 const RECORDS_MAX: usize = 3;
 
 /// An addition as it travels or is stored, such as "#1=150 #2=5".
@@ -32,8 +32,8 @@ fn fields(schema: Schema, addition: Option<&Addition>, is_wrong: bool) -> Vec<Pa
     };
     let mut cells = alloc::vec![known(schema.amount, "amount", addition.and_then(|it| it.amount))];
     if let Some(number) = schema.tip {
-        let place = usize::from(number > schema.amount);
-        cells.insert(place, known(number, "tip", addition.and_then(|it| it.tip)));
+        let index = usize::from(number > schema.amount);
+        cells.insert(index, known(number, "tip", addition.and_then(|it| it.tip)));
     }
     let unknown = addition.into_iter().flat_map(|it| &it.unknown).map(|field| {
         let cell = Part::cell(Chip::outlined(field.value));

@@ -36,15 +36,17 @@ impl<'a> Cut<'a> {
         let mut cut = Cut { view, number, parts, coming: Vec::new() };
         let bodies = || {
             view.flights().filter_map(|(flight, packet)| match packet.message()? {
-                Message::Channel(place, body) => Some(((flight.from, flight.to), *place, body)),
+                Message::Channel(sequence, body) => {
+                    Some(((flight.from, flight.to), *sequence, body))
+                }
                 _ => None,
             })
         };
         let records_channels = view.config().rules.is_on(Rule::RecordChannels);
-        for ((from, to), place, body) in bodies().take(200).filter(|_| records_channels) {
+        for ((from, to), sequence, body) in bodies().take(200).filter(|_| records_channels) {
             let Body::Transfer(amount) = *body else { continue };
             let is_behind = |(ends, at, body): (_, u64, &Body)| {
-                ends == (from, to) && *body == Body::Marker(number) && at > place
+                ends == (from, to) && *body == Body::Marker(number) && at > sequence
             };
             if cut.is_open(from, to) && (cut.part(from).is_none() || bodies().any(is_behind)) {
                 cut.coming.push((from, to, amount));

@@ -1,4 +1,4 @@
-//! What each branch has recorded for the latest snapshot, also after the branch has forgotten it.
+//! What each branch recorded for the latest snapshot, kept even after the branch has discarded it.
 
 use super::super::declare::Event;
 use super::super::{Channel, Recording, Snapshot};

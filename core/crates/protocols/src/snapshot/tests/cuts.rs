@@ -1,5 +1,5 @@
-//! Cuts by brute force: what is consistent by definition (closed under happens-before), found by
-//! reachability and by enumeration, against what `Run::cuts` and the checks say.
+//! Compares `Run::cuts` and the checks with a brute-force evaluation of the definition: a cut is
+//! consistent if it is closed under happens-before.
 
 use super::{play, violated};
 use crate::kit::TraceEvent;
@@ -10,8 +10,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// The computation that a snapshot looks at: what branches send, take and record. By node, the
-/// places in the list.
+/// The transfer, receive and record events of a run, each with its trace index.
 fn computation(run: &Run) -> Vec<(u32, TraceEvent)> {
     let is_part = |event: &TraceEvent| {
         let of = [Event::Transfer, Event::Receive, Event::Record];
@@ -20,12 +19,12 @@ fn computation(run: &Run) -> Vec<(u32, TraceEvent)> {
     (0..).zip(run.events().iter().copied()).filter(|(_, event)| is_part(event)).collect()
 }
 
-/// For each event those that happened before it, as a list of truths.
+/// For each event, a flag for every event that says whether that one happened before it.
 fn pasts(events: &[(u32, TraceEvent)]) -> Vec<Vec<bool>> {
     let mut pasts: Vec<Vec<bool>> = Vec::new();
-    for (place, (_, event)) in events.iter().enumerate() {
+    for (index, (_, event)) in events.iter().enumerate() {
         let mut past = alloc::vec![false; events.len()];
-        let earlier = events[..place].iter();
+        let earlier = events[..index].iter();
         let at_node = earlier.clone().rposition(|(_, other)| other.node == event.node);
         let sent = earlier.clone().rposition(|(_, other)| {
             event.sub == Event::Receive.index()
@@ -41,11 +40,11 @@ fn pasts(events: &[(u32, TraceEvent)]) -> Vec<Vec<bool>> {
     pasts
 }
 
-/// Whether a cut is closed: with an event all that happened before it lies before the cut. A cut
-/// is for each node its last event in it, as a place in the list.
+/// Whether a cut is closed under happens-before. `cut` holds the index in `events` of each node's
+/// last event in the cut.
 fn is_closed(cut: &[Option<usize>], events: &[(u32, TraceEvent)], pasts: &[Vec<bool>]) -> bool {
-    let inside = |place: usize| cut[events[place].1.node.index()].is_some_and(|last| place <= last);
-    let whole = |last: usize| (0..events.len()).all(|place| !pasts[last][place] || inside(place));
+    let inside = |index: usize| cut[events[index].1.node.index()].is_some_and(|last| index <= last);
+    let whole = |last: usize| (0..events.len()).all(|index| !pasts[last][index] || inside(index));
     cut.iter().flatten().all(|&last| whole(last))
 }
 
@@ -79,16 +78,16 @@ fn a_cut_is_consistent_exactly_if_it_is_closed() {
             let cuts = run.cuts();
             let complete = cuts.iter().filter(|cut| cut.complete);
             for cut in complete.clone() {
-                let mut places = alloc::vec![None; servers];
+                let mut indexes = alloc::vec![None; servers];
                 for &(node, id) in &cut.events {
-                    let place = events.iter().position(|(known, _)| *known == id);
-                    places[usize::from(node)] = place;
+                    let index = events.iter().position(|(known, _)| *known == id);
+                    indexes[usize::from(node)] = index;
                 }
-                let closed = is_closed(&places, &events, &pasts);
+                let closed = is_closed(&indexes, &events, &pasts);
                 assert_eq!(cut.is_consistent(), closed, "{bug} {seed}: {cut:?}");
                 if closed { consistent += 1 } else { not += 1 }
             }
-            // And the checks say the same.
+            // The checker must agree.
             let said = violated(&run).contains(&"Consistent cut");
             assert_eq!(said, cuts.iter().any(|cut| !cut.is_consistent()), "{bug} {seed}");
             assert!(!bug.is_empty() || !said, "{seed}");
@@ -97,8 +96,9 @@ fn a_cut_is_consistent_exactly_if_it_is_closed() {
     assert!(consistent > 60 && not > 20, "{consistent} {not}");
 }
 
-/// Every cut of a small run: closed under happens-before exactly if no message is taken before
-/// it that leaves after it. The recorded one is among the consistent ones, and there are others.
+/// Enumerates every cut of a small run. A cut is closed under happens-before exactly if no message
+/// is received inside it but sent outside it. The recorded cut must be one of several consistent
+/// ones.
 #[test]
 fn the_recorded_cut_is_one_of_all_consistent_ones() {
     let mut all = 0;
@@ -107,16 +107,16 @@ fn the_recorded_cut_is_one_of_all_consistent_ones() {
         let events: Vec<(u32, TraceEvent)> = computation(&run).into_iter().take(40).collect();
         let pasts = pasts(&events);
         let of = |node: u16| -> Vec<Option<usize>> {
-            let places = (0..events.len()).filter(|&place| events[place].1.node.0 == node);
-            core::iter::once(None).chain(places.map(Some)).collect()
+            let indexes = (0..events.len()).filter(|&index| events[index].1.node.0 == node);
+            core::iter::once(None).chain(indexes.map(Some)).collect()
         };
         let (firsts, seconds) = (of(0), of(1));
         let mut closed_ones = Vec::new();
         for &first in &firsts {
             for &second in &seconds {
                 let cut = [first, second];
-                let inside = |place: usize| {
-                    cut[events[place].1.node.index()].is_some_and(|last| place <= last)
+                let inside = |index: usize| {
+                    cut[events[index].1.node.index()].is_some_and(|last| index <= last)
                 };
                 let backwards = (0..events.len()).any(|taken| {
                     let (_, event) = events[taken];
@@ -137,11 +137,11 @@ fn the_recorded_cut_is_one_of_all_consistent_ones() {
             }
         }
         for cut in run.cuts().iter().filter(|cut| cut.complete) {
-            let place = |node: u16| {
+            let index = |node: u16| {
                 let id = cut.events.iter().find(|(known, _)| *known == node).map(|(_, id)| *id);
                 events.iter().position(|(known, _)| Some(*known) == id)
             };
-            let recorded = [place(0), place(1)];
+            let recorded = [index(0), index(1)];
             if recorded.iter().all(Option::is_some) {
                 assert!(closed_ones.contains(&recorded), "seed {seed}");
             }

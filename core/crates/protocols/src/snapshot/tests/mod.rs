@@ -1,4 +1,4 @@
-//! Snapshots as the paper has them: consistent, with what was on its way.
+//! Tests that snapshots are consistent and include the messages in flight.
 
 mod cuts;
 mod picture;
@@ -9,9 +9,9 @@ use crate::world::jobs::Checks;
 use alloc::format;
 use alloc::vec::Vec;
 
-/// 10 are on their way from n2 to n1 when n1 records: they are in the channel.
+/// $10 is in flight from n2 to n1 when n1 records, so it belongs to the channel's state.
 #[test]
-fn what_is_on_its_way_is_recorded_in_its_channel() {
+fn money_in_flight_is_recorded_in_its_channel() {
     let run = play(
         "protocol snapshot\nnodes 3\nlatency 20ms\nat 100ms tell n2 transfer n1 10\n\
          at 110ms tell n1 snapshot\nend 1s\n",
@@ -41,7 +41,8 @@ fn a_snapshot_costs_a_marker_for_each_channel() {
     }
 }
 
-/// The marker of the first is late and holds that of the second back: both come in one step.
+/// The first snapshot's marker is delayed and the second's queues behind it, so both are handled in
+/// one step.
 #[test]
 fn snapshots_that_are_completed_in_one_step_are_all_judged() {
     let run = play(
@@ -52,7 +53,7 @@ fn snapshots_that_are_completed_in_one_step_are_all_judged() {
     assert_eq!(run.world().members.committed(), 2);
 }
 
-/// Two that begin at once take two snapshots, each of its own number.
+/// Concurrent initiators take separate snapshots, each with its own number.
 #[test]
 fn snapshots_do_not_disturb_each_other() {
     let run = play(

@@ -51,7 +51,7 @@ fn a_rollback_without_the_channels_loses_money() {
     assert_eq!(balances(&run), ["100", "90", "100"]);
 }
 
-/// The rollback begins before the snapshot is complete, so only its own check can object.
+/// The rollback begins before the snapshot is complete, so only the rollback check can detect this.
 #[test]
 fn restoring_an_inconsistent_cut_makes_money() {
     let run = play(

@@ -1,7 +1,7 @@
-//! Causal convergence, decided one operation at a time by the bad patterns of Bouajjani, Enea,
-//! Guerraoui and Hamza ("On Verifying Causal Consistency", 2017). A read puts every other write of
-//! its key that happens before it ahead of the write that it returned. The model holds as long as
-//! those conflict edges and the happens-before order have no cycle.
+//! Checks causal convergence incrementally, using the bad patterns of Bouajjani, Enea, Guerraoui
+//! and Hamza ("On Verifying Causal Consistency", 2017). Each read adds a conflict edge to the write
+//! it returned from every other write of that key in its causal past. The model holds as long as
+//! those edges and the happens-before order form no cycle.
 
 use super::{Access, Op, Rank};
 use crate::kit::*;
@@ -10,13 +10,13 @@ use alloc::collections::BTreeSet;
 /// Why a read violates causal convergence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Anomaly {
-    /// The write at this place happens after the one that the read returned, and before the read.
+    /// The write at this index happens after the one that the read returned, and before the read.
     Overwritten(usize),
     /// No order of the writes explains it.
     NoOrder,
 }
 
-/// What is known of one operation.
+/// An operation's vertex in the graph of happens-before and conflict edges.
 #[derive(Clone, Debug, Default)]
 struct Vertex {
     /// A vector clock: how many writes of each chain happen before it, itself included.
@@ -33,13 +33,14 @@ struct Vertex {
 #[derive(Clone, Debug, Default)]
 struct Chain {
     len: u32,
-    /// By key number: the writes' numbers in the chain, from 1, and their places.
+    /// For each key number, its writes: their position in the chain, from 1, and their operation
+    /// index.
     by_key: Vec<Chunked<(u32, usize)>>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct CausalOrder {
-    /// By place.
+    /// Indexed like the operations.
     vertices: Chunked<Vertex>,
     chains: Vec<Chain>,
     /// Some edge contradicts the protocol's ranks. Until then, they prove that there is no cycle.
@@ -55,7 +56,7 @@ fn rank_of(ops: &Chunked<Op>, place: usize) -> Option<Rank> {
 }
 
 impl CausalOrder {
-    /// Takes in the last of these operations.
+    /// Adds the last operation in `ops`, and checks it.
     pub fn add(&mut self, ops: &Chunked<Op>) -> Option<Anomaly> {
         let (place, op) = (self.vertices.len(), ops.last()?);
         let mut vertex = Vertex::default();
@@ -105,7 +106,8 @@ impl CausalOrder {
         clock.iter_mut().zip(&*write.clock).for_each(|(own, other)| *own = (*own).max(*other));
     }
 
-    /// Whether a clock covers a write. An initial write is in no chain, and happens before all.
+    /// Whether a clock covers a write. An initial write is in no chain, and precedes every
+    /// operation.
     fn happens_before(&self, write: usize, clock: &[u32]) -> bool {
         let vertex = self.vertices.get(write);
         vertex
@@ -113,7 +115,8 @@ impl CausalOrder {
             .is_none_or(|(chain, it)| count(&it.clock, chain) <= count(clock, chain))
     }
 
-    /// Of each chain, only the last write of the key that the read follows needs an edge.
+    /// Adds a read's conflict edges. In each chain, only the last write of the key that precedes
+    /// the read needs one.
     fn check_read(&mut self, ops: &Chunked<Op>, key: usize, source: usize) -> Option<Anomaly> {
         let (known, returned) = (&self.vertices.last()?.clock, &self.vertices.get(source)?.clock);
         let latest = self.chains.iter().zip(known.iter()).filter_map(|(chain, count)| {

@@ -1,7 +1,7 @@
-//! The search for one order of some operations that keeps each session's order and explains every
-//! read. A key cannot be written while its value still has reads to come. Reads, and writes that
-//! nobody reads, go as early as they can, which loses no order. So the only choice is which of the
-//! other writes comes next, and the protocol's own order is tried first.
+//! Searches for a total order of operations that respects each session's order and explains every
+//! read. A key cannot be overwritten while reads of its current value are still unplaced. Reads and
+//! unread writes are placed as early as possible, which never rules out a solution. So the search
+//! branches only on which of the other writes comes next, and tries the protocol's own order first.
 
 use super::{Access, Op, Rank};
 use crate::draw::mix;
@@ -10,7 +10,7 @@ use alloc::collections::BTreeSet;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
-    /// The places of the operations, in such an order.
+    /// The indexes of the operations, in a valid order.
     Found(Vec<usize>),
     Impossible,
     Exhausted,
@@ -20,7 +20,7 @@ pub(super) enum Outcome {
 #[derive(Clone, Default)]
 struct Item {
     key: usize,
-    /// A read has none.
+    /// The write's rank, or `None` for a read.
     rank: Option<Rank>,
     /// How many reads return this write.
     readers: u32,
@@ -46,12 +46,12 @@ struct Search {
 struct Choice {
     placed: usize,
     ready: Vec<usize>,
-    /// The best is last.
+    /// The candidates not tried yet, with the most promising last.
     untried: Vec<usize>,
 }
 
-/// Orders the operations at these sorted places. A write that one of them reads, but that is not
-/// among them, is its key's value at the start.
+/// Orders the operations at these sorted indexes. If one of them reads a write that is not among
+/// them, that write is the key's starting value.
 pub(super) fn search(ops: &Chunked<Op>, places: &[usize], budget: &mut u64) -> Outcome {
     let mut search = Search::new(ops, places);
     let (mut choices, mut visited) = (Vec::new(), BTreeSet::new());

@@ -1,6 +1,6 @@
-//! Sequential consistency, proved by keeping one order that explains all operations so far. A write
-//! goes to the end, and a read to the earliest point that its session and its value allow. If the
-//! value has been overwritten by then, the end of the order is searched again.
+//! Checks sequential consistency by maintaining one total order that explains all operations so
+//! far. A write is appended, and a read goes at the earliest point that its session and its value
+//! allow. If the value has been overwritten by then, a suffix of the order is searched again.
 //!
 //! That search is NP-complete (Gibbons and Korach 1997), so each operation earns a fixed budget for
 //! it. When the budget is spent, the search is postponed until more has been earned.
@@ -9,7 +9,7 @@ use super::search::{Outcome, search};
 use super::{Access, Op};
 use crate::kit::*;
 
-/// The search steps that a run has from its start, and those that each operation adds.
+/// The search budget in steps: the initial amount, and the amount that each operation adds.
 const BUDGET: (u64, u64) = (100_000, 100);
 /// The same for the search at the end of a run, which happens only if one has been postponed.
 const FINAL_BUDGET: (u64, u64) = (2_000_000, 200);
@@ -40,7 +40,7 @@ struct Slot {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct TotalOrder {
-    /// By place. Operations beyond its end wait for a postponed search.
+    /// Indexed like the operations. Those beyond its end are waiting for a postponed search.
     positions: Chunked<Position>,
     /// Numbered from 1. Slot 0 has the initial writes and the reads that precede all other writes.
     slots: Chunked<Slot>,
@@ -56,7 +56,7 @@ impl TotalOrder {
         self.positions.len() < ops.len()
     }
 
-    /// Takes in the last of these operations.
+    /// Adds the last operation in `ops` to the order, searching if necessary.
     pub fn add(&mut self, ops: &Chunked<Op>) -> Progress {
         let place = ops.len() - 1;
         if self.positions.len() == place && self.insert(ops, place).is_some() {
@@ -138,7 +138,7 @@ impl TotalOrder {
         places
     }
 
-    /// Searches ever longer ends of the order, until the new operations fit or cannot.
+    /// Reorders longer and longer suffixes until the new operations fit or are shown not to.
     fn repair(&mut self, ops: &Chunked<Op>, budget: &mut u64) -> Progress {
         let new = self.positions.len()..ops.len();
         let ends = sources(ops, new).filter_map(|write| self.position(write).overwritten_in);

@@ -45,7 +45,7 @@ pub enum Action<W, B> {
 /// A response that keeps ageing.
 #[derive(Clone, Debug)]
 pub struct Entry<B> {
-    /// It has the age that it had at `since_us`.
+    /// Its `age_us` is the age at `since_us`.
     pub response: Response<B>,
     since_us: u64,
 }
@@ -66,7 +66,7 @@ struct Fetch<W> {
     asked_us: u64,
     /// When the object was first purged during this fetch.
     purged_us: Option<u64>,
-    /// With the times at which they arrived. A background revalidation starts with none.
+    /// The waiting requests, with their arrival times. A background revalidation starts with none.
     waiters: Vec<(W, u64)>,
 }
 

@@ -59,7 +59,7 @@ impl Dependency {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call {
     job: u64,
-    /// A balanced call ignores the place.
+    /// A balanced call ignores `target.place`, and picks a node for each attempt.
     target: Target,
     sent: u32,
     /// Its attempts that have not ended. Only a hedge makes it more than 1.
@@ -68,7 +68,7 @@ pub(super) struct Call {
     hedge: Option<AlarmId>,
 }
 
-/// An attempt that loses the race against a hedge outlives its call.
+/// One attempt of a call. If it loses the race against a hedge, it outlives the call.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Attempt {
     call: u64,

@@ -16,7 +16,7 @@ pub struct Request {
     pub key: u64,
     /// A hexadecimal digit for each hop from the client: how many attempts came before this one.
     pub lineage: u32,
-    /// The time that the server has for it. As in gRPC it is relative, so clocks need not agree.
+    /// How long the server has to answer. As in gRPC it is relative, so clocks need not agree.
     pub deadline_us: u64,
 }
 
@@ -89,7 +89,7 @@ impl Wire for Rpc {
 }
 
 impl Rpc {
-    /// What comes back from a machine whose process is not running.
+    /// The reply from a machine whose process is not running.
     pub fn connection_refused(&self) -> Option<Rpc> {
         let Rpc::Request(Request { id, .. }) = *self else { return None };
         Some(Rpc::Reply { id, outcome: Outcome::Refused, value: 0 })

@@ -76,7 +76,7 @@ pub enum Step {
     BackedOff { failures: u32, pause_us: u64 },
     /// A call will make another attempt now, while its first is still open.
     Hedged,
-    /// The budget, which allowed the last retry, does not allow this one.
+    /// The retry budget has just run out: it allowed the previous retry, but not this one.
     BudgetSpent,
     /// An open breaker has stopped an attempt.
     Blocked { target: Target },

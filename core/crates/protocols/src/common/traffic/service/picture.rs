@@ -23,8 +23,8 @@ impl Service {
         Some(self.pool.row(label, self.plan.work.as_ref()?, chip))
     }
 
-    /// What its handler did, if these events of its node come from one. After any other event the
-    /// log is that of an earlier step.
+    /// The steps of the latest handler, if `events` came from a handler. After any other event, the
+    /// log is left over from an earlier step.
     pub fn steps(&self, events: &[TraceEvent]) -> &[Step] {
         let is_handler =
             |it: &TraceEvent| matches!(it.what, TraceEventKind::Receive | TraceEventKind::Timer);

@@ -9,7 +9,7 @@ use crate::common::traffic::rate_limit::Quota;
 use crate::common::traffic::retry::Backoff;
 use crate::kit::*;
 
-/// The most attempts that one call can make. [`Request::lineage`](super::Request) needs at most 16.
+/// The most attempts that one call can make. [`Request::lineage`](super::Request) allows up to 16.
 pub const ATTEMPTS_MAX: u64 = 10;
 
 choices! {
@@ -87,7 +87,7 @@ pub struct Dependency {
     pub routing: Routing,
     /// Only requests of this route call it; by default all do.
     pub only_route: Option<u8>,
-    /// For each attempt.
+    /// The timeout of each attempt.
     pub timeout_us: Option<u64>,
     pub attempts: u32,
     pub backoff: Backoff,
