@@ -1,7 +1,6 @@
-//! A vector that is cheap to clone: full chunks are shared, blocks of them as well, only the
-//! end is copied. What grows with a run (logs, disks, histories) stands in it, so that a
-//! checkpoint of a long run costs a pointer for each thousand items. Grows and shrinks at its
-//! end.
+//! A vector that is cheap to clone. Clones share full chunks and blocks of chunks, and copy only
+//! the tail. It holds data that grows during a run (logs, disks, histories), so that a checkpoint
+//! of a long run costs about one pointer per thousand items. It grows and shrinks only at its end.
 //!
 //! The engine has this type for more than a hundred item types, so the code for each is kept small.
 //! The functions marked `#[inline(never)]` that only handle pointers compile to the same
@@ -22,7 +21,7 @@ type Chunk<T> = Rc<Vec<T>>;
 pub struct Chunked<T, const CHUNK: usize = 32> {
     blocks: Vec<Rc<Vec<Chunk<T>>>>,
     chunks: Vec<Chunk<T>>,
-    /// Items in both: where the tail begins.
+    /// The number of items in `blocks` and `chunks`, which is also the index where the tail begins.
     full: usize,
     tail: Vec<T>,
 }
@@ -34,20 +33,20 @@ impl<T, const CHUNK: usize> Default for Chunked<T, CHUNK> {
 }
 
 impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
-    /// Items in a block.
+    /// The number of items in a block.
     const BLOCK: usize = CHUNK * CHUNK;
 
-    /// So many items.
+    /// The number of items.
     pub fn len(&self) -> usize {
         self.full + self.tail.len()
     }
 
-    /// No items.
+    /// Whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Adds at the end.
+    /// Appends an item.
     #[inline]
     pub fn push(&mut self, item: T) {
         self.tail.push(item);
@@ -58,7 +57,7 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
 
     #[cold]
     fn close_chunk(&mut self) {
-        // What has filled a chunk will fill another.
+        // A vector that has filled one chunk is likely to fill the next, so allocate all of it.
         let next = Vec::with_capacity(CHUNK);
         let chunk = core::mem::replace(&mut self.tail, next);
         self.push_chunk(chunk);
@@ -73,14 +72,14 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         }
     }
 
-    /// Takes the last item.
+    /// Removes and returns the last item.
     pub fn pop(&mut self) -> Option<T> {
         let last = self.last()?.clone();
         self.truncate(self.len() - 1);
         Some(last)
     }
 
-    /// Removes all from place `len` on.
+    /// Keeps the first `len` items and removes the rest.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
@@ -100,13 +99,13 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         self.full = len - len % CHUNK;
     }
 
-    /// The item at a place.
+    /// The item at `index`, or `None` if that is out of bounds.
     #[inline]
-    pub fn get(&self, place: usize) -> Option<&T> {
-        // Most ask for the end.
-        let (items, offset) = match place.checked_sub(self.full) {
+    pub fn get(&self, index: usize) -> Option<&T> {
+        // Most lookups are for recent items, so try the tail first.
+        let (items, offset) = match index.checked_sub(self.full) {
             Some(offset) => (&self.tail, offset),
-            None => (self.chunk_at(place), place % CHUNK),
+            None => (self.chunk_at(index), index % CHUNK),
         };
         items.get(offset)
     }
@@ -115,29 +114,29 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
     #[inline(never)]
     fn chunk_at(&self, index: usize) -> &Vec<T> {
         match index.checked_sub(self.blocks.len() * Self::BLOCK) {
-            Some(behind) => &self.chunks[behind / CHUNK],
+            Some(offset) => &self.chunks[offset / CHUNK],
             None => &self.blocks[index / Self::BLOCK][index % Self::BLOCK / CHUNK],
         }
     }
 
-    /// The item at a place, to change it; a shared chunk is copied first.
+    /// A mutable reference to the item at `index`. If its chunk is shared, it is copied first.
     #[inline]
-    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
-        if let Some(place) = place.checked_sub(self.full) {
-            return self.tail.get_mut(place);
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+        if let Some(index) = index.checked_sub(self.full) {
+            return self.tail.get_mut(index);
         }
-        self.get_full_mut(place)
+        self.get_full_mut(index)
     }
 
     #[inline(never)]
-    fn get_full_mut(&mut self, place: usize) -> Option<&mut T> {
-        let chunk = match place.checked_sub(self.blocks.len() * Self::BLOCK) {
-            Some(behind) => &mut self.chunks[behind / CHUNK],
+    fn get_full_mut(&mut self, index: usize) -> Option<&mut T> {
+        let chunk = match index.checked_sub(self.blocks.len() * Self::BLOCK) {
+            Some(offset) => &mut self.chunks[offset / CHUNK],
             None => {
-                &mut unshared(&mut self.blocks[place / Self::BLOCK])[place % Self::BLOCK / CHUNK]
+                &mut unshared(&mut self.blocks[index / Self::BLOCK])[index % Self::BLOCK / CHUNK]
             }
         };
-        unshared(chunk).get_mut(place % CHUNK)
+        unshared(chunk).get_mut(index % CHUNK)
     }
 
     /// The last item.
@@ -149,19 +148,20 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         self.blocks.iter().flat_map(|block| block.iter()).chain(&self.chunks)
     }
 
-    /// All items in order, from either end.
+    /// Iterates over all items in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.chunks().flat_map(|chunk| chunk.iter()).chain(&self.tail)
     }
 
-    /// Items from a place on.
-    pub fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
-        (place..self.len()).filter_map(|place| self.get(place))
+    /// Iterates over the items from `index` to the end.
+    pub fn iter_from(&self, index: usize) -> impl Iterator<Item = &T> {
+        (index..self.len()).filter_map(|index| self.get(index))
     }
 
-    /// The first place at which `before` is false, when it is true up to there.
+    /// The index of the first item for which `before` is false. All items for which it is true must
+    /// come first, as for [`slice::partition_point`].
     pub fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
-        border(self.len(), &|place| self.get(place).is_some_and(&before))
+        border(self.len(), &|index| self.get(index).is_some_and(&before))
     }
 }
 
@@ -179,24 +179,26 @@ fn unshared<T: Clone>(items: &mut Rc<Vec<T>>) -> &mut Vec<T> {
 }
 
 impl<T: Clone + PartialEq, const CHUNK: usize> Chunked<T, CHUNK> {
-    /// Takes over the chunks of an earlier state of the same thing that say what its own say:
-    /// after a restart a log is read anew, and says for the most part what it said before.
+    /// Saves memory by sharing every chunk that equals the corresponding chunk of `earlier`. This
+    /// is useful after a restart, when a log is read back from disk and is mostly unchanged.
     pub fn share(&mut self, earlier: &Self) {
-        for (place, block) in self.blocks.iter_mut().enumerate() {
-            match earlier.blocks.get(place) {
+        for (index, block) in self.blocks.iter_mut().enumerate() {
+            match earlier.blocks.get(index) {
                 Some(known) if Rc::ptr_eq(block, known) => {}
                 Some(known) if block == known => *block = known.clone(),
                 _ => {
                     let chunks = unshared(block).iter_mut();
-                    (place * CHUNK..).zip(chunks).for_each(|(k, chunk)| earlier.lend(k, chunk));
+                    (index * CHUNK..)
+                        .zip(chunks)
+                        .for_each(|(k, chunk)| earlier.share_chunk(k, chunk));
                 }
             }
         }
         let first = self.blocks.len() * CHUNK;
-        (first..).zip(&mut self.chunks).for_each(|(k, chunk)| earlier.lend(k, chunk));
+        (first..).zip(&mut self.chunks).for_each(|(k, chunk)| earlier.share_chunk(k, chunk));
     }
 
-    fn lend(&self, k: usize, to: &mut Chunk<T>) {
+    fn share_chunk(&self, k: usize, to: &mut Chunk<T>) {
         if let Some(known) = self.chunk(k)
             && !Rc::ptr_eq(to, known)
             && to == known
@@ -206,7 +208,7 @@ impl<T: Clone + PartialEq, const CHUNK: usize> Chunked<T, CHUNK> {
     }
 }
 
-/// Bytes of an `Rc<Vec>` without its items: two counts, the vector, what an allocator adds.
+/// The overhead of an `Rc<Vec>` in bytes: two reference counts, the vector and allocator padding.
 const RC_VEC: usize = 9 * size_of::<usize>();
 
 impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
@@ -219,8 +221,8 @@ impl<T: Clone, const CHUNK: usize> Chunked<T, CHUNK> {
         }
     }
 
-    /// About how many bytes it owns that a `later` state of the same thing does not share;
-    /// `heap` gives those of an item beyond its own size.
+    /// Estimates how many bytes this vector owns and does not share with `later`, a later version
+    /// of it. `heap` returns the heap memory that an item owns.
     pub fn weight(&self, later: Option<&Self>, heap: impl Fn(&T) -> usize) -> usize {
         let mut unshared = Unshared::new(self, later.map(|later| later as &dyn Addresses), CHUNK);
         let mut bytes = 0;
@@ -296,7 +298,7 @@ impl<'a> Unshared<'a> {
     }
 }
 
-/// Bytes of a text on the heap, with its header and what an allocator adds.
+/// Estimates the heap memory of a string in bytes, including its header and allocator overhead.
 pub fn text_weight(text: &str) -> usize {
     text.len() + 4 * size_of::<usize>()
 }
@@ -330,7 +332,7 @@ mod tests {
     const BLOCK: usize = CHUNK * CHUNK;
 
     #[test]
-    fn it_does_what_a_vector_does_and_clones_do_not_see_each_other() {
+    fn behaves_like_a_vec_and_clones_are_independent() {
         for seed in random_seeds(0..60) {
             let mut plain: Vec<u64> = Vec::new();
             let mut chunked: Chunked<u64> = Chunked::default();
@@ -345,9 +347,9 @@ mod tests {
                     }
                     1 => kept = (plain.clone(), chunked.clone()),
                     2 if !plain.is_empty() => {
-                        let place = below(drawn << 8, plain.len() as u64) as usize;
-                        plain[place] = k;
-                        *chunked.get_mut(place).expect("in range") = k;
+                        let index = below(drawn << 8, plain.len() as u64) as usize;
+                        plain[index] = k;
+                        *chunked.get_mut(index).expect("in range") = k;
                     }
                     _ => {
                         plain.push(drawn);
@@ -365,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_read_anew_shares_what_it_says_again() {
+    fn a_reloaded_log_shares_its_unchanged_chunks() {
         for len in [0, 5, CHUNK, 700, BLOCK, 5_000] {
             let before: Chunked<u64> = (0..len as u64).collect();
             let own = before.weight(Some(&before.clone()), |_| 0);
@@ -381,11 +383,11 @@ mod tests {
     }
 
     #[test]
-    fn what_differs_is_not_shared() {
+    fn changed_chunks_are_not_shared() {
         let before: Chunked<u64> = (0..5_000).collect();
         let mut other = before.clone();
-        for place in [3, 2_000, 4_999] {
-            *other.get_mut(place).expect("in range") = 7;
+        for index in [3, 2_000, 4_999] {
+            *other.get_mut(index).expect("in range") = 7;
         }
         let kept = other.clone();
         other.share(&before);
@@ -415,7 +417,7 @@ mod tests {
     }
 
     #[test]
-    fn it_finds_the_border() {
+    fn partition_point_works_across_chunk_boundaries() {
         let chunked: Chunked<u64> = (0..1_000).collect();
         for border in [0, 1, 31, 32, 33, 640, 999, 1_000] {
             assert_eq!(chunked.partition_point(|&item| item < border), border as usize);

@@ -1,9 +1,9 @@
-//! Failure detectors as plain data: how long a silence is too long. They know no network and no
-//! world; whoever uses them says when something was heard, in µs of one monotonic clock.
+//! Failure detectors as plain data types. They decide when a process has been silent for too long.
+//! The caller reports each heartbeat, with the time in microseconds from one monotonic clock.
 //!
-//! No detector can tell a dead process from a slow one or a lost message: each trades false
-//! suspicions for the time until a death is noticed (Chandra and Toueg 1996). [`Timeout`] draws
-//! the line at a fixed silence, [`PhiAccrual`] at one that is unlikely for what was seen before
+//! No detector can distinguish a crashed process from a slow one or from lost messages, so each
+//! trades false suspicions against detection time (Chandra and Toueg 1996). [`Timeout`] suspects a
+//! process after a fixed time. [`PhiAccrual`] adapts to the intervals between earlier heartbeats
 //! (Hayashibara, Défago, Yared and Katayama, "The φ Accrual Failure Detector", 2004).
 //!
 //! ```
@@ -17,18 +17,18 @@
 //! for beat in 0..20 {
 //!     phi.heard(beat * 100_000);
 //! }
-//! // 10 ms late is two deviations: such a silence is to be expected once in 44 times.
+//! // 10 ms late is two standard deviations, which happens once in 44 heartbeats.
 //! assert_eq!(phi.milli_phi(1_900_000 + 110_000), 1_643);
-//! // Twice the interval: nothing like it was ever seen.
+//! // A silence of twice the usual interval is extremely unlikely.
 //! assert!(phi.milli_phi(1_900_000 + 200_000) > 8_000);
 //! ```
 //!
-//! All arithmetic is of integers, so that native code and wasm agree to the bit: φ comes from a
-//! table of the normal distribution's tail, in thousandths, interpolated.
+//! All arithmetic uses integers, so native code and WebAssembly give identical results. φ is
+//! computed in thousandths, by interpolating in a table of the normal distribution's tail.
 
 use alloc::collections::VecDeque;
 
-/// Suspects after a fixed silence.
+/// A failure detector with a fixed timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Timeout {
     timeout_us: u64,
@@ -36,30 +36,30 @@ pub struct Timeout {
 }
 
 impl Timeout {
-    /// Suspects after more than `timeout_us` of silence.
+    /// A detector that suspects the process after more than `timeout_us` without a heartbeat.
     pub const fn new(timeout_us: u64) -> Timeout {
         Timeout { timeout_us, last_us: None }
     }
 
-    /// Something was heard.
+    /// Records a heartbeat.
     pub fn heard(&mut self, now_us: u64) {
         self.last_us = Some(now_us);
     }
 
-    /// How long nothing has been heard, µs; none before the first time.
+    /// The microseconds since the last heartbeat, or `None` if there has not been one.
     pub fn silence_us(&self, now_us: u64) -> Option<u64> {
         Some(now_us.saturating_sub(self.last_us?))
     }
 
-    /// Whether the silence is too long. Nobody is suspected who was never heard.
+    /// Whether the timeout has expired. Always false before the first heartbeat.
     pub fn suspects(&self, now_us: u64) -> bool {
         self.silence_us(now_us).is_some_and(|silence_us| silence_us > self.timeout_us)
     }
 }
 
-/// Says how unlikely a silence is, after the intervals at which something was heard before: φ is
-/// minus the decimal logarithm of the probability that the next one comes later still. φ = 1
-/// is wrong once in 10 times, φ = 8 once in 10^8, if the intervals are normal (§4.2 of the paper).
+/// The φ accrual failure detector. φ is −log₁₀ of the probability that a heartbeat arrives later
+/// than now, estimated from earlier intervals. If the intervals are normally distributed, a
+/// threshold of 1 is wrong once in 10 times, and a threshold of 8 once in 10^8 (§4.2 of the paper).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PhiAccrual {
     window: VecDeque<u64>,
@@ -77,22 +77,24 @@ const TAIL: [u32; 61] = [
     20979, 22035, 23118, 24228, 25365, 26528, 27719, 28936, 30181, 31452, 32750,
 ];
 
-/// Longer intervals, of more than twelve days, count as this one.
+/// Intervals are capped at this value, which is about twelve days.
 const INTERVAL_MAX_US: u64 = 1 << 40;
 
-/// Steps of the table between two deviations, and parts of one step.
+/// The table has `STEPS` entries per standard deviation, and each step is interpolated in `PARTS`
+/// parts.
 const STEPS: i64 = 4;
 const PARTS: i64 = 256;
 
 impl PhiAccrual {
-    /// Keeps the last `window` intervals. `floor_us`: the deviation is taken to be at least this,
-    /// or else a heart that never wavered would be suspected at the first waver.
+    /// A detector that remembers the last `window` intervals. `floor_us` is the minimum standard
+    /// deviation. Without it, a process with perfectly regular heartbeats would be suspected as
+    /// soon as one was slightly late.
     pub fn new(window: u32, floor_us: u64) -> PhiAccrual {
         let (most, floor_us) = (window.max(1), floor_us.max(1));
         PhiAccrual { window: VecDeque::new(), most, floor_us, last_us: None }
     }
 
-    /// Something was heard.
+    /// Records a heartbeat.
     pub fn heard(&mut self, now_us: u64) {
         if let Some(last_us) = self.last_us {
             if self.window.len() as u64 >= u64::from(self.most) {
@@ -103,18 +105,19 @@ impl PhiAccrual {
         self.last_us = Some(now_us);
     }
 
-    /// Something was heard of who was started anew: the time that it was down is no interval, and
-    /// says nothing of the next silence.
+    /// Records the first heartbeat after the process has restarted. The downtime is not recorded as
+    /// an interval, because it does not predict when the next heartbeat will arrive.
     pub fn heard_anew(&mut self, now_us: u64) {
         self.last_us = Some(now_us);
     }
 
-    /// Intervals that it knows.
+    /// The number of intervals in the window.
     pub fn samples(&self) -> u32 {
         self.window.len() as u32
     }
 
-    /// Mean and standard deviation of the intervals, µs; none before there are two of them.
+    /// The mean and standard deviation of the intervals in microseconds, or `None` if there are
+    /// fewer than two.
     pub fn intervals_us(&self) -> Option<(u64, u64)> {
         let count = self.window.len() as u128;
         if count < 2 {
@@ -127,7 +130,7 @@ impl PhiAccrual {
         Some(((sum / count) as u64, (variance.isqrt() as u64).max(self.floor_us)))
     }
 
-    /// φ in thousandths; 0 before there is anything to compare with, at most 32,750.
+    /// φ in thousandths, up to 32,750. It is 0 until two intervals have been recorded.
     pub fn milli_phi(&self, now_us: u64) -> u32 {
         let (Some(last_us), Some((mean_us, deviation_us))) = (self.last_us, self.intervals_us())
         else {
@@ -135,10 +138,10 @@ impl PhiAccrual {
         };
         let late_us = i128::from(now_us.saturating_sub(last_us)) - i128::from(mean_us);
         let scaled = late_us * i128::from(STEPS * PARTS) / i128::from(deviation_us);
-        // From the table's first entry on, which stands for z = -3.
-        let place = scaled + i128::from(3 * STEPS * PARTS);
+        // Shift the position so that 0 is the table's first entry, z = -3.
+        let position = scaled + i128::from(3 * STEPS * PARTS);
         let last = TAIL.len() as i128 - 1;
-        let step = place.div_euclid(i128::from(PARTS));
+        let step = position.div_euclid(i128::from(PARTS));
         if step < 0 {
             return 0;
         }
@@ -146,7 +149,7 @@ impl PhiAccrual {
             return TAIL[TAIL.len() - 1];
         }
         let (low, high) = (TAIL[step as usize], TAIL[step as usize + 1]);
-        let part = place.rem_euclid(i128::from(PARTS)) as u32;
+        let part = position.rem_euclid(i128::from(PARTS)) as u32;
         low + (high - low) * part / PARTS as u32
     }
 
@@ -179,7 +182,7 @@ mod tests {
     }
 
     #[test]
-    fn mean_and_deviation_are_those_of_the_last_intervals() {
+    fn mean_and_deviation_cover_only_the_window() {
         for seed in random_seeds(0..200) {
             let count = random(seed, 0, 2, 40) as usize;
             let intervals: Vec<u64> =
@@ -197,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn phi_grows_with_silence_and_is_that_of_the_normal_tail() {
+    fn phi_grows_with_silence_and_matches_the_normal_tail() {
         for seed in random_seeds(0..100) {
             let intervals: Vec<u64> = (0..30).map(|k| random(seed, k, 80_000, 120_000)).collect();
             let (phi, last_us) = after(&intervals, 30);
@@ -219,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fixed_timeout_suspects_exactly_the_silences_that_are_longer() {
+    fn a_fixed_timeout_suspects_only_after_it_expires() {
         for seed in random_seeds(0..100) {
             let (timeout, last) = (random(seed, 0, 1, 1_000_000), random(seed, 1, 0, 1_000_000));
             let mut detector = Timeout::new(timeout);
@@ -231,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_too_large() {
+    fn extreme_times_do_not_overflow() {
         let mut phi = PhiAccrual::new(3, 1);
         for at in [0, u64::MAX, 0, u64::MAX, u64::MAX] {
             phi.heard(at);

@@ -1,6 +1,6 @@
-//! Randomness without streams: every draw is a pure function of (seed, purpose, key), so a
-//! fault added in one place does not reshuffle what happens elsewhere. Integers only.
-//! The mixer is the finaliser of SplitMix64 (Steele, Lea, Flood 2014).
+//! Keyed randomness. Every draw is a pure function of a seed, a purpose and a key, so adding a
+//! fault to a run does not change unrelated random choices. Only integer arithmetic is used. The
+//! mixing function is the finaliser of SplitMix64 (Steele, Lea and Flood 2014).
 
 use crate::renaming::Tag;
 use core::borrow::Borrow;
@@ -12,7 +12,7 @@ use core::hash::{Hash, Hasher};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u64)]
 pub enum Purpose {
-    /// Fate of a message; each kind of draw about it has its own rank.
+    /// What happens to a message in the network. Each decision about it has its own key.
     Message = 1,
     /// A process's own randomness.
     Process = 2,
@@ -20,17 +20,17 @@ pub enum Purpose {
     Sync = 3,
     /// How many unsynced records survive a power cut.
     Survival = 4,
-    /// `random` in a line.
+    /// The `random` selector in a scenario line.
     Selector = 5,
     /// Which operation a client does next.
     Workload = 6,
-    /// Random scenarios.
+    /// Generating random scenarios.
     Generate = 7,
-    /// `chaos` lines.
+    /// The faults of a scenario's `chaos` lines.
     Chaos = 8,
 }
 
-/// Scrambles 64 bits so that every input bit moves every output bit.
+/// Scrambles 64 bits so that every input bit affects every output bit.
 pub const fn mix(mut z: u64) -> u64 {
     z = z.wrapping_add(0x9e37_79b9_7f4a_7c15);
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -38,35 +38,36 @@ pub const fn mix(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// The draw of this seed, purpose and key.
+/// A pseudorandom number that depends only on the seed, the purpose and the key.
 #[inline]
 pub fn draw(seed: u64, purpose: Purpose, key: &[u64]) -> u64 {
     key.iter().fold(mix(seed ^ mix(purpose as u64)), |state, part| mix(state ^ part))
 }
 
-/// Draws whose keys differ only in their last part: `of(rank)` is the draw of the key that ends
-/// with it. Each is made when it is asked for.
+/// A family of draws whose keys share a prefix. The prefix is hashed once, and each draw is
+/// computed on demand.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Draws(u64);
 
 impl Draws {
-    /// Of keys that begin so.
+    /// The draws whose keys begin with `key`.
     pub fn new(seed: u64, purpose: Purpose, key: &[u64]) -> Draws {
         Draws(draw(seed, purpose, key))
     }
 
-    /// Of keys that go on so.
+    /// Extends the key prefix by one part.
     #[must_use]
     pub fn then(self, part: u64) -> Draws {
         Draws(self.of(part))
     }
 
-    /// The draw of the key that ends so.
+    /// The draw whose key is the prefix followed by `rank`.
     pub fn of(self, rank: u64) -> u64 {
         mix(self.0 ^ rank)
     }
 
-    /// Whether that draw is true, with a probability of `ppm` millionths.
+    /// Turns the draw for `rank` into a boolean that is true with a probability of `ppm` per
+    /// million.
     pub fn chance(self, rank: u64, ppm: u32) -> bool {
         ppm > 0 && chance(self.of(rank), ppm)
     }
@@ -75,7 +76,7 @@ impl Draws {
 /// Scales a draw to `0..bound`. `bound` 0 gives 0.
 pub const fn below(draw: u64, bound: u64) -> u64 {
     if bound <= u32::MAX as u64 {
-        // 32-bit product: the 128-bit one is slow in wasm.
+        // Use a 32-bit multiplication, because a 128-bit one is slow in WebAssembly.
         ((draw >> 32) * bound) >> 32
     } else {
         ((draw as u128 * bound as u128) >> 64) as u64
@@ -90,19 +91,19 @@ pub const fn between(draw: u64, low: u64, high: u64) -> u64 {
     }
 }
 
-/// True in `ppm` parts of a million.
+/// Turns a draw into a boolean that is true with a probability of `ppm` per million.
 pub const fn chance(draw: u64, ppm: u32) -> bool {
     below(draw, 1_000_000) < ppm as u64
 }
 
-/// A hasher whose result is the same on every platform: `usize` and `isize` are widened to
-/// 64 bits (a derived `Hash` differs between native and wasm otherwise), and integers enter
-/// by value, not by native bytes.
+/// A hasher that gives the same result on every platform. It widens `usize` and `isize` to 64 bits,
+/// and hashes integers by value instead of by their native bytes. Otherwise a derived `Hash` would
+/// differ between native code and WebAssembly.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StableHasher(u64);
 
 impl StableHasher {
-    /// Goes on from an earlier state.
+    /// A hasher that resumes from an earlier state.
     pub const fn with_state(state: u64) -> StableHasher {
         StableHasher(state)
     }
@@ -112,7 +113,7 @@ impl Hasher for StableHasher {
     fn finish(&self) -> u64 {
         mix(self.0)
     }
-    /// Eight bytes at a time; the last step takes what is left, at most seven, and the length.
+    /// Hashes eight bytes at a time. The last word holds the remaining bytes and the length.
     #[inline]
     fn write(&mut self, bytes: &[u8]) {
         let (words, rest) = bytes.as_chunks();
@@ -166,20 +167,20 @@ impl Hasher for StableHasher {
     }
 }
 
-/// Something whose own hash is wanted, too, when it is hashed as a part of something larger: it is
-/// read only once, and enters by its hash.
+/// Captures the hash of a value while it is hashed as part of a larger one. The value is traversed
+/// once, and only its hash is fed to the outer hasher.
 pub struct Apart<'a, T> {
     content: &'a T,
     hash: Cell<u64>,
 }
 
 impl<'a, T> Apart<'a, T> {
-    /// Not hashed yet.
+    /// Wraps a value without hashing it yet.
     pub fn new(content: &'a T) -> Apart<'a, T> {
         Apart { content, hash: Cell::new(0) }
     }
 
-    /// Its own hash by `StableHasher`, once it has been hashed.
+    /// The value's own [`StableHasher`] hash, or 0 if it has not been hashed yet.
     pub fn hash_value(&self) -> u64 {
         self.hash.get()
     }
@@ -192,12 +193,13 @@ impl<T: Hash> Hash for Apart<'_, T> {
     }
 }
 
-/// Something that never changes and is hashed again and again: by all that keep it, send it or check
-/// it. It is read only once. It must not name nodes, for exploration hashes them by other names.
+/// An immutable value that caches its hash, for data that is hashed every time it is stored, sent
+/// or checked. It must not contain node IDs, because exhaustive exploration hashes states with
+/// their nodes renamed, and a cached hash would ignore the renaming.
 #[derive(Clone)]
 pub struct HashedOnce<T> {
     content: T,
-    /// 0 until somebody asks.
+    /// The cached hash, or 0 if it has not been computed yet.
     hash: Cell<u64>,
 }
 
@@ -207,7 +209,7 @@ impl<T> From<T> for HashedOnce<T> {
     }
 }
 
-/// Its hash is not that of its content: it is no key for a hash map.
+/// The wrapper hashes differently from its content, so do not use it as a key in a hash map.
 impl<T> Borrow<T> for HashedOnce<T> {
     fn borrow(&self) -> &T {
         &self.content
@@ -237,7 +239,7 @@ impl<T: Debug> Debug for HashedOnce<T> {
     }
 }
 
-/// The hash of a value by [`StableHasher`].
+/// Hashes a value with [`StableHasher`].
 #[inline]
 pub fn hash_of(content: &impl Hash) -> u64 {
     let mut hasher = StableHasher::default();
@@ -257,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn a_part_enters_by_its_own_hash() {
+    fn wrapped_values_contribute_their_own_hash() {
         let part = ("x", alloc::vec![1u8, 2], 3usize, -4i128);
         let (apart, once) = (Apart::new(&part), HashedOnce::from(part.clone()));
         let whole = hash_of(&(1u16, hash_of(&part), 2u16));
@@ -267,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_of_any_length_have_hashes_of_their_own() {
+    fn strings_of_different_lengths_hash_differently() {
         let texts = (0..40).flat_map(|len| ["a", "b", "\0"].map(|letter| letter.repeat(len)));
         let mut hashes: alloc::vec::Vec<u64> = texts.map(|text| hash_of(&text)).collect();
         hashes.sort_unstable();

@@ -1,5 +1,5 @@
-//! A deterministic state machine, and the key-value machine that replicated logs carry. The
-//! same code is what a server applies and what a history is judged by. Knows no protocol.
+//! Deterministic state machines, and a key-value store for replicated logs. Servers apply commands
+//! with the same code that histories are checked against. Nothing here depends on a protocol.
 
 mod value;
 
@@ -15,22 +15,22 @@ use value::Value;
 
 /// A deterministic state machine.
 pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
-    /// What changes or reads it.
+    /// An operation that reads or changes the state.
     type Command: Clone + Debug + Hash + Eq;
-    /// What a command answers.
+    /// The result of a command.
     type Answer: Clone + Debug + Hash + Eq;
-    /// Does one command.
+    /// Applies a command and returns its result.
     fn apply(&mut self, command: &Self::Command) -> Self::Answer;
-    /// Whether a command changes nothing in this state.
+    /// Whether a command leaves the current state unchanged.
     fn only_reads(&self, command: &Self::Command) -> bool {
         let _ = command;
         false
     }
-    /// The part of the state that a command reads or writes: histories are judged part by
-    /// part (locality, Herlihy and Wing 1990, §3).
+    /// The part of the state that a command accesses, such as its key. Linearizability is checked
+    /// separately for each part (locality, Herlihy and Wing 1990, §3).
     fn part<'a>(&self, command: &'a Self::Command) -> &'a str;
-    /// What a command with this answer (none: it has not come) does to its part, if that holds a
-    /// text: then it can often be told without a search whether an order explains all answers.
+    /// Describes a command as an operation on a string register, if it is one. `answer` is `None`
+    /// if the command never returned. This often lets the linearizability checker avoid a search.
     fn edit<'a>(command: &'a Self::Command, answer: Option<&'a Self::Answer>) -> Option<Edit<'a>> {
         let _ = (command, answer);
         None
@@ -41,64 +41,65 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
         let _ = answer;
         false
     }
-    /// About how many bytes its state owns on the heap.
+    /// Estimates how many bytes the state owns on the heap.
     fn weight(&self) -> usize {
         0
     }
 }
 
-/// A machine that Raft can replicate: its state goes into a snapshot in pieces. The rest says how
-/// large things are on the wire and how they are shown, and may be left out.
+/// A state machine that Raft can replicate, because its state can be split into pieces for a
+/// snapshot. The methods with defaults only affect message sizes and how things are displayed.
 pub trait Replicated: Machine {
-    /// A command as a log keeps it: `Self::Command`, or [`HashedOnce`] of it where hashing it for
-    /// each message and disk costs more than a word in each entry.
+    /// A command as it is stored in the log. Use `Self::Command`, or wrap it in [`HashedOnce`] if
+    /// rehashing it for every message and disk write costs more than an extra word per entry.
     type Logged: From<Self::Command> + Borrow<Self::Command> + Clone + Debug + Hash + Eq;
-    /// A part of the state that travels as one: a key with its value.
+    /// The unit in which a snapshot is transferred, such as a key with its value.
     type Piece: Clone + Debug + Hash + Eq;
-    /// All of the state; equal states give the same pieces in the same order.
+    /// The whole state as pieces. Equal states must give the same pieces in the same order.
     fn pieces(&self) -> impl Iterator<Item = Self::Piece>;
-    /// Takes in a piece. A new machine that takes in all of another's is equal to it.
+    /// Restores one piece. Restoring all of a machine's pieces into a new machine must give an
+    /// equal one.
     fn restore(&mut self, piece: &Self::Piece);
-    /// About how many bytes a piece takes on the wire.
+    /// Estimates the size of a piece on the wire, in bytes.
     fn piece_bytes(piece: &Self::Piece) -> usize {
         size_of_val(piece)
     }
-    /// The same of a command.
+    /// Estimates the size of a command on the wire, in bytes.
     fn command_bytes(command: &Self::Command) -> usize {
         size_of_val(command)
     }
-    /// The same of an answer.
+    /// Estimates the size of an answer on the wire, in bytes.
     fn answer_bytes(answer: &Self::Answer) -> usize {
         size_of_val(answer)
     }
-    /// A command as short as a log cell allows.
+    /// A label for a command that is short enough for a cell of the log table.
     fn label(command: &Self::Command) -> String {
         alloc::format!("{command:?}")
     }
-    /// The state in a few characters.
+    /// A summary of the state in a few characters.
     fn summary(&self) -> String {
         String::new()
     }
-    /// The state by names, for who inspects a server.
+    /// The state as pairs of names and values, shown when the user inspects a server.
     fn fields(&self) -> impl Iterator<Item = (String, String)> {
         core::iter::empty()
     }
 }
 
-/// What is done to a part that holds a text, or nothing at first.
+/// An operation on a register that holds a string, or nothing if it was never written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edit<'a> {
-    /// This is read.
+    /// A read that returned this value.
     Reads(Option<&'a str>),
-    /// This is written.
+    /// A write of this value.
     Writes(&'a str),
-    /// The first is found and the second written.
+    /// A successful compare-and-set from the first value to the second.
     Swaps(&'a str, &'a str),
-    /// This is written behind what is there.
+    /// An append of this string.
     Appends(&'a str),
 }
 
-/// A short text, cheap to copy.
+/// An immutable string that is cheap to clone.
 pub type Text = Rc<str>;
 
 /// A command of the key-value machine.
@@ -110,22 +111,23 @@ pub enum Command {
     Get(Text),
     /// Sets a key if it has the value `from`.
     Cas {
-        /// Key.
+        /// The key.
         key: Text,
-        /// Needed value.
+        /// The expected value.
         from: Text,
-        /// New value.
+        /// The new value.
         to: Text,
     },
-    /// Adds to the end of a key's value; not idempotent, so a doubled one shows.
+    /// Appends to a key's value. It is not idempotent, so applying it twice is visible.
     Append(Text, Text),
 }
 
 impl Command {
-    /// One of `declare::KEY_VALUE_OPERATIONS`; `fresh` stands for a value left out.
+    /// Parses one of the operations in `declare::KEY_VALUE_OPERATIONS`. If the value to write is
+    /// omitted, `fresh` is used.
     pub fn parse(name: &str, arguments: &[String], fresh: u64) -> Option<Command> {
-        let argument = |place: usize| arguments.get(place).map(|text| text.as_str().into());
-        let value = |place: usize| argument(place).unwrap_or_else(|| fresh.to_string().into());
+        let argument = |index: usize| arguments.get(index).map(|text| text.as_str().into());
+        let value = |index: usize| argument(index).unwrap_or_else(|| fresh.to_string().into());
         let key = argument(0)?;
         Some(match name {
             "put" => Command::Put(key, value(1)),
@@ -136,7 +138,7 @@ impl Command {
         })
     }
 
-    /// The key.
+    /// The key that the command accesses.
     pub fn key(&self) -> &Text {
         match self {
             Command::Put(key, _) | Command::Get(key) | Command::Append(key, _) => key,
@@ -144,8 +146,8 @@ impl Command {
         }
     }
 
-    /// About how many bytes it takes on the wire with the number of its client and its own: 8
-    /// for each of these and for the operation, and its words.
+    /// Estimates the size on the wire: the length of its strings, plus 8 bytes each for the client
+    /// ID, the sequence number and the operation code.
     pub fn bytes(&self) -> usize {
         24 + match self {
             Command::Get(key) => key.len(),
@@ -154,7 +156,7 @@ impl Command {
         }
     }
 
-    /// As short as a log cell allows.
+    /// A label that is short enough for a cell of the log table.
     pub fn short(&self) -> String {
         match self {
             Command::Put(key, value) => alloc::format!("{key} = {value}"),
@@ -179,16 +181,16 @@ impl Display for Command {
 /// An answer of the key-value machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// Done.
+    /// A `put` or an `append` was applied.
     Done,
-    /// The value, or none.
+    /// The value that a `get` found, or `None` if the key has no value.
     Value(Option<Text>),
-    /// Whether a `cas` found what it needed.
+    /// Whether a `cas` found the expected value and replaced it.
     Swapped(bool),
 }
 
 impl Answer {
-    /// Bytes of the value that it carries.
+    /// The length in bytes of the value that it carries, or 0 if there is none.
     pub fn bytes(&self) -> usize {
         if let Answer::Value(Some(value)) = self { value.len() } else { 0 }
     }
@@ -216,12 +218,12 @@ impl KeyValue {
         self.0.get(key).map(Value::text)
     }
 
-    /// Keys and values as they are, the keys in order.
+    /// The keys and values by reference, sorted by key.
     pub fn pairs(&self) -> impl Iterator<Item = (&Text, &Text)> {
         self.0.iter().map(|(key, value)| (key, value.text()))
     }
 
-    /// Keys and values, the keys in order.
+    /// Copies of the keys and values, sorted by key.
     pub fn entries(&self) -> impl Iterator<Item = (String, String)> {
         self.pairs().map(|(key, value)| (key.to_string(), value.to_string()))
     }
@@ -233,7 +235,7 @@ impl KeyValue {
         }
     }
 
-    /// "x = 3", the keys in order.
+    /// The contents on one line, sorted by key, such as "x = 3, y = 4".
     pub fn short(&self) -> String {
         let mut out = String::new();
         for (key, value) in self.pairs() {

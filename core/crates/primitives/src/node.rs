@@ -3,7 +3,7 @@
 use crate::renaming::Tag;
 use core::hash::{Hash, Hasher};
 
-/// A node of a run: servers first (n1 is 0), then services, then clients.
+/// The ID of a node in a run. Servers are numbered first (n1 is 0), then services, then clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeId(pub u16);
 
@@ -14,7 +14,7 @@ impl Hash for NodeId {
 }
 
 impl NodeId {
-    /// Its place in the run's list of nodes.
+    /// The node's index in the run's list of nodes.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }

@@ -68,25 +68,26 @@ fn sorting_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) 
     sources
 }
 
-/// Sorts by a pair of numbers; equal ones keep their order.
+/// A stable sort by a key that is a pair of numbers.
 #[deprecated(note = "use the slice's own `sort_by_key`")]
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u64)) {
     items.sort_by_key(key);
 }
 
-/// The first of `len` places at which `before` is false, when it is true up to there. Looks near
-/// the end first: what grows there is mostly asked for its last items.
+/// The first index in `0..len` for which `before` is false, or `len` if there is none. All indexes
+/// for which it is true must come first. This is a galloping search from the end, because most
+/// lookups in a growing list are for recent items.
 #[cfg_attr(not(debug_assertions), inline(always))]
 pub fn border(len: usize, before: &dyn Fn(usize) -> bool) -> usize {
     let (mut low, mut high) = (0, len);
     let mut step = 1;
     while high > 0 {
-        let place = high.saturating_sub(step);
-        if before(place) {
-            low = place + 1;
+        let index = high.saturating_sub(step);
+        if before(index) {
+            low = index + 1;
             break;
         }
-        (high, step) = (place, 2 * step);
+        (high, step) = (index, 2 * step);
     }
     while low < high {
         let middle = usize::midpoint(low, high);

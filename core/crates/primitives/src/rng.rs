@@ -27,7 +27,7 @@ impl Rng {
         between(self.next(), low, high)
     }
 
-    /// True with this probability.
+    /// Returns true with a probability of `percent` in 100.
     pub fn percent(&mut self, percent: u64) -> bool {
         self.between(1, 100) <= percent
     }
@@ -38,9 +38,9 @@ impl Rng {
         self.between(0, within)
     }
 
-    /// One of the items, which must not be empty.
+    /// A random element of `items`, which must not be empty.
     pub fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
-        let place = self.between(0, items.len() as u64 - 1);
-        &items[place as usize]
+        let index = self.between(0, items.len() as u64 - 1);
+        &items[index as usize]
     }
 }

@@ -1,7 +1,7 @@
-//! Items that never change, side by side in segments that all their holders share. A log, a disk
-//! and a message name a stretch of a segment instead of copying it, so that an item costs no
-//! allocation and a stretch of any length one count. Equality and hashes go by content: where an
-//! item stands can't be observed.
+//! Immutable items, stored contiguously in shared segments. Logs, disks and messages refer to a
+//! range of a segment instead of copying it, so an item needs no allocation of its own and a range
+//! of any length costs one reference count. Equality and hashes depend only on content, so the
+//! layout cannot be observed.
 
 use alloc::rc::Rc;
 use alloc::vec::Vec;
@@ -10,15 +10,15 @@ use core::fmt::{self, Debug};
 use core::hash::{Hash, Hasher};
 use core::ops::Deref;
 
-/// Filled from the front, each place once: what a holder has seen of it stays as it is, so a copy
-/// of a world may fill it further.
+/// A segment is filled from the front, and each slot is written once. Filled slots never change, so
+/// a clone of the simulation can safely fill more of them.
 type Segment<T> = Rc<Vec<OnceCell<T>>>;
 
-/// Segments double from one place up to so many: a new one is still in the nearest cache when it is
-/// filled.
-const PLACES_MAX: usize = 512;
+/// Segments start with one slot and double up to this size, which is small enough for a new segment
+/// to stay in the L1 cache while it is filled.
+const SLOTS_MAX: usize = 512;
 
-/// One or more neighbours in a segment.
+/// A non-empty range of consecutive items in one segment.
 #[derive(Clone)]
 pub struct Stretch<T> {
     segment: Segment<T>,
@@ -27,18 +27,18 @@ pub struct Stretch<T> {
 }
 
 impl<T> Stretch<T> {
-    /// So many items.
+    /// The number of items.
     pub fn count(&self) -> usize {
         (self.end - self.start) as usize
     }
 
-    /// The item at a place, from 0.
+    /// The item at `index`, or `None` if that is out of bounds.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub fn get(&self, place: usize) -> Option<&T> {
-        if place >= self.count() {
+    pub fn get(&self, index: usize) -> Option<&T> {
+        if index >= self.count() {
             return None;
         }
-        self.segment.get(self.start as usize + place)?.get()
+        self.segment.get(self.start as usize + index)?.get()
     }
 
     /// All items in order.
@@ -47,20 +47,21 @@ impl<T> Stretch<T> {
         self.segment[self.start as usize..self.end as usize].iter().map_while(OnceCell::get)
     }
 
-    /// At most `most` items from a place on, which must be one of its own.
-    pub fn part(&self, place: usize, most: usize) -> Stretch<T> {
-        let start = self.start + place as u32;
-        let end = start + most.min(self.count() - place) as u32;
+    /// The range of at most `most` items that starts at `index`, which must be in bounds.
+    pub fn part(&self, index: usize, most: usize) -> Stretch<T> {
+        let start = self.start + index as u32;
+        let end = start + most.min(self.count() - index) as u32;
         Stretch { segment: self.segment.clone(), start, end }
     }
 
-    /// Each item, to be kept.
+    /// An owned handle to each item.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn shared(&self) -> impl ExactSizeIterator<Item = Shared<T>> {
-        (self.start..self.end).map(|place| Shared::at(self.segment.clone(), place))
+        (self.start..self.end).map(|index| Shared::at(self.segment.clone(), index))
     }
 
-    /// Takes in items that stand right behind its last; false for any others.
+    /// Extends this range by `next` if that directly follows it in the same segment. Returns
+    /// whether it did.
     pub fn join(&mut self, next: &Stretch<T>) -> bool {
         let follows = Rc::ptr_eq(&self.segment, &next.segment) && self.end == next.start;
         if follows {
@@ -70,15 +71,16 @@ impl<T> Stretch<T> {
     }
 }
 
-/// One item, cheap to copy.
+/// A handle to one item, which is cheap to clone.
 #[derive(Clone)]
 pub struct Shared<T> {
     segment: Segment<T>,
-    place: u32,
+    index: u32,
     _spare: Spare,
 }
 
-/// What would be padding. An enum around it can keep its tag here, and stays at two words.
+/// Replaces padding with a niche, so that an enum around [`Shared`] can store its tag here and
+/// still fit in two words.
 #[derive(Clone, Copy)]
 #[repr(u32)]
 enum Spare {
@@ -86,32 +88,33 @@ enum Spare {
 }
 
 impl<T> Shared<T> {
-    fn at(segment: Segment<T>, place: u32) -> Shared<T> {
-        Shared { segment, place, _spare: Spare::Zero }
+    fn at(segment: Segment<T>, index: u32) -> Shared<T> {
+        Shared { segment, index, _spare: Spare::Zero }
     }
 
-    /// Puts an item behind a stretch, or into a new segment where somebody else was there first.
+    /// Stores an item in the slot after `last`, or in a new segment if that slot is taken or does
+    /// not exist.
     #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn behind(last: Option<&Stretch<T>>, item: T) -> Shared<T> {
         let (segment, start) = match last.map(|last| (last, last.segment.get(last.end as usize))) {
             Some((last, Some(next))) if next.get().is_none() => (last.segment.clone(), last.end),
             Some((full, None)) => (segment(2 * full.segment.len()), 0),
-            // Exploration parts ways at every step, and most of them end soon.
+            // Start small: exploration forks at every step, and most branches end soon.
             _ => (segment(1), 0),
         };
         _ = segment[start as usize].set(item);
         Shared::at(segment, start)
     }
 
-    /// The stretch of this item alone.
+    /// A range that contains only this item.
     pub fn stretch(&self) -> Stretch<T> {
-        Stretch { segment: self.segment.clone(), start: self.place, end: self.place + 1 }
+        Stretch { segment: self.segment.clone(), start: self.index, end: self.index + 1 }
     }
 }
 
 #[cold]
-fn segment<T>(places: usize) -> Segment<T> {
-    Rc::new((0..places.min(PLACES_MAX)).map(|_| OnceCell::new()).collect())
+fn segment<T>(slots: usize) -> Segment<T> {
+    Rc::new((0..slots.min(SLOTS_MAX)).map(|_| OnceCell::new()).collect())
 }
 
 impl<T> From<T> for Shared<T> {
@@ -124,7 +127,7 @@ impl<T> Deref for Shared<T> {
     type Target = T;
     #[inline]
     fn deref(&self) -> &T {
-        self.segment[self.place as usize].get().expect("a stretch names filled places")
+        self.segment[self.index as usize].get().expect("a stretch names filled places")
     }
 }
 
@@ -148,7 +151,7 @@ impl<T: Debug> Debug for Shared<T> {
     }
 }
 
-/// Any number of items in order. Mostly they are one stretch, and then it owns nothing on the heap.
+/// A sequence of items. Usually they form a single range, which needs no extra allocation.
 #[derive(Clone)]
 pub struct Batch<T> {
     first: Option<Stretch<T>>,
@@ -162,7 +165,7 @@ impl<T> Default for Batch<T> {
 }
 
 impl<T> Batch<T> {
-    /// One stretch, and those that follow it.
+    /// A batch of the items in `first`, followed by those in `more`.
     #[inline]
     pub fn new(first: Stretch<T>, more: Vec<Stretch<T>>) -> Batch<T> {
         Batch { first: Some(first), more: (!more.is_empty()).then(|| Rc::new(more)) }
@@ -172,13 +175,13 @@ impl<T> Batch<T> {
         self.more.as_ref().map_or(&[], |more| more)
     }
 
-    /// So many items.
+    /// The number of items.
     pub fn len(&self) -> usize {
         let first = self.first.as_ref().map_or(0, Stretch::count);
         self.more().iter().fold(first, |len, stretch| len + stretch.count())
     }
 
-    /// No items.
+    /// Whether there are no items.
     pub fn is_empty(&self) -> bool {
         self.first.is_none()
     }
@@ -195,20 +198,20 @@ impl<T> Batch<T> {
         })
     }
 
-    /// The same, each to be kept.
+    /// An owned handle to each item, in order.
     pub fn shared(&self) -> impl Iterator<Item = Shared<T>> {
         self.first.iter().chain(self.more()).flat_map(Stretch::shared)
     }
 
-    /// The items from a place on, as far as they are neighbours.
+    /// The longest contiguous range that starts at `index`, or `None` if that is out of bounds.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub fn stretch(&self, mut place: usize) -> Option<Stretch<T>> {
+    pub fn stretch(&self, mut index: usize) -> Option<Stretch<T>> {
         let (mut stretch, mut more) = (self.first.as_ref()?, self.more().iter());
-        while place >= stretch.count() {
-            place -= stretch.count();
+        while index >= stretch.count() {
+            index -= stretch.count();
             stretch = more.next()?;
         }
-        Some(stretch.part(place, usize::MAX))
+        Some(stretch.part(index, usize::MAX))
     }
 }
 
@@ -228,7 +231,7 @@ impl<T: PartialEq> PartialEq for Batch<T> {
 
 impl<T: Eq> Eq for Batch<T> {}
 
-/// As a slice of its items.
+/// Hashes like a slice of its items.
 impl<T: Hash> Hash for Batch<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.len());

@@ -1,39 +1,38 @@
-//! Eventual convergence: once nobody writes any more, all replicas come to the same.
+//! Eventual convergence: once writes stop, all replicas end up with the same values.
 
 use super::{Action, History, words};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 
-/// Whether the last reads agree.
+/// Whether the final reads agree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Convergence {
-    /// For every key that was read by several they do.
+    /// The final reads agree on every key that more than one process read.
     Agrees {
-        /// How many keys that were.
+        /// The number of keys that were compared.
         keys: usize,
     },
-    /// Two last reads of one key differ.
+    /// Two final reads of one key differ.
     Differs {
-        /// The two reads, by place in the history.
+        /// The indexes of the two reads in the history.
         ops: (u32, u32),
-        /// The same in a plain sentence.
+        /// A sentence that describes the difference.
         sentence: String,
     },
-    /// No key was read by several after its last write: nothing was checked.
+    /// No key was read by more than one process after its last write, so nothing was checked.
     NothingToCompare,
 }
 
-/// Whether for every key the last reads of all processes agree, of those that come after the
-/// key's last write. Here `ops` of the history must be in the order of time, each process must
-/// read one replica, and between the last write and the last reads there must have been time
-/// enough to spread it: that this was so is the caller's to know.
+/// Checks that, for every key, the processes' final reads agree. Only reads that come after the
+/// key's last write count. The caller must ensure that `history.ops` is in time order, that each
+/// process reads from one replica, and that the last write had time to propagate.
 pub fn converged(history: &History) -> Convergence {
     let mut reads: BTreeMap<u32, BTreeMap<u32, (u32, Option<i64>)>> = BTreeMap::new();
-    for (place, op) in history.ops.iter().enumerate() {
+    for (index, op) in history.ops.iter().enumerate() {
         let last = reads.entry(op.key).or_default();
         match op.action {
             Action::Write(_) => last.clear(),
-            Action::Read(value) => drop(last.insert(op.process, (place as u32, value))),
+            Action::Read(value) => drop(last.insert(op.process, (index as u32, value))),
         }
     }
     let mut keys = 0;

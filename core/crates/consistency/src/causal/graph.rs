@@ -1,4 +1,5 @@
-//! Edges between operations, by where they end; cycles; an order that keeps them all.
+//! A graph of operations, stored as predecessor lists, with topological sorting and cycle
+//! detection.
 
 use alloc::vec::Vec;
 
@@ -30,10 +31,10 @@ impl Before {
         &self.from[self.starts[op as usize] as usize..self.starts[op as usize + 1] as usize]
     }
 
-    /// All operations so that each comes after its predecessors; or else a cycle, in its order.
+    /// Returns a topological order of all operations, or a cycle if there is no such order.
     pub fn sorted(&self) -> Result<Vec<u32>, Vec<u32>> {
         let ops = self.starts.len() as u32 - 2;
-        // Kahn's algorithm from the end: takes what nothing is left to come after.
+        // Kahn's algorithm in reverse: repeatedly remove an operation that has no successors left.
         let mut after = alloc::vec![0u32; ops as usize];
         self.from.iter().for_each(|op| after[*op as usize] += 1);
         let mut order: Vec<u32> = (0..ops).filter(|op| after[*op as usize] == 0).collect();
@@ -54,10 +55,12 @@ impl Before {
         Err(self.cycle(&after))
     }
 
-    /// A short cycle among operations of which each has one left that comes after it.
+    /// Finds a cycle among the operations that the sort could not remove. `after` counts the
+    /// remaining successors of each operation.
     fn cycle(&self, after: &[u32]) -> Vec<u32> {
         let left = |op: u32| after[op as usize] > 0;
-        // Forwards from any of them one comes round; the way is that of the last to be left.
+        // Each remaining operation has a remaining successor, so following successors must reach a
+        // cycle.
         let mut next = alloc::vec![u32::MAX; after.len()];
         for op in (0..after.len() as u32).filter(|op| left(*op)) {
             for earlier in self.of(op).iter().filter(|op| left(**op)) {
@@ -65,13 +68,13 @@ impl Before {
             }
         }
         let Some(mut op) = (0..after.len() as u32).find(|op| left(*op)) else { return Vec::new() };
-        let mut place = alloc::vec![usize::MAX; after.len()];
-        let mut way: Vec<u32> = Vec::new();
-        while place[op as usize] == usize::MAX {
-            place[op as usize] = way.len();
-            way.push(op);
+        let mut position = alloc::vec![usize::MAX; after.len()];
+        let mut path: Vec<u32> = Vec::new();
+        while position[op as usize] == usize::MAX {
+            position[op as usize] = path.len();
+            path.push(op);
             op = next[op as usize];
         }
-        way.split_off(place[op as usize])
+        path.split_off(position[op as usize])
     }
 }

@@ -1,22 +1,25 @@
-//! Histories of reads and writes of single keys, judged against the models between nothing and
-//! sequential consistency. Every written value is unique, so it is known which write a read saw,
-//! and then all but sequential consistency can be decided in polynomial time: causal consistency
-//! and its two stronger forms by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza ("On
-//! Verifying Causal Consistency", POPL 2017), PRAM (Lipton and Sandberg 1988) and the session
-//! guarantees (Terry et al. 1994) by what each process could have seen (Brzeziński, Sobaniec and
-//! Wawrzyniak, "From session causality to causal consistency", 2004).
+//! Checks histories of single-key reads and writes against the session guarantees, PRAM, causal
+//! consistency and sequential consistency. Written values must be unique, so that each read
+//! identifies its write. Every model except sequential consistency can then be decided in
+//! polynomial time.
 //!
-//! Here a model is about views: for each process there is one order of all writes and of that
-//! process's reads in which each read returns the last value written before it, and which keeps
+//! Causal consistency and its two stronger forms are checked with the bad patterns of Bouajjani,
+//! Enea, Guerraoui and Hamza ("On Verifying Causal Consistency", POPL 2017). PRAM (Lipton and
+//! Sandberg 1988) and the session guarantees (Terry et al. 1994) are checked with per-process views
+//! (Brzeziński, Sobaniec and Wawrzyniak, "From session causality to causal consistency", 2004).
 //!
-//! - read your writes: a process's own write before its later reads;
-//! - monotonic reads: the order of the process's reads;
-//! - monotonic writes: that, and the order of each process's writes;
-//! - writes follow reads: that, and each write after the writes its process had read from;
-//! - PRAM: the order of each process.
+//! A process's *view* is a total order of all writes and of its own reads, in which each read
+//! returns the latest write to its key. A model holds if every process has a view that preserves:
 //!
-//! Monotonic writes and writes follow reads include the order of the reads because without it
-//! they forbid next to nothing that can be seen.
+//! - for read your writes: each of its own writes before its later reads;
+//! - for monotonic reads: the order of its reads;
+//! - for monotonic writes: the order of its reads, and the order of each process's writes;
+//! - for writes follow reads: the order of its reads, and each write after the writes that its
+//!   writer had read;
+//! - for PRAM: the program order of every process.
+//!
+//! Monotonic writes and writes follow reads include the order of reads because otherwise they would
+//! forbid almost nothing that a client can observe.
 
 mod converge;
 mod graph;
@@ -36,44 +39,44 @@ use alloc::vec::Vec;
 /// What an operation does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Writes a value; nobody else writes the same to this key.
+    /// Writes a value, which must be unique for this key.
     Write(i64),
-    /// Reads a value; `None` is the initial one.
+    /// Reads a value. `None` is the initial value.
     Read(Option<i64>),
 }
 
 /// One operation on one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Op {
-    /// Which process; its operations come one after another.
+    /// The process that ran the operation. Each process runs one operation at a time.
     pub process: u32,
-    /// Which key.
+    /// The key that it accesses.
     pub key: u32,
-    /// What it does.
+    /// The read or write.
     pub action: Action,
 }
 
-/// A whole history. Reads without an answer and writes that failed are left out; a write of
-/// unknown end is the last operation of its process.
+/// A history. Leave out reads that never returned and writes that failed. A write with an unknown
+/// outcome must be the last operation of its process.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    /// All operations; those of one process in its order.
+    /// All operations. Those of each process must be in program order.
     pub ops: Vec<Op>,
-    /// Names of keys by their numbers; a key without one is called by its number.
+    /// Display names of keys, indexed by key. A key without a name is shown as its number.
     pub keys: Vec<String>,
-    /// Names of values that are no numbers to their system; all others are called by theirs.
+    /// Display names of values that are not numbers in the system under test.
     pub values: BTreeMap<i64, String>,
-    /// Names of processes that are no numbers to their system; all others are called P and theirs.
+    /// Display names of processes. A process without a name is shown as "P" and its number.
     pub processes: BTreeMap<u32, String>,
-    /// Where each operation stands in its source, in words; without that it is called by its
-    /// number, from 1.
+    /// Each operation's location in the source, such as "line 9". An operation without one is shown
+    /// by its number, starting at 1.
     pub places: Vec<String>,
 }
 
-/// Two operations that write the same value to the same key: nothing can be inferred.
+/// The error for two writes of the same value to the same key, which make reads ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WrittenTwice {
-    /// The two, by place in the history.
+    /// The indexes of the two writes in the history.
     pub ops: (u32, u32),
 }
 
@@ -82,26 +85,27 @@ pub struct WrittenTwice {
 pub enum Model {
     /// A process sees its own writes.
     ReadYourWrites,
-    /// A process sees no older state than before.
+    /// A process never sees an older state than one it has already seen.
     MonotonicReads,
-    /// Writes of a process are seen in its order.
+    /// Each process's writes are seen in the order in which it made them.
     MonotonicWrites,
-    /// A write is seen after those that its process had seen.
+    /// A write is seen only after the writes that its process had read.
     WritesFollowReads,
-    /// Everybody sees each process's writes in its order; also called FIFO consistency.
+    /// Every process sees each process's writes in program order. Also called FIFO consistency.
     Pram,
-    /// CC: what depends on something is seen after it; views may change in retrospect.
+    /// CC: an operation is seen only after its causes. A process may revise the order of concurrent
+    /// writes from one read to the next.
     Causal,
-    /// CCv: causal, and all agree on the order of conflicting writes: causal convergence.
+    /// CCv: causal consistency, and all processes agree on the order of conflicting writes.
     CausalConvergence,
-    /// CM: causal, and no process changes its view in retrospect: causal memory.
+    /// CM: causal consistency, and no process revises the order of writes that it has observed.
     CausalMemory,
-    /// One order explains what all see.
+    /// A single order of all operations preserves program order and explains every read.
     Sequential,
 }
 
 impl Model {
-    /// All of them.
+    /// All models.
     pub const ALL: [Model; 9] = [
         Model::ReadYourWrites,
         Model::MonotonicReads,
@@ -114,7 +118,7 @@ impl Model {
         Model::Sequential,
     ];
 
-    /// The name in the literature.
+    /// The model's name in the literature.
     pub fn name(self) -> &'static str {
         match self {
             Model::ReadYourWrites => "read your writes",
@@ -135,26 +139,26 @@ impl Model {
 pub enum Pattern {
     /// A read of a value that nobody wrote.
     ThinAirRead,
-    /// An operation is among its own causes.
+    /// The causal order has a cycle.
     CyclicCO,
-    /// A read of the initial value with a write to the key among its causes.
+    /// A read returned the initial value, although a write to its key causally precedes it.
     WriteCOInitRead,
-    /// A read of a value with a newer write to the key among its causes.
+    /// A read returned a value that had been overwritten in its causal past.
     WriteCORead,
-    /// Conflicting writes that would have to come before each other.
+    /// The conflict order between writes forms a cycle together with the causal order.
     CyclicCF,
-    /// A process that read the initial value after it must have seen a write to the key.
+    /// A process read the initial value of a key after it must have seen a write to that key.
     WriteHBInitRead,
-    /// A process that saw writes which would have to come before each other.
+    /// The order in which one process must have seen the writes has a cycle.
     CyclicHB,
-    /// No order of one process's view explains its reads.
+    /// Some process has no view that explains its reads.
     NoView,
     /// No single order explains all reads.
     NoOrder,
 }
 
 impl Pattern {
-    /// The name in the paper, or one in its manner.
+    /// The pattern's name in the paper, or a name in the same style.
     pub fn name(self) -> &'static str {
         match self {
             Pattern::ThinAirRead => "ThinAirRead",
@@ -173,21 +177,21 @@ impl Pattern {
 /// One reason why a model does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The pattern.
+    /// The kind of violation.
     pub pattern: Pattern,
-    /// The operations involved, by place in the history: of a cycle in its order, otherwise the
-    /// read last.
+    /// The indexes of the operations involved. A cycle is listed in order. Otherwise the read comes
+    /// last.
     pub ops: Vec<u32>,
-    /// The same in a plain sentence.
+    /// A sentence that describes the violation.
     pub sentence: String,
 }
 
 /// Whether a model holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The history satisfies the model.
     Holds,
-    /// It does not.
+    /// The history violates the model.
     Violated(Violation),
     /// The budget ran out.
     Unknown,
@@ -196,9 +200,9 @@ pub enum Verdict {
 /// The verdicts on a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// For each model, in the order of [`Model::ALL`].
+    /// The verdict for each model, in the order of [`Model::ALL`].
     pub verdicts: Vec<(Model, Verdict)>,
-    /// How many reads there were: with none, nothing was checked.
+    /// The number of reads. If it is 0, nothing was checked.
     pub reads: usize,
 }
 
@@ -210,8 +214,8 @@ impl Report {
     }
 }
 
-/// Judges a history. `budget` is how many steps each of the models may take, and so how much
-/// memory at most; one step is about an edge looked at. Errors: a value written twice.
+/// Checks a history against every model. `budget` limits the steps for each model, and so also its
+/// memory. A step is roughly one visit to an edge. Fails if a value is written twice to a key.
 pub fn check(history: &History, budget: usize) -> Result<Report, WrittenTwice> {
     check_each(history, |_| budget)
 }
@@ -234,7 +238,7 @@ pub fn check_each(
             (None, Model::CausalMemory) => {
                 stronger(&verdicts, Model::Causal, || view::all(&facts, model, budget))
             }
-            // All the others are weaker.
+            // Every other model is weaker, so a violation of any of them settles this one.
             (None, Model::Sequential) => {
                 let broken = |verdict: &Verdict| matches!(verdict, Verdict::Violated(_));
                 match verdicts.iter().find(|(_, verdict)| broken(verdict)) {
@@ -249,7 +253,8 @@ pub fn check_each(
     Ok(Report { verdicts, reads: facts.reads })
 }
 
-/// What breaks a model breaks a stronger one.
+/// Reuses a violation of the weaker model, which also violates the stronger one, or else calls
+/// `decide`.
 fn stronger(
     verdicts: &[(Model, Verdict)],
     weaker: Model,
@@ -261,10 +266,10 @@ fn stronger(
     }
 }
 
-/// A history with what follows from it at once.
+/// A history with its program order and reads-from relation.
 struct Facts<'h> {
     history: &'h History,
-    /// Operations of each process in its order, by number of process.
+    /// The operations of each process in program order, sorted by process.
     processes: Vec<Vec<u32>>,
     /// Which write each read saw; `None` for the initial value, and for writes.
     source: Vec<Option<u32>>,
@@ -276,46 +281,46 @@ impl Facts<'_> {
     fn new(history: &History) -> Result<Facts<'_>, WrittenTwice> {
         let mut by_value: BTreeMap<(u32, i64), u32> = BTreeMap::new();
         let mut processes: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-        for (place, op) in history.ops.iter().enumerate() {
-            let place = place as u32;
-            processes.entry(op.process).or_default().push(place);
+        for (index, op) in history.ops.iter().enumerate() {
+            let index = index as u32;
+            processes.entry(op.process).or_default().push(index);
             let Action::Write(value) = op.action else { continue };
-            if let Some(earlier) = by_value.insert((op.key, value), place) {
-                return Err(WrittenTwice { ops: (earlier, place) });
+            if let Some(earlier) = by_value.insert((op.key, value), index) {
+                return Err(WrittenTwice { ops: (earlier, index) });
             }
         }
         let mut source = alloc::vec![None; history.ops.len()];
         let (mut thin_air, mut reads) = (None, 0);
-        for (place, op) in history.ops.iter().enumerate() {
+        for (index, op) in history.ops.iter().enumerate() {
             let Action::Read(seen) = op.action else { continue };
             reads += 1;
             let Some(value) = seen else { continue };
-            source[place] = by_value.get(&(op.key, value)).copied();
-            if source[place].is_none() && thin_air.is_none() {
-                thin_air = Some(words::thin_air(history, place as u32));
+            source[index] = by_value.get(&(op.key, value)).copied();
+            if source[index].is_none() && thin_air.is_none() {
+                thin_air = Some(words::thin_air(history, index as u32));
             }
         }
         let processes = processes.into_values().collect();
         Ok(Facts { history, processes, source, reads, thin_air })
     }
 
-    /// Program order and reads-from: the causal order is what these two generate.
+    /// The edges of program order and reads-from. The causal order is their transitive closure.
     fn causes(&self) -> Vec<(u32, u32)> {
         let mut edges = Vec::new();
         for ops in &self.processes {
             edges.extend(ops.windows(2).map(|pair| (pair[0], pair[1])));
         }
-        for (place, source) in self.source.iter().enumerate() {
-            edges.extend(source.map(|source| (source, place as u32)));
+        for (index, source) in self.source.iter().enumerate() {
+            edges.extend(source.map(|source| (source, index as u32)));
         }
         edges
     }
 
-    fn op(&self, place: u32) -> &Op {
-        &self.history.ops[place as usize]
+    fn op(&self, index: u32) -> &Op {
+        &self.history.ops[index as usize]
     }
 
-    fn is_read(&self, place: u32) -> bool {
-        matches!(self.op(place).action, Action::Read(_))
+    fn is_read(&self, index: u32) -> bool {
+        matches!(self.op(index).action, Action::Read(_))
     }
 }

@@ -5,7 +5,7 @@ use super::{Facts, Pattern, Verdict, words};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// CC: CyclicCO, WriteCOInitRead, WriteCORead.
+/// Checks causal consistency (CC) by looking for CyclicCO, WriteCOInitRead and WriteCORead.
 pub(super) fn causal(facts: &Facts, budget: usize) -> Verdict {
     let edges = facts.causes();
     let before = Before::new(facts.history.ops.len(), &edges);
@@ -20,15 +20,15 @@ pub(super) fn causal(facts: &Facts, budget: usize) -> Verdict {
         return Verdict::Unknown;
     }
     let past = Past::new(facts, &before, &order, width);
-    for (place, op) in facts.history.ops.iter().enumerate() {
-        let read = place as u32;
+    for (index, op) in facts.history.ops.iter().enumerate() {
+        let read = index as u32;
         if !facts.is_read(read) {
             continue;
         }
-        // Of each process only its last write that the read knows of can be the worst.
+        // For each process, it is enough to check its latest write in the read's causal past.
         for process in 0..width {
             let Some(write) = past.last_write(read, process, op.key) else { continue };
-            match facts.source[place] {
+            match facts.source[index] {
                 None => {
                     let pattern = Pattern::WriteCOInitRead;
                     let violation = words::initial(facts.history, pattern, write, read);
@@ -44,7 +44,7 @@ pub(super) fn causal(facts: &Facts, budget: usize) -> Verdict {
     Verdict::Holds
 }
 
-/// CCv, given CC: CyclicCF.
+/// Checks causal convergence (CCv) by looking for CyclicCF. Assumes that CC holds.
 pub(super) fn convergence(facts: &Facts, budget: usize) -> Verdict {
     let mut edges = facts.causes();
     let ops = facts.history.ops.len();
@@ -68,27 +68,28 @@ pub(super) fn convergence(facts: &Facts, budget: usize) -> Verdict {
     }
 }
 
-/// How many operations of each process are among the causes of each operation, itself included.
+/// A vector clock for each operation: how many operations of each process are in its causal past,
+/// including itself.
 struct Past {
     counts: Vec<u32>,
     width: usize,
-    /// Process and place in it of each operation.
-    places: Vec<(u32, u32)>,
-    /// By process and key, the places of its writes and who they are.
+    /// For each operation, its process and its index within that process.
+    positions: Vec<(u32, u32)>,
+    /// For each process and key, the writes as (index within the process, operation).
     writes: BTreeMap<(u32, u32), Vec<(u32, u32)>>,
 }
 
 impl Past {
     fn new(facts: &Facts, before: &Before, order: &[u32], width: usize) -> Past {
         let ops = facts.history.ops.len();
-        let mut places = alloc::vec![(0, 0); ops];
+        let mut positions = alloc::vec![(0, 0); ops];
         let mut writes: BTreeMap<(u32, u32), Vec<(u32, u32)>> = BTreeMap::new();
         for (process, chain) in facts.processes.iter().enumerate() {
-            for (place, op) in chain.iter().enumerate() {
-                places[*op as usize] = (process as u32, place as u32);
+            for (index, op) in chain.iter().enumerate() {
+                positions[*op as usize] = (process as u32, index as u32);
                 if !facts.is_read(*op) {
                     let key = (process as u32, facts.op(*op).key);
-                    writes.entry(key).or_default().push((place as u32, *op));
+                    writes.entry(key).or_default().push((index as u32, *op));
                 }
             }
         }
@@ -101,23 +102,23 @@ impl Past {
                     counts[row + process] = counts[row + process].max(counts[other + process]);
                 }
             }
-            let (process, place) = places[*op as usize];
-            counts[row + process as usize] = place + 1;
+            let (process, index) = positions[*op as usize];
+            counts[row + process as usize] = index + 1;
         }
-        Past { counts, width, places, writes }
+        Past { counts, width, positions, writes }
     }
 
-    /// Whether the second is among the causes of the first.
+    /// Whether `cause` is in the causal past of `op`.
     fn knows(&self, op: u32, cause: u32) -> bool {
-        let (process, place) = self.places[cause as usize];
-        self.counts[op as usize * self.width + process as usize] > place
+        let (process, index) = self.positions[cause as usize];
+        self.counts[op as usize * self.width + process as usize] > index
     }
 
-    /// The last write of a process to a key among the causes of a read.
+    /// The latest write by `process` to `key` in the causal past of `read`.
     fn last_write(&self, read: u32, process: usize, key: u32) -> Option<u32> {
         let writes = self.writes.get(&(process as u32, key))?;
         let known = self.counts[read as usize * self.width + process];
-        let count = writes.partition_point(|(place, _)| *place < known);
+        let count = writes.partition_point(|(index, _)| *index < known);
         let (_, write) = writes.get(count.checked_sub(1)?)?;
         Some(*write)
     }

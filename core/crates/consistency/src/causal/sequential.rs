@@ -1,13 +1,13 @@
-//! Sequential consistency (Lamport 1979): one order of all operations that keeps each process's
-//! own, in which each read returns the last value written. Deciding that is NP-complete even
-//! with unique values (Gibbons and Korach 1997), so this is a search, with memory and a budget.
+//! Sequential consistency (Lamport 1979): there is a total order of all operations that preserves
+//! program order, and in which each read returns the latest write. Deciding this is NP-complete
+//! even with unique values (Gibbons and Korach 1997), so this is a memoised search with a budget.
 
 use super::{Action, Facts, Pattern, Verdict, Violation};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// How far each process has come, and the last write of each key.
+/// How many operations of each process have been ordered, and the latest write to each key.
 #[derive(Clone)]
 struct State {
     done: Vec<u32>,
@@ -16,7 +16,7 @@ struct State {
 
 /// Looks for an order of all operations.
 pub(super) fn search(facts: &Facts, budget: usize) -> Verdict {
-    if as_it_stands(facts) {
+    if listed_order_is_valid(facts) {
         return Verdict::Holds;
     }
     let mut left = budget;
@@ -24,7 +24,8 @@ pub(super) fn search(facts: &Facts, budget: usize) -> Verdict {
     let first = State { done: alloc::vec![0; facts.processes.len()], last: BTreeMap::new() };
     let mut open = alloc::vec![first];
     while let Some(mut state) = open.pop() {
-        let spent = read_on(facts, &mut state) + facts.processes.len() + state.last.len() + 1;
+        let spent =
+            take_matching_reads(facts, &mut state) + facts.processes.len() + state.last.len() + 1;
         match left.checked_sub(spent) {
             Some(rest) => left = rest,
             None => return Verdict::Unknown,
@@ -54,22 +55,23 @@ pub(super) fn search(facts: &Facts, budget: usize) -> Verdict {
     })
 }
 
-/// Whether the order in which the history lists the operations is such an order: often it is.
-fn as_it_stands(facts: &Facts) -> bool {
+/// Whether the order in which the history lists its operations already works, as it often does.
+fn listed_order_is_valid(facts: &Facts) -> bool {
     let mut last: BTreeMap<u32, u32> = BTreeMap::new();
-    facts.source.iter().enumerate().all(|(place, source)| {
-        let place = place as u32;
-        let key = facts.op(place).key;
-        if facts.is_read(place) {
+    facts.source.iter().enumerate().all(|(index, source)| {
+        let index = index as u32;
+        let key = facts.op(index).key;
+        if facts.is_read(index) {
             return last.get(&key) == source.as_ref();
         }
-        last.insert(key, place);
+        last.insert(key, index);
         true
     })
 }
 
-/// Reads that fit come at once: they change nothing, so no order is lost. How many there were.
-fn read_on(facts: &Facts, state: &mut State) -> usize {
+/// Takes every next read that matches the current state, and returns how many there were. Reads
+/// change nothing, so taking them early never rules out an order.
+fn take_matching_reads(facts: &Facts, state: &mut State) -> usize {
     let mut reads = 0;
     for (ops, done) in facts.processes.iter().zip(&mut state.done) {
         while let Some(op) = ops.get(*done as usize)

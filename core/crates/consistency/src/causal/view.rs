@@ -1,15 +1,15 @@
-//! What one process can have seen. Its reads stand in one order, so a few rules decide whether
-//! there is a view: whatever must come before a read must come before the write that it saw, if
-//! it writes the same key; and when nothing more follows, there is a view if no cycle has come
-//! about and no read of an initial value has a write to its key before it. (The argument is that
-//! of Bouajjani et al. 2017 for causal memory, and does not depend on which order is kept.)
+//! Decides whether each process has a view. A process's reads are totally ordered, so one rule is
+//! enough: a write that precedes a read of the same key must also precede the write that the read
+//! returned. The rule is applied until it adds no more edges. A view then exists unless there is a
+//! cycle, or a write precedes a read of its key's initial value. Bouajjani et al. 2017 give this
+//! argument for causal memory, and it holds whichever order the view must preserve.
 
 use super::graph::Before;
 use super::{Facts, Model, Pattern, Verdict, words};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Whether all processes have views that keep the model's order.
+/// Whether every process has a view that preserves the order that the model requires.
 pub(super) fn all(facts: &Facts, model: Model, budget: usize) -> Verdict {
     let shared = match model {
         Model::CausalMemory => facts.causes(),
@@ -35,14 +35,14 @@ pub(super) fn all(facts: &Facts, model: Model, budget: usize) -> Verdict {
                 .filter_map(|read| facts.source[*read as usize].map(|source| (source, *read))),
         );
         edges.extend(pairs(&reads));
-        match one(facts, &reads, edges, &mut left) {
+        match find_view(facts, &reads, edges, &mut left) {
             None => return Verdict::Unknown,
-            Some(Fits::Yes) => {}
-            Some(Fits::Initial(write, read)) => {
+            Some(ViewResult::Yes) => {}
+            Some(ViewResult::Initial(write, read)) => {
                 let pattern = pattern(model, Pattern::WriteHBInitRead);
                 return Verdict::Violated(words::initial(facts.history, pattern, write, read));
             }
-            Some(Fits::Cycle(cycle)) => {
+            Some(ViewResult::Cycle(cycle)) => {
                 let pattern = pattern(model, Pattern::CyclicHB);
                 return Verdict::Violated(words::cycle(facts.history, pattern, cycle));
             }
@@ -51,7 +51,7 @@ pub(super) fn all(facts: &Facts, model: Model, budget: usize) -> Verdict {
     Verdict::Holds
 }
 
-/// The paper's patterns are those of causal memory.
+/// The paper names its patterns only for causal memory. Other models report `NoView`.
 fn pattern(model: Model, of_memory: Pattern) -> Pattern {
     if model == Model::CausalMemory { of_memory } else { Pattern::NoView }
 }
@@ -69,9 +69,8 @@ fn writes_in_order(facts: &Facts) -> Vec<(u32, u32)> {
     edges
 }
 
-/// Each write of a process after the writes that the process had read from. So that there are not
-/// as many edges as pairs, each process has a chain of helpers, one for each of its reads, by way
-/// of which they lead.
+/// Edges that order each write after the writes that its process had read. To avoid a quadratic
+/// number of edges, they pass through a chain of helper nodes, one for each read.
 fn writes_after_reads(facts: &Facts) -> Vec<(u32, u32)> {
     let ops = facts.history.ops.len() as u32;
     let mut edges = Vec::new();
@@ -83,7 +82,7 @@ fn writes_after_reads(facts: &Facts) -> Vec<(u32, u32)> {
                 continue;
             }
             let Some(source) = facts.source[*op as usize] else { continue };
-            // A helper with the number of the read, behind all operations.
+            // Helper nodes are numbered after the operations, and each is identified by its read.
             let helper = ops + *op;
             edges.push((source, helper));
             edges.extend(last.map(|last| (last, helper)));
@@ -94,21 +93,21 @@ fn writes_after_reads(facts: &Facts) -> Vec<(u32, u32)> {
 }
 
 /// Whether a process has a view.
-enum Fits {
+enum ViewResult {
     Yes,
     /// This write must come before this read of the initial value.
     Initial(u32, u32),
     Cycle(Vec<u32>),
 }
 
-/// Whether a process with these reads has a view that keeps these edges, to which those from the
-/// writes that it reads from, and between its reads, belong. `None`: the budget ran out.
-fn one(
+/// Whether a process with these reads has a view that preserves `edges`, which must include its
+/// reads-from edges and the order of its reads. Returns `None` if the budget runs out.
+fn find_view(
     facts: &Facts,
     reads: &[u32],
     mut edges: Vec<(u32, u32)>,
     budget: &mut usize,
-) -> Option<Fits> {
+) -> Option<ViewResult> {
     let nodes = facts.history.ops.len() * 2;
     edges.sort_unstable();
     edges.dedup();
@@ -118,28 +117,29 @@ fn one(
         let known = edges.len();
         match overwritten(facts, reads, &before) {
             Ok(more) => edges.extend(more),
-            Err((write, read)) => return Some(Fits::Initial(write, read)),
+            Err((write, read)) => return Some(ViewResult::Initial(write, read)),
         }
         edges.sort_unstable();
         edges.dedup();
         if let Err(mut cycle) = Before::new(nodes, &edges).sorted() {
             cycle.retain(|op| (*op as usize) < facts.history.ops.len());
-            return Some(Fits::Cycle(cycle));
+            return Some(ViewResult::Cycle(cycle));
         }
         if edges.len() == known {
-            return Some(Fits::Yes);
+            return Some(ViewResult::Yes);
         }
     }
 }
 
-/// Writes that must come before a read of their key come before the write it saw: these edges, as
-/// few of them as say it all. Error: a write that must come before a read of the initial value.
+/// Returns the edges that order every write that precedes a read of its key before the write that
+/// the read returned, omitting those implied by transitivity. Fails with `(write, read)` if a write
+/// precedes a read of its key's initial value.
 pub(super) fn overwritten(
     facts: &Facts,
     reads: &[u32],
     before: &Before,
 ) -> Result<Vec<(u32, u32)>, (u32, u32)> {
-    // By key, which writes come before the first reads of it so far, read by read.
+    // For each key, `waiting` holds the writes reached since its last read, and that read's source.
     let mut arrived = alloc::vec![false; facts.history.ops.len() * 2];
     let mut waiting: BTreeMap<u32, (Vec<u32>, Option<u32>)> = BTreeMap::new();
     let mut edges = Vec::new();
@@ -172,16 +172,17 @@ pub(super) fn overwritten(
     Ok(edges)
 }
 
-/// Read your writes, of one process. Its reads may stand in any order, but each after the
-/// process's earlier writes, of which those to its key then come before the write that it saw.
-/// So that there are not as many edges as pairs, a chain of helpers, one for each own write to a
-/// key, stands for all of them up to that one.
+/// Checks read your writes for one process. Its reads may be in any order, but each follows the
+/// process's earlier writes, so those to the same key must precede the write that it returned. To
+/// avoid a quadratic number of edges, each write has a helper node that represents it and all of
+/// the process's earlier writes to that key.
 fn own_writes(facts: &Facts, ops: &[u32], budget: &mut usize) -> Option<Verdict> {
     let count = facts.history.ops.len();
     let helper = |write: u32| write + count as u32;
     let mut own: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-    // Place of each own write among those to its key, and up to where the later ones come before.
-    let mut places: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
+    // For each of the process's writes: its index among those to its key, and the end of the range
+    // of later writes that already have an edge to it.
+    let mut positions: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
     let mut edges = Vec::new();
     for op in ops {
         *budget = budget.checked_sub(1)?;
@@ -189,7 +190,7 @@ fn own_writes(facts: &Facts, ops: &[u32], budget: &mut usize) -> Option<Verdict>
         if !facts.is_read(*op) {
             edges.push((*op, helper(*op)));
             edges.extend(earlier.last().map(|last| (helper(*last), helper(*op))));
-            places.insert(*op, (earlier.len(), earlier.len() + 1));
+            positions.insert(*op, (earlier.len(), earlier.len() + 1));
             earlier.push(*op);
             continue;
         }
@@ -198,11 +199,11 @@ fn own_writes(facts: &Facts, ops: &[u32], budget: &mut usize) -> Option<Verdict>
             let violation = words::initial(facts.history, Pattern::NoView, *write, *op);
             return Some(Verdict::Violated(violation));
         };
-        let Some((place, covered)) = places.get_mut(&source) else {
+        let Some((index, covered)) = positions.get_mut(&source) else {
             edges.extend(earlier.last().map(|last| (helper(*last), source)));
             continue;
         };
-        edges.extend(place.checked_sub(1).map(|before| (helper(earlier[before]), source)));
+        edges.extend(index.checked_sub(1).map(|before| (helper(earlier[before]), source)));
         *budget = budget.checked_sub(earlier.len() - *covered)?;
         edges.extend(earlier[*covered..].iter().map(|later| (*later, source)));
         *covered = earlier.len();

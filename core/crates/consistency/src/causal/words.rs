@@ -1,12 +1,13 @@
-//! Sentences.
+//! Describes violations in English.
 
 use super::{Action, History, Pattern, Violation};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// "P1's write of 3 to x (op 7)", or, by the names of the source, "c1's write of 3 to x (line 9)".
-fn op(history: &History, place: u32) -> String {
-    let op = &history.ops[place as usize];
+/// Describes an operation: "P1's write of 3 to x (op 7)", or with names, "c1's write of 3 to x
+/// (line 9)".
+fn op(history: &History, index: u32) -> String {
+    let op = &history.ops[index as usize];
     let mut text = match history.processes.get(&op.process) {
         Some(name) => name.clone(),
         None => sentence(&["P", &op.process.to_string()]),
@@ -30,11 +31,11 @@ fn op(history: &History, place: u32) -> String {
         Some(name) => text.push_str(name),
         None => text.push_str(&op.key.to_string()),
     }
-    let place = match history.places.get(place as usize) {
+    let location = match history.places.get(index as usize) {
         Some(source) => source.clone(),
-        None => sentence(&["op ", &(u64::from(place) + 1).to_string()]),
+        None => sentence(&["op ", &(u64::from(index) + 1).to_string()]),
     };
-    sentence(&[&text, " (", &place, ")"])
+    sentence(&[&text, " (", &location, ")"])
 }
 
 fn sentence(parts: &[&str]) -> String {
@@ -65,12 +66,12 @@ pub(super) fn stale(history: &History, source: u32, write: u32, read: u32) -> Vi
     Violation { pattern: Pattern::WriteCORead, ops: alloc::vec![source, write, read], sentence }
 }
 
-/// A sentence of a cycle; of a long one its beginning.
+/// Describes a cycle. A long cycle is cut off after its first operations.
 pub(super) fn cycle(history: &History, pattern: Pattern, cycle: Vec<u32>) -> Violation {
     const SHOWN: usize = 12;
     let mut sentence = String::new();
-    for (place, at) in cycle.iter().take(SHOWN).enumerate() {
-        sentence.push_str(if place > 0 { " must come before " } else { "" });
+    for (index, at) in cycle.iter().take(SHOWN).enumerate() {
+        sentence.push_str(if index > 0 { " must come before " } else { "" });
         sentence.push_str(&op(history, *at));
     }
     sentence.push_str(match cycle.len() {

@@ -1,4 +1,4 @@
-//! A hash that is the same in every run. Only for tables that are never iterated.
+//! A fast, deterministic hash. Use it only for tables that are never iterated.
 
 use core::hash::{Hash, Hasher};
 
@@ -38,14 +38,14 @@ impl Hasher for Mixer {
     }
 }
 
-/// The hash of a value.
+/// Hashes a value.
 pub fn hash<T: Hash + ?Sized>(value: &T) -> u64 {
     let mut mixer = Mixer(0);
     value.hash(&mut mixer);
     mixer.finish()
 }
 
-/// The hash of words.
+/// Hashes a slice of 64-bit words.
 pub fn hash_words(words: &[u64]) -> u64 {
     let mut mixer = Mixer(0);
     for &word in words {

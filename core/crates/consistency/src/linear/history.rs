@@ -1,31 +1,31 @@
-//! Histories as plain data: who called what when, and what came back. Judges nothing.
+//! Histories as plain data: the calls and returns of operations, with their times and results.
 
 use alloc::vec::Vec;
 
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Return<O> {
-    /// When, in the unit of the source; only the order counts.
+    /// The time of the return. Any unit will do, because only the order matters.
     pub time: u64,
-    /// Line or index in the source.
+    /// The line or index of the return in the source.
     pub source: u64,
-    /// What came back.
+    /// The result.
     pub output: O,
 }
 
 /// One operation of one process.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation<I, O> {
-    /// Who called.
+    /// The process that called the operation.
     pub process: u64,
-    /// What was asked.
+    /// The operation and its arguments.
     pub input: I,
-    /// When, in the unit of the source; only the order counts.
+    /// The time of the call. Any unit will do, because only the order matters.
     pub call: u64,
     /// Line or index of the call in the source.
     pub source: u64,
-    /// Its end; none if it never returned: then it may take effect at any time after its call,
-    /// or never.
+    /// The return, or `None` if the operation never returned. Such an *open* operation may take
+    /// effect at any time after its call, or never.
     pub end: Option<Return<O>>,
 }
 
@@ -36,7 +36,7 @@ impl<I, O> Operation<I, O> {
     }
 }
 
-/// Why an event does not belong into a history.
+/// Why a return cannot be added to a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HistoryError {
     /// A return of an operation that was never called.
@@ -60,19 +60,19 @@ impl<I, O> Default for History<I, O> {
 }
 
 impl<I, O> History<I, O> {
-    /// Nothing has happened.
+    /// An empty history.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// A process calls; the index of the new operation comes back. `source` is the line or index
-    /// that reports will name.
+    /// Records a call and returns the new operation's index. `source` is the line or index by which
+    /// reports will refer to it.
     pub fn call(&mut self, process: u64, time: u64, source: u64, input: I) -> usize {
         self.operations.push(Operation { process, input, call: time, source, end: None });
         self.operations.len() - 1
     }
 
-    /// An operation returns.
+    /// Records the return of an operation.
     ///
     /// # Errors
     /// If there is no such operation, if it has returned already, or if it would return before
@@ -100,12 +100,12 @@ impl<I, O> History<I, O> {
         &self.operations
     }
 
-    /// How many operations.
+    /// The number of operations.
     pub fn len(&self) -> usize {
         self.operations.len()
     }
 
-    /// Whether there are none.
+    /// Whether there are no operations.
     pub fn is_empty(&self) -> bool {
         self.operations.is_empty()
     }

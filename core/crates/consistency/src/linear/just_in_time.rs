@@ -1,7 +1,7 @@
-//! How far the orders of one part of a history come, return by return: the configurations of
-//! just-in-time linearization (Lowe 2017). Where the search asks whether there is an order, this
-//! keeps what all orders have in common and the longest order through each operation: for
-//! explaining a violation, not for finding it, since operations that never returned make it slow.
+//! Just-in-time linearization (Lowe 2017) of one part of a history: tracks every reachable
+//! configuration, one return at a time. It finds the prefix that all linearizations share, and the
+//! longest one through each operation. Use it to explain a violation, not to find one, because
+//! operations that never returned make it slow.
 
 use super::history::History;
 use super::memory::States;
@@ -10,35 +10,37 @@ use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// No step: where all orders begin.
+/// The root of the tree of steps, which represents the empty linearization.
 const ROOT: u32 = 0;
 
-/// One operation taken after others.
+/// A node in the tree of linearizations: one operation, appended to the order that ends at
+/// `parent`.
 #[derive(Clone, Copy, Debug)]
 struct Step {
     parent: u32,
     operation: u32,
-    /// The state that it leaves.
+    /// The state after the operation.
     state: u32,
-    /// How many operations were taken, this one among them.
+    /// The number of operations in the order, including this one.
     length: u32,
 }
 
-/// Where an order stands: its last step, and what it took of the operations that still run.
+/// The last step of a partial linearization, and the pending operations that it has already
+/// linearized.
 #[derive(Clone, Debug)]
 struct Configuration {
     step: u32,
     taken: Vec<u32>,
 }
 
-/// Partial orders of the operations of one part.
+/// The partial linearizations of one part of a history.
 #[derive(Clone, Debug)]
 pub struct JustInTime<S: Specification> {
     states: States<S::State>,
-    /// The first is [`ROOT`].
+    /// The tree of steps, starting with [`ROOT`].
     steps: Vec<Step>,
     steps_max: usize,
-    /// Called, and not returned: these can be taken now.
+    /// The operations that have been called and have not returned, and so may be linearized next.
     running: Vec<u32>,
     agreed: u32,
     ends: Vec<Configuration>,
@@ -46,8 +48,8 @@ pub struct JustInTime<S: Specification> {
 }
 
 impl<S: Specification> JustInTime<S> {
-    /// Follows these operations, as indexes in the history, through all their returns up to a
-    /// time and source; takes at most so many steps, over all orders.
+    /// Linearizes `operations` (indexes in the history) through every return up to `until`, a pair
+    /// of time and source. Stops after about `steps_max` steps in total.
     pub fn new(
         specification: &S,
         history: &History<S::Input, S::Output>,
@@ -70,28 +72,27 @@ impl<S: Specification> JustInTime<S> {
         it
     }
 
-    /// Whether it came to a return that no order reaches, or to the end; else it ran out of steps.
+    /// Whether it reached the end, or a return that no order explains, before it ran out of steps.
     pub fn is_complete(&self) -> bool {
         self.complete
     }
 
-    /// The longest beginning that all orders share (each taking an operation as late as results
-    /// permit, and what only reads as early): as indexes in the history.
+    /// The longest prefix that all orders share, as indexes in the history. Each order linearizes
+    /// updates as late as the results allow, and reads as early as possible.
     pub fn agreed(&self) -> Vec<usize> {
-        self.way(self.agreed)
+        self.path(self.agreed)
     }
 
-    /// The orders that come furthest and from which nothing goes on, the longest first; at most
-    /// so many.
+    /// Up to `most` of the orders that get furthest and cannot be extended, longest first.
     pub fn ends(&self, most: usize) -> Vec<Vec<usize>> {
         let mut ends: Vec<u32> = self.ends.iter().map(|end| end.step).collect();
         ends.order_by_key(|&step| core::cmp::Reverse(self.steps[step as usize].length));
-        ends.into_iter().take(most).map(|step| self.way(step)).collect()
+        ends.into_iter().take(most).map(|step| self.path(step)).collect()
     }
 
-    /// The order that comes furthest of those that take an operation.
+    /// The order that gets furthest among those that include `operation`.
     pub fn furthest_with(&self, operation: usize) -> Option<Vec<usize>> {
-        // What is taken later comes after more returns.
+        // Steps are created in the order of the returns, so the last match gets furthest.
         let mut through = alloc::vec![false; self.steps.len()];
         let mut last = None;
         for (index, step) in self.steps.iter().enumerate().skip(1) {
@@ -100,18 +101,18 @@ impl<S: Specification> JustInTime<S> {
                 last = Some(index as u32);
             }
         }
-        last.map(|step| self.way(step))
+        last.map(|step| self.path(step))
     }
 
-    fn way(&self, mut step: u32) -> Vec<usize> {
-        let mut way = Vec::new();
+    fn path(&self, mut step: u32) -> Vec<usize> {
+        let mut path = Vec::new();
         while step != ROOT {
             let it = self.steps[step as usize];
-            way.push(it.operation as usize);
+            path.push(it.operation as usize);
             step = it.parent;
         }
-        way.reverse();
-        way
+        path.reverse();
+        path
     }
 
     fn follow(
@@ -121,7 +122,7 @@ impl<S: Specification> JustInTime<S> {
         operations: &[usize],
         until: (u64, u64),
     ) {
-        // Calls before returns where times are equal, as in the search.
+        // At equal times, calls come before returns, as in the search.
         let mut events: Vec<(u64, bool, u64, u32)> = Vec::new();
         for &operation in operations {
             let it = &history.operations()[operation];
@@ -154,8 +155,8 @@ impl<S: Specification> JustInTime<S> {
         self.complete = true;
     }
 
-    /// The configurations in which an operation that now returns has been taken; none if the
-    /// steps ran out. If there are no such, all ends are noted.
+    /// Advances past a return: gives the configurations in which `returning` has been linearized,
+    /// or `None` if the steps ran out. If there are no such configurations, records the dead ends.
     fn pass(
         &mut self,
         specification: &S,
@@ -163,12 +164,12 @@ impl<S: Specification> JustInTime<S> {
         front: Vec<Configuration>,
         returning: u32,
     ) -> Option<Vec<Configuration>> {
-        let mut met: BTreeSet<(u32, Vec<u32>)> = BTreeSet::new();
+        let mut visited: BTreeSet<(u32, Vec<u32>)> = BTreeSet::new();
         let (mut next, mut ends) = (Vec::new(), Vec::new());
         let mut open = front;
         while let Some(mut at) = open.pop() {
             let state = self.steps[at.step as usize].state;
-            if !met.insert((state, at.taken.clone())) {
+            if !visited.insert((state, at.taken.clone())) {
                 continue;
             }
             if at.taken.contains(&returning) {
@@ -181,7 +182,7 @@ impl<S: Specification> JustInTime<S> {
             }
             let before = open.len();
             for index in 0..self.running.len() {
-                if self.waits(history, &at, index) {
+                if self.should_skip(history, &at, index) {
                     continue;
                 }
                 for state in self.after(specification, history, &at, self.running[index]) {
@@ -195,7 +196,7 @@ impl<S: Specification> JustInTime<S> {
                 ends.push(at);
             }
         }
-        // Ways that meet in one configuration go on as one.
+        // Merge orders that have reached the same configuration.
         next.order_by(|a: &Configuration, b| self.key(a).cmp(&self.key(b)));
         next.dedup_by(|a, b| self.key(a) == self.key(b));
         if next.is_empty() {
@@ -208,9 +209,9 @@ impl<S: Specification> JustInTime<S> {
         (self.steps[at.step as usize].state, &at.taken)
     }
 
-    /// Whether a running operation is taken already, or an equal one that never returns goes
-    /// before it.
-    fn waits(
+    /// Whether to skip a pending operation, because it is already linearized or because an
+    /// identical open operation must go first.
+    fn should_skip(
         &self,
         history: &History<S::Input, S::Output>,
         at: &Configuration,
@@ -226,7 +227,7 @@ impl<S: Specification> JustInTime<S> {
             || it.end.is_none() && self.running[..index].iter().any(is_twin)
     }
 
-    /// The states in which an operation may leave a configuration.
+    /// The states that can result from applying an operation to a configuration.
     fn after(
         &mut self,
         specification: &S,
@@ -244,12 +245,12 @@ impl<S: Specification> JustInTime<S> {
         };
         let number = |state| self.states.number(state, |state| specification.weight(state));
         let mut after: Vec<u32> = after.into_iter().map(number).collect();
-        // What never returned and changes nothing might as well not have happened.
+        // An open operation that changes nothing can be treated as if it never happened.
         after.retain(|&state| it.end.is_some() || state != before);
         after
     }
 
-    /// Takes at once what is running, legal and only reads.
+    /// Linearizes every pending read-only operation that is legal in this configuration.
     fn read(
         &mut self,
         specification: &S,
@@ -274,7 +275,7 @@ impl<S: Specification> JustInTime<S> {
         let length = self.steps[at.step as usize].length + 1;
         self.steps.push(Step { parent: at.step, operation, state, length });
         at.step = self.steps.len() as u32 - 1;
-        let place = at.taken.partition_point(|&it| it < operation);
-        at.taken.insert(place, operation);
+        let position = at.taken.partition_point(|&it| it < operation);
+        at.taken.insert(position, operation);
     }
 }

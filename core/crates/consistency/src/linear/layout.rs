@@ -1,5 +1,5 @@
-//! Lays out the operations of a part for its search: a doubly linked list of calls and returns
-//! in the order of their times, calls first where times are equal.
+//! Prepares the operations of one part for the search, as a doubly linked list of calls and returns
+//! in time order. At equal times, calls come first.
 
 use super::history::History;
 use super::memory::Linearized;
@@ -13,27 +13,27 @@ pub const HEAD: u32 = 0;
 /// costs the search steps but changes no verdict, and comparing all pairs would be quadratic.
 const COMPARED_MAX: usize = 512;
 
-/// What an operation counts for.
+/// How strictly an operation constrains the search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It is as the history says.
+    /// It must take effect as the history records it.
     Bound,
-    /// It need not happen, but if it does it has the result that the history says.
+    /// It need not take effect, but if it does, it must have the recorded result.
     Optional,
-    /// It may happen at any time with any result, or not at all; where the specification says
-    /// that it may be repeated: any number of times.
+    /// It may take effect at any time with any result, or not at all. If the specification allows
+    /// repeats, it may do so any number of times.
     Free,
 }
 
-/// One operation of a part, as it is given: its index in the history, and its role.
+/// An operation selected for a search: its index in the history, and its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chosen {
     pub operation: u32,
     pub role: Role,
 }
 
-/// What has a say in whether the returns up to a moment, (time, source), can be explained: what
-/// is called after it has none, and what returns after it need not have happened.
+/// Selects the operations that can affect the returns up to `moment`, a pair of time and source.
+/// Operations called after it are left out, and those that return after it are optional.
 pub fn prefix<I, O>(
     history: &History<I, O>,
     operations: impl Iterator<Item = u32>,
@@ -59,20 +59,20 @@ pub struct Member {
     /// Index in the history.
     pub operation: u32,
     pub bit: u32,
-    /// The node of its return; none for an open one.
+    /// The node of its return, or `None` if it is open.
     pub returns: Option<u32>,
-    /// The open operation with the same input that was called just before: it goes first, since
-    /// whatever takes this one could take that one.
+    /// The previous open operation with the same input. That one must be linearized first, which
+    /// loses nothing, because it could replace this one in any order.
     pub twin: Option<u32>,
-    /// Its result is known, so it has to be legal with that one.
+    /// Whether its result is known and must be matched.
     pub knows: bool,
-    /// It is free to happen any number of times.
+    /// Whether it may take effect any number of times.
     pub repeats: bool,
-    /// It has a result, and only reads.
+    /// Whether it is read-only and has a known result.
     pub reads: bool,
 }
 
-/// A call or a return, linked to those around it that are not lifted.
+/// A call or a return, linked to the nearest events that are still in the list.
 #[derive(Clone, Copy, Debug)]
 pub struct Node {
     pub member: u32,
@@ -81,7 +81,7 @@ pub struct Node {
     pub previous: u32,
 }
 
-/// A member that is being laid out.
+/// A member's properties, collected before the events are sorted.
 struct Kept {
     operation: u32,
     returned: bool,
@@ -90,27 +90,28 @@ struct Kept {
     reads: bool,
 }
 
-/// Where a search begins.
+/// The initial state of a search.
 pub struct Layout {
     pub members: Vec<Member>,
     /// The head, then all events in order.
     pub nodes: Vec<Node>,
     /// How many operations have to be linearized.
     pub left: usize,
-    /// None yet.
+    /// The set of linearized operations, which starts empty.
     pub linearized: Linearized,
 }
 
 impl Layout {
-    /// Lays out these operations, given in any order. What can only read and need not happen is
-    /// left out: it explains nothing.
+    /// Builds the list from operations given in any order. Read-only operations that need not take
+    /// effect are left out, because they cannot affect the verdict.
     pub fn new<S: Specification>(
         specification: &S,
         history: &History<S::Input, S::Output>,
         chosen: &[Chosen],
     ) -> Layout {
         let operations = history.operations();
-        // Time, calls before returns, source, then which member and whether it returns.
+        // Events are (time, is a return, source, member), so calls sort before returns at equal
+        // times.
         let mut events: Vec<(u64, bool, u64, u32)> = Vec::new();
         let mut kept: Vec<Kept> = Vec::new();
         let mut repeating: Vec<&S::Input> = Vec::new();

@@ -1,12 +1,12 @@
-//! What a search remembers: the states it met, each under a number, and the configurations it
-//! has been in. Exact: hashes only find the place, contents are compared.
+//! The search's memoisation: interned states, and the set of visited configurations. Lookups
+//! compare the contents, so a hash collision cannot cause a wrong verdict.
 
 use super::hash::{hash, hash_words};
 use alloc::vec::Vec;
 use core::hash::Hash;
 
-/// Open addressing: places hold numbers of entries, plus one; 0 is free. Three quarters full at
-/// most.
+/// An open-addressing hash table, at most three quarters full. A slot holds an entry's number plus
+/// one, or 0 if it is empty.
 #[derive(Clone, Debug, Default)]
 struct Places {
     places: Vec<u32>,
@@ -14,25 +14,26 @@ struct Places {
 }
 
 impl Places {
-    /// The entry that is meant, or the place where its number belongs.
-    fn find(&self, hash: u64, mut is_meant: impl FnMut(u32) -> bool) -> Result<u32, usize> {
+    /// Returns the matching entry, or else the empty slot where it belongs.
+    fn find(&self, hash: u64, mut is_match: impl FnMut(u32) -> bool) -> Result<u32, usize> {
         let mask = self.places.len() - 1;
-        let mut place = hash as usize & mask;
+        let mut slot = hash as usize & mask;
         loop {
-            match self.places[place] {
-                0 => return Err(place),
-                found if is_meant(found - 1) => return Ok(found - 1),
-                _ => place = (place + 1) & mask,
+            match self.places[slot] {
+                0 => return Err(slot),
+                found if is_match(found - 1) => return Ok(found - 1),
+                _ => slot = (slot + 1) & mask,
             }
         }
     }
 
-    fn put(&mut self, place: usize, entry: u32) {
-        self.places[place] = entry + 1;
+    fn put(&mut self, slot: usize, entry: u32) {
+        self.places[slot] = entry + 1;
         self.used += 1;
     }
 
-    /// Makes room for one more entry; `hash_of` tells where those that are there belong.
+    /// Grows the table if one more entry would overfill it. `hash_of` rehashes the existing
+    /// entries.
     fn make_room(&mut self, hash_of: impl Fn(u32) -> u64) {
         if (self.used + 1) * 4 <= self.places.len() * 3 {
             return;
@@ -40,8 +41,8 @@ impl Places {
         let grown = alloc::vec![0; (self.places.len() * 2).max(16)];
         let old = core::mem::replace(&mut self.places, grown);
         for entry in old.into_iter().filter(|&entry| entry != 0) {
-            if let Err(place) = self.find(hash_of(entry - 1), |_| false) {
-                self.places[place] = entry;
+            if let Err(slot) = self.find(hash_of(entry - 1), |_| false) {
+                self.places[slot] = entry;
             }
         }
     }
@@ -51,7 +52,7 @@ impl Places {
     }
 }
 
-/// States, each kept once.
+/// Interned states: each is stored once and identified by a number.
 #[derive(Clone, Debug)]
 pub struct States<S> {
     states: Vec<(u64, S)>,
@@ -64,49 +65,49 @@ impl<S: Eq + Hash> States<S> {
         States { states: Vec::new(), places: Places::default(), owned: 0 }
     }
 
-    /// The number of a state, a new one if it was never met; `weight` is what it owns.
+    /// Interns a state and returns its number. `weight` estimates the heap memory of a new state.
     pub fn number(&mut self, state: S, weight: impl FnOnce(&S) -> usize) -> u32 {
         let hash = hash(&state);
         let states = &self.states;
         self.places.make_room(|entry| states[entry as usize].0);
-        let is_meant = |entry: u32| {
+        let is_match = |entry: u32| {
             let (its_hash, its_state) = &states[entry as usize];
             *its_hash == hash && *its_state == state
         };
-        match self.places.find(hash, is_meant) {
+        match self.places.find(hash, is_match) {
             Ok(number) => number,
-            Err(place) => {
+            Err(slot) => {
                 let number = self.states.len() as u32;
                 self.owned += weight(&state);
                 self.states.push((hash, state));
-                self.places.put(place, number);
+                self.places.put(slot, number);
                 number
             }
         }
     }
 
-    /// The state of a number.
+    /// The state with this number.
     pub fn get(&self, number: u32) -> &S {
         &self.states[number as usize].1
     }
 
-    /// About how many bytes.
+    /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
         self.places.weight() + self.states.capacity() * size_of::<(u64, S)>() + self.owned
     }
 }
 
-/// Which operations have been linearized. Those that returned come first, in the order of their
-/// calls, then the open ones: so what is kept of a configuration stays short, though open
-/// operations may wait for ever.
+/// A bit set of the linearized operations. Those that returned come first, in call order, and the
+/// open ones follow. The first group is then mostly a run of ones and a run of zeros, which need
+/// not be stored, even if an open operation is never linearized.
 #[derive(Clone, Debug)]
 pub struct Linearized {
     words: Vec<u64>,
-    /// Words of operations that returned.
+    /// The number of words for operations that returned.
     returned: usize,
-    /// Words before this one are full.
+    /// All words before this index have every bit set.
     first: usize,
-    /// Words of returned operations from this one on are empty.
+    /// All words from this index up to `returned` are zero.
     last: usize,
 }
 
@@ -147,7 +148,7 @@ impl Linearized {
         }
     }
 
-    /// Writes what tells this from every other set of the same history.
+    /// Writes a compact encoding that uniquely identifies this set and `state` within one search.
     fn write(&self, state: u32, record: &mut Vec<u64>) {
         let middle = self.words.get(self.first..self.last).unwrap_or_default();
         record.clear();
@@ -169,11 +170,11 @@ pub struct Visited {
 }
 
 impl Visited {
-    /// Whether this one is new; if so it is remembered.
+    /// Adds a configuration, and returns whether it was new.
     pub fn insert(&mut self, linearized: &Linearized, state: u32) -> bool {
         linearized.write(state, &mut self.fresh);
         let (words, records, fresh) = (&self.words, &self.records, &self.fresh);
-        // A record's second word is how much is in its middle, so it ends where the next begins.
+        // Records are stored back to back, so each ends where the next begins.
         let record = |entry: u32| {
             let begin = records[entry as usize] as usize;
             let end = records.get(entry as usize + 1).map_or(words.len(), |&end| end as usize);
@@ -182,17 +183,17 @@ impl Visited {
         self.places.make_room(|entry| hash_words(record(entry)));
         match self.places.find(hash_words(fresh), |entry| record(entry) == fresh.as_slice()) {
             Ok(_) => false,
-            Err(place) => {
+            Err(slot) => {
                 let entry = self.records.len() as u32;
                 self.records.push(self.words.len() as u64);
                 self.words.extend_from_slice(&self.fresh);
-                self.places.put(place, entry);
+                self.places.put(slot, entry);
                 true
             }
         }
     }
 
-    /// About how many bytes.
+    /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
         self.places.weight() + (self.words.capacity() + self.records.capacity()) * 8
     }

@@ -1,13 +1,15 @@
-//! Whether a history is linearizable (Herlihy and Wing 1990): of a run of ours, or recorded
-//! elsewhere and read from a file; judged against a sequential specification. The search is Wing
-//! and Gong's (1993) with Lowe's memory of configurations (2017), on each part of the history
-//! apart (Horn and Kroening 2015). It is driven in slices and stops within a budget. Where no value
-//! can be there twice no search is needed (`unique`).
+//! Checks whether a history is linearizable (Herlihy and Wing 1990) with respect to a sequential
+//! specification. The history may come from a simulated run or from a real system.
 //!
-//! Assumed: intervals are closed, so what returns at the time another is called is concurrent
-//! with it; an operation that never returned may take effect at any time after its call, or
-//! never. Our own runs come here for what their witness does not explain
-//! (`happens_before::check::search`).
+//! The search is Wing and Gong's (1993), with Lowe's memoisation (2017). It runs separately on each
+//! independent *part* of the history, such as a key (Horn and Kroening 2015). It can be run
+//! incrementally, and stops when its budget is spent. Registers and queues whose values are unique
+//! need no search.
+//!
+//! Intervals are closed: an operation that returns at the instant another is called is concurrent
+//! with it. An *open* operation, one that never returned, may take effect at any time after its
+//! call, or never. Simulated runs use this checker when their witness order does not explain the
+//! results (`happens_before::check::search`).
 
 mod hash;
 mod history;
@@ -40,7 +42,7 @@ pub use specifications::{
 pub use value::Value;
 pub use violation::Violation;
 
-/// The verdict on a history: advances a [`Search`] to its end.
+/// Checks a history by running a [`Search`] to completion.
 pub fn check<S: Specification>(
     specification: S,
     history: History<S::Input, S::Output>,

@@ -1,7 +1,7 @@
-//! The search on one part of a history: Wing and Gong's, over a linked list of calls and
-//! returns, with Lowe's memory. Where a call that can be next is legal it is lifted out of the
-//! list together with its return; where the search stands before a return with nothing left to
-//! try, it goes back. Knows no budget: whoever drives it does.
+//! Wing and Gong's search on one part of a history, with Lowe's memoisation. It walks a linked list
+//! of calls and returns. To linearize an operation, it *lifts* the call and its return out of the
+//! list. When it reaches a return with nothing left to try, it backtracks. The caller enforces the
+//! budget.
 
 mod ahead;
 mod follow;
@@ -16,20 +16,20 @@ use super::unique::Guide;
 use alloc::vec::Vec;
 use trails::{Trail, Trails};
 
-/// Dead ends of which the way is kept.
-const WAYS_KEPT: usize = 4;
+/// How many of the longest partial linearizations are kept for the report.
+const ORDERS_KEPT: usize = 4;
 
-/// States before the return that nothing explains of which a report can speak.
+/// How many of the possible states before the first unexplained return are kept for the report.
 const STATES_KEPT: usize = 8;
 
-/// Where a search stands.
+/// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// There is more to try.
     Working,
     /// An order explains all results.
     Explained,
-    /// No order does.
+    /// No order explains all results.
     Refuted,
 }
 
@@ -37,22 +37,22 @@ pub enum Standing {
 #[derive(Clone, Copy, Debug)]
 struct Frame {
     node: u32,
-    /// Which of several outcomes.
+    /// Which of the operation's possible outcomes was chosen.
     outcome: u32,
-    /// The state before.
+    /// The state before the operation.
     before: u32,
-    /// The number of the value before, where a guide counts values.
+    /// The register's value before the operation. Used only with a guide.
     value: u32,
-    /// It only read: nothing else needs to be tried in its place.
+    /// Whether the operation was read-only, so that backtracking need not try alternatives to it.
     only_reads: bool,
 }
 
-/// The furthest that any order comes.
+/// The furthest point that any order has reached.
 #[derive(Clone, Debug, Default)]
 pub struct Furthest {
-    /// The return before which all those orders end, as (time, source, operation).
+    /// The return that blocks those orders, as (time, source, operation).
     pub blocked: Option<(u64, u64, u32)>,
-    /// States that those orders leave there, the first few.
+    /// The first few states in which those orders end.
     pub states: Vec<u32>,
     /// Whether there are more states than are kept.
     pub more_states: bool,
@@ -65,7 +65,7 @@ pub struct Furthest {
 pub struct Part<S: Specification> {
     members: Vec<Member>,
     nodes: Vec<Node>,
-    /// Operations that returned and are not linearized yet.
+    /// The number of operations that returned and are not linearized yet.
     left: usize,
     linearized: Linearized,
     states: States<S::State>,
@@ -73,27 +73,27 @@ pub struct Part<S: Specification> {
     stack: Vec<Frame>,
     trails: Trails,
     state: u32,
-    /// What is tried next: a node, and which of its outcomes.
+    /// The node to try next, and which of its outcomes.
     cursor: (u32, u32),
-    /// The configuration was just entered.
+    /// Whether this configuration is new, so that its reads have yet to be linearized.
     entered: bool,
     standing: Standing,
     steps: u64,
     furthest: Furthest,
-    /// The last first return that any configuration stood before.
+    /// The node of the latest return that any configuration has reached.
     reached: u32,
     guide: Option<Guide>,
-    /// The number of the value that is there, where there is a guide.
+    /// The register's current value. Used only with a guide.
     value: u32,
-    /// Orders are given up of which a read that returns before this node shows that they lead
-    /// nowhere. They might come further than such a read, but not further than this node.
+    /// Lookahead prunes an order only because of a read that returns before this node. A pruned
+    /// order would be blocked at that read at the latest, so it could not reach this node.
     ahead: u32,
-    /// It matters how far orders come.
+    /// Whether the search must find the exact furthest point, and not just the verdict.
     exact: bool,
 }
 
 impl<S: Specification> Part<S> {
-    /// A search over these operations, in any order.
+    /// A search over these operations, which may be given in any order.
     pub fn new(
         specification: &S,
         history: &History<S::Input, S::Output>,
@@ -126,19 +126,18 @@ impl<S: Specification> Part<S> {
         }
     }
 
-    /// A search of which only the verdict matters.
-    pub fn roughly(self) -> Part<S> {
+    /// Makes the search find only the verdict, and not the exact furthest point.
+    pub fn verdict_only(self) -> Part<S> {
         Part { exact: false, ..self }
     }
 
-    /// No order explains all returns up to this one, (time, source, operation).
+    /// Marks the part as refuted at this return, given as (time, source, operation).
     pub fn refute(&mut self, blocked: (u64, u64, u32)) {
         self.standing = Standing::Refuted;
         self.furthest = Furthest { blocked: Some(blocked), ..Furthest::default() };
     }
 
-    /// Searches for where the orders end that come as far as any does, which is up to the return
-    /// of an operation.
+    /// Reopens a refuted part, to find the orders that get as far as the return of `blocked`.
     pub fn explain(&mut self, guide: Option<Guide>, blocked: u32) {
         self.standing = Standing::Working;
         self.furthest = Furthest::default();
@@ -147,12 +146,12 @@ impl<S: Specification> Part<S> {
         self.ahead = blocked.and_then(|member| member.returns).unwrap_or(HEAD);
     }
 
-    /// How many operations were tried so far, in all places.
+    /// The number of attempts to linearize an operation so far.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// About how many bytes it holds.
+    /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
         self.visited.weight()
             + self.states.weight()
@@ -162,17 +161,17 @@ impl<S: Specification> Part<S> {
             + self.members.capacity() * size_of::<Member>()
     }
 
-    /// The furthest that any order came so far; final once it is refuted.
+    /// The furthest point that any order has reached. It is final once the part is refuted.
     pub fn furthest(&self) -> &Furthest {
         &self.furthest
     }
 
-    /// Some of the longest orders that come furthest, as indexes in the history.
+    /// Some of the longest orders that reach the furthest point, as indexes in the history.
     pub fn longest(&self) -> Vec<Vec<usize>> {
-        self.furthest.ways.iter().map(|way| self.trails.operations(*way)).collect()
+        self.furthest.ways.iter().map(|trail| self.trails.operations(*trail)).collect()
     }
 
-    /// Whether some order explains all returns up to this one, (time, source).
+    /// Whether some order is known to explain all returns up to `bound`, a pair of time and source.
     pub fn has_passed(&self, history: &History<S::Input, S::Output>, bound: (u64, u64)) -> bool {
         self.standing == Standing::Explained
             || self
@@ -185,28 +184,28 @@ impl<S: Specification> Part<S> {
         self.members.iter().map(|member| member.operation)
     }
 
-    /// What has been taken, in order, as indexes in the history.
+    /// The operations linearized so far, in order, as indexes in the history.
     pub fn taken(&self) -> impl Iterator<Item = u32> + '_ {
         let member = |frame: &Frame| self.nodes[frame.node as usize].member;
         self.stack.iter().map(move |frame| self.members[member(frame) as usize].operation)
     }
 
-    /// Where it stands.
+    /// The status of the search.
     pub fn standing(&self) -> Standing {
         self.standing
     }
 
-    /// Frees what only a search that goes on needs.
+    /// Frees the set of visited configurations, which only a running search needs.
     pub fn forget(&mut self) {
         self.visited = Visited::default();
     }
 
-    /// A state that [`Furthest`] or an order names.
+    /// Looks up a state by its number, as listed in [`Furthest`].
     pub fn state(&self, number: u32) -> &S::State {
         self.states.get(number)
     }
 
-    /// Tries so many operations more, or fewer if it is decided earlier.
+    /// Runs for about `max_steps` more steps, or until the part is decided.
     pub fn advance(
         &mut self,
         specification: &S,
@@ -224,8 +223,8 @@ impl<S: Specification> Part<S> {
         self.standing
     }
 
-    /// Linearizes at once what is legal and only reads: any order that takes it later can take
-    /// it now, for it changes nothing.
+    /// Linearizes every legal read-only operation straight away. Such an operation changes nothing,
+    /// so any order that has it later can also have it now.
     fn enter(&mut self, specification: &S, history: &History<S::Input, S::Output>) {
         self.entered = false;
         let mut node = self.nodes[HEAD as usize].next;
@@ -247,7 +246,8 @@ impl<S: Specification> Part<S> {
                     let returns = member.returns;
                     let (before, value) = (self.state, self.value);
                     self.lift(Frame { node, outcome: 0, before, value, only_reads: true });
-                    // Its own return may have been what comes next.
+                    // If the next node was this operation's own return, it has just been lifted
+                    // too.
                     node = if Some(next) == returns { self.after(node) } else { next };
                     continue;
                 }
@@ -264,7 +264,7 @@ impl<S: Specification> Part<S> {
 
     /// The node that comes after one that was just lifted.
     fn after(&self, lifted: u32) -> u32 {
-        // Its own link is what it was before its return was lifted, too: ask its predecessor.
+        // The lifted node may still link to its own return, so use its predecessor's link instead.
         self.nodes[self.nodes[lifted as usize].previous as usize].next
     }
 
@@ -309,11 +309,11 @@ impl<S: Specification> Part<S> {
             return;
         };
         self.cursor = if more { (at, outcome + 1) } else { (node.next, 0) };
-        // An open operation that changes nothing might as well not have happened.
+        // An open operation that changes nothing can be treated as if it never happened.
         if open && after == self.state {
             return;
         }
-        if S::LOOKS_AHEAD && !self.leads_on(specification, history, at, after) {
+        if S::LOOKS_AHEAD && !self.next_read_is_possible(specification, history, at, after) {
             return;
         }
         let (before, value) = (self.state, self.value);
@@ -342,7 +342,7 @@ impl<S: Specification> Part<S> {
         self.states.number(state, |state| specification.weight(state))
     }
 
-    /// No order goes on from here: notes how far it came, and takes back the last choice.
+    /// Handles a dead end: records how far the order got, and backtracks to the last choice.
     fn dead_end(&mut self, history: &History<S::Input, S::Output>, blocked: u32) {
         self.note(history, blocked);
         loop {
@@ -355,7 +355,7 @@ impl<S: Specification> Part<S> {
             self.state = frame.before;
             self.value = frame.value;
             if !frame.only_reads {
-                // Past its outcomes the cursor moves on by itself.
+                // If there is no further outcome, `try_next` moves on to the next node.
                 self.cursor = (frame.node, frame.outcome + 1);
                 return;
             }
@@ -381,11 +381,11 @@ impl<S: Specification> Part<S> {
                 furthest.more_states = true;
             }
         }
-        let longest = furthest.ways.first().map_or(0, |way| way.length);
+        let longest = furthest.ways.first().map_or(0, |trail| trail.length);
         if self.stack.len() > longest {
             furthest.ways.clear();
         }
-        if self.stack.len() >= longest && furthest.ways.len() < WAYS_KEPT {
+        if self.stack.len() >= longest && furthest.ways.len() < ORDERS_KEPT {
             let member = |depth: usize| self.nodes[self.stack[depth].node as usize].member;
             let operation = |depth| self.members[member(depth) as usize].operation;
             furthest.ways.push(self.trails.save(self.stack.len(), operation));

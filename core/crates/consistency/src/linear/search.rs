@@ -1,6 +1,7 @@
-//! The search through all parts, in slices. First those are decided that need no search. The others take turns, so that one hard part does not
-//! hide a refutation in another; the first refutation decides. Then it is told apart which
-//! unexplained return is the first of all parts, and the culprit's operations are shrunk.
+//! Runs the search over all parts, incrementally. Parts that need no search are decided first. The
+//! others take turns, so that a hard part cannot hide a violation in an easy one. The first
+//! refutation settles the verdict. The search then finds the earliest unexplained return across all
+//! parts, and shrinks that part to a small counterexample.
 
 use super::history::History;
 use super::layout::{Chosen, Role, prefix};
@@ -14,24 +15,24 @@ use alloc::collections::{BTreeMap, VecDeque};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// Steps of a part's first turn; each round of turns has twice the steps of the one before.
+/// The number of steps in a part's first turn. Turns double in length with each round.
 const FIRST_TURN: u64 = 256;
 
-/// Memory is looked at after so many steps.
+/// The number of steps between checks of memory use.
 const WEIGHED_EVERY: u64 = 4096;
 
-/// Steps of a search that is to explain a refutation and that nothing guides: it may go wrong for
-/// ever, and in a long queue each step takes long.
+/// The step limit for explaining a refutation without a guide. Such a search can explore dead ends
+/// almost indefinitely, and each step is slow if the state is a long queue.
 const UNGUIDED_STEPS: u64 = 50_000;
 
-/// What a search may use.
+/// The resource limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// Operations tried for the verdict, over all parts.
+    /// The maximum number of steps to reach a verdict, over all parts. A step tries one operation.
     pub steps: u64,
-    /// About how many bytes, over all parts.
+    /// The approximate memory limit in bytes, over all parts.
     pub bytes: usize,
-    /// Operations tried, after a refutation, to explain it.
+    /// The maximum number of additional steps to explain a violation.
     pub explanation_steps: u64,
 }
 
@@ -46,11 +47,11 @@ impl Default for Budget {
 pub enum Verdict {
     /// Some order explains every result.
     Linearizable,
-    /// No order does.
+    /// No order explains every result.
     Violated(Box<Violation>),
     /// The budget ran out.
     Unknown {
-        /// Operations tried.
+        /// The number of steps taken.
         steps: u64,
     },
 }
@@ -60,65 +61,65 @@ pub enum Verdict {
 pub enum Decided {
     /// Some order explains its results.
     Explained,
-    /// No order does.
+    /// No order explains its results.
     Refuted,
     /// Neither is known: the budget ran out, or another part has decided the verdict.
     Undecided,
 }
 
-/// How far a search is.
+/// The progress of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Progress {
     /// There is more to do.
     Working {
-        /// Operations tried so far.
+        /// The number of steps taken so far.
         steps: u64,
     },
-    /// It has ended.
+    /// The search has finished.
     Done(Verdict),
 }
 
 #[derive(Clone, Debug)]
 enum Phase<S: Specification> {
-    /// Some part may be refuted.
+    /// Looking for a part that is not linearizable.
     Deciding,
-    /// This part is refuted; another may be so by an earlier return.
+    /// `culprit` is refuted. Checking whether another part fails at an earlier return.
     Comparing {
         culprit: usize,
     },
-    /// It was refuted without a search: one shows where its orders end.
+    /// `culprit` was refuted without a search. Searching it now for the longest partial orders.
     Explaining {
         culprit: usize,
         first: bool,
-        /// At how many steps for explanations it ends.
+        /// The value of `explanation_steps` at which this phase stops.
         until: u64,
     },
-    /// Its operations are shrunk.
+    /// Shrinking the refuted part to a small counterexample.
     Shrinking {
         violation: Box<Violation>,
         shrink: Box<Shrink<S>>,
     },
-    /// The verdict stands; what is not known of other parts is looked for.
+    /// The verdict is final. Deciding the remaining parts.
     Completing(Verdict),
     Done(Verdict),
 }
 
-/// A search that can be driven in slices, by a worker for example.
+/// A linearizability search that can be run a few steps at a time, for example in a web worker.
 #[derive(Clone, Debug)]
 pub struct Search<S: Specification> {
     specification: S,
     history: History<S::Input, S::Output>,
     budget: Budget,
     parts: Vec<Part<S>>,
-    /// How many parts have been looked at for whether they need a search.
+    /// How many parts have been tried without a search.
     sorted: usize,
-    /// Parts that were refuted without one.
+    /// The parts that were refuted without a search.
     refuted: Vec<usize>,
-    /// Undecided parts; the first has the turn.
+    /// The undecided parts. It is the first one's turn.
     turns: VecDeque<usize>,
-    /// What is left of the turn.
+    /// The steps left in the current turn.
     turn_left: u64,
-    /// How long this round's turns are, and how many of them are left.
+    /// The length of each turn in this round. `round_left` counts the turns that remain.
     turn: u64,
     round_left: usize,
     weights: Vec<usize>,
@@ -131,7 +132,7 @@ pub struct Search<S: Specification> {
 }
 
 impl<S: Specification> Search<S> {
-    /// A search that has not begun.
+    /// Creates a search. Call [`advance`](Self::advance) to run it.
     pub fn new(
         specification: S,
         history: History<S::Input, S::Output>,
@@ -166,18 +167,18 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// The history that is judged.
+    /// The history being checked.
     pub fn history(&self) -> &History<S::Input, S::Output> {
         &self.history
     }
 
-    /// What it is judged against.
+    /// The specification that the history is checked against.
     pub fn specification(&self) -> &S {
         &self.specification
     }
 
-    /// Whether no result says anything about the state: the verdict is then that there is
-    /// nothing to check, whatever it is called.
+    /// Whether no result reveals anything about the state, as in a history with only writes. Report
+    /// this as "nothing to check" instead of the verdict.
     pub fn nothing_to_check(&self) -> bool {
         !self.checkable
     }
@@ -187,7 +188,7 @@ impl<S: Specification> Search<S> {
         self.parts.len()
     }
 
-    /// The end, once it has come.
+    /// The verdict, once there is one.
     pub fn verdict(&self) -> Option<&Verdict> {
         match &self.phase {
             Phase::Done(verdict) | Phase::Completing(verdict) => Some(verdict),
@@ -204,26 +205,27 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// The operations of a part, as indexes in the history. Open ones that can only read are left
-    /// out: they explain nothing.
+    /// The operations of a part, as indexes in the history. Open read-only operations are left out,
+    /// because they cannot affect the verdict.
     pub fn operations(&self, part: usize) -> Vec<usize> {
         self.parts[part].operations().map(|operation| operation as usize).collect()
     }
 
-    /// An order that explains all results of a part, as indexes in the history; none unless the
-    /// part is explained. What never took effect is left out.
+    /// A linearization of a part, as indexes in the history, or `None` if none has been found.
+    /// Operations that never took effect are left out.
     pub fn order(&self, part: usize) -> Option<Vec<usize>> {
         let it = &self.parts[part];
         let is_explained = it.standing() == Standing::Explained;
         is_explained.then(|| it.taken().map(|operation| operation as usize).collect())
     }
 
-    /// Operations tried so far for the verdict.
+    /// The number of steps spent on the verdict so far.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// Whether it holds as much as it may: then more steps would not help it.
+    /// Whether the search has exceeded its memory budget, so that allowing more steps would not
+    /// help.
     pub fn is_full(&self) -> bool {
         self.weight > self.budget.bytes
     }
@@ -234,8 +236,8 @@ impl<S: Specification> Search<S> {
         self.weight = self.weight - core::mem::replace(&mut self.weights[part], weight) + weight;
     }
 
-    /// Allows more: a search that ended as unknown goes on where it stopped. One that ended with a
-    /// refutation decides the parts that it had left aside; its verdict stays.
+    /// Replaces the budget. A search that ran out resumes where it stopped. One that found a
+    /// violation keeps its verdict, and goes on to decide the remaining parts.
     pub fn raise(&mut self, budget: Budget) {
         self.budget = budget;
         match &self.phase {
@@ -251,7 +253,7 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Goes on for about so many steps.
+    /// Runs the search for about `max_steps` more steps.
     pub fn advance(&mut self, max_steps: u64) -> Progress {
         let mut left = max_steps.max(1);
         loop {
@@ -278,7 +280,7 @@ impl<S: Specification> Search<S> {
 
     fn decide(&mut self, left: u64) {
         if self.sorted < self.parts.len() {
-            self.decide_at_once(self.sorted);
+            self.decide_without_search(self.sorted);
             self.sorted += 1;
             return;
         }
@@ -303,7 +305,7 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Goes on with what a refutation had left undecided.
+    /// Continues with the parts that were still undecided when the violation was found.
     fn complete(&mut self, left: u64) {
         let allowed = self.budget.steps.saturating_sub(self.steps);
         let spent = allowed == 0 || self.is_full();
@@ -317,15 +319,15 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Decides a part without a search, if that can be done; else it will take turns.
-    fn decide_at_once(&mut self, part: usize) {
+    /// Decides a part without a search if possible, and otherwise queues it for a turn.
+    fn decide_without_search(&mut self, part: usize) {
         let Search { specification, history, .. } = self;
         let it = &mut self.parts[part];
         let chosen: Vec<Chosen> =
             it.operations().map(|operation| Chosen { operation, role: Role::Bound }).collect();
         let decided = match unique::order(specification, history, &chosen) {
             None => false,
-            // Only an order that has been followed to its end counts.
+            // Accept the order only after verifying it against the specification.
             Some(Some(order)) => it.follow(specification, history, &order),
             Some(None) => {
                 let operations: Vec<u32> = it.operations().collect();
@@ -345,8 +347,8 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Advances the part that has the turn; passes the turn on if it is over or the part is
-    /// decided. How many steps that took.
+    /// Advances the part whose turn it is, and passes the turn on if it is over or the part is
+    /// decided. Returns the steps taken and the part's status.
     fn take_turn(&mut self, part: usize, allowed: u64) -> (u64, Standing) {
         let it = &mut self.parts[part];
         let before = it.steps();
@@ -377,10 +379,10 @@ impl<S: Specification> Search<S> {
         self.turn_left = self.turn;
     }
 
-    /// Goes on with the parts that may have an earlier unexplained return.
+    /// Continues with the parts that may have an earlier unexplained return than `culprit`.
     fn compare(&mut self, culprit: usize, left: u64) {
         let Some((time, source, _)) = self.parts[culprit].furthest().blocked else {
-            // A part is only refuted at a return.
+            // This should not happen: a refuted part always has a blocking return.
             self.phase = Phase::Done(Verdict::Unknown { steps: self.steps });
             return;
         };
@@ -408,7 +410,8 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// A part that was refuted without a search is searched first.
+    /// Starts on the explanation. A part that was refuted without a search must be searched first,
+    /// to find its longest partial orders.
     fn begin_to_explain(&mut self, culprit: usize, first: bool) {
         let left = self.left_to_explain();
         let Search { specification, history, .. } = self;
@@ -425,7 +428,7 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Goes on with the search for where the orders of a refuted part end.
+    /// Continues the search for the longest partial orders of a refuted part.
     fn explain(&mut self, culprit: usize, first: bool, until: u64, left: u64) {
         let allowed = until.saturating_sub(self.explanation_steps);
         let part = &mut self.parts[culprit];
@@ -445,7 +448,7 @@ impl<S: Specification> Search<S> {
         }
     }
 
-    /// Steps that explaining may take; a quarter of all is left for shrinking.
+    /// The steps left for explaining. A quarter of the budget is reserved for shrinking.
     fn left_to_explain(&self) -> u64 {
         (self.budget.explanation_steps / 4 * 3).saturating_sub(self.explanation_steps)
     }
@@ -458,10 +461,10 @@ impl<S: Specification> Search<S> {
         };
         violation.first = first;
         violation.steps = self.steps;
-        // It is that return that is to be explained.
+        // Only the history up to the unexplained return matters.
         let moment = (violation.time, violation.source);
         let bad = prefix(&self.history, part.operations(), moment);
-        // Memory of other parts is not needed any more.
+        // Free the visited sets before shrinking allocates its own.
         self.parts.iter_mut().for_each(Part::forget);
         let shrink = Box::new(Shrink::new(bad));
         self.phase = Phase::Shrinking { violation: Box::new(violation), shrink };

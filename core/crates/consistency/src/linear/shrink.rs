@@ -1,7 +1,7 @@
-//! Finds few operations that are bad already. An operation is not simply dropped: without the
-//! write, a read of what it wrote would be bad for a reason that the history does not have. It
-//! is set free instead: it may happen at any time with any result, or not at all. What stays
-//! bad then is bad alone, too. Halves first, then smaller pieces (Zeller's ddmin, 2002).
+//! Shrinks a violation to a small set of operations, by delta debugging (Zeller's ddmin, 2002).
+//! Operations cannot simply be deleted: without its write, a correct read would look like a
+//! violation. They are *freed* instead, so that they may take effect at any time with any result,
+//! or not at all. If the rest is still not linearizable, it is a counterexample by itself.
 
 use super::history::History;
 use super::layout::{Chosen, Role};
@@ -10,39 +10,39 @@ use super::specification::Specification;
 use super::unique;
 use alloc::vec::Vec;
 
-/// Operations that a trial may try before it counts as failed.
+/// The step limit for one trial. A trial that exceeds it frees nothing.
 const TRIAL_STEPS: u64 = 20_000;
 
 #[derive(Clone, Debug)]
 pub struct Shrink<S: Specification> {
     chosen: Vec<Chosen>,
-    /// How many are set free at once, and beginning with which.
+    /// How many operations each trial frees. `at` is the index of the first one.
     piece: usize,
     at: usize,
     trial: Option<(Part<S>, Vec<Chosen>)>,
-    /// The last round of single operations has freed one: one more round may free more.
+    /// Whether this pass has freed any operation, in which case another pass may free more.
     freed: bool,
     steps: u64,
 }
 
 impl<S: Specification> Shrink<S> {
-    /// Begins with operations that are bad together.
+    /// Starts from a set of operations that is not linearizable.
     pub fn new(chosen: Vec<Chosen>) -> Self {
         let piece = chosen.len().div_ceil(2).max(1);
         Shrink { chosen, piece, at: 0, trial: None, freed: false, steps: 0 }
     }
 
-    /// How much was done so far, in steps of a search.
+    /// The work done so far, in search steps.
     pub fn steps(&self) -> u64 {
         self.steps
     }
 
-    /// About how many bytes it holds.
+    /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
         self.trial.as_ref().map_or(0, |(part, _)| part.weight())
     }
 
-    /// The operations that are left, as indexes in the history.
+    /// The operations that have not been freed, as indexes in the history.
     pub fn left(&self) -> Vec<usize> {
         self.chosen
             .iter()
@@ -51,7 +51,7 @@ impl<S: Specification> Shrink<S> {
             .collect()
     }
 
-    /// Goes on for about so many steps. Whether there is more to do.
+    /// Runs for about `max_steps` more steps, and returns whether there is more to do.
     pub fn advance(
         &mut self,
         specification: &S,
@@ -110,7 +110,7 @@ impl<S: Specification> Shrink<S> {
                     self.freed = true;
                 }
                 None => {
-                    let part = Part::new(specification, history, &chosen).roughly();
+                    let part = Part::new(specification, history, &chosen).verdict_only();
                     self.trial = Some((part, chosen));
                 }
             }

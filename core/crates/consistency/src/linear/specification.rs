@@ -1,4 +1,4 @@
-//! What one copy of the object would do: the trait that specifications implement.
+//! The trait for sequential specifications, which describe how a single copy of an object behaves.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -10,16 +10,16 @@ use core::hash::Hash;
 pub enum Outcomes<State> {
     /// The operation cannot have had this result in this state.
     Illegal,
-    /// Legal; the state stays as it is.
+    /// The operation is legal and leaves the state unchanged.
     Same,
-    /// Legal; the one state that follows.
+    /// The operation is legal and leads to this state.
     One(State),
-    /// Legal; several states may follow.
+    /// The operation is legal and may lead to any of these states.
     Several(Vec<State>),
 }
 
 impl<State> Outcomes<State> {
-    /// Replaces a state by the one that follows it; false unless there is exactly one.
+    /// Overwrites `state` with the next state. Returns false unless there is exactly one.
     pub(super) fn store_in(self, state: &mut State) -> bool {
         match self {
             Outcomes::Same => {}
@@ -30,70 +30,70 @@ impl<State> Outcomes<State> {
     }
 }
 
-/// What an operation does to a register that never holds the same value twice. Values are
-/// numbers, each smaller than the number of operations plus one.
+/// What an operation does to a register that never holds the same value twice. Each value is
+/// represented by a number no greater than the number of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// It reads this value.
     Reads(u32),
     /// It writes this value.
     Writes(u32),
-    /// It finds the first value and writes the second.
+    /// It replaces the first value with the second, like a successful compare-and-set.
     Swaps(u32, u32),
-    /// It writes something that nobody reads.
+    /// It writes a value that is never read.
     Hidden,
 }
 
 impl Effect {
-    /// The value that is there at first.
+    /// The initial value.
     pub const START: u32 = 0;
 
-    /// A value that nobody writes.
+    /// A value that is never written.
     pub const NOWHERE: u32 = u32::MAX;
 }
 
-/// What an operation does to a queue that no value enters twice. Values are numbers, each no greater
-/// than the number of operations, or [`Effect::NOWHERE`].
+/// What an operation does to a queue in which no value is enqueued twice. Each value is represented
+/// by a number no greater than the number of operations, or by [`Effect::NOWHERE`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Passage {
-    /// It puts this value in.
+    /// It enqueues this value.
     Enters(u32),
-    /// It takes this value out.
+    /// It dequeues this value.
     Leaves(u32),
-    /// It takes out what is in front, if anything is there; which value that is nobody knows.
+    /// It dequeues the front value, if there is one, but its result is unknown.
     LeavesUnseen,
-    /// It finds that nothing is there.
+    /// It finds the queue empty.
     FindsNothing,
 }
 
-/// What operations do to an object of which no value can be there twice.
+/// The effects of operations on an object whose values are unique.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effects {
-    /// It is a register; one effect for each operation.
+    /// The object is a register. There is one effect for each operation.
     Register(Vec<Effect>),
-    /// It is a queue, first in, first out; likewise.
+    /// The object is a FIFO queue. There is one effect for each operation.
     Queue(Vec<Passage>),
 }
 
-/// A sequential object: what a history is judged against. All methods are pure.
+/// The sequential specification that a history is checked against. All methods must be pure.
 pub trait Specification {
     /// State of one part.
     type State: Clone + Eq + Hash + Debug;
-    /// What a client asks. Open operations with equal inputs are interchangeable.
+    /// An operation with its arguments. Open operations with equal inputs must be interchangeable.
     type Input: Clone + PartialEq + Debug;
-    /// What comes back.
+    /// The result of an operation.
     type Output: Clone + Debug;
-    /// Names a part.
+    /// Identifies an independent part of the object.
     type Key: Clone + Ord + Debug;
 
-    /// Whether [`can_lead`](Self::can_lead) says anything.
+    /// Whether [`can_lead`](Self::can_lead) is implemented, so that the search should call it.
     const LOOKS_AHEAD: bool = false;
 
-    /// The state of every part before anything has happened.
+    /// The initial state of every part.
     fn start(&self) -> Self::State;
 
-    /// What may follow when an operation with this result takes effect in this state. Without a
-    /// result (it never returned) whatever may follow with any result.
+    /// The states that can follow when an operation takes effect in `state` and returns `output`.
+    /// If `output` is `None`, the operation never returned, and any result is allowed.
     fn step(
         &self,
         state: &Self::State,
@@ -113,32 +113,32 @@ pub trait Specification {
         self.step(state, input, output).store_in(state)
     }
 
-    /// Whether such an operation leaves every state in which it is legal as it is. Without a
-    /// result: whether no result of it would change any state. A matching read or a refused
-    /// compare-and-set does; a write does not, even where it writes what is there already.
+    /// Whether the operation leaves unchanged every state in which it is legal. If `output` is
+    /// `None`, this must hold for every possible result. It is true for a read or a failed
+    /// compare-and-set, but not for a write, even one that writes the current value.
     fn only_reads(&self, input: &Self::Input, output: Option<&Self::Output>) -> bool {
         let _ = (input, output);
         false
     }
 
-    /// Whether the result says anything about the state; the acknowledgement of a write does
-    /// not. In a history in which none does there is nothing to check.
+    /// Whether the result reveals anything about the state. A write's acknowledgement does not. If
+    /// no result in a history does, there is nothing to check.
     fn tells(&self, input: &Self::Input, output: &Self::Output) -> bool {
         let _ = (input, output);
         true
     }
 
-    /// The part that an operation touches. Operations on different parts must commute: each part
-    /// is judged alone, beginning with [`start`](Self::start) (locality, Herlihy and Wing 1990).
-    /// Either all operations name their parts or none does: the unnamed ones form one part.
+    /// The part that an operation accesses. Operations on different parts must commute, because
+    /// each part is checked separately from [`start`](Self::start) (locality, Herlihy and Wing
+    /// 1990). Return a part for all operations or for none: those without one form a single part.
     fn part(&self, input: &Self::Input) -> Option<Self::Key> {
         let _ = input;
         None
     }
 
-    /// Whether others, each at most once and in any order, can lead from a state to one in which
-    /// an operation that only reads has this result; it has not in that state itself. True where
-    /// that is not known; where it is false the search does not go on.
+    /// Whether some of `others`, each applied at most once and in any order, can turn `state` into
+    /// one in which the read-only operation `input` returns `output`. It is called only if that
+    /// result is illegal in `state` itself. False prunes the search, so return true if in doubt.
     fn can_lead(
         &self,
         state: &Self::State,
@@ -149,32 +149,32 @@ pub trait Specification {
         true
     }
 
-    /// Whether operations with such inputs, each repeated any number of times, lead to few
-    /// states: writes do, appends do not. When a violation is shrunk, one that was set free may
-    /// then be taken for one that happens again and again, which is quicker to refute.
+    /// Whether repeating such operations any number of times reaches only a few states, as with
+    /// writes but not appends. Shrinking may then let a freed operation take effect repeatedly,
+    /// which makes the search faster.
     fn repeats(&self, input: &Self::Input) -> bool {
         let _ = input;
         false
     }
 
-    /// What these operations of one part do, if the part is a register or a queue and none of the
-    /// values that it ever holds can be there twice, whatever the order: then no search is needed.
-    /// Those without a result never returned. What only reads and never returned is not among them.
+    /// The effects of one part's operations, if the part is a register or a queue that cannot hold
+    /// the same value twice in any order. The checker then needs no search. An operation without a
+    /// result never returned. Open read-only operations are not passed in.
     fn effects(&self, operations: &[(&Self::Input, Option<&Self::Output>)]) -> Option<Effects> {
         let _ = operations;
         None
     }
 
-    /// The operation in words: `get(k3)`.
+    /// Describes an operation, such as `get(k3)`.
     fn name_input(&self, input: &Self::Input) -> String;
 
-    /// Its result in words, as they follow the operation: `returned 3`.
+    /// Describes a result, as the words that follow the operation, such as `returned 3`.
     fn name_output(&self, output: &Self::Output) -> String;
 
-    /// A state in words, as they follow "leaves".
+    /// Describes a state, as the words that follow "ends with" in a violation's sentence.
     fn name_state(&self, state: &Self::State) -> String;
 
-    /// About how many bytes a state owns on the heap.
+    /// Estimates how many bytes a state owns on the heap.
     fn weight(&self, state: &Self::State) -> usize {
         let _ = state;
         0

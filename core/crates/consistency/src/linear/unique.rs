@@ -1,13 +1,14 @@
-//! Registers that never hold the same value twice: then each read tells which write it saw, and
-//! whether an order explains all results is decided by sorting (Gibbons and Korach, "Testing
-//! Shared Memories", 1997). What happens while the register holds one value stands together in
-//! any such order, and so do values of which each takes the place of the one before: a block. A
-//! block has to come before another if one of its operations returned before one of the other
-//! was called, and an order exists unless two blocks have to come before each other.
+//! A fast path for registers that never hold the same value twice. Each read then identifies its
+//! write, and linearizability can be decided by sorting (Gibbons and Korach, "Testing Shared
+//! Memories", 1997).
 //!
-//! Appends to a string are such operations, too, where what was read shows which state each of
-//! them found. Queues that no value enters twice have an order of their own kind (`queue`). Searches
-//! nothing: it finds the order, or there is none.
+//! A write and the reads of its value are contiguous in any linearization, and so is a chain of
+//! compare-and-sets that follows them. Such a group is a *block*. One block must precede another if
+//! one of its operations returned before one of the other's was called. A linearization exists if
+//! each block is consistent with real time and no two blocks must precede each other.
+//!
+//! An append to a string is treated as a compare-and-set if a read shows what it was appended to.
+//! The `queue` module has a similar fast path for queues with unique values.
 
 mod queue;
 
@@ -17,43 +18,43 @@ use super::specification::{Effect, Effects, Passage, Specification};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// A time, or before or after all times that histories have.
+/// A time, widened to make room for values before and after every time in a history.
 type Moment = i128;
 
 const BEFORE_ALL: Moment = -1;
 
 const NEVER: Moment = 1 << 64;
 
-/// An operation that counts.
+/// An operation that can affect the verdict.
 #[derive(Clone, Copy, Debug)]
 struct Item<E = Effect> {
     operation: u32,
     effect: E,
     call: Moment,
     end: Moment,
-    /// It has to happen.
+    /// Whether it must take effect.
     bound: bool,
-    /// It may happen any number of times.
+    /// Whether it may take effect any number of times.
     free: bool,
 }
 
-/// The operations of one part that count.
+/// The operations of one part that can affect the verdict.
 enum Items {
     Register(Vec<Item>),
     Queue(Vec<Item<Passage>>),
 }
 
-/// Who reads and writes a value, as indexes of items.
+/// The operations that write and read one value, as indexes of items.
 #[derive(Clone, Debug, Default)]
 struct Value {
     writer: Option<u32>,
-    /// Those that have to happen.
+    /// The reads that must take effect.
     reads: Vec<u32>,
-    /// What has to happen and puts another value in this one's place.
+    /// The compare-and-set that must take effect and replaces this value.
     next: Option<u32>,
 }
 
-/// Operations that stand together in every order, in their order.
+/// Operations that are contiguous in every linearization, in order.
 #[derive(Debug)]
 struct Block {
     items: Vec<u32>,
@@ -66,8 +67,8 @@ impl Block {
         Block { items: Vec::new(), first_end: NEVER, last_call: BEFORE_ALL }
     }
 
-    /// Operations come next, in any order; none of them may have ended before one of those that
-    /// are there was called.
+    /// Appends a group of operations. Fails if one of them returned before an operation that was
+    /// already in the block was called.
     fn push(&mut self, items: &[Item], next: &[u32]) -> Option<()> {
         let before = self.last_call;
         for &index in next {
@@ -83,8 +84,8 @@ impl Block {
     }
 }
 
-/// The order in which these operations explain all results: `Some(None)` if there is no such
-/// order, `None` if they are not such that this can be told without a search.
+/// Finds a linearization without a search. Returns `Some(None)` if there is none, and `None` if the
+/// fast path does not apply to these operations.
 pub fn order<S: Specification>(
     specification: &S,
     history: &History<S::Input, S::Output>,
@@ -103,8 +104,8 @@ pub fn order<S: Specification>(
     })
 }
 
-/// The first return, as (time, source, operation), such that no order of these operations
-/// explains all returns up to it. They must be such that no order explains them all.
+/// The earliest return, as (time, source, operation), up to which the history is not linearizable.
+/// The fast path must already have refuted these operations.
 pub fn first_unexplained<S: Specification>(
     specification: &S,
     history: &History<S::Input, S::Output>,
@@ -124,7 +125,7 @@ pub fn first_unexplained<S: Specification>(
     returns.get(first).copied()
 }
 
-/// The operations that count, with what they do.
+/// Collects the operations that can affect the verdict, with their effects.
 fn read<S: Specification>(
     specification: &S,
     history: &History<S::Input, S::Output>,
@@ -135,7 +136,7 @@ fn read<S: Specification>(
         let it = &history.operations()[operation as usize];
         let output = it.output().filter(|_| role != Role::Free);
         let end = it.end.as_ref().filter(|_| role == Role::Bound);
-        // It explains nothing.
+        // A read-only operation that need not take effect constrains nothing.
         if end.is_none() && specification.only_reads(&it.input, output) {
             continue;
         }
@@ -167,8 +168,8 @@ fn with<E>(items: &[Item<()>], effects: Vec<E>) -> Vec<Item<E>> {
     items.iter().zip(effects).map(item).collect()
 }
 
-/// All values with those who have to read and to write them; none if there is one that has to
-/// be found and is never there.
+/// Groups the operations by value. Returns `None` if a value is observed but never written, or if
+/// two compare-and-sets must replace the same value.
 fn values(items: &[Item]) -> Option<Vec<Value>> {
     let mut values: Vec<Value> = Vec::new();
     values.resize(items.len() + 1, Value::default());
@@ -177,7 +178,7 @@ fn values(items: &[Item]) -> Option<Vec<Value>> {
             values.get_mut(value as usize)?.writer = Some(index as u32);
         }
     }
-    // What happens, and what has to have happened for it.
+    // Start with the operations that must take effect, and add the writes that they depend on.
     let bound = (0..items.len() as u32).filter(|&index| items[index as usize].bound);
     let mut needed: Vec<u32> = bound.collect();
     let mut is_needed: Vec<bool> = items.iter().map(|item| item.bound).collect();
@@ -211,7 +212,7 @@ fn values(items: &[Item]) -> Option<Vec<Value>> {
     Some(values)
 }
 
-/// All blocks; none if one of them contradicts itself.
+/// Builds all blocks. Returns `None` if one of them contradicts real time or cannot be built.
 fn blocks(items: &[Item], values: &[Value]) -> Option<Vec<Block>> {
     let mut start = Block::new();
     start.first_end = BEFORE_ALL;
@@ -232,13 +233,13 @@ fn blocks(items: &[Item], values: &[Value]) -> Option<Vec<Block>> {
         taken += block.items.len();
         blocks.push(block);
     }
-    // What is left waits for each other in a circle.
+    // Any operations left over are compare-and-sets that depend on each other in a cycle.
     let bound = items.iter().filter(|item| item.bound).count();
     let open = values.iter().filter_map(|it| it.writer).filter(|&it| !items[it as usize].bound);
     (taken == bound + open.count()).then_some(blocks)
 }
 
-/// A value, what reads it, and the values that take its place one after another.
+/// Adds a value's write and reads to a block, followed by the chain of values that replace it.
 fn chain(items: &[Item], values: &[Value], head: u32, block: &mut Block) -> Option<()> {
     let mut value = &values[head as usize];
     block.push(items, value.writer.as_slice())?;
@@ -251,9 +252,9 @@ fn chain(items: &[Item], values: &[Value], head: u32, block: &mut Block) -> Opti
     }
 }
 
-/// Blocks in the order in which they have to come; none if there is no order. A block that has
-/// to come before another has the smaller sum, unless that other has to come before it, too: it
-/// is called earlier than that one ends at the latest.
+/// Sorts the blocks into a valid order, or returns `None` if there is none. If block A must precede
+/// block B, and B need not precede A, then A has the smaller sum of earliest return and latest
+/// call. Sorting by that sum therefore finds an order if one exists.
 fn sort(mut blocks: Vec<Block>) -> Option<Vec<Block>> {
     blocks.sort_by_key(|block| block.first_end + block.last_call);
     let mut last_call = BEFORE_ALL;
@@ -266,20 +267,20 @@ fn sort(mut blocks: Vec<Block>) -> Option<Vec<Block>> {
     Some(blocks)
 }
 
-/// What keeps a search from orders in which somebody waits for ever: as long as somebody has yet
-/// to find a value, only they can put another one in its place.
+/// Steers a search away from dead ends. With unique values, an overwritten value never comes back,
+/// so it must not be overwritten while an operation still needs to observe it.
 #[derive(Clone, Debug)]
 pub struct Guide {
-    /// By operation of the history; those without one change nothing.
+    /// The effect of each operation in the history, or `None` if the guide ignores it.
     effects: Vec<Option<Effect>>,
-    /// By value: how many operations that have to happen have yet to find it.
+    /// For each value, the number of required operations that have yet to observe it.
     waiting: Vec<u32>,
-    /// By operation: whether it is one of those.
+    /// For each operation, whether it is counted in `waiting`.
     counts: Vec<bool>,
 }
 
 impl Guide {
-    /// For a search that explains why no order comes to the return at this moment.
+    /// A guide for the search that explains why no order gets past the given return.
     pub fn new<S: Specification>(
         specification: &S,
         history: &History<S::Input, S::Output>,
@@ -321,7 +322,7 @@ impl Guide {
         }
     }
 
-    /// An operation has happened; the value that is there then.
+    /// Records that an operation was linearized, and returns the register's new value.
     pub fn take(&mut self, value: u32, operation: u32) -> u32 {
         if let Some(waiting) = self.waiting_with(operation) {
             *waiting -= 1;
@@ -333,14 +334,14 @@ impl Guide {
         }
     }
 
-    /// That is taken back.
-    pub fn give_back(&mut self, operation: u32) {
+    /// Undoes `take` when the search backtracks.
+    pub fn undo(&mut self, operation: u32) {
         if let Some(waiting) = self.waiting_with(operation) {
             *waiting += 1;
         }
     }
 
-    /// How many wait for what an operation finds, if it is counted there.
+    /// The entry of `waiting` in which this operation is counted, if any.
     fn waiting_with(&mut self, operation: u32) -> Option<&mut u32> {
         let (Effect::Reads(found) | Effect::Swaps(found, _)) = self.effects[operation as usize]?
         else {

@@ -1,21 +1,21 @@
-//! A value as records of other systems hold them.
+//! A dynamically typed value, for histories recorded from other systems.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-/// Nothing, a truth value, a number, a word or a sequence.
+/// Nil, a boolean, an integer, a string or a list.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
-    /// Nothing.
+    /// No value.
     Nil,
     /// True or false.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Int(i64),
     /// A string, keyword or symbol.
     Text(String),
-    /// Several, in order.
+    /// A list of values.
     List(Vec<Value>),
 }
 

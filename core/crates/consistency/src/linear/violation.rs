@@ -1,4 +1,4 @@
-//! Why a history is not linearizable, in the history's own operations and in one sentence.
+//! Explains why a history is not linearizable, with the operations involved and a sentence.
 
 use super::history::History;
 use super::part::Part;
@@ -7,30 +7,30 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// What a refutation leaves to show. Operations are given as indexes in the history.
+/// The evidence that a history is not linearizable. Operations are given as indexes in the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The operation whose return is the first that no linearization reaches.
+    /// The operation with the earliest return that no linearization can explain.
     pub operation: usize,
     /// When it returned.
     pub time: u64,
     /// Line or index of that return in the source.
     pub source: u64,
-    /// Whether it is known that no earlier return of another part is unexplained; if not, the
-    /// budget for explanations ran out before that was decided.
+    /// Whether this is known to be the earliest unexplained return across all parts. It is false if
+    /// the budget ran out before that was decided.
     pub first: bool,
     /// Some of the longest partial linearizations of its part: each ends before that return.
     pub longest: Vec<Vec<usize>>,
-    /// Few operations, that one among them, that are not linearizable either, even if each of
-    /// the others may have happened at any time with any result, or not at all.
+    /// A small counterexample that includes `operation`. It is not linearizable even if every other
+    /// operation may take effect at any time with any result, or not at all.
     pub shrunk: Vec<usize>,
-    /// Why, in one sentence.
+    /// A sentence that describes the violation.
     pub sentence: String,
-    /// Operations tried until the refutation.
+    /// The number of steps that it took to find the violation.
     pub steps: u64,
 }
 
-/// The report on a refuted part, but for what shrinking adds.
+/// Builds the report for a refuted part. Shrinking fills in `shrunk` later.
 pub fn report<S: Specification>(
     specification: &S,
     history: &History<S::Input, S::Output>,
@@ -44,7 +44,7 @@ pub fn report<S: Specification>(
     sentence.push_str(&specification.name_output(it.output()?));
     let states = states(specification, part);
     sentence.push_str(if states.is_empty() {
-        // There was no time to look for them.
+        // The budget ran out before the states were found.
         "; no order that explains the earlier results allows this"
     } else {
         "; every order that explains the earlier results ends with "
@@ -62,7 +62,7 @@ pub fn report<S: Specification>(
     })
 }
 
-/// The states that those orders leave, in words.
+/// Lists the states in which the furthest orders end, such as "1, 2 or 3".
 fn states<S: Specification>(specification: &S, part: &Part<S>) -> String {
     let furthest = part.furthest();
     let mut sentence = String::new();

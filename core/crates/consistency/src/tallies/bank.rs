@@ -1,26 +1,26 @@
-//! Accounts among which money is moved: whatever a read finds, their sum stays the same.
+//! The bank test: transfers move money between accounts, so every read must see the same total.
 
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// What is wrong with what a read of all accounts found.
+/// What is wrong with a read of all accounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Imbalance {
     /// An account that the first read did not have.
     UnexpectedKey(i64),
     /// An account without a balance.
     NilBalance(i64),
-    /// The sum is another; this one.
+    /// The balances add up to this amount instead of the expected total.
     WrongTotal(i64),
-    /// An account holds less than nothing.
+    /// An account with a negative balance.
     NegativeValue(i64),
 }
 
-/// An account and what it was read to hold, nothing where nothing was there.
+/// An account and the balance that was read, or `None` if it had no balance.
 pub type Balance = (i64, Option<i64>);
 
-/// Finds what is wrong with each read, by its place: account and balance of each that it found.
-/// The accounts are those of the first read, and so is the total if nobody says it.
+/// Checks reads of all accounts, and returns the index and the problem of each invalid read. The
+/// first read defines the set of accounts, and also the total if `total` is `None`.
 pub fn bank(reads: &[Vec<Balance>], total: Option<i64>) -> Vec<(usize, Imbalance)> {
     let sum = |read: &[Balance]| {
         let balances = read.iter().filter_map(|(_, balance)| *balance);
@@ -43,8 +43,8 @@ pub fn bank(reads: &[Vec<Balance>], total: Option<i64>) -> Vec<(usize, Imbalance
                 less.map(Imbalance::NegativeValue)
             })
     };
-    let places = reads.iter().enumerate();
-    places.filter_map(|(place, read)| Some((place, wrong(read)?))).collect()
+    let indexed = reads.iter().enumerate();
+    indexed.filter_map(|(index, read)| Some((index, wrong(read)?))).collect()
 }
 
 #[cfg(test)]
@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_way_to_go() {
+    fn each_kind_of_imbalance_is_found() {
         let read = |balances: &[Option<i64>]| -> Vec<Balance> {
             (0..).zip(balances.iter().copied()).collect()
         };

@@ -1,23 +1,23 @@
-//! Whether who sees something sees all that was there before it: Jepsen's `comments`. A read may
-//! be old, but not so that an answer is there without its question.
+//! Jepsen's `comments` test: a read that sees an element must also see every element that was added
+//! before it. A read may be stale, but it must not show a reply without the original comment.
 
 use super::{Add, Outcome, SetRead, elements};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// A read that misses something.
+/// A read that sees an element but misses earlier ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap {
-    /// Which read, by its place.
+    /// The index of the read.
     pub read: usize,
-    /// What it found.
+    /// The most recently added element that the read saw.
     pub found: i64,
-    /// What was there before that and is missing, in order.
+    /// The elements that were added before `found` and are missing from the read, sorted.
     pub missing: Vec<i64>,
 }
 
-/// Reads that found something that was added after the addition of something else had returned,
-/// and not the latter.
+/// Finds the reads that see an element but miss another whose add had completed before the first
+/// one's began.
 pub fn comments(adds: &[Add], reads: &[SetRead]) -> Vec<Gap> {
     gaps(adds, reads, true)
 }
@@ -35,7 +35,7 @@ fn gaps(adds: &[Add], reads: &[SetRead], list_again: bool) -> Vec<Gap> {
         acknowledged.map(|add| (add.returned, add.value)).collect();
     let mut unlisted = acknowledged.clone();
     let mut gaps = Vec::new();
-    for (place, read) in reads.iter().enumerate() {
+    for (index, read) in reads.iter().enumerate() {
         let seen = read.distinct();
         let last =
             seen.iter().filter_map(|value| Some((elements.get(value)?.called, *value))).max();
@@ -50,7 +50,7 @@ fn gaps(adds: &[Add], reads: &[SetRead], list_again: bool) -> Vec<Gap> {
             false => unlisted.extract_if(before, is_missing).map(|it| it.1).collect(),
         };
         missing.sort_unstable();
-        gaps.push(Gap { read: place, found, missing });
+        gaps.push(Gap { read: index, found, missing });
     }
     gaps
 }
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_answer_without_its_question() {
+    fn a_read_that_misses_an_earlier_add_is_a_gap() {
         let add = |value, called, returned| Add { value, called, returned, outcome: Outcome::Ok };
         let adds = [add(1, 0, 2), add(2, 1, 4), add(3, 3, 6)];
         let gaps = |values: &[i64]| {
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_tried_again_may_be_of_the_first_attempt() {
+    fn a_retried_add_may_date_from_its_first_attempt() {
         let add = |value, called, returned, outcome| Add { value, called, returned, outcome };
         let adds =
             [add(1, 0, 0, Outcome::Info), add(2, 1, 2, Outcome::Ok), add(1, 3, 4, Outcome::Ok)];

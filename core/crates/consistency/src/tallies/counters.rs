@@ -1,4 +1,4 @@
-//! Whether reads of a counter lie within what can have been added.
+//! Checks that each read of a counter lies between the lowest and highest possible values.
 
 use super::Outcome;
 use alloc::vec::Vec;
@@ -6,66 +6,68 @@ use alloc::vec::Vec;
 /// One operation on a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CounterOp {
-    /// Adds so much; less than nothing takes away.
+    /// Adds to the counter.
     Add {
-        /// How much.
+        /// The amount to add, which may be negative.
         amount: i64,
-        /// Place of the call in the history.
+        /// The position of the call in the history.
         called: u64,
-        /// Place of the return; without meaning if the outcome is [`Outcome::Info`].
+        /// The position of the return. It is ignored if the outcome is [`Outcome::Info`].
         returned: u64,
-        /// How it ended.
+        /// Whether the add took effect.
         outcome: Outcome,
     },
-    /// Reads, with an answer.
+    /// A read that returned a value.
     Read {
-        /// What it returned.
+        /// The value that it returned.
         value: i64,
-        /// Place of the call in the history.
+        /// The position of the call in the history.
         called: u64,
-        /// Place of the return.
+        /// The position of the return in the history.
         returned: u64,
     },
 }
 
-/// A read that no additions explain.
+/// A read whose value is outside the possible range.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OutOfBounds {
-    /// Which operation, by place in what was given.
+    /// The index of the read in the input.
     pub op: usize,
-    /// What it returned.
+    /// The value that it returned.
     pub value: i64,
-    /// The least that it can have found.
+    /// The lowest value that it could have returned.
     pub least: i64,
-    /// The most.
+    /// The highest value that it could have returned.
     pub most: i64,
 }
 
-/// Reads that lie out of bounds; none is as it should be. What was added with success before the
-/// read was called is there; what was asked for, and did not fail, before it returned may be. At
-/// the same place of the history things are concurrent.
+/// Returns the reads that are out of bounds, so an empty result means that the history is valid. A
+/// read must include every add that succeeded before it was called. It may include any add that was
+/// called before it returned and did not fail. Events at the same position are concurrent.
 pub fn counter(ops: &[CounterOp]) -> Vec<OutOfBounds> {
     let (more, less) = (Sums::of(ops, |it| it.max(0)), Sums::of(ops, |it| it.min(0)));
     let mut out = Vec::new();
-    for (place, op) in ops.iter().enumerate() {
+    for (index, op) in ops.iter().enumerate() {
         let CounterOp::Read { value, called, returned } = *op else { continue };
         let least = more.certain(called).saturating_add(less.possible(returned));
         let most = less.certain(called).saturating_add(more.possible(returned));
         if !(least..=most).contains(&value) {
-            out.push(OutOfBounds { op: place, value, least, most });
+            out.push(OutOfBounds { op: index, value, least, most });
         }
     }
     out
 }
 
-/// What was added up to each place, with success and in all.
+/// Prefix sums by position in the history: `done` for successful adds, `asked` for all that did not
+/// fail.
 struct Sums {
     done: Vec<(u64, i64)>,
     asked: Vec<(u64, i64)>,
 }
 
 impl Sums {
-    /// Of one part of each amount.
+    /// Sums `part(amount)` over the adds, so that increments and decrements can be summed
+    /// separately.
     fn of(ops: &[CounterOp], part: impl Fn(i64) -> i64) -> Sums {
         let (mut done, mut asked) = (Vec::new(), Vec::new());
         for op in ops {
@@ -80,18 +82,18 @@ impl Sums {
         Sums { done: sums(done), asked: sums(asked) }
     }
 
-    /// What had been added when a read was called.
+    /// The sum of the adds that had succeeded before `called`.
     fn certain(&self, called: u64) -> i64 {
         sum(&self.done, |at| at < called)
     }
 
-    /// What may have been added when it returned.
+    /// The sum of the adds that may have taken effect by `returned`.
     fn possible(&self, returned: u64) -> i64 {
         sum(&self.asked, |at| at <= returned)
     }
 }
 
-/// Sums up to and with each place.
+/// Sorts by position and replaces each amount with the running total.
 fn sums(mut amounts: Vec<(u64, i64)>) -> Vec<(u64, i64)> {
     amounts.sort_unstable();
     let mut sum = 0i64;
@@ -102,7 +104,7 @@ fn sums(mut amounts: Vec<(u64, i64)>) -> Vec<(u64, i64)> {
     amounts
 }
 
-/// The sum over the places that count, which are the first ones.
+/// The total over the positions for which `counts` is true, which must form a prefix.
 fn sum(sums: &[(u64, i64)], counts: impl Fn(u64) -> bool) -> i64 {
     let count = sums.partition_point(|(at, _)| counts(*at));
     count.checked_sub(1).map_or(0, |last| sums[last].1)
@@ -113,7 +115,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn between_what_is_certain_and_what_is_possible() {
+    fn reads_lie_between_acknowledged_and_attempted_adds() {
         let add = |amount, called, returned, outcome| CounterOp::Add {
             amount,
             called,
@@ -139,13 +141,13 @@ mod tests {
         assert_eq!(bounds(4, 2, 4), Some((4, 1, 3)));
         assert_eq!(bounds(2, 10, 11), Some((4, 3, 11)));
         assert_eq!(bounds(-1, 0, 0), Some((4, 0, 1)));
-        // At the same place: concurrent.
+        // Events at the same position are concurrent.
         assert_eq!(bounds(0, 1, 1), None);
         assert_eq!(bounds(9, 5, 5), None);
     }
 
     #[test]
-    fn what_is_taken_away() {
+    fn negative_amounts_lower_the_bounds() {
         let add = |amount, called, returned, outcome| CounterOp::Add {
             amount,
             called,

@@ -1,17 +1,18 @@
-//! Whether ids that were handed out are unique.
+//! Checks that generated IDs are unique.
 
 use alloc::vec::Vec;
 
-/// An id that was handed out more than once.
+/// An ID that was issued more than once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Duplicate {
-    /// The id.
+    /// The ID.
     pub id: i64,
-    /// How often.
+    /// How many times it was issued.
     pub times: usize,
 }
 
-/// Ids that were handed out more than once, in order; none is as it should be.
+/// Returns the IDs that were issued more than once, sorted. An empty result means that all are
+/// unique.
 pub fn unique_ids(handed_out: &[i64]) -> Vec<Duplicate> {
     let mut sorted = handed_out.to_vec();
     sorted.sort_unstable();
@@ -24,7 +25,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_comes_twice() {
+    fn only_repeated_ids_are_reported() {
         assert_eq!(unique_ids(&[3, 1, 2]), []);
         let twice = |id, times| Duplicate { id, times };
         assert_eq!(unique_ids(&[3, 1, 3, 2, 1, 3]), [twice(1, 2), twice(3, 3)]);

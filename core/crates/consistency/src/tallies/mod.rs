@@ -1,6 +1,6 @@
-//! Histories judged by counting, as Jepsen's checkers of the same names do: sets, queues,
-//! counters, unique ids, a bank, comments. They see only whether things got lost, doubled or out of bounds, in
-//! time linear in the history but for sorting.
+//! Checkers that work by counting, modelled on Jepsen's checkers of the same names: sets, queues,
+//! counters, unique IDs, bank and comments. They detect only values that are lost, duplicated or
+//! out of bounds, and take linear time apart from sorting.
 
 mod bank;
 mod comments;
@@ -20,33 +20,32 @@ pub use sightings::{SetRead, Sightings, set_full, unordered};
 
 use alloc::collections::BTreeMap;
 
-/// How something that was asked for ended.
+/// The outcome of an operation, as its client knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It happened.
+    /// It took effect.
     Ok,
-    /// It did not happen.
+    /// It did not take effect.
     Fail,
-    /// Nobody knows.
+    /// It may or may not have taken effect.
     Info,
 }
 
-/// Something added to a set, or put into a queue.
+/// An add to a set, or an enqueue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Add {
-    /// What.
+    /// The value that was added.
     pub value: i64,
-    /// Place of the call in the history.
+    /// The position of the call in the history.
     pub called: u64,
-    /// Place of the return; without meaning if the outcome is [`Outcome::Info`].
+    /// The position of the return. It is ignored if the outcome is [`Outcome::Info`].
     pub returned: u64,
-    /// How it ended.
+    /// Whether the add took effect.
     pub outcome: Outcome,
 }
 
-/// What was added, by value. Several attempts at the same, as of a client that tries again, are
-/// one: it can be there from the first call on that did not fail, and is there from the first
-/// success on.
+/// Merges the attempts to add each value, such as a client's retries, into one add. The value may
+/// be present from the first call that did not fail, and must be present from the first success.
 fn elements(adds: &[Add]) -> BTreeMap<i64, Add> {
     let mut elements: BTreeMap<i64, Add> = BTreeMap::new();
     for add in adds {

@@ -1,36 +1,37 @@
-//! What went into a queue and what came out, once all has been taken out.
+//! Compares what was enqueued with what was dequeued, after the queue has been drained.
 
 use super::{Add, Outcome};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// What became of what was put into a queue. Each value stands as often as it applies, in order.
+/// What happened to the values in a queue. Each list is sorted, and has one entry per occurrence.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QueueTally {
-    /// Came out as often as it may.
+    /// Values that were dequeued and match an attempt to enqueue them.
     pub ok: Vec<i64>,
-    /// Was put in with success and never came out.
+    /// Values that were enqueued successfully but never dequeued.
     pub lost: Vec<i64>,
-    /// Came out and nobody had tried to put it in.
+    /// Values that were dequeued although no client tried to enqueue them.
     pub unexpected: Vec<i64>,
-    /// Came out more often than anybody had tried to put it in: at-least-once delivery allows it.
+    /// Values that were dequeued more often than they were enqueued, as at-least-once delivery
+    /// allows.
     pub duplicated: Vec<i64>,
-    /// Came out although nobody knew whether it had gone in.
+    /// Values that were dequeued although their enqueue was not acknowledged.
     pub recovered: Vec<i64>,
 }
 
 impl QueueTally {
-    /// Whether nothing was lost and nothing came from nowhere.
+    /// Whether there are no lost or unexpected values.
     pub fn holds(&self) -> bool {
         self.lost.is_empty() && self.unexpected.is_empty()
     }
 }
 
-/// Compares what was put in with what was taken out, in any order. The queue must have been
-/// emptied, or what is left counts as lost. What failed to be put in and came out all the same
-/// counts as recovered, as in Jepsen.
+/// Compares the enqueued and dequeued values, ignoring order. The queue must have been drained,
+/// because any value left in it counts as lost. A value whose enqueue failed but which was dequeued
+/// anyway counts as recovered, as in Jepsen.
 pub fn total_queue(puts: &[Add], taken: &[i64]) -> QueueTally {
-    /// How often a value was tried, put in with success, taken out.
+    /// The numbers of attempted enqueues, successful enqueues and dequeues of one value.
     #[derive(Default)]
     struct Counts {
         tried: usize,
@@ -63,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_way_to_go() {
+    fn values_are_classified_by_outcome() {
         let put = |value, outcome| Add { value, called: 0, returned: 0, outcome };
         let puts = [
             put(1, Outcome::Ok),

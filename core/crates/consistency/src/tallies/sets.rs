@@ -1,31 +1,31 @@
-//! What was added to a set and what one read at the end found in it.
+//! Compares the elements that were added to a set with a final read.
 
 use super::{Add, Outcome};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// What became of what was added to a set, each in order.
+/// What happened to the elements of a set. Each list is sorted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SetTally {
-    /// Was added, or tried to be, and is there.
+    /// Elements that are present and that a client tried to add.
     pub ok: Vec<i64>,
-    /// Was added with success and is not there.
+    /// Elements that were added successfully but are missing.
     pub lost: Vec<i64>,
-    /// Is there and nobody had tried to add it.
+    /// Elements that are present although no client tried to add them.
     pub unexpected: Vec<i64>,
-    /// Is there although nobody knew whether it had been added.
+    /// Elements that are present although their add was not acknowledged.
     pub recovered: Vec<i64>,
 }
 
 impl SetTally {
-    /// Whether nothing was lost and nothing came from nowhere.
+    /// Whether there are no lost or unexpected elements.
     pub fn holds(&self) -> bool {
         self.lost.is_empty() && self.unexpected.is_empty()
     }
 }
 
-/// Compares what was added with a read after all additions had ended. Without such a read there
-/// is nothing to check. What failed to be added and is there counts as recovered, as in Jepsen.
+/// Compares the adds with a read that was made after all of them had finished. An element whose add
+/// failed but which is present anyway counts as recovered, as in Jepsen.
 pub fn set(adds: &[Add], last_read: &[i64]) -> SetTally {
     let read: BTreeSet<i64> = last_read.iter().copied().collect();
     let tried: BTreeSet<i64> = adds.iter().map(|add| add.value).collect();
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_way_to_go() {
+    fn values_are_classified_by_outcome() {
         let add = |value, outcome| Add { value, called: 0, returned: 0, outcome };
         let adds = [
             add(1, Outcome::Ok),

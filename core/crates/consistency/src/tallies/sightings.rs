@@ -1,4 +1,4 @@
-//! When each element of a set was seen and when not, in many reads: Jepsen's `set-full`.
+//! Jepsen's `set-full` checker, which tracks each element of a set across many reads.
 
 use super::{Add, Outcome, elements, new_gaps};
 use alloc::collections::BTreeSet;
@@ -6,14 +6,14 @@ use alloc::vec::Vec;
 use core::cmp::Reverse;
 use happens_before_primitives::order::CompactSort;
 
-/// One read of a whole set, with an answer.
+/// A completed read of a whole set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SetRead {
-    /// Place of the call in the history.
+    /// The position of the call in the history.
     pub called: u64,
-    /// Place of the return.
+    /// The position of the return in the history.
     pub returned: u64,
-    /// What it found; more than once is a duplicate.
+    /// The elements that it returned. An element that is listed twice counts as duplicated.
     pub values: Vec<i64>,
 }
 
@@ -27,26 +27,29 @@ impl SetRead {
     }
 }
 
-/// What became of the elements of a set, each kind in order.
+/// What happened to the elements of a set. Each list is sorted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sightings {
-    /// Seen by the last read that can tell.
+    /// Elements that are present in the last read that could have seen them.
     pub stable: Vec<i64>,
-    /// Stable, but missing from a read called after it was known to be there.
+    /// Stable elements that were missing from a read that began after they were known to be
+    /// present.
     pub stale: Vec<i64>,
-    /// Known to be there, and missing from the last read that can tell.
+    /// Elements that were known to be present, but are missing from the last read that should have
+    /// seen them.
     pub lost: Vec<i64>,
-    /// Neither: no read says anything about it.
+    /// Elements that the reads show to be neither stable nor lost.
     pub never_read: Vec<i64>,
-    /// Found more than once by one read.
+    /// Elements that one read returned more than once.
     pub duplicated: Vec<i64>,
-    /// Found before anybody had tried to add it.
+    /// Elements that were read before any client had tried to add them.
     pub unexpected: Vec<i64>,
 }
 
 impl Sightings {
-    /// Whether nothing was lost, doubled or from nowhere; `stale` elements are allowed unless
-    /// the set is to be linearizable. `None`: no element is stable, so nothing was checked.
+    /// Whether no element was lost, duplicated or unexpected. Stale elements are allowed unless
+    /// `linearizable` is set. Returns `None` if nothing is wrong but no element is stable either,
+    /// because then nothing was checked.
     pub fn holds(&self, linearizable: bool) -> Option<bool> {
         let bad = !self.lost.is_empty()
             || !self.duplicated.is_empty()
@@ -60,18 +63,19 @@ impl Sightings {
     }
 }
 
-/// Follows each element through all reads. It is known to be there from the return of its
-/// addition, or of the first read that found it; a read can tell of it from the call of its
-/// addition on. What is never added with success nor found is left out. The time is linear in the
-/// total size of the additions and reads, apart from sorting.
+/// Tracks each element through all reads. An element is known to be present once its add has
+/// succeeded or a read has returned it. Only reads that return at or after the call of its add can
+/// miss it. Elements that are never acknowledged or read are left out. The time is linear in the
+/// total size of the adds and reads, apart from sorting.
 pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
     let elements: Vec<Add> = elements(adds).into_values().collect();
     let mut seen: Vec<Seen> = elements.iter().map(Seen::of).collect();
     let (mut duplicated, mut unexpected) = (BTreeSet::new(), BTreeSet::new());
     // The reads are visited from the latest call to the earliest, so an element leaves this set at
-    // the latest read that misses it. Each visit to an element that stays is paid for by the read.
+    // the latest read that misses it. An element that is visited and stays is in that read, which
+    // keeps the total work linear.
     let mut not_missed: BTreeSet<(u64, usize)> =
-        elements.iter().enumerate().map(|(place, add)| (add.called, place)).collect();
+        elements.iter().enumerate().map(|(index, add)| (add.called, index)).collect();
     let mut latest_first: Vec<&SetRead> = reads.iter().collect();
     latest_first.order_by_key(|read| Reverse(read.called));
     for (number, read) in latest_first.into_iter().enumerate() {
@@ -80,20 +84,20 @@ pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
         for same in sorted.chunk_by(|one, other| one == other) {
             let value = same[0];
             duplicated.extend((same.len() > 1).then_some(value));
-            let Ok(place) = elements.binary_search_by_key(&value, |add| add.value) else {
+            let Ok(index) = elements.binary_search_by_key(&value, |add| add.value) else {
                 unexpected.insert(value);
                 continue;
             };
-            unexpected.extend((read.returned < elements[place].called).then_some(value));
-            let it = &mut seen[place];
+            unexpected.extend((read.returned < elements[index].called).then_some(value));
+            let it = &mut seen[index];
             it.known = Some(it.known.map_or(read.returned, |known| known.min(read.returned)));
             it.present = it.present.max(Some(read.called));
             it.found_by = Some(number);
         }
         let in_time = ..=(read.returned, usize::MAX);
-        let is_missed = |(_, place): &(u64, usize)| seen[*place].found_by != Some(number);
-        for (_, place) in not_missed.extract_if(in_time, is_missed).collect::<Vec<_>>() {
-            seen[place].absent = Some(read.called);
+        let is_missed = |(_, index): &(u64, usize)| seen[*index].found_by != Some(number);
+        for (_, index) in not_missed.extract_if(in_time, is_missed).collect::<Vec<_>>() {
+            seen[index].absent = Some(read.called);
         }
     }
     let mut sightings = Sightings {
@@ -120,7 +124,7 @@ pub fn set_full(adds: &[Add], reads: &[SetRead]) -> Sightings {
 
 /// What the reads show of one element.
 struct Seen {
-    /// From when on it is known to be in the set.
+    /// The position from which it is known to be in the set.
     known: Option<u64>,
     /// The latest call of a read that found it.
     present: Option<u64>,
@@ -137,9 +141,9 @@ impl Seen {
     }
 }
 
-/// Elements that are missing from a read which found what came later, as another read tells or
-/// the times of the additions. With what [`set_full`] finds this is all that can keep a set to
-/// which is only added from being linearizable.
+/// Finds the elements that are missing from a read that contains a later element. "Later" is shown
+/// by another read or by the times of the adds. Together with [`set_full`], this finds every way in
+/// which a grow-only set can fail to be linearizable.
 pub fn unordered(adds: &[Add], reads: &[SetRead]) -> Vec<i64> {
     let gaps = new_gaps(adds, reads);
     let mut missing: BTreeSet<i64> = gaps.into_iter().flat_map(|gap| gap.missing).collect();
@@ -167,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn each_way_to_go() {
+    fn values_are_classified_by_outcome() {
         let adds = [
             add(1, 0, 1, Outcome::Ok),
             add(2, 2, 3, Outcome::Ok),
@@ -202,15 +206,15 @@ mod tests {
     }
 
     #[test]
-    fn what_was_tried_again_is_there_once_it_was_added() {
+    fn a_retried_add_must_be_present_after_it_succeeds() {
         let again = [add(1, 0, 0, Outcome::Info), add(1, 2, 3, Outcome::Ok)];
         assert_eq!(set_full(&again, &[read(1, 2, &[1]), read(4, 5, &[])]).lost, [1]);
         let failed = [add(1, 0, 1, Outcome::Fail), add(1, 2, 3, Outcome::Ok)];
         assert_eq!(set_full(&failed, &[read(4, 5, &[])]).lost, [1]);
     }
 
-    /// A few additions and reads. Reads find what a set would hold at some moment between their
-    /// call and their return, or something else.
+    /// A few random adds and reads. A read usually returns the set's contents at some instant
+    /// between its call and its return, but is sometimes wrong.
     fn history(seed: u64) -> (Vec<Add>, Vec<SetRead>) {
         let mut count = mix(seed);
         let mut below = |bound: u64| {
@@ -225,9 +229,9 @@ mod tests {
             moments.push((value, moment));
             adds.push(add(value, called, moment + below(3), outcome));
         }
-        let reads = (0..1 + below(4)).map(|place| {
-            // No two are called at once.
-            let called = 4 * below(5) + place;
+        let reads = (0..1 + below(4)).map(|index| {
+            // No two reads are called at the same time.
+            let called = 4 * below(5) + index;
             let moment = called + below(4);
             let there = moments.iter().filter(|(_, added)| (*added < moment) != (below(9) == 0));
             let values: Vec<i64> = there.map(|(value, _)| *value).collect();
@@ -262,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn linearizable_as_the_search_says() {
+    fn verdicts_agree_with_the_linearizability_search() {
         let mut bad = 0;
         for seed in crate::test_seeds::test_seeds(18_000) {
             let (adds, reads) = history(seed);

@@ -6,32 +6,33 @@ use alloc::collections::BinaryHeap;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
-/// One node comes before another.
+/// A directed edge: `from` must come before `to`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Arc<L> {
     pub from: u32,
     pub to: u32,
-    /// Of several cycles the cheapest is told.
+    /// The arc's weight. If a new arc closes several cycles, the cheapest is reported.
     pub cost: u32,
     pub label: L,
 }
 
-/// See the file's head.
+/// A directed acyclic graph with an incrementally maintained topological order.
 pub(super) struct Acyclic<L> {
     leaving: Adjacency<Arc<L>>,
     entering: Adjacency<u32>,
-    /// By node: its place in the order.
-    places: Vec<u32>,
-    /// By node: the last walk that reached it, and by which arc of which node.
+    /// For each node, its position in the topological order.
+    positions: Vec<u32>,
+    /// For each node, the last traversal that reached it, and the node and arc number that it came
+    /// from.
     reached: Vec<(u32, (u32, u32))>,
     walks: u32,
-    /// Arcs looked at so far.
+    /// The number of arcs examined so far.
     pub steps: usize,
 }
 
 impl<L: Copy + PartialEq> Acyclic<L> {
-    /// The nodes of `hint` stand in its order as far as the arcs allow, and all others as late as
-    /// they can. None if there is a cycle.
+    /// Builds the graph, or returns `None` if it has a cycle. The initial order follows `hint` as
+    /// far as the arcs allow, and puts all other nodes as late as possible.
     pub fn new(
         nodes: u32,
         arcs: impl Iterator<Item = Arc<L>> + Clone,
@@ -40,7 +41,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         let mut graph = Acyclic {
             leaving: Adjacency::new(nodes, arcs.clone().map(|arc| (arc.from, arc))),
             entering: Adjacency::new(nodes, arcs.map(|arc| (arc.to, arc.from))),
-            places: alloc::vec![0; nodes as usize],
+            positions: alloc::vec![0; nodes as usize],
             reached: alloc::vec![(0, (0, 0)); nodes as usize],
             walks: 1,
             steps: 0,
@@ -51,7 +52,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
             open.push((root, false));
             while let Some((node, is_ready)) = open.pop() {
                 if is_ready {
-                    graph.places[node as usize] = placed;
+                    graph.positions[node as usize] = placed;
                     placed += 1;
                 } else if graph.reach(node) {
                     open.push((node, true));
@@ -60,35 +61,37 @@ impl<L: Copy + PartialEq> Acyclic<L> {
             }
         }
         let mut arcs = graph.leaving.fixed().iter();
-        arcs.all(|arc| graph.place(arc.from) < graph.place(arc.to)).then_some(graph)
+        arcs.all(|arc| graph.position(arc.from) < graph.position(arc.to)).then_some(graph)
     }
 
-    /// Where a node stands in the order.
-    pub fn place(&self, node: u32) -> u32 {
-        self.places[node as usize]
+    /// A node's position in the topological order.
+    pub fn position(&self, node: u32) -> u32 {
+        self.positions[node as usize]
     }
 
-    /// Adds an arc, and moves only nodes that stand between its ends. Errors: the cycle that it would close.
+    /// Adds an arc, reordering only nodes that lie between its ends. If the arc would close a
+    /// cycle, returns that cycle instead.
     pub fn add(&mut self, arc: Arc<L>) -> Result<(), Vec<Arc<L>>> {
-        if self.place(arc.to) <= self.place(arc.from) {
+        if self.position(arc.to) <= self.position(arc.from) {
             self.walks += 1;
             let mut later = self.descendants(arc)?;
             let mut moved = self.ancestors(arc);
             for nodes in [&mut moved, &mut later] {
-                nodes.sort_unstable_by_key(|node| self.place(*node));
+                nodes.sort_unstable_by_key(|node| self.position(*node));
             }
             moved.append(&mut later);
-            let mut places: Vec<u32> = moved.iter().map(|node| self.place(*node)).collect();
-            places.sort_unstable();
-            for (node, place) in moved.into_iter().zip(places) {
-                self.places[node as usize] = place;
+            let mut positions: Vec<u32> = moved.iter().map(|node| self.position(*node)).collect();
+            positions.sort_unstable();
+            for (node, position) in moved.into_iter().zip(positions) {
+                self.positions[node as usize] = position;
             }
         }
         self.link(arc);
         Ok(())
     }
 
-    /// Takes an added arc away, if it is there; the newest most quickly. The order stays.
+    /// Removes an added arc if it is present, and keeps the order. Recent arcs are the fastest to
+    /// remove.
     pub fn remove(&mut self, arc: Arc<L>) {
         self.steps += self.leaving.count(arc.from);
         let (leaving, entering) = (self.leaving.added(arc.from), self.entering.added(arc.to));
@@ -107,12 +110,13 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         self.entering.added(arc.to).push(arc.from);
     }
 
-    /// Whether this walk comes here for the first time.
+    /// Marks a node as visited, and returns whether this traversal had not visited it before.
     fn reach(&mut self, node: u32) -> bool {
         core::mem::replace(&mut self.reached[node as usize].0, self.walks) != self.walks
     }
 
-    /// What follows from a new arc's end and stands before its beginning.
+    /// The nodes that are reachable from `new.to` and come before `new.from` in the order. Returns
+    /// the cheapest cycle instead if `new.from` itself is reachable.
     fn descendants(&mut self, new: Arc<L>) -> Result<Vec<u32>, Vec<Arc<L>>> {
         let mut found = Vec::new();
         let mut open = BinaryHeap::from([Reverse((0u64, new.to, (0, 0)))]);
@@ -127,7 +131,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
             found.push(node);
             for (number, arc) in (0..).zip(self.leaving.of(node)) {
                 self.steps += 1;
-                if self.place(arc.to) <= self.place(new.from) {
+                if self.position(arc.to) <= self.position(new.from) {
                     open.push(Reverse((cost + u64::from(arc.cost), arc.to, (node, number))));
                 }
             }
@@ -135,12 +139,12 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         Ok(found)
     }
 
-    /// What leads to a new arc's beginning and stands after its end.
+    /// The nodes that can reach `new.from` and come after `new.to` in the order.
     fn ancestors(&mut self, new: Arc<L>) -> Vec<u32> {
         let (mut found, mut open) = (Vec::new(), alloc::vec![new.from]);
         while let Some(node) = open.pop() {
             self.steps += 1;
-            if self.place(node) > self.place(new.to) && self.reach(node) {
+            if self.position(node) > self.position(new.to) && self.reach(node) {
                 found.push(node);
                 open.extend(self.entering.of(node));
             }
@@ -148,7 +152,7 @@ impl<L: Copy + PartialEq> Acyclic<L> {
         found
     }
 
-    /// A new arc, and the way by which the last walk came back to its beginning.
+    /// The cycle formed by `new` and the path by which the last traversal reached `new.from`.
     fn cycle(&self, new: Arc<L>) -> Vec<Arc<L>> {
         let (mut cycle, mut node) = (Vec::new(), new.from);
         while node != new.to {

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 /// The entries of each node: first the fixed ones, then those that were added.
 pub(super) struct Adjacency<T> {
-    /// Where each node's entries begin in `fixed`, and at last its length.
+    /// Where each node's entries begin in `fixed`, followed by its total length.
     starts: Vec<u32>,
     fixed: Vec<T>,
     /// For each node, its list in `added`. List 0 stays empty, for the nodes that have none.

@@ -1,8 +1,8 @@
-//! Cycles of dependencies, each named by its own edges. Whether there is a cycle that a model
-//! forbids the strongly connected components tell, in linear time; only where there is one,
-//! breadth-first searches look for a short one, within a budget.
+//! Finds dependency cycles and classifies each by its edges. Strongly connected components show in
+//! linear time whether a forbidden cycle exists. If one does, breadth-first searches look for a
+//! short example, within a budget.
 
-use super::graph::{Graph, ON, PROCESS, REAL_TIME, RW, Stored, View, WR, WW};
+use super::graph::{Graph, PROCESS, REAL_TIME, RELAY, RW, Stored, View, WR, WW};
 use super::models::{Anomaly, Order, Shape};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -10,33 +10,33 @@ use alloc::vec::Vec;
 /// Why one transaction comes before another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Because {
-    /// ww: the second installed the version after the first's.
+    /// A write dependency (ww): the second transaction installed a later version than the first.
     Overwrote {
-        /// Of which key.
+        /// The key.
         key: u32,
-        /// The first's version.
+        /// The version that the first transaction wrote.
         before: i64,
-        /// The second's version.
+        /// The version that the second transaction wrote.
         after: i64,
-        /// Who shows that, where only real time tells the order of the versions.
+        /// The witnesses, if the order of the two versions is known only from real time.
         shown: Option<Shown>,
     },
-    /// wr: the second read what the first wrote.
+    /// A read dependency (wr): the second transaction read a version that the first wrote.
     Observed {
-        /// Of which key.
+        /// The key.
         key: u32,
-        /// The version.
+        /// The version that was read.
         value: i64,
     },
-    /// rw: the first read a version older than the second's.
+    /// An anti-dependency (rw): the first transaction read an older version than the second wrote.
     Missed {
-        /// Of which key.
+        /// The key.
         key: u32,
-        /// What the first read; `None` is the initial version.
+        /// The version that the first transaction read. `None` is the initial version.
         before: Option<i64>,
-        /// The second's version.
+        /// The version that the second transaction wrote.
         after: i64,
-        /// Who shows that, where only real time tells the order of the versions.
+        /// The witnesses, if the order of the two versions is known only from real time.
         shown: Option<Shown>,
     },
     /// One process executed the first before the second.
@@ -45,25 +45,25 @@ pub enum Because {
     RealTime,
 }
 
-/// Two transactions that show the order of two versions of a register: one knew the earlier version,
-/// or one that led to it, and returned before the other was called, which knew the later version, or
-/// one that came of it.
+/// Two transactions whose real-time order proves the order of two versions of a register. The first
+/// returned before the second was called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shown {
-    /// The one that returned.
+    /// The first transaction. It read or wrote the earlier version, or one in the same chain of
+    /// read-modify-writes.
     pub by: u32,
-    /// The one that was called after that.
+    /// The second transaction. It read or wrote the later version, or one derived from it.
     pub to: u32,
 }
 
 /// One edge of a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The transaction that comes first, by place in the history.
+    /// The index in the history of the transaction that must come first.
     pub from: u32,
-    /// The transaction that comes after.
+    /// The index of the transaction that must come after it.
     pub to: u32,
-    /// Why.
+    /// The dependency between the two.
     pub because: Because,
 }
 
@@ -77,13 +77,12 @@ pub(super) struct Found {
     pub undecided: Vec<Anomaly>,
 }
 
-/// How many edges one search may look at; what it has begun to look at it looks at to the end.
+/// How many edges one search may examine. A breadth-first search that has started always finishes.
 const BUDGET: usize = 500_000;
-/// The same for the one search whose answer the components do not give.
+/// The budget of the search for G-single, the only anomaly that the components alone cannot decide.
 const BUDGET_SINGLE: usize = 8_000_000;
 
-/// The shortest cycles of each kind that searches through all components find, of those that need
-/// these orders from outside.
+/// Searches all components for a short cycle of each kind, once for each of `orders`.
 pub(super) fn search(graph: &Graph, orders: &[Order]) -> Found {
     let nodes = graph.nodes as usize * 2;
     let mut search = Search {
@@ -92,15 +91,15 @@ pub(super) fn search(graph: &Graph, orders: &[Order]) -> Found {
         seen: alloc::vec![Reached::default(); nodes],
         round: 0,
         spent: 0,
-        place: alloc::vec![0; graph.nodes as usize],
+        index: alloc::vec![0; graph.nodes as usize],
     };
     let mut undecided = Vec::new();
     for &order in orders {
         let outside = order.kinds();
         let newest = if order == Order::RealTime { REAL_TIME } else { outside };
         let plain = |kinds| View { graph, kinds: kinds | outside, apart: false };
-        // Without orders from outside any edge may be on the cycle; with one the cycles without
-        // it are found already.
+        // With data dependencies alone, a cycle may start at any edge. With process or real-time
+        // order, start only at the added edges: cycles without them have already been found.
         let any = |kinds| if newest == 0 { kinds } else { newest };
         search.through(plain(WW), any(WW), plain(WW), BUDGET);
         search.through(plain(WW | WR), any(WR), plain(WW | WR), BUDGET);
@@ -128,23 +127,23 @@ struct Reached {
 struct Search<'g> {
     graph: &'g Graph,
     cycles: Vec<Cycle>,
-    /// By state: when and how a search reached it.
+    /// For each state, the last search that reached it, and how.
     seen: Vec<Reached>,
     round: u32,
     spent: usize,
-    /// By node: where it last stood in a walk.
-    place: Vec<u32>,
+    /// For each node, its most recent position in a walk.
+    index: Vec<u32>,
 }
 
 impl Search<'_> {
-    /// Looks for cycles through each edge of these kinds that lies in a component of one view,
-    /// going back in another. False if the budget ended before all were tried.
+    /// For each edge of these `kinds` inside a component of `within`, looks for a path in `back`
+    /// that closes a cycle. Returns false if the budget ran out before all edges were tried.
     fn through(&mut self, within: View, kinds: u8, back: View, budget: usize) -> bool {
         let components = within.components();
         self.spent = 0;
-        // No longer one is of use once one of these is known, whatever its name.
+        // Once a cycle has been found, look only for shorter ones, whatever their kind.
         let mut shortest = u32::MAX;
-        for (place, edge) in self.graph.list.iter().enumerate() {
+        for (index, edge) in self.graph.list.iter().enumerate() {
             if edge.kind & kinds == 0 {
                 continue;
             }
@@ -160,7 +159,7 @@ impl Search<'_> {
                 let (start, goal) =
                     if back.apart { (to, from) } else { (edge.to * 2, edge.from * 2) };
                 if let Some(mut path) = self.path(back, start, goal, shortest) {
-                    path.insert(0, place as u32);
+                    path.insert(0, index as u32);
                     shortest = self.keep(path, shortest);
                 }
                 if !back.apart {
@@ -171,32 +170,32 @@ impl Search<'_> {
         true
     }
 
-    /// The shortest way from one state to another, as edges, if with one edge more it is shorter
-    /// than `limit`. Edges that leave helpers do not count.
+    /// The edges of the shortest path from `start` to `goal`, if closing it with one more edge
+    /// gives a cycle shorter than `limit`. Edges that leave helper nodes have length zero.
     fn path(&mut self, view: View, start: u32, goal: u32, limit: u32) -> Option<Vec<u32>> {
         self.round += 1;
         let mut queue = VecDeque::from([(start, 0)]);
         self.seen[start as usize] = Reached { round: self.round, ..Reached::default() };
         while let Some((state, distance)) = queue.pop_front() {
             if state == goal {
-                return Some(self.way(start, goal));
+                return Some(self.trace_path(start, goal));
             }
             if self.seen[state as usize].distance < distance {
                 continue;
             }
-            for place in view.leaving(state) {
+            for index in view.leaving(state) {
                 self.spent += 1;
-                let edge = &self.graph.list[place as usize];
+                let edge = &self.graph.list[index as usize];
                 let Some(next) = view.step(state, edge) else { continue };
-                let length = distance + u32::from(edge.kind != ON);
+                let length = distance + u32::from(edge.kind != RELAY);
                 let known = self.seen[next as usize];
                 if length + 1 >= limit || (known.round == self.round && known.distance <= length) {
                     continue;
                 }
                 self.seen[next as usize] =
-                    Reached { round: self.round, distance: length, edge: place, from: state };
+                    Reached { round: self.round, distance: length, edge: index, from: state };
                 match edge.kind {
-                    ON => queue.push_front((next, length)),
+                    RELAY => queue.push_front((next, length)),
                     _ => queue.push_back((next, length)),
                 }
             }
@@ -204,32 +203,32 @@ impl Search<'_> {
         None
     }
 
-    fn way(&self, start: u32, goal: u32) -> Vec<u32> {
-        let mut way = Vec::new();
+    fn trace_path(&self, start: u32, goal: u32) -> Vec<u32> {
+        let mut trace_path = Vec::new();
         let mut state = goal;
         while state != start {
             let reached = self.seen[state as usize];
-            way.push(reached.edge);
+            trace_path.push(reached.edge);
             state = reached.from;
         }
-        way.reverse();
-        way
+        trace_path.reverse();
+        trace_path
     }
 
-    /// Takes a closed walk apart into cycles that pass through no node twice, and keeps each that
-    /// is the first or the shortest of its name. Gives back the new limit of length.
+    /// Splits a closed walk into simple cycles, and keeps each that is the first or the shortest of
+    /// its kind. Returns the new limit on length.
     fn keep(&mut self, walk: Vec<u32>, shortest: u32) -> u32 {
         let mut limit = shortest;
         let mut open: Vec<&Stored> = Vec::new();
-        for place in walk {
-            let edge = &self.graph.list[place as usize];
-            self.place[edge.from as usize] = open.len() as u32;
+        for index in walk {
+            let edge = &self.graph.list[index as usize];
+            self.index[edge.from as usize] = open.len() as u32;
             open.push(edge);
-            // What was passed before and is closed already has been taken out of the open part.
-            let start = self.place[edge.to as usize] as usize;
+            // The recorded position may be stale, because closed cycles are removed from `open`.
+            let start = self.index[edge.to as usize] as usize;
             if open.get(start).is_some_and(|earlier| earlier.from == edge.to) {
                 let piece = open.split_off(start);
-                if let Some((anomaly, steps)) = self.name(piece) {
+                if let Some((anomaly, steps)) = self.classify(piece) {
                     limit = limit.min(steps.len() as u32);
                     match self.cycles.iter_mut().find(|cycle| cycle.anomaly == anomaly) {
                         Some(known) if known.steps.len() > steps.len() => known.steps = steps,
@@ -242,8 +241,8 @@ impl Search<'_> {
         limit
     }
 
-    /// The steps of a cycle from transaction to transaction, and its name.
-    fn name(&self, mut cycle: Vec<&Stored>) -> Option<(Anomaly, Vec<Step>)> {
+    /// Classifies a cycle and converts it to steps between transactions, skipping helper nodes.
+    fn classify(&self, mut cycle: Vec<&Stored>) -> Option<(Anomaly, Vec<Step>)> {
         let transactions = self.graph.transactions;
         let first = cycle.iter().position(|edge| edge.from < transactions)?;
         cycle.rotate_left(first);
@@ -252,7 +251,7 @@ impl Search<'_> {
         let mut begun = *cycle.first()?;
         let mut is_shown = false;
         for edge in &cycle {
-            if edge.kind != ON {
+            if edge.kind != RELAY {
                 begun = edge;
             }
             if edge.to >= transactions {
@@ -277,8 +276,9 @@ impl Search<'_> {
         let next = kinds.iter().cycle().skip(1);
         let neighbours = kinds.iter().zip(next).any(|(one, other)| one & other & RW != 0);
         let shape = match missed {
-            // Were the versions in the other order, the one that knew the later one in real time
-            // would have missed the earlier one: either way it is at least that.
+            // This cycle relies on a version order inferred from real time. In the opposite order,
+            // a transaction would have missed a write that it should have seen. G-single is the
+            // most that can be claimed in both cases.
             0 if is_shown => Shape::GSingle,
             0 if all & WR == 0 => Shape::G0,
             0 => Shape::G1c,

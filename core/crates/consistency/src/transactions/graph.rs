@@ -5,22 +5,22 @@ use super::Order;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// Kinds of dependency; one bit each. Of two versions of which only real time tells the order it
-/// is WW or RW together with REAL_TIME.
+/// A write dependency: one transaction overwrites another's write. Each kind of edge has its own
+/// bit. If a version order is known only from real time, `WW` or `RW` is combined with `REAL_TIME`.
 pub(super) const WW: u8 = 1;
-/// One reads what the other wrote.
+/// A read dependency: one transaction reads another's write.
 pub(super) const WR: u8 = 2;
-/// One overwrites what the other read.
+/// An anti-dependency: one transaction overwrites what another read.
 pub(super) const RW: u8 = 4;
-/// One follows the other in a process.
+/// Process order: one transaction follows another in the same process.
 pub(super) const PROCESS: u8 = 8;
-/// One was called after the other returned.
+/// Real-time order: one transaction was called after another returned.
 pub(super) const REAL_TIME: u8 = 16;
-/// Goes on from a helper node with the dependency that led there.
-pub(super) const ON: u8 = 32;
+/// An edge out of a helper node, which continues the dependency that led to the helper.
+pub(super) const RELAY: u8 = 32;
 
 impl Order {
-    /// The kinds of dependency that it adds to those of the data.
+    /// The kinds of edge that this order adds to the data dependencies.
     pub(super) fn kinds(self) -> u8 {
         match self {
             Order::Data => 0,
@@ -30,8 +30,8 @@ impl Order {
     }
 }
 
-/// One dependency, or a piece of one that goes by way of helper nodes: the first piece has the
-/// kind and what came before, the last one what came after.
+/// A dependency, or one segment of a dependency that passes through helper nodes. The first segment
+/// carries the kind and the earlier version, and the last carries the later version.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Edge {
     pub from: u32,
@@ -67,15 +67,16 @@ impl Stored {
     }
 }
 
-/// Transactions and helpers, and the edges between them.
+/// The dependency graph. Besides transactions, it has helper nodes, which represent many-to-many
+/// dependencies with a linear number of edges.
 pub(super) struct Graph {
-    /// Nodes from here on are helpers.
+    /// The number of transactions. Nodes with this number or higher are helpers.
     pub transactions: u32,
     pub nodes: u32,
     pub list: Vec<Stored>,
-    /// By helper: the transaction whose call or return shows the order of versions.
+    /// Maps a helper to the transaction whose call or return proves a version order.
     pub witnesses: BTreeMap<u32, u32>,
-    /// Where each node's edges begin in the list, once finished.
+    /// Where each node's edges begin in `list`. Set by `finish`.
     pub starts: Vec<u32>,
 }
 
@@ -90,7 +91,7 @@ impl Graph {
         self.nodes - 1
     }
 
-    /// A helper that stands for the call or the return of a transaction.
+    /// Adds a helper node that represents the call or the return of a transaction.
     pub fn witness(&mut self, transaction: u32) -> u32 {
         let helper = self.helper();
         self.witnesses.insert(helper, transaction);
@@ -98,7 +99,7 @@ impl Graph {
     }
 
     pub fn edges(&self) -> usize {
-        self.list.iter().filter(|edge| edge.kind != ON).count()
+        self.list.iter().filter(|edge| edge.kind != RELAY).count()
     }
 
     pub fn push(&mut self, Edge { from, to, kind, key, before, after }: Edge) {
@@ -114,8 +115,8 @@ impl Graph {
         }
     }
 
-    /// From every reader, with what it saw, a dependency to every follower but itself; as many
-    /// edges as there are readers and followers, not as many as pairs.
+    /// Adds an anti-dependency from every reader to every later writer (`followers`) except itself.
+    /// Helper nodes keep the number of edges linear instead of quadratic.
     pub fn overwritten(
         &mut self,
         key: u32,
@@ -123,44 +124,45 @@ impl Graph {
         followers: &[(u32, i64)],
     ) {
         let (Some(_), Some(_)) = (readers.first(), followers.first()) else { return };
-        let piece = |from, to, after| Edge { from, to, kind: ON, key, before: None, after };
+        let piece = |from, to, after| Edge { from, to, kind: RELAY, key, before: None, after };
         let followers = self.grouped(key, readers, followers);
-        // A chain of helpers that leads to all up to one place, and one to all from it on.
+        // Two chains of helpers: `up_to[i]` reaches followers `..=i`, and `from_on[i]` reaches
+        // `i..`.
         let up_to: Vec<u32> = followers.iter().map(|_| self.helper()).collect();
         let from_on: Vec<u32> = followers.iter().map(|_| self.helper()).collect();
-        for (place, (follower, value)) in followers.iter().enumerate() {
-            self.push(piece(up_to[place], *follower, *value));
-            self.push(piece(from_on[place], *follower, *value));
-            if place > 0 {
-                self.push(piece(up_to[place], up_to[place - 1], None));
-                self.push(piece(from_on[place - 1], from_on[place], None));
+        for (index, (follower, value)) in followers.iter().enumerate() {
+            self.push(piece(up_to[index], *follower, *value));
+            self.push(piece(from_on[index], *follower, *value));
+            if index > 0 {
+                self.push(piece(up_to[index], up_to[index - 1], None));
+                self.push(piece(from_on[index - 1], from_on[index], None));
             }
         }
-        let mut places: Vec<(u32, usize)> =
-            followers.iter().enumerate().map(|(place, (by, _))| (*by, place)).collect();
-        places.sort_unstable();
+        let mut indexes: Vec<(u32, usize)> =
+            followers.iter().enumerate().map(|(index, (by, _))| (*by, index)).collect();
+        indexes.sort_unstable();
         for (reader, before) in readers {
             let mut missed = |to| {
                 let (from, before) = (*reader, *before);
                 self.push(Edge { from, to, kind: RW, key, before, after: None });
             };
-            match places.binary_search_by_key(reader, |(by, _)| *by) {
+            match indexes.binary_search_by_key(reader, |(by, _)| *by) {
                 Err(_) => missed(from_on[0]),
                 Ok(found) => {
-                    let place = places[found].1;
-                    if place > 0 {
-                        missed(up_to[place - 1]);
+                    let index = indexes[found].1;
+                    if index > 0 {
+                        missed(up_to[index - 1]);
                     }
-                    if place + 1 < followers.len() {
-                        missed(from_on[place + 1]);
+                    if index + 1 < followers.len() {
+                        missed(from_on[index + 1]);
                     }
                 }
             }
         }
     }
 
-    /// The followers, with one helper in the place of all those that are not readers. Only a reader
-    /// must be kept from depending on itself, so only readers need a place in the chains.
+    /// The followers, with all those that are not readers replaced by one helper. The chains exist
+    /// only to keep a reader from depending on itself, so only readers need their own entries.
     fn grouped(
         &mut self,
         key: u32,
@@ -176,13 +178,13 @@ impl Graph {
         }
         let group = self.helper();
         for (to, after) in together {
-            self.push(Edge { from: group, to, kind: ON, key, before: None, after });
+            self.push(Edge { from: group, to, kind: RELAY, key, before: None, after });
         }
         apart.push((group, None));
         apart
     }
 
-    /// Sorts the edges by where they begin; each only once.
+    /// Sorts the edges by source node, removes duplicates and builds `starts`.
     pub fn finish(mut self) -> Graph {
         self.list.sort_by_key(|edge| (edge.from, edge.kind, edge.to));
         self.list.dedup_by_key(|edge| (edge.from, edge.kind, edge.to));
@@ -198,8 +200,8 @@ impl Graph {
     }
 }
 
-/// A part of a graph: edges of some kinds, and, if `apart`, no two rw dependencies one after the
-/// other. A state is twice a node, plus one where an rw dependency led there and that matters.
+/// A subgraph with only some kinds of edge. If `apart` is set, a path may not take two rw edges in
+/// a row. A search state is `2 * node`, plus 1 if `apart` is set and an rw edge led there.
 #[derive(Clone, Copy)]
 pub(super) struct View<'g> {
     pub graph: &'g Graph,
@@ -210,7 +212,7 @@ pub(super) struct View<'g> {
 impl View<'_> {
     /// Where an edge leads from a state, if it may be taken.
     pub fn step(&self, state: u32, edge: &Stored) -> Option<u32> {
-        if edge.kind == ON {
+        if edge.kind == RELAY {
             return Some(edge.to * 2 + state % 2);
         }
         if edge.kind & !self.kinds != 0 {
@@ -222,13 +224,13 @@ impl View<'_> {
         state.is_multiple_of(2).then_some(edge.to * 2 + 1)
     }
 
-    /// Places in the list of edges that leave a state.
+    /// The indexes of the edges that leave a state.
     pub fn leaving(&self, state: u32) -> core::ops::Range<u32> {
         let node = (state / 2) as usize;
         self.graph.starts[node]..self.graph.starts[node + 1]
     }
 
-    /// The component of each state; 0 for a state that is one by itself.
+    /// The strongly connected component of each state, or 0 if the state is alone in its component.
     pub fn components(&self) -> Vec<u32> {
         const NEW: u32 = u32::MAX;
         let states = self.graph.nodes as usize * 2;

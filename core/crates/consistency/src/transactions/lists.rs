@@ -1,6 +1,6 @@
-//! What the reads of lists tell. A list only grows at its end, so a read shows the whole order of
-//! the versions up to the one it saw; the longest read shows the most, and every other read must
-//! be a beginning of it.
+//! Infers dependencies from reads of append-only lists. A read shows the order of all versions up
+//! to the one that it saw. The longest read gives the version order, and every other read must be a
+//! prefix of it.
 
 use super::graph::{Edge, Graph, WR, WW};
 use super::validate::{Observed, Writes};
@@ -14,16 +14,16 @@ struct Reading<'h> {
     values: &'h [i64],
 }
 
-/// One key: its reads and who appends to it.
+/// The reads and appends of one key.
 #[derive(Default)]
 struct List<'h> {
     reads: Vec<Reading<'h>>,
-    /// Transaction and value, in the order of the history.
+    /// The appends as (transaction, value), in the order of the history.
     appends: Vec<(u32, i64)>,
 }
 
-/// Draws the dependencies between transactions on lists, notes what is no cycle, and says how
-/// many reads there were.
+/// Adds the dependencies on lists to the graph, and reports anomalies other than cycles. Returns
+/// the number of reads.
 pub(super) fn infer(
     history: &History,
     writes: &Writes,
@@ -33,8 +33,8 @@ pub(super) fn infer(
 ) -> usize {
     let mut lists: BTreeMap<u32, List> = BTreeMap::new();
     let mut reads = 0;
-    for (place, transaction) in history.transactions.iter().enumerate() {
-        let by = place as u32;
+    for (index, transaction) in history.transactions.iter().enumerate() {
+        let by = index as u32;
         for op in &transaction.ops {
             match op {
                 Op::Append { key, value } => {
@@ -58,9 +58,9 @@ pub(super) fn infer(
     reads
 }
 
-/// Whether each read of a transaction follows from its own reads and appends before it.
+/// Checks that each read is consistent with its transaction's earlier reads and appends.
 fn internal(history: &History, by: u32, notes: &mut Notes) {
-    /// What the transaction knows of a key.
+    /// The transaction's last read of a key, and its appends since then.
     #[derive(Default)]
     struct Known<'h> {
         read: Option<&'h [i64]>,
@@ -104,26 +104,26 @@ impl Inference<'_, '_> {
         self.writes.get(&(self.key, value)).map(|written| written.by)
     }
 
-    /// The writer, if it counts: one that failed has no place among the dependencies.
+    /// The writer of a value, if it committed. Other transactions have no dependencies.
     fn committed(&self, value: i64) -> Option<u32> {
         self.writer(value).filter(|by| self.seen.committed[*by as usize])
     }
 
     fn draw(&self, graph: &mut Graph, notes: &mut Notes) {
-        let mut whole: Vec<&Reading> = Vec::new();
+        let mut usable: Vec<&Reading> = Vec::new();
         for read in &self.list.reads {
-            if self.look(read, notes) {
-                whole.push(read);
+            if self.check_read(read, notes) {
+                usable.push(read);
             }
         }
         let mut order: &[i64] = &[];
         let mut longest = 0;
-        for read in &whole {
+        for read in &usable {
             if read.values.len() > order.len() {
                 (order, longest) = (read.values, read.by);
             }
         }
-        whole.retain(|read| {
+        usable.retain(|read| {
             let fits = order.starts_with(read.values);
             if !fits {
                 notes.note(Anomaly::IncompatibleOrder, &[longest, read.by], || {
@@ -139,7 +139,7 @@ impl Inference<'_, '_> {
         self.dirty_update(order, notes);
         let before = self.versions(order, graph);
         let (mut at_end, mut at) = (Vec::new(), BTreeMap::<usize, Vec<u32>>::new());
-        for read in &whole {
+        for read in &usable {
             self.observed(read, graph);
             match before.get(read.values.len()).copied().flatten() {
                 None => at_end.push((read.by, read.values.last().copied())),
@@ -166,8 +166,9 @@ impl Inference<'_, '_> {
         self.unobserved(order, &at_end, graph);
     }
 
-    /// What one read shows by itself; whether it can tell about the order.
-    fn look(&self, read: &Reading, notes: &mut Notes) -> bool {
+    /// Reports the anomalies in a single read. Returns whether it can be used to infer the version
+    /// order.
+    fn check_read(&self, read: &Reading, notes: &mut Notes) -> bool {
         let mut sorted = read.values.to_vec();
         sorted.sort_unstable();
         let twice = sorted.windows(2).find(|pair| pair[0] == pair[1]);
@@ -206,7 +207,7 @@ impl Inference<'_, '_> {
         twice.is_none()
     }
 
-    /// Whether a transaction sees what it appends only afterwards.
+    /// Reports a read that contains a value that its own transaction appends only later.
     fn future(&self, read: &Reading, notes: &mut Notes) {
         let own = read.values.iter().rev().find(|v| self.writer(**v) == Some(read.by));
         let Some(value) = own else { return };
@@ -227,17 +228,17 @@ impl Inference<'_, '_> {
         }
     }
 
-    /// A committed transaction's appends stand in its own order, without a gap at their beginning.
+    /// Checks that each committed transaction's appends appear in program order, with none skipped.
     fn own_order(&self, order: &[i64], longest: u32, notes: &mut Notes) {
-        let places: BTreeMap<i64, usize> =
-            order.iter().enumerate().map(|(place, value)| (*value, place)).collect();
+        let indexes: BTreeMap<i64, usize> =
+            order.iter().enumerate().map(|(index, value)| (*value, index)).collect();
         for pair in self.list.appends.windows(2) {
             let ((by, first), (also_by, second)) = (pair[0], pair[1]);
             if by != also_by || !self.seen.committed[by as usize] {
                 continue;
             }
-            let Some(later) = places.get(&second) else { continue };
-            if places.get(&first).is_none_or(|earlier| earlier > later) {
+            let Some(later) = indexes.get(&second) else { continue };
+            if indexes.get(&first).is_none_or(|earlier| earlier > later) {
                 notes.note(Anomaly::IncompatibleOrder, &[by, longest], || {
                     let line = words::sentence(self.history).txn(by).text(" appended ");
                     let line = line.value(first).text(" to ").key(self.key).text(" before ");
@@ -248,7 +249,7 @@ impl Inference<'_, '_> {
         }
     }
 
-    /// Committed appends behind those of a transaction that failed.
+    /// Reports a committed append that follows an aborted one in the list.
     fn dirty_update(&self, order: &[i64], notes: &mut Notes) {
         let failed = |by: &u32| self.history.transactions[*by as usize].outcome == Outcome::Fail;
         let mut aborted: Option<(u32, i64)> = None;
@@ -270,8 +271,8 @@ impl Inference<'_, '_> {
         }
     }
 
-    /// Each committed transaction before the one whose append comes next; and for each length of
-    /// the list the next value that was installed.
+    /// Adds a ww edge between each pair of consecutive committed appends. Returns, for each prefix
+    /// length of the list, the next committed value.
     fn versions(&self, order: &[i64], graph: &mut Graph) -> Vec<Option<i64>> {
         let mut last: Option<(u32, i64)> = None;
         for value in order {
@@ -283,14 +284,14 @@ impl Inference<'_, '_> {
             last = Some((writer, *value));
         }
         let mut next = alloc::vec![None; order.len() + 1];
-        for (place, value) in order.iter().enumerate().rev() {
+        for (index, value) in order.iter().enumerate().rev() {
             let committed = self.committed(*value).is_some();
-            next[place] = if committed { Some(*value) } else { next[place + 1] };
+            next[index] = if committed { Some(*value) } else { next[index + 1] };
         }
         next
     }
 
-    /// The transaction whose append was the last that a read saw, before the reader.
+    /// Adds a wr edge to the reader from the last other committed transaction whose append it saw.
     fn observed(&self, read: &Reading, graph: &mut Graph) {
         for value in read.values.iter().rev() {
             let Some(writer) = self.committed(*value) else { continue };
@@ -303,7 +304,7 @@ impl Inference<'_, '_> {
         }
     }
 
-    /// Committed appends that no read saw come after all that were seen.
+    /// Orders the committed appends that no read saw after all those that were seen.
     fn unobserved(&self, order: &[i64], at_end: &[(u32, Option<i64>)], graph: &mut Graph) {
         let mut followers: Vec<(u32, i64)> = Vec::new();
         for (by, value) in &self.list.appends {
@@ -324,10 +325,10 @@ impl Inference<'_, '_> {
     }
 }
 
-/// Transactions that read the same version of a list and then both appended to it.
+/// Reports transactions that read the same version of a list and then all appended to it.
 fn lost_updates(history: &History, notes: &mut Notes) {
     let mut updates: BTreeMap<(u32, &[i64]), Vec<u32>> = BTreeMap::new();
-    for (place, transaction) in history.transactions.iter().enumerate() {
+    for (index, transaction) in history.transactions.iter().enumerate() {
         if transaction.outcome != Outcome::Ok {
             continue;
         }
@@ -339,7 +340,7 @@ fn lost_updates(history: &History, notes: &mut Notes) {
                 }
                 Op::Append { key, .. } => {
                     if let Some(values) = first.entry(*key).or_insert(None).take() {
-                        updates.entry((*key, values)).or_default().push(place as u32);
+                        updates.entry((*key, values)).or_default().push(index as u32);
                     }
                 }
                 _ => {}

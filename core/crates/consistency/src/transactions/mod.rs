@@ -1,8 +1,8 @@
-//! Histories of transactions, judged after the manner of Elle (Kingsbury and Alvaro, "Elle:
-//! Inferring Isolation Anomalies from Experimental Observations", VLDB 2020): what was read tells
-//! in which order versions were installed, that order gives the dependencies of Adya's thesis
-//! (1999), and a cycle of dependencies is an anomaly with a name. Never looks at how the history
-//! came about. Where nothing tells the order of versions, it is searched for.
+//! Checks transaction histories for isolation anomalies, following Elle (Kingsbury and Alvaro,
+//! "Elle: Inferring Isolation Anomalies from Experimental Observations", VLDB 2020). Reads reveal
+//! the order in which versions were installed. That order gives the dependencies of Adya's thesis
+//! (1999), and each kind of dependency cycle is a named anomaly. Where the reads leave the version
+//! order open, the checker searches for one. It uses only what the clients observed.
 
 mod acyclic;
 mod adjacency;
@@ -31,36 +31,36 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
-/// One micro-operation of a transaction. Of a transaction that is not known to have committed
-/// only the writes count: what it read is not known.
+/// One micro-operation of a transaction. Unless the transaction's outcome is [`Outcome::Ok`], its
+/// reads are ignored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Op {
     /// Adds a value to the end of a key's list.
     Append {
-        /// Which list.
+        /// The key of the list.
         key: u32,
-        /// What is added; nobody else adds the same to this list.
+        /// The value to append, which must be unique for this key.
         value: i64,
     },
     /// Reads a key's whole list.
     List {
-        /// Which list.
+        /// The key of the list.
         key: u32,
-        /// What it held; nothing yet is empty.
+        /// The list's contents. A list that was never appended to is empty.
         values: Vec<i64>,
     },
     /// Sets a register.
     Write {
-        /// Which register.
+        /// The key of the register.
         key: u32,
-        /// Its new value; nobody else writes the same to this register.
+        /// The new value, which must be unique for this key.
         value: i64,
     },
     /// Reads a register.
     Read {
-        /// Which register.
+        /// The key of the register.
         key: u32,
-        /// What it held; `None` if nothing was written yet.
+        /// The value that was read, or `None` if the register had never been written.
         value: Option<i64>,
     },
 }
@@ -90,73 +90,73 @@ impl Op {
 pub enum Outcome {
     /// It committed.
     Ok,
-    /// It did not happen.
+    /// It aborted.
     Fail,
-    /// Nobody knows: it may have happened, or happen later.
+    /// The outcome is unknown: it may have committed, or may still commit later.
     Info,
 }
 
 /// One transaction of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// Which client process; it does one thing after another.
+    /// The client process, which runs one transaction at a time.
     pub process: u64,
-    /// Place of its call in the history.
+    /// The position of its call in the history.
     pub called: u64,
-    /// Place of its return; without meaning if the outcome is [`Outcome::Info`]. A return and a
-    /// call at the same place are concurrent.
+    /// The position of its return, which is ignored if the outcome is [`Outcome::Info`]. A return
+    /// and a call at the same position are concurrent.
     pub returned: u64,
-    /// How it ended.
+    /// Whether it committed.
     pub outcome: Outcome,
-    /// What it did, in its own order.
+    /// Its operations, in program order.
     pub ops: Vec<Op>,
 }
 
-/// A whole history. The sentences name its transactions T1, T2 and so on in this order.
+/// A history of transactions. Reports call them T1, T2 and so on, in the order listed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     /// All transactions, in any order.
     pub transactions: Vec<Transaction>,
-    /// Names of keys by their numbers; a key without one is called by its number.
+    /// Display names of keys, indexed by key. A key without a name is shown as its number.
     pub keys: Vec<String>,
-    /// Names of values that are no numbers to their system; all others are called by theirs.
+    /// Display names of values that are not numbers in the system under test.
     pub values: BTreeMap<i64, String>,
-    /// Names of processes, likewise.
+    /// Display names of processes. A process without a name is shown as its number.
     pub processes: BTreeMap<u64, String>,
 }
 
-/// One anomaly that is in a history.
+/// One anomaly found in a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Which.
+    /// The kind of anomaly.
     pub anomaly: Anomaly,
-    /// The transactions concerned, by place in the history; those of a cycle in its order.
+    /// The indexes of the transactions involved. For a cycle, they are in the cycle's order.
     pub transactions: Vec<u32>,
-    /// The cycle, if it is one.
+    /// The edges of the cycle. Empty if the anomaly is not a cycle.
     pub cycle: Vec<Step>,
-    /// What is wrong in plain words, a sentence a line; for a cycle, one for each of its edges.
+    /// An explanation with one sentence per line. For a cycle, each edge gets a sentence.
     pub lines: Vec<String>,
 }
 
-/// What a history shows.
+/// The result of checking a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// Examples of every anomaly found, at most [`EXAMPLES_MAX`] of each kind; of each kind of
-    /// cycle, one that is shortest as far as the search went.
+    /// Up to [`EXAMPLES_MAX`] examples of each anomaly. For each kind of cycle there is one
+    /// example, the shortest that the search found.
     pub findings: Vec<Finding>,
-    /// How often each kind was found; cycles are not counted, only found.
+    /// How often each anomaly was found. Each kind of cycle counts only once.
     pub counts: Vec<(Anomaly, usize)>,
-    /// Models that this history cannot have come from, in the order of [`Model`].
+    /// The models that the history violates, in the order of [`Model`].
     pub ruled_out: Vec<Model>,
-    /// Anomalies whose absence was not made sure of within the budget.
+    /// The anomalies that could be neither found nor excluded within the budget.
     pub undecided: Vec<Anomaly>,
-    /// Transactions that are known to have committed.
+    /// The number of transactions that are known to have committed.
     pub committed: usize,
-    /// Reads that tell something: 0 means that nothing was checked.
+    /// The number of reads by committed transactions. If it is 0, nothing was checked.
     pub reads: usize,
-    /// Dependencies drawn.
+    /// The number of data dependency edges that were inferred.
     pub edges: usize,
-    /// Steps of the searches for an order of versions.
+    /// The number of steps spent searching for a version order.
     pub steps: u64,
 }
 
@@ -166,7 +166,7 @@ impl Report {
         !self.ruled_out.contains(&model)
     }
 
-    /// Whether an anomaly that was not looked for to the end would rule this model out.
+    /// Whether one of the undecided anomalies would rule out this model.
     pub fn undecided_about(&self, model: Model) -> bool {
         models::ruled_out(self.undecided.iter().copied()).contains(&model)
     }
@@ -180,15 +180,15 @@ impl Report {
 /// How many examples of one kind of anomaly a report holds at most.
 pub const EXAMPLES_MAX: usize = 8;
 
-/// Judges a history. Errors: the first rule of the input that it breaks; nothing can be inferred
-/// from such a history.
+/// Checks a history. Fails if the history breaks an input [`Rule`], because nothing can be inferred
+/// from it then.
 ///
-/// [`Model::Serializable`], [`Model::SnapshotIsolation`] and their strong and session kinds are ruled
-/// out exactly if no order of the transactions explains every read, unless the report is
-/// [undecided](Report::undecided_about). Other models are ruled out only by what the reads show.
+/// The check is exact for [`Model::Serializable`], [`Model::SnapshotIsolation`] and their session
+/// and real-time variants, unless the report is [undecided](Report::undecided_about). Other models
+/// are ruled out only by anomalies that the reads reveal directly.
 ///
-/// Each of these six may take its `budget` in steps of search, and some more for each dependency; a step is
-/// about an edge looked at.
+/// The search for each of those six models may take `budget(model)` steps, plus an allowance for
+/// each dependency. A step is roughly one visit to an edge.
 pub fn check(history: &History, budget: impl Fn(Model) -> usize) -> Result<Report, Broken> {
     let writes = validate::validate(history)?;
     let mut notes = Notes::default();
@@ -233,7 +233,7 @@ pub fn check(history: &History, budget: impl Fn(Model) -> usize) -> Result<Repor
     })
 }
 
-/// Findings as they are made.
+/// Collects the findings during a check.
 #[derive(Default)]
 struct Notes {
     findings: Vec<Finding>,
@@ -252,7 +252,7 @@ impl Notes {
         }
     }
 
-    /// One of each kind.
+    /// Adds the cycles whose kind has not been reported yet.
     fn add_cycles(&mut self, history: &History, cycles: Vec<cycles::Cycle>) {
         for cycles::Cycle { anomaly, steps } in cycles {
             if self.counts.iter().any(|(known, _)| *known == anomaly) {
@@ -264,7 +264,7 @@ impl Notes {
         }
     }
 
-    /// Counts one more and says how many there are.
+    /// Counts one more occurrence of an anomaly, and returns the new count.
     fn count(&mut self, anomaly: Anomaly) -> usize {
         match self.counts.iter_mut().find(|(known, _)| *known == anomaly) {
             Some((_, count)) => {
@@ -278,7 +278,7 @@ impl Notes {
         }
     }
 
-    /// One that is no cycle. The sentence is made only if it is kept.
+    /// Reports an anomaly that is not a cycle. `line` is called only if the example is kept.
     fn note(&mut self, anomaly: Anomaly, transactions: &[u32], line: impl FnOnce() -> String) {
         if self.count(anomaly) <= EXAMPLES_MAX {
             self.findings.push(Finding {

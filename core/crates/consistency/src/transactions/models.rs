@@ -1,33 +1,33 @@
-//! Names of anomalies and of consistency models, and which rule out which. The relations are
-//! those of Elle's `consistency_model.clj` (see there for the literature), of the models that
-//! these anomalies can tell apart.
+//! Anomalies, consistency models, and which anomalies rule out which models. The relations come
+//! from Elle's `consistency_model.clj`, which cites the literature. Only the models that these
+//! anomalies can distinguish are included.
 
 use alloc::vec::Vec;
 
-/// The shape of a cycle of dependencies (Adya 1999; G-nonadjacent as Elle has it).
+/// The shape of a dependency cycle (Adya 1999; G-nonadjacent is from Elle).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Shape {
-    /// Of write dependencies alone: write cycle.
+    /// A write cycle: only write dependencies.
     G0,
-    /// Of write and read dependencies: circular information flow.
+    /// Circular information flow: only write and read dependencies.
     G1c,
-    /// With exactly one anti-dependency: read skew. Or with none, but with two versions of which
-    /// real time tells the order, or else one would have been missed.
+    /// Read skew: exactly one anti-dependency. This also covers a cycle with none that relies on a
+    /// version order inferred from real time, because the opposite order would imply a stale read.
     GSingle,
-    /// With several anti-dependencies, of which no two are neighbours.
+    /// Several anti-dependencies, no two of which are adjacent.
     GNonadjacent,
-    /// With anti-dependencies that are neighbours, on single items: write skew.
+    /// Write skew: adjacent anti-dependencies on individual items.
     G2Item,
 }
 
-/// Which orders from outside the data a cycle needs.
+/// The ordering constraints that a cycle needs in addition to data dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Order {
-    /// None.
+    /// Data dependencies alone.
     Data,
-    /// That of a process.
+    /// The order of transactions within each process.
     Process,
-    /// That of real time.
+    /// Real-time order.
     RealTime,
 }
 
@@ -38,36 +38,36 @@ pub enum Anomaly {
     Internal,
     /// A transaction sees its own write before it makes it.
     FutureRead,
-    /// Aborted read: somebody saw a write of a transaction that failed.
+    /// Aborted read: a transaction read a write of an aborted transaction.
     G1a,
-    /// Intermediate read: somebody saw a write that was not its transaction's last.
+    /// Intermediate read: a transaction read a value that its writer overwrote before committing.
     G1b,
-    /// Somebody saw a value that nobody wrote.
+    /// A transaction read a value that was never written.
     GarbageRead,
     /// A list holds an element more than once.
     DuplicateElements,
-    /// What was seen of a list fits no single order of appends.
+    /// The reads of a list are not consistent with any single order of appends.
     IncompatibleOrder,
-    /// A committed write stands on top of one that failed.
+    /// A committed write builds on an aborted one.
     DirtyUpdate,
     /// Several transactions read the same version and wrote the next.
     LostUpdate,
-    /// A transaction saw one write of another and then not a second one (Bailis et al. 2013).
+    /// A transaction saw one of another's writes, and then missed a second (Bailis et al. 2013).
     ObservedVanishes,
-    /// A transaction saw one write of another and had not seen a second one (Bailis et al. 2014).
+    /// A transaction missed one of another's writes, and then saw a second (Bailis et al. 2014).
     FracturedRead,
-    /// A register was read as it had been before, in real time.
+    /// A read of a register returned a value that had already been overwritten in real time.
     StaleRead,
     /// A cycle of dependencies.
     Cycle(Shape, Order),
     /// Every order of the versions gives a cycle.
     NoSerialOrder(Order),
-    /// Every order of the versions gives a cycle in which no two anti-dependencies are neighbours.
+    /// Every order of the versions gives a cycle in which no two anti-dependencies are adjacent.
     NoSnapshotOrder(Order),
 }
 
 impl Anomaly {
-    /// Its name; that of the literature, where it has one.
+    /// The anomaly's name, taken from the literature where it has one.
     pub fn name(self) -> &'static str {
         match self {
             Anomaly::Internal => "internal",
@@ -109,7 +109,7 @@ impl Anomaly {
         }
     }
 
-    /// The weakest models that it rules out.
+    /// The weakest models that this anomaly rules out.
     fn directly(self) -> &'static [Model] {
         use Model::*;
         match self {
@@ -153,47 +153,48 @@ impl Anomaly {
     }
 }
 
-/// A consistency model; none implies one that stands after it.
+/// A consistency model. The variants are ordered so that a model implies only earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Model {
-    /// PL-1.
+    /// Adya's PL-1, which forbids write cycles.
     ReadUncommitted,
-    /// PL-2.
+    /// Adya's PL-2, which also forbids aborted reads, intermediate reads and circular information
+    /// flow.
     ReadCommitted,
-    /// A transaction that was seen once stays seen (Bailis et al. 2014).
+    /// Once a transaction has seen one of another's writes, it sees them all (Bailis et al. 2014).
     MonotonicAtomicView,
-    /// A transaction is seen wholly or not at all (Cerone et al. 2015).
+    /// A transaction sees either all of another's writes or none (Cerone et al. 2015).
     ReadAtomic,
-    /// PL-CS.
+    /// Adya's PL-CS: read committed without lost updates.
     CursorStability,
-    /// PL-2+.
+    /// Adya's PL-2+: read committed without cycles that have exactly one anti-dependency.
     ConsistentView,
-    /// PL-2.99.
+    /// Adya's PL-2.99: read committed without anti-dependency cycles on individual items.
     RepeatableRead,
-    /// PL-SI; generalized, as snapshots may be old.
+    /// Adya's PL-SI, in the generalized form that allows a snapshot to be stale.
     SnapshotIsolation,
-    /// PL-3.
+    /// Adya's PL-3: the transactions appear to run in some serial order.
     Serializable,
-    /// Read uncommitted, in the order of each process.
+    /// Read uncommitted that also respects the order within each process.
     StrongSessionReadUncommitted,
-    /// Read committed, in the order of each process.
+    /// Read committed that also respects the order within each process.
     StrongSessionReadCommitted,
-    /// Snapshot isolation, in the order of each process.
+    /// Snapshot isolation that also respects the order within each process.
     StrongSessionSnapshotIsolation,
-    /// Serializable, in the order of each process.
+    /// Serializability that also respects the order within each process.
     StrongSessionSerializable,
-    /// Read uncommitted, in the order of real time.
+    /// Read uncommitted that also respects real-time order.
     StrongReadUncommitted,
-    /// Read committed, in the order of real time.
+    /// Read committed that also respects real-time order.
     StrongReadCommitted,
-    /// Snapshot isolation, in the order of real time.
+    /// Snapshot isolation that also respects real-time order.
     StrongSnapshotIsolation,
-    /// PL-SS: serializable, in the order of real time.
+    /// Adya's PL-SS: serializability that also respects real-time order.
     StrictSerializable,
 }
 
 impl Model {
-    /// All of them; none implies one that stands after it.
+    /// All models, ordered so that a model implies only earlier ones.
     pub const ALL: [Model; 17] = [
         Model::ReadUncommitted,
         Model::ReadCommitted,
@@ -214,7 +215,7 @@ impl Model {
         Model::StrictSerializable,
     ];
 
-    /// The name in the literature.
+    /// The model's name in the literature.
     pub fn name(self) -> &'static str {
         match self {
             Model::ReadUncommitted => "read uncommitted",
@@ -266,7 +267,7 @@ pub(super) fn ruled_out(anomalies: impl Iterator<Item = Anomaly>) -> Vec<Model> 
     let mut out: Vec<Model> = Vec::new();
     let direct: Vec<Model> = anomalies.flat_map(|anomaly| anomaly.directly()).copied().collect();
     for model in Model::ALL {
-        // Those that it implies stand before it.
+        // The models that this one implies come earlier in `ALL`, so they are already decided.
         if direct.contains(&model) || model.implies().iter().any(|weaker| out.contains(weaker)) {
             out.push(model);
         }
@@ -274,8 +275,8 @@ pub(super) fn ruled_out(anomalies: impl Iterator<Item = Anomaly>) -> Vec<Model> 
     out
 }
 
-/// The weakest among models that are ruled out: those that imply no other of them. The rest
-/// follows from these.
+/// The weakest of the ruled-out models: those that imply no other one in the list. The rest are
+/// ruled out as a consequence.
 pub fn weakest(ruled_out: &[Model]) -> Vec<Model> {
     let mut weakest = ruled_out.to_vec();
     weakest.retain(|model| {

@@ -1,7 +1,6 @@
-//! Orders that come from outside the data: a process does one thing after another, and what was
-//! called after something returned comes after it.
+//! Process order and real-time order: the dependencies that do not come from the data.
 
-use super::graph::{Edge, Graph, ON, PROCESS, REAL_TIME};
+use super::graph::{Edge, Graph, PROCESS, REAL_TIME, RELAY};
 use super::validate::{Observed, by_process};
 use super::{History, Outcome};
 use alloc::vec::Vec;
@@ -10,56 +9,56 @@ fn edge(from: u32, to: u32, kind: u8) -> Edge {
     Edge { from, to, kind, key: 0, before: None, after: None }
 }
 
-/// Each committed transaction before the next one of its process. One of unknown end may have
-/// happened after those that follow it.
+/// Orders each committed transaction before the next one of its process. A transaction with an
+/// unknown outcome gets no outgoing edge, because it may have committed after its successors.
 pub(super) fn processes(history: &History, seen: &Observed, graph: &mut Graph) {
     let mut last: Option<u32> = None;
-    for place in by_process(history) {
-        let transaction = &history.transactions[place as usize];
-        if !seen.committed[place as usize] {
+    for index in by_process(history) {
+        let transaction = &history.transactions[index as usize];
+        if !seen.committed[index as usize] {
             continue;
         }
         if let Some(last) = last
             && history.transactions[last as usize].process == transaction.process
         {
-            graph.add(edge(last, place, PROCESS));
+            graph.add(edge(last, index, PROCESS));
         }
         if transaction.outcome == Outcome::Ok {
-            last = Some(place);
+            last = Some(index);
         }
     }
 }
 
-/// Each committed transaction before all that were called after its return.
+/// Orders each committed transaction before all those that were called after it returned.
 pub(super) fn real_time(history: &History, seen: &Observed, graph: &mut Graph) {
     let mut events: Vec<Event> = Vec::new();
-    for (place, transaction) in history.transactions.iter().enumerate() {
-        if !seen.committed[place] {
+    for (index, transaction) in history.transactions.iter().enumerate() {
+        if !seen.committed[index] {
             continue;
         }
-        events.push((transaction.called, false, place as u32));
+        events.push((transaction.called, false, index as u32));
         if transaction.outcome == Outcome::Ok {
-            events.push((transaction.returned, true, place as u32));
+            events.push((transaction.returned, true, index as u32));
         }
     }
     in_time(events, REAL_TIME, graph);
 }
 
-/// A time, whether something returns then or is called, and its node. At the same time calls come
-/// first: such a return and call are concurrent.
+/// A call or a return, as (time, is a return, node). At equal times calls sort first, which makes
+/// the two transactions concurrent.
 pub(super) type Event = (u64, bool, u32);
 
-/// An edge of this kind from each node that returns to all that are called after that: by way of a
-/// chain of helpers in the order of time, so that there are only as many edges as events.
+/// Connects each node that returns to all nodes that are called later. The edges pass through a
+/// chain of helpers in time order, so their number is linear in the number of events.
 pub(super) fn in_time(mut events: Vec<Event>, kind: u8, graph: &mut Graph) {
     events.sort_unstable();
     let mut helper: Option<u32> = None;
-    // Somebody has been called since: who returns from now on is not before them.
+    // After a call, later returns need a new helper, or they would be ordered before that call.
     let mut closed = true;
     for (_, returns, node) in events {
         if !returns {
             if let Some(helper) = helper {
-                graph.push(edge(helper, node, ON));
+                graph.push(edge(helper, node, RELAY));
             }
             closed = true;
             continue;
@@ -67,7 +66,7 @@ pub(super) fn in_time(mut events: Vec<Event>, kind: u8, graph: &mut Graph) {
         if closed {
             let fresh = graph.helper();
             if let Some(helper) = helper {
-                graph.push(edge(helper, fresh, ON));
+                graph.push(edge(helper, fresh, RELAY));
             }
             helper = Some(fresh);
             closed = false;

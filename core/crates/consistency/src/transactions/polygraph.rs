@@ -1,77 +1,79 @@
-//! Whether the versions whose order nothing tells can be ordered without a cycle: of any two blocks
-//! of a key one comes first, and either way brings dependencies (Papadimitriou, "The Serializability
-//! of Concurrent Database Updates", JACM 1979; for snapshot isolation Cerone and Gotsman, PODC 2016).
+//! Searches for a version order without cycles, where the history leaves that order open. Of any
+//! two blocks of versions of a key, one must come first, and either choice adds dependencies. Such
+//! a graph with choices is a *polygraph* (Papadimitriou, "The Serializability of Concurrent
+//! Database Updates", JACM 1979; for snapshot isolation, Cerone and Gotsman, PODC 2016).
 //!
-//! That is NP-complete, but a store mostly does things in the order of time. So the search begins
-//! with that order and chooses only for blocks that overlap in it. A cycle turns the latest guess
-//! that led to it, and all that does not rest on that guess stays (Ginsberg, "Dynamic Backtracking",
-//! JAIR 1993).
+//! The problem is NP-complete, but real stores mostly commit in time order. The search therefore
+//! starts from that order, and guesses only for blocks that overlap in it. When it finds a cycle,
+//! it reverses the latest guess involved, and keeps every choice that does not depend on that guess
+//! (Ginsberg, "Dynamic Backtracking", JAIR 1993).
 
 use super::acyclic::{Acyclic, Arc};
-use super::graph::{ON, RW, View, WW};
+use super::graph::{RELAY, RW, View, WW};
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// Versions of a key between which no other can come, by their transactions.
+/// The transactions at the ends of a block: a run of versions of one key that must be consecutive.
 pub(super) struct Writers {
     pub key: u32,
-    /// Who wrote the first.
+    /// The writer of the first version.
     pub first: u32,
-    /// Who wrote the last.
+    /// The writer of the last version.
     pub last: u32,
-    /// Who read the last.
+    /// The readers of the last version.
     pub readers: Vec<u32>,
 }
 
-/// One way in which it might have been, and why it was not.
+/// One case of a refutation: assumptions about the order of writes, and the cycle that they cause.
 pub(super) struct Case {
-    /// A key, who wrote to it earlier, and who later.
+    /// The assumptions, each as (key, earlier writer, later writer).
     pub supposed: Vec<(u32, u32, u32)>,
-    /// Transactions, each with the kind and the key of the next one's dependency on it.
+    /// The transactions of the cycle, each with the kind and key of its edge to the next.
     pub cycle: Vec<(u32, u8, u32)>,
 }
 
 /// How a search ends.
 pub(super) enum Answer {
-    /// There is an order.
+    /// There is a version order without a cycle.
     Ordered,
-    /// Every order falls under one of these.
+    /// Every version order falls under one of these cases, and so has a cycle.
     Refuted(Vec<Case>),
     /// The budget is spent.
     Undecided,
 }
 
-/// Why there is an arc.
+/// The dependency that an arc represents.
 #[derive(Clone, Copy, PartialEq)]
 struct Label {
     kind: u8,
     key: u32,
-    /// None if the history itself tells.
+    /// The choice that added the arc, or `None` if it follows from the history alone.
     choice: Option<u32>,
 }
 
-/// That one block comes before another.
+/// A decision to order one block before another.
 struct Choice<'w> {
     pair: [&'w Writers; 2],
-    /// The cycle that the other way led to; empty for a guess.
+    /// The cycle that the opposite order caused. Empty if this choice is a guess.
     forced_by: Vec<Arc<Label>>,
-    /// The guesses that it rests on, in rising order; a guess rests on itself.
+    /// The guesses that this choice depends on, in ascending order. A guess depends on itself.
     guesses: Vec<u32>,
-    /// The choices that rest on it.
+    /// The choices that depend on this one.
     dependants: Vec<u32>,
-    stands: bool,
+    is_active: bool,
 }
 
-/// What an arc that rests on a guess counts for in a cycle: the fewer guesses, the more is learnt.
+/// The cost of an arc for each guess that it depends on. Cycles with fewer guesses are preferred,
+/// because they rule out more orders.
 const GUESS_COST: u32 = 64;
-/// Choices after which all guesses are taken back for the first time, for a bad early one takes long
-/// to refute. The order that they have led to stays.
-const PATIENCE: usize = 100;
-/// Steps that a choice counts for, so that the budget bounds memory, too.
+/// The number of choices before the first restart, which undoes all guesses but keeps the
+/// topological order. Restarts help because a bad early guess can take a long time to refute.
+const FIRST_RESTART: usize = 100;
+/// The steps charged for each choice, so that the budget also bounds memory.
 const CHOICE_STEPS: usize = 200;
 
-/// Searches for an order within so many steps, and says how many it took. It begins with
-/// transactions in the `likely` one.
+/// Searches for a version order within `budget` steps, starting from the transaction order
+/// `likely`. Returns the answer and the number of steps taken.
 pub(super) fn search(
     view: View,
     blocks: &[Writers],
@@ -87,8 +89,8 @@ pub(super) fn search(
     (search.run(blocks), search.graph.steps)
 }
 
-/// A transaction reads at its snapshot and writes at its commit. Under snapshot isolation these are
-/// apart, else they are one node.
+/// Maps transactions to graph nodes. A transaction reads at its snapshot and writes at its commit.
+/// These are two nodes under snapshot isolation (`apart`), and one under serializability.
 #[derive(Clone, Copy)]
 struct Nodes {
     apart: bool,
@@ -107,8 +109,8 @@ impl Nodes {
         node >> u32::from(self.apart)
     }
 
-    /// Who misses a write has taken its snapshot before that is committed. In every other dependency
-    /// the first has committed before the second takes its snapshot.
+    /// The arc for a dependency. In an anti-dependency, the reader's snapshot precedes the writer's
+    /// commit. In every other kind, the first transaction's commit precedes the second's snapshot.
     fn arc(self, from: u32, to: u32, cost: u32, label: Label) -> Arc<Label> {
         match label.kind & RW {
             0 => Arc { from: self.commit(from), to: self.snapshot(to), cost, label },
@@ -116,7 +118,7 @@ impl Nodes {
         }
     }
 
-    /// What it takes for one block to come before another.
+    /// The arcs that order one block before another.
     fn before(
         self,
         [earlier, later]: [&Writers; 2],
@@ -130,17 +132,18 @@ impl Nodes {
     }
 }
 
-/// What the history itself tells.
+/// The arcs that follow from the history alone.
 fn known(view: View) -> impl Iterator<Item = Arc<Label>> + Clone {
     let nodes = Nodes { apart: view.apart };
-    let on = |from, to| Arc { from, to, cost: 0, label: Label { kind: ON, key: 0, choice: None } };
+    let on =
+        |from, to| Arc { from, to, cost: 0, label: Label { kind: RELAY, key: 0, choice: None } };
     let edges = view.graph.list.iter();
     let dependencies =
         edges.clone().filter(move |edge| edge.kind & !view.kinds == 0).map(move |it| {
             nodes.arc(it.from, it.to, 1, Label { kind: it.kind, key: it.key, choice: None })
         });
-    // A helper passes on both what leads to a snapshot and what leads to a commit.
-    let helpers = edges.filter(|edge| edge.kind == ON).flat_map(move |edge| {
+    // A helper relays both arcs to snapshots and arcs to commits, so it needs an arc for each.
+    let helpers = edges.filter(|edge| edge.kind == RELAY).flat_map(move |edge| {
         let commits = view.apart.then(|| on(nodes.commit(edge.from), nodes.commit(edge.to)));
         commits.into_iter().chain([on(nodes.snapshot(edge.from), nodes.snapshot(edge.to))])
     });
@@ -155,9 +158,9 @@ struct Search<'w> {
     nodes: Nodes,
     graph: Acyclic<Label>,
     budget: usize,
-    /// All that were ever made, the latest last.
+    /// Every choice made so far, oldest first, including those that were undone.
     choices: Vec<Choice<'w>>,
-    /// Those whose arcs are still to be drawn.
+    /// The choices whose arcs have yet to be added to the graph.
     pending: Vec<u32>,
 }
 
@@ -165,15 +168,16 @@ impl<'w> Search<'w> {
     fn run(&mut self, blocks: &'w [Writers]) -> Answer {
         let mut blocks: Vec<&Writers> = blocks.iter().collect();
         let mut overlaps = Vec::new();
-        let (mut begun, mut patience) = (0, PATIENCE);
+        let (mut begun, mut restart_interval) = (0, FIRST_RESTART);
         while self.graph.steps < self.budget {
             if let Some(choice) = self.pending.pop() {
-                if let Err(cycle) = self.draw(choice) {
+                if let Err(cycle) = self.add_arcs(choice) {
                     return Answer::Refuted(self.cases(&cycle));
                 }
-            } else if self.choices.len() > begun + patience {
-                (begun..self.choices.len()).for_each(|guess| self.take_back(guess as u32));
-                (begun, patience) = (self.choices.len(), patience + patience / 8);
+            } else if self.choices.len() > begun + restart_interval {
+                (begun..self.choices.len()).for_each(|guess| self.undo(guess as u32));
+                (begun, restart_interval) =
+                    (self.choices.len(), restart_interval + restart_interval / 8);
             } else if let Some(pair) = overlaps.pop() {
                 self.guess(pair);
             } else {
@@ -186,18 +190,20 @@ impl<'w> Search<'w> {
         Answer::Undecided
     }
 
-    /// How many places the order is away from having one block before the other.
+    /// How far the current topological order is from having the first block before the second, in
+    /// positions. It is 0 if the order already does.
     fn distance(&mut self, pair: [&Writers; 2]) -> u32 {
         self.graph.steps += 1 + pair[0].readers.len();
         let back =
-            |arc: Arc<_>| self.graph.place(arc.from).saturating_sub(self.graph.place(arc.to));
+            |arc: Arc<_>| self.graph.position(arc.from).saturating_sub(self.graph.position(arc.to));
         self.nodes.before(pair, 0, None).map(back).max().unwrap_or(0)
     }
 
-    /// Pairs of blocks that overlap, the earliest last: each block with its neighbour, or else with one
-    /// that reaches over several. If no neighbours overlap, no two blocks do.
+    /// The pairs of blocks that overlap in the current order, earliest last. Each block is paired
+    /// with its predecessor, or else with an earlier block that spans several. If no adjacent
+    /// blocks overlap, then no two blocks do.
     fn overlaps(&mut self, blocks: &mut [&'w Writers]) -> Vec<[&'w Writers; 2]> {
-        blocks.sort_by_key(|block| (block.key, self.place(block)));
+        blocks.sort_by_key(|block| (block.key, self.position(block)));
         self.graph.steps += blocks.len();
         let mut pairs: Vec<[&Writers; 2]> = Vec::new();
         let mut reaching = None;
@@ -207,19 +213,19 @@ impl<'w> Search<'w> {
             reaching = earlier.find(|it| self.distance([it, block]) > 0);
             pairs.extend(reaching.map(|it| [it, block]));
         }
-        pairs.sort_by_key(|[_, later]| core::cmp::Reverse(self.place(later)));
+        pairs.sort_by_key(|[_, later]| core::cmp::Reverse(self.position(later)));
         pairs
     }
 
-    fn place(&self, block: &Writers) -> u32 {
-        self.graph.place(self.nodes.commit(block.first))
+    fn position(&self, block: &Writers) -> u32 {
+        self.graph.position(self.nodes.commit(block.first))
     }
 
-    /// Takes two blocks apart, if they still overlap, in the way that is nearer.
+    /// If two blocks still overlap, guesses the order for them that is closer to the current one.
     fn guess(&mut self, [one, other]: [&'w Writers; 2]) {
-        let (kept, turned) = (self.distance([one, other]), self.distance([other, one]));
-        if kept > 0 && turned > 0 {
-            let pair = if kept <= turned { [one, other] } else { [other, one] };
+        let (kept, reversed) = (self.distance([one, other]), self.distance([other, one]));
+        if kept > 0 && reversed > 0 {
+            let pair = if kept <= reversed { [one, other] } else { [other, one] };
             self.choose(pair, alloc::vec![self.choices.len() as u32], Vec::new());
         }
     }
@@ -233,7 +239,7 @@ impl<'w> Search<'w> {
             forced_by,
             guesses: Vec::new(),
             dependants,
-            stands: true,
+            is_active: true,
         });
         guesses.iter().for_each(|guess| self.choices[*guess as usize].dependants.push(new));
         self.choices[new as usize].guesses = guesses;
@@ -245,45 +251,47 @@ impl<'w> Search<'w> {
         self.nodes.before(*pair, 2 + GUESS_COST * guesses.len() as u32, Some(choice))
     }
 
-    fn erase(&mut self, choice: u32) {
+    fn remove_arcs(&mut self, choice: u32) {
         self.arcs(choice).rev().for_each(|arc| self.graph.remove(arc));
     }
 
-    /// Erases a guess and all that rests on it.
-    fn take_back(&mut self, guess: u32) {
-        for fallen in core::mem::take(&mut self.choices[guess as usize].dependants) {
-            if core::mem::take(&mut self.choices[fallen as usize].stands) {
-                self.erase(fallen);
+    /// Undoes a guess and every choice that depends on it.
+    fn undo(&mut self, guess: u32) {
+        for dependant in core::mem::take(&mut self.choices[guess as usize].dependants) {
+            if core::mem::take(&mut self.choices[dependant as usize].is_active) {
+                self.remove_arcs(dependant);
             }
         }
     }
 
-    /// Draws the arcs of a choice, or turns a guess that is in their way. Errors: a cycle that rests
-    /// on no guess.
-    fn draw(&mut self, choice: u32) -> Result<(), Vec<Arc<Label>>> {
-        if !self.choices[choice as usize].stands {
+    /// Adds the arcs of a choice. If they close a cycle, reverses the latest guess involved. Fails
+    /// with the cycle if it depends on no guess.
+    fn add_arcs(&mut self, choice: u32) -> Result<(), Vec<Arc<Label>>> {
+        if !self.choices[choice as usize].is_active {
             return Ok(());
         }
         let mut arcs = self.arcs(choice);
-        // A version may have very many readers. Once the budget is spent nobody looks at the graph again.
+        // A version can have very many readers, so check the budget for each arc. The graph is not
+        // used again once the budget is spent.
         let add = |arc| if self.graph.steps < self.budget { self.graph.add(arc) } else { Ok(()) };
         let Err(cycle) = arcs.try_for_each(add) else {
             return Ok(());
         };
-        self.erase(choice);
+        self.remove_arcs(choice);
         self.pending.push(choice);
         let guesses = chosen(&cycle).flat_map(|it| &self.choices[it as usize].guesses);
         let mut guesses: Vec<u32> = guesses.copied().collect();
         guesses.sort_unstable();
         guesses.dedup();
         let Some(latest) = guesses.pop() else { return Err(cycle) };
-        self.take_back(latest);
+        self.undo(latest);
         let [earlier, later] = self.choices[latest as usize].pair;
         self.choose([later, earlier], guesses, cycle);
         Ok(())
     }
 
-    /// The last cycle and all that forced the choices in it, in the order in which they were met.
+    /// The cases of a refutation: the final cycle and the cycles that forced its choices, oldest
+    /// first.
     fn cases(&self, last: &[Arc<Label>]) -> Vec<Case> {
         let mut open: BTreeSet<u32> = chosen(last).collect();
         let mut cases = alloc::vec![self.case(last)];
@@ -302,7 +310,7 @@ impl<'w> Search<'w> {
             pairs.map(|[one, next]| (one.key, one.first, next.first)).collect();
         let step =
             |arc: &Arc<Label>| (self.nodes.transaction(arc.from), arc.label.kind, arc.label.key);
-        let cycle = cycle.iter().filter(|arc| arc.label.kind != ON).map(step).collect();
+        let cycle = cycle.iter().filter(|arc| arc.label.kind != RELAY).map(step).collect();
         Case { supposed: supposed.into_iter().collect(), cycle }
     }
 }

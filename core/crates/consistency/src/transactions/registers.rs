@@ -1,6 +1,7 @@
-//! What the reads of registers tell. Less than those of lists: that whoever reads a value comes
-//! after its writer, that the first value, which nobody wrote, comes before all others, and that
-//! who reads a value and then writes comes after that value and so after its other readers.
+//! Infers dependencies from reads of registers, which reveal less than reads of lists. A reader
+//! comes after the writer of its value, and the initial value comes before all others. A
+//! transaction that reads a value and then writes to the key comes after that value's other
+//! readers.
 
 use super::graph::{Edge, Graph, WR};
 use super::validate::{Observed, Writes};
@@ -8,7 +9,7 @@ use super::{Anomaly, History, Notes, Op, Outcome, words};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// One version of a register: who read it, and who wrote after it what.
+/// One version of a register: its readers, and the writes that are known to come after it.
 #[derive(Default)]
 struct Version {
     readers: Vec<u32>,
@@ -17,8 +18,8 @@ struct Version {
     updates: Vec<u32>,
 }
 
-/// Draws the dependencies between transactions on registers, notes what is no cycle, and says how
-/// many reads there were.
+/// Adds the dependencies on registers to the graph, and reports anomalies other than cycles.
+/// Returns the number of reads.
 pub(super) fn infer(
     history: &History,
     writes: &Writes,
@@ -28,12 +29,12 @@ pub(super) fn infer(
 ) -> usize {
     let mut versions: BTreeMap<(u32, Option<i64>), Version> = BTreeMap::new();
     let mut reads = 0;
-    for (place, transaction) in history.transactions.iter().enumerate() {
-        let by = place as u32;
-        if !seen.committed[place] {
+    for (index, transaction) in history.transactions.iter().enumerate() {
+        let by = index as u32;
+        if !seen.committed[index] {
             continue;
         }
-        // What the transaction knows of a key, and whether it wrote it itself.
+        // For each key, the value that the transaction last read or wrote, and whether it wrote it.
         let mut known: BTreeMap<u32, (Option<i64>, bool)> = BTreeMap::new();
         for op in &transaction.ops {
             match op {
@@ -72,7 +73,7 @@ pub(super) fn infer(
                     known.insert(*key, (*value, false));
                     versions.entry((*key, *value)).or_default().readers.push(by);
                     let read = Read { by, key: *key, value: *value };
-                    look(history, writes, seen, read, graph, notes);
+                    check_read(history, writes, seen, read, graph, notes);
                 }
                 _ => {}
             }
@@ -92,15 +93,15 @@ pub(super) fn infer(
     reads
 }
 
-/// A read of something that the reader has not written.
+/// An external read: a read of a key that the transaction has not written yet.
 struct Read {
     by: u32,
     key: u32,
     value: Option<i64>,
 }
 
-/// Who wrote what was read, and whether that may be read.
-fn look(
+/// Reports any anomalies in an external read, and adds the wr edge from its writer.
+fn check_read(
     history: &History,
     writes: &Writes,
     seen: &Observed,

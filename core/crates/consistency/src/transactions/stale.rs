@@ -1,8 +1,7 @@
-//! Reads of registers that were stale, though no order of versions is known that says so. Under
-//! strong snapshot isolation each register alone is linearizable (Herlihy and Wing 1990): its
-//! transactions read and write it between their call and their return, and between a read and the
-//! write that follows it nobody else writes. As no value is written twice that is decided by
-//! sorting.
+//! Finds stale reads of registers without knowing the version order. Under strong snapshot
+//! isolation, each register is linearizable by itself (Herlihy and Wing 1990): a transaction's
+//! access takes effect between its call and its return, and a read followed by a write acts as a
+//! compare-and-set. Values are unique, so this can be decided by sorting.
 
 use super::super::linear::{self, Budget, Register, RegisterInput, RegisterOutput, Verdict};
 use super::versions::accesses;
@@ -10,21 +9,21 @@ use super::{Anomaly, History, Notes, Outcome, words};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Steps that may be spent on leaving out transactions that have no part in it, for each key.
+/// The steps that may be spent on shrinking the counterexample for each key.
 const EXPLANATION_STEPS: u64 = 20_000;
 
-/// One register: what was done to it, and by which transactions.
+/// The history of one register, and the transaction behind each of its operations.
 #[derive(Default)]
 struct Key {
     history: linear::History<RegisterInput<i64>, RegisterOutput<i64>>,
     by: Vec<u32>,
 }
 
-/// Notes every register that is not linearizable. Reads must be of values that may be read, and
-/// the same within a transaction.
+/// Reports every register that is not linearizable. Assumes that there are no aborted, intermediate
+/// or garbage reads, and that each transaction is internally consistent.
 pub(super) fn note(history: &History, notes: &mut Notes) {
     let mut keys: BTreeMap<u32, Key> = BTreeMap::new();
-    for (place, transaction) in (0..).zip(&history.transactions) {
+    for (index, transaction) in (0..).zip(&history.transactions) {
         let is_ok = match transaction.outcome {
             Outcome::Ok => true,
             Outcome::Info => false,
@@ -42,10 +41,11 @@ pub(super) fn note(history: &History, notes: &mut Notes) {
             let operation = key.history.call(transaction.process, called, called, input);
             if is_ok {
                 let returned = transaction.returned;
-                // It was called just now, and not after its return.
+                // This cannot fail: the call was just recorded, and validation has checked the
+                // times.
                 let _ = key.history.returns(operation, returned, returned, output);
             }
-            key.by.push(place);
+            key.by.push(index);
         }
     }
     let budget = Budget { explanation_steps: EXPLANATION_STEPS, ..Budget::default() };

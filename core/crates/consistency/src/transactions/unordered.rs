@@ -1,6 +1,6 @@
-//! What no cycle shows, because nothing tells the order of some versions: of blind writes to a
-//! register, of appends that nobody read. Each kind of serializability and of snapshot isolation that
-//! is not ruled out yet gets a search.
+//! Finds violations that no inferred cycle shows, because the order of some versions is unknown:
+//! blind writes to a register, and appends that were never read. Runs a search for each variant of
+//! serializability and snapshot isolation that is not ruled out yet.
 
 use super::graph::{Graph, REAL_TIME, RW, View, WR, WW};
 use super::polygraph::{Answer, Case, Writers, search};
@@ -9,10 +9,11 @@ use super::{Anomaly, Finding, History, Model, Notes, Op, Order, Outcome, models,
 use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
 
-/// Steps that a search may take beyond its budget for each edge: length alone is no hardship.
+/// The extra steps that a search gets for each edge, so that length alone does not exhaust the
+/// budget.
 const BUDGET_PER_EDGE: usize = 200;
 
-/// Notes the weakest models for which there is no order of versions; gives back what is undecided.
+/// Reports the weakest models for which no version order exists. Returns the undecided anomalies.
 pub(super) fn note(
     history: &History,
     seen: &Observed,
@@ -29,7 +30,7 @@ pub(super) fn note(
     blocks.extend(unread_appends(history, seen));
     let allowance = BUDGET_PER_EDGE.saturating_mul(graph.list.len());
     let (mut ordered, mut refuted, mut undecided) = (Vec::new(), Vec::new(), Vec::new());
-    // The strongest first: an order for it is one for all that it implies.
+    // Try the strongest model first: an order that satisfies it also satisfies all that it implies.
     for order in [Order::RealTime, Order::Process, Order::Data] {
         for (anomaly, apart) in
             [(Anomaly::NoSerialOrder(order), false), (Anomaly::NoSnapshotOrder(order), true)]
@@ -39,7 +40,8 @@ pub(super) fn note(
             if ruled_out.contains(&model) || at_stake.iter().any(|it| ordered.contains(it)) {
                 continue;
             }
-            // One after another, appends that nobody reads fit in any order.
+            // In a serial execution, unread appends fit in any order, so only registers need a
+            // search.
             let blocks = if apart { &blocks } else { &blocks[..registers] };
             let view = View { graph, kinds: WW | WR | RW | order.kinds(), apart };
             let budget = allowance.saturating_add(budget(model));
@@ -76,37 +78,38 @@ fn unread_appends(history: &History, seen: &Observed) -> impl Iterator<Item = Wr
     unread.into_iter().map(|(key, by)| Writers { key, first: by, last: by, readers: Vec::new() })
 }
 
-/// The transactions that have returned, in the order of their returns. But where real time does not
-/// bind, who only reads may have an old snapshot: it stands right behind what it depends on.
+/// The search's initial order: the acknowledged transactions, sorted by return time. If real time
+/// need not be respected, a read-only transaction may have used an old snapshot, so it goes
+/// directly after the transactions that it depends on.
 fn likely(history: &History, graph: &Graph, order: Order) -> Vec<u32> {
-    let of = |place: u32| &history.transactions[place as usize];
-    let has_returned = |place: u32| of(place).outcome == Outcome::Ok;
-    let floats = |place: u32| {
-        order != Order::RealTime && of(place).ops.iter().all(|op| op.written().is_none())
+    let of = |index: u32| &history.transactions[index as usize];
+    let has_returned = |index: u32| of(index).outcome == Outcome::Ok;
+    let floats = |index: u32| {
+        order != Order::RealTime && of(index).ops.iter().all(|op| op.written().is_none())
     };
-    let time = |place: u32| match floats(place) {
+    let time = |index: u32| match floats(index) {
         true => 0,
-        false if has_returned(place) => of(place).returned,
-        false => of(place).called,
+        false if has_returned(index) => of(index).returned,
+        false => of(index).called,
     };
     let mut times: Vec<u64> = (0..graph.transactions).map(time).collect();
     let direct = (WR | order.kinds()) & !REAL_TIME;
     for edge in graph.list.iter().filter(|edge| edge.kind & direct != 0 && floats(edge.to)) {
         times[edge.to as usize] = times[edge.to as usize].max(times[edge.from as usize]);
     }
-    let mut places: Vec<u32> =
-        (0..graph.transactions).filter(|place| has_returned(*place)).collect();
-    places.sort_by_key(|place| times[*place as usize]);
-    places
+    let mut indexes: Vec<u32> =
+        (0..graph.transactions).filter(|index| has_returned(*index)).collect();
+    indexes.sort_by_key(|index| times[*index as usize]);
+    indexes
 }
 
 fn finding(history: &History, anomaly: Anomaly, cases: &[Case]) -> Finding {
-    let (told, others) = cases.split_at(cases.len().min(super::EXAMPLES_MAX));
+    let (shown, others) = cases.split_at(cases.len().min(super::EXAMPLES_MAX));
     let mut named = BTreeSet::new();
-    for Case { supposed, cycle } in told {
+    for Case { supposed, cycle } in shown {
         named.extend(supposed.iter().flat_map(|(_, earlier, later)| [*earlier, *later]));
         named.extend(cycle.iter().map(|(transaction, ..)| *transaction));
     }
-    let lines = words::cases(history, told, others.len());
+    let lines = words::cases(history, shown, others.len());
     Finding { anomaly, transactions: named.into_iter().collect(), cycle: Vec::new(), lines }
 }

@@ -1,14 +1,13 @@
-//! What a history has to keep to so that something can be inferred from it, and who wrote what.
+//! Validates a history against the input rules, and finds the writer of each value.
 
 use super::{History, Op, Outcome};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// A rule of the input.
+/// A rule that a history must satisfy before it can be checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// A value is written to a key at most once, by whomever: otherwise nobody knows whose was
-    /// read.
+    /// Each value is written to a key at most once, so that a read identifies its writer.
     UniqueWrites,
     /// A key is a list or a register, not both.
     OneKind,
@@ -16,7 +15,7 @@ pub enum Rule {
     ReturnAfterCall,
     /// A process has one transaction at a time.
     OneAtATime,
-    /// At most 2³⁰ transactions.
+    /// A history has at most 2³⁰ transactions.
     Size,
 }
 
@@ -33,12 +32,12 @@ impl Rule {
     }
 }
 
-/// A rule of the input that a history breaks, and where.
+/// The error for a history that breaks an input rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Broken {
-    /// Which rule.
+    /// The rule that was broken.
     pub rule: Rule,
-    /// The transactions concerned, by place in the history; twice the same if it is one.
+    /// The indexes of the two transactions involved. They are equal if there is only one.
     pub transactions: (u32, u32),
     /// The key concerned, if any.
     pub key: Option<u32>,
@@ -49,24 +48,25 @@ pub struct Broken {
 /// One write of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Written {
-    /// The transaction.
+    /// The transaction that made the write.
     pub by: u32,
-    /// Whether that transaction's last to this key.
+    /// Whether this is the transaction's last write to the key.
     pub last: bool,
 }
 
-/// Who wrote what, by key and value.
+/// Every write, indexed by key and value.
 pub(super) type Writes = BTreeMap<(u32, i64), Written>;
 
 /// What committed transactions saw.
 pub(super) struct Observed {
-    /// Values that were read.
+    /// The pairs of key and value that were read.
     pub values: BTreeSet<(u32, i64)>,
-    /// Transactions known to have committed: reported so, or of unknown end and seen.
+    /// For each transaction, whether it committed: it was acknowledged, or its outcome is unknown
+    /// and one of its writes was read.
     pub committed: Vec<bool>,
 }
 
-/// Who wrote what. Errors: the first rule that is broken.
+/// Indexes the writes, or fails with the first rule that the history breaks.
 pub(super) fn validate(history: &History) -> Result<Writes, Broken> {
     let transactions = &history.transactions;
     if transactions.len() > 1 << 30 {
@@ -74,8 +74,8 @@ pub(super) fn validate(history: &History) -> Result<Writes, Broken> {
     }
     let mut writes = Writes::new();
     let mut kinds: BTreeMap<u32, (bool, u32)> = BTreeMap::new();
-    for (place, transaction) in transactions.iter().enumerate() {
-        let by = place as u32;
+    for (index, transaction) in transactions.iter().enumerate() {
+        let by = index as u32;
         if transaction.outcome != Outcome::Info && transaction.returned < transaction.called {
             return Err(broken(Rule::ReturnAfterCall, by, by));
         }
@@ -113,7 +113,7 @@ fn one_at_a_time(history: &History) -> Result<(), Broken> {
         let (first, second) = (pair[0], pair[1]);
         let (earlier, later) =
             (&history.transactions[first as usize], &history.transactions[second as usize]);
-        // Who does not know how its transaction ended may go on.
+        // After a transaction with an unknown outcome, the process may start another at any time.
         let overlaps = earlier.outcome != Outcome::Info && earlier.returned >= later.called;
         if earlier.process == later.process && overlaps {
             return Err(broken(Rule::OneAtATime, first, second));
@@ -124,15 +124,15 @@ fn one_at_a_time(history: &History) -> Result<(), Broken> {
 
 /// All transactions, process by process, in the order of their calls.
 pub(super) fn by_process(history: &History) -> Vec<u32> {
-    let mut places: Vec<u32> = (0..history.transactions.len() as u32).collect();
-    places.sort_unstable_by_key(|place| {
-        let transaction = &history.transactions[*place as usize];
-        (transaction.process, transaction.called, *place)
+    let mut indexes: Vec<u32> = (0..history.transactions.len() as u32).collect();
+    indexes.sort_unstable_by_key(|index| {
+        let transaction = &history.transactions[*index as usize];
+        (transaction.process, transaction.called, *index)
     });
-    places
+    indexes
 }
 
-/// What was seen, and who has committed therefore.
+/// Collects the values that were read, and infers which transactions must have committed.
 pub(super) fn observed(history: &History, writes: &Writes) -> Observed {
     let mut values = BTreeSet::new();
     let mut committed: Vec<bool> =

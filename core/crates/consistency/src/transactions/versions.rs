@@ -1,11 +1,10 @@
-//! In which order the versions of a register must have been installed if each register alone is
-//! linearizable: what real time tells of them. Versions of which each was read by whoever wrote the
-//! next stand together, as a block. A block comes before another if somebody who knew a version of
-//! the one had returned before somebody who knew a version of the other was called (Gibbons and
-//! Korach, "Testing Shared Memories", 1997). Under strong snapshot isolation that is so, and only
-//! there.
+//! Infers the version order of each register from real time. This is valid only if each register is
+//! linearizable by itself, as it is under strong snapshot isolation. Versions that are linked by
+//! read-modify-writes are consecutive, and form a *block*. One block precedes another if a
+//! transaction that accessed the first returned before one that accessed the second was called
+//! (Gibbons and Korach, "Testing Shared Memories", 1997).
 
-use super::graph::{Edge, Graph, ON, REAL_TIME, RW, WW};
+use super::graph::{Edge, Graph, REAL_TIME, RELAY, RW, WW};
 use super::order::{Event, in_time};
 use super::polygraph::Writers;
 use super::validate::Observed;
@@ -13,16 +12,16 @@ use super::{History, Op, Outcome, Transaction};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// What a transaction does to one register, seen from outside.
+/// A transaction's externally visible read and write of one register.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Access {
-    /// What it found, if it read before it wrote.
+    /// The value that it read before writing, if it did.
     pub read: Option<Option<i64>>,
-    /// What it left there.
+    /// The last value that it wrote.
     pub written: Option<i64>,
 }
 
-/// What a transaction does to each register. What one of unknown end has read is not known.
+/// A transaction's access to each register. Reads count only if the transaction was acknowledged.
 pub(super) fn accesses(transaction: &Transaction) -> BTreeMap<u32, Access> {
     let mut accesses: BTreeMap<u32, Access> = BTreeMap::new();
     for op in &transaction.ops {
@@ -40,7 +39,8 @@ pub(super) fn accesses(transaction: &Transaction) -> BTreeMap<u32, Access> {
     accesses
 }
 
-/// When something was known, as places in the history, each with the transaction that shows it.
+/// The earliest return and the latest call among the transactions that accessed a version or a
+/// block, each as (position in the history, transaction).
 #[derive(Clone, Copy, Default)]
 struct Known {
     first_return: Option<(u64, u32)>,
@@ -48,10 +48,10 @@ struct Known {
 }
 
 impl Known {
-    fn by(history: &History, place: u32) -> Known {
-        let Transaction { called, returned, outcome, .. } = history.transactions[place as usize];
-        let first_return = (outcome == Outcome::Ok).then_some((returned, place));
-        Known { first_return, last_call: (called, place) }
+    fn by(history: &History, index: u32) -> Known {
+        let Transaction { called, returned, outcome, .. } = history.transactions[index as usize];
+        let first_return = (outcome == Outcome::Ok).then_some((returned, index));
+        Known { first_return, last_call: (called, index) }
     }
 
     fn and(self, other: Known) -> Known {
@@ -67,33 +67,34 @@ struct Version {
     writer: Option<u32>,
     readers: Vec<u32>,
     known: Known,
-    /// What one of its readers wrote in its place.
+    /// The value with which one of its readers overwrote it.
     next: Option<i64>,
-    /// Its writer had read the one before.
+    /// Whether its writer had read the previous version, so that both are in the same block.
     continues: bool,
 }
 
-/// Versions that stand together in every order.
+/// A run of versions that are consecutive in every version order.
 struct Block<'v> {
     first: (Option<i64>, &'v Version),
     last: (Option<i64>, &'v Version),
     known: Known,
 }
 
-/// Draws the dependencies that follow from the order of versions in real time. Each register alone
-/// must be linearizable, and no update may be lost.
+/// Adds the dependencies that follow from the real-time order of versions. Assumes that each
+/// register is linearizable and that there are no lost updates.
 pub(super) fn draw(history: &History, seen: &Observed, graph: &mut Graph) {
     for (key, versions) in registers(history, seen) {
         follow(key, &blocks(&versions), graph);
     }
 }
 
-/// Who wrote the blocks of all registers. No update may be lost.
+/// The blocks of all registers, with their writers and readers. Assumes that there are no lost
+/// updates.
 pub(super) fn writers(history: &History, seen: &Observed) -> Vec<Writers> {
     let mut all = Vec::new();
     for (key, versions) in registers(history, seen) {
         let of = |Block { first: (_, head), last: (_, last), .. }| {
-            // Nobody wrote the initial version.
+            // The initial version has no writer, so use the writer of the next version.
             let first = head.writer.or_else(|| versions.get(&head.next)?.writer)?;
             Some(Writers { key, first, last: last.writer?, readers: last.readers.clone() })
         };
@@ -106,19 +107,19 @@ pub(super) fn writers(history: &History, seen: &Observed) -> Vec<Writers> {
 fn registers(history: &History, seen: &Observed) -> BTreeMap<u32, BTreeMap<Option<i64>, Version>> {
     let mut registers: BTreeMap<u32, BTreeMap<Option<i64>, Version>> = BTreeMap::new();
     let transactions = (0..).zip(&history.transactions);
-    for (place, transaction) in transactions.filter(|(place, _)| seen.committed[*place as usize]) {
-        let known = Known::by(history, place);
+    for (index, transaction) in transactions.filter(|(index, _)| seen.committed[*index as usize]) {
+        let known = Known::by(history, index);
         for (key, Access { read, written }) in accesses(transaction) {
             let versions = registers.entry(key).or_default();
             if let Some(read) = read {
                 let version = versions.entry(read).or_default();
-                version.readers.push(place);
+                version.readers.push(index);
                 version.known = version.known.and(known);
                 version.next = written.or(version.next);
             }
             if written.is_some() {
                 let version = versions.entry(written).or_default();
-                version.writer = Some(place);
+                version.writer = Some(index);
                 version.known = version.known.and(known);
                 version.continues = read.is_some();
             }
@@ -143,22 +144,22 @@ fn blocks(versions: &BTreeMap<Option<i64>, Version>) -> Vec<Block<'_>> {
     heads.map(block).collect()
 }
 
-/// From all who knew the last version of a block, a dependency to who wrote the first one of each
-/// block that comes after it. What lies between the versions of a block is known already.
+/// Adds a dependency from the writer and readers of each block's last version to the first writer
+/// of every later block. The dependencies within a block are already in the graph.
 fn follow(key: u32, blocks: &[Block], graph: &mut Graph) {
     let mut begins: Vec<(u64, u32, usize)> = Vec::new();
     let mut events: Vec<Event> = Vec::new();
-    let piece = |from, to, after| Edge { from, to, kind: ON, key, before: None, after };
-    for (place, Block { first: (value, version), known, .. }) in blocks.iter().enumerate() {
+    let piece = |from, to, after| Edge { from, to, kind: RELAY, key, before: None, after };
+    for (index, Block { first: (value, version), known, .. }) in blocks.iter().enumerate() {
         let Some(writer) = version.writer else { continue };
         let (called, witness) = known.last_call;
         let begin = graph.witness(witness);
         graph.push(piece(begin, writer, *value));
-        begins.push((called, begin, place));
+        begins.push((called, begin, index));
         events.push((called, false, begin));
     }
     begins.sort_unstable();
-    for (place, Block { last: (before, version), known, .. }) in blocks.iter().enumerate() {
+    for (index, Block { last: (before, version), known, .. }) in blocks.iter().enumerate() {
         let Some((returned, witness)) = known.first_return else { continue };
         let end = graph.witness(witness);
         let writers = version.writer.iter().map(|by| (*by, WW));
@@ -166,15 +167,16 @@ fn follow(key: u32, blocks: &[Block], graph: &mut Graph) {
             let (kind, before) = (kind | REAL_TIME, *before);
             graph.push(Edge { from, to: end, kind, key, before, after: None });
         }
-        // Who knew it last may have been called after that return: it does not come before itself.
-        // As the register is linearizable, what lies between the two is met here only once.
+        // A block's latest call may follow its earliest return, but the block must not precede
+        // itself, so link the blocks that begin in between directly. The register is linearizable,
+        // so each block is linked like this at most once.
         let called = known.last_call.0;
         let after = begins.partition_point(|(begin, ..)| *begin <= returned);
         let between = begins[after..].iter().take_while(|(begin, ..)| *begin <= called);
-        for (_, begin, _) in between.filter(|(.., other)| *other != place) {
+        for (_, begin, _) in between.filter(|(.., other)| *other != index) {
             graph.push(piece(end, *begin, None));
         }
         events.push((returned.max(called), true, end));
     }
-    in_time(events, ON, graph);
+    in_time(events, RELAY, graph);
 }

@@ -1,4 +1,4 @@
-//! Sentences.
+//! Describes anomalies in English.
 
 use super::cycles::{Because, Shown, Step};
 use super::graph::{PROCESS, REAL_TIME, RW, WR, WW};
@@ -8,7 +8,7 @@ use super::{History, Op};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// A sentence under way.
+/// A builder for one sentence.
 pub(super) struct Sentence<'h> {
     history: &'h History,
     so_far: String,
@@ -25,8 +25,8 @@ impl Sentence<'_> {
         self
     }
 
-    pub fn txn(self, place: u32) -> Self {
-        self.text("T").text(&(u64::from(place) + 1).to_string())
+    pub fn txn(self, index: u32) -> Self {
+        self.text("T").text(&(u64::from(index) + 1).to_string())
     }
 
     pub fn key(self, key: u32) -> Self {
@@ -52,7 +52,7 @@ impl Sentence<'_> {
         }
     }
 
-    /// A list; of a long one its end.
+    /// Appends a list of values. Only the end of a long list is shown.
     pub fn values(self, values: &[i64]) -> Self {
         const SHOWN: usize = 12;
         let hidden = values.len().saturating_sub(SHOWN);
@@ -60,18 +60,18 @@ impl Sentence<'_> {
         line.several(&values[hidden..], " ", |line, value| line.value(*value)).text("]")
     }
 
-    /// Transactions, the first few of them.
-    pub fn all(self, places: &[u32]) -> Self {
+    /// Appends a list of transactions. Only the start of a long list is shown.
+    pub fn all(self, indexes: &[u32]) -> Self {
         const SHOWN: usize = 8;
-        let shown = places.len().min(SHOWN);
-        let line = self.several(&places[..shown], ", ", |line, place| line.txn(*place));
-        line.text(if shown < places.len() { " and others" } else { "" })
+        let shown = indexes.len().min(SHOWN);
+        let line = self.several(&indexes[..shown], ", ", |line, index| line.txn(*index));
+        line.text(if shown < indexes.len() { " and others" } else { "" })
     }
 
     fn several<T>(self, items: &[T], between: &str, one: fn(Self, &T) -> Self) -> Self {
         let mut line = self;
-        for (place, item) in items.iter().enumerate() {
-            line = one(line.text(if place > 0 { between } else { "" }), item);
+        for (index, item) in items.iter().enumerate() {
+            line = one(line.text(if index > 0 { between } else { "" }), item);
         }
         line
     }
@@ -114,7 +114,7 @@ pub(super) fn future(history: &History, by: u32, key: u32, value: i64) -> String
     line.text(" before writing that value itself.").done()
 }
 
-/// A sentence for each edge of a cycle, and at the end what is wrong with that.
+/// One sentence for each edge of a cycle, followed by the contradiction.
 pub(super) fn cycle(history: &History, steps: &[Step]) -> Vec<String> {
     let mut lines: Vec<String> = steps.iter().map(|step| edge(history, step)).collect();
     if let Some(step) = steps.first() {
@@ -124,7 +124,8 @@ pub(super) fn cycle(history: &History, steps: &[Step]) -> Vec<String> {
     lines
 }
 
-/// A sentence for each of these cases, and at the end that with so many others they are all.
+/// One sentence for each case, followed by the conclusion. `others` is the number of cases not
+/// shown.
 pub(super) fn cases(history: &History, cases: &[Case], others: usize) -> Vec<String> {
     let mut lines: Vec<String> = cases.iter().map(|it| case(history, it)).collect();
     let line = sentence(history).text("Every order of the writes is one of these cases");
@@ -225,7 +226,7 @@ fn edge(history: &History, step: &Step) -> String {
     .done()
 }
 
-/// Why one version of a register came before another.
+/// Appends the real-time evidence that one version of a register preceded another.
 fn in_time<'h>(
     history: &'h History,
     line: Sentence<'h>,
@@ -233,8 +234,8 @@ fn in_time<'h>(
     (before, after): (Option<i64>, i64),
     Shown { by, to }: Shown,
 ) -> Sentence<'h> {
-    let known = |place: u32, wanted: Option<i64>| {
-        let access = accesses(&history.transactions[place as usize]).remove(&key);
+    let known = |index: u32, wanted: Option<i64>| {
+        let access = accesses(&history.transactions[index as usize]).remove(&key);
         let versions = access.map_or([None; 2], |it| [it.written.map(Some), it.read]);
         let mut versions = versions.into_iter().flatten();
         versions.clone().find(|it| *it == wanted).or(versions.next()).unwrap_or(wanted)

@@ -7,18 +7,18 @@ use super::vector::VersionVector;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// One write: the `count`-th (from 1) that this replica has coordinated for the object.
+/// Identifies one write: the `count`-th that `replica` has coordinated for the object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot<R> {
-    /// The replica.
+    /// The replica that coordinated the write.
     pub replica: R,
-    /// 1...
+    /// The write's sequence number at that replica, starting at 1.
     pub count: u64,
 }
 
-/// The clock of one version: the write that made it, and all that its writer had seen. The dot
-/// stands apart because it need not follow on the vector: a client that had seen writes 1 and 2
-/// of a replica may well be the one that makes its write 4.
+/// The clock of one version: the write that created it, and the writes that its writer had seen.
+/// The dot is kept separate because there may be a gap between it and the vector: a client that has
+/// seen only writes 1 and 2 of a replica can be the one that makes write 4.
 ///
 /// ```
 /// use happens_before_primitives::clocks::{Dot, DottedVersion, VersionVector};
@@ -30,26 +30,27 @@ pub struct Dot<R> {
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct DottedVersion<R> {
-    /// The write.
+    /// The write that created this version.
     pub dot: Dot<R>,
-    /// What its writer had seen.
+    /// The writes that its writer had seen.
     pub past: VersionVector<R>,
 }
 
 impl<R: Ord + Clone> DottedVersion<R> {
-    /// The version that this write made, knowing this past.
+    /// The version created by the write `dot`, whose writer had seen `past`.
     pub fn new(dot: Dot<R>, past: VersionVector<R>) -> DottedVersion<R> {
         DottedVersion { dot, past }
     }
 
-    /// Whether its writer had seen that write.
+    /// Whether this version's writer had seen the write `dot`.
     pub fn knows(&self, dot: &Dot<R>) -> bool {
         dot.count <= self.past.get(&dot.replica)
     }
 }
 
 impl<R: Ord + Clone> PartialOrd for DottedVersion<R> {
-    /// In constant time: one version replaces another if its writer had seen that one's dot.
+    /// One version supersedes another if its writer had seen the other's dot, so the comparison
+    /// needs only one entry of each vector.
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         if self.dot == other.dot {
             return Some(Ordering::Equal);
@@ -62,9 +63,9 @@ impl<R: Ord + Clone> PartialOrd for DottedVersion<R> {
     }
 }
 
-/// What a replica stores of one object: the values of which none has replaced another, each
-/// with its dot, and all writes that are known. A client reads the values with the context, and
-/// gives the context back when it writes: that says what its write replaces.
+/// A replica's state for one object: the concurrent values (siblings), each with its dot, and a
+/// causal context that covers all known writes. A client reads the values together with the
+/// context, and passes the context back when it writes, to say which values it replaces.
 ///
 /// ```
 /// use happens_before_primitives::clocks::{Siblings, VersionVector};
@@ -72,16 +73,16 @@ impl<R: Ord + Clone> PartialOrd for DottedVersion<R> {
 /// let mut cart = Siblings::new();
 /// cart.write("n1", &VersionVector::new(), "milk");
 /// let seen = cart.context();
-/// cart.write("n1", &VersionVector::new(), "eggs"); // blind: it has seen nothing
+/// cart.write("n1", &VersionVector::new(), "eggs"); // a blind write, with an empty context
 /// assert!(cart.values().eq([&"milk", &"eggs"]));
-/// cart.write("n1", &seen, "milk and flour"); // replaces what it had seen, and no more
+/// cart.write("n1", &seen, "milk and flour"); // replaces only what it had seen
 /// assert!(cart.values().eq([&"eggs", &"milk and flour"]));
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Siblings<R, V> {
-    /// All writes that are known. Of each replica they are the first so many.
+    /// All known writes. For each replica, they form a prefix of that replica's writes.
     context: VersionVector<R>,
-    /// In the order of their dots.
+    /// The siblings, sorted by dot.
     values: Vec<(Dot<R>, V)>,
 }
 
@@ -92,33 +93,33 @@ impl<R, V> Default for Siblings<R, V> {
 }
 
 impl<R: Ord + Clone, V: Clone> Siblings<R, V> {
-    /// Never written.
+    /// An object that has never been written.
     pub const fn new() -> Siblings<R, V> {
         Siblings { context: VersionVector::new(), values: Vec::new() }
     }
 
-    /// The values that none has replaced, in the order of their dots.
+    /// The values that no write has replaced, in the order of their dots.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.values.iter().map(|(_, value)| value)
     }
 
-    /// The values with the writes that made them.
+    /// The current values, each with the dot of the write that created it.
     pub fn dots(&self) -> impl Iterator<Item = (&Dot<R>, &V)> {
         self.values.iter().map(|(dot, value)| (dot, value))
     }
 
-    /// What a client has seen that reads now.
+    /// The causal context to give to a client that reads now.
     pub fn context(&self) -> VersionVector<R> {
         self.context.clone()
     }
 
-    /// Whether it knows this write, replaced or not.
+    /// Whether this replica has seen the write `dot`, even if its value has since been replaced.
     pub fn knows(&self, dot: &Dot<R>) -> bool {
         dot.count <= self.context.get(&dot.replica)
     }
 
-    /// A client that has seen `seen` writes through this replica; gives the write's dot. Values
-    /// that it had seen are replaced, all others stay as its siblings.
+    /// Writes a value through `replica` for a client whose context is `seen`, and returns the new
+    /// dot. The values that the client had seen are replaced. All others remain as siblings.
     pub fn write(&mut self, replica: R, seen: &VersionVector<R>, value: V) -> Dot<R> {
         // A context may come from another replica and be ahead of this one.
         let count = self.context.get(&replica).max(seen.get(&replica)) + 1;
@@ -130,8 +131,8 @@ impl<R: Ord + Clone, V: Clone> Siblings<R, V> {
         dot
     }
 
-    /// What another replica stores comes in: a value goes if the other knows its write and has
-    /// it no more.
+    /// Merges another replica's state into this one. A value is dropped if either replica has seen
+    /// its write but no longer holds it.
     pub fn merge(&mut self, other: &Self) {
         let gone = |dot: &Dot<R>, there: &Self| there.knows(dot) && there.value_of(dot).is_none();
         let new: Vec<_> = other
@@ -147,14 +148,14 @@ impl<R: Ord + Clone, V: Clone> Siblings<R, V> {
         self.context.merge(&other.context);
     }
 
-    /// The value that this write made, if nothing has replaced it.
+    /// The value of the write `dot`, unless it has been replaced or is unknown.
     pub fn value_of(&self, dot: &Dot<R>) -> Option<&V> {
-        let place = self.values.binary_search_by(|(known, _)| known.cmp(dot));
-        place.ok().map(|place| &self.values[place].1)
+        let index = self.values.binary_search_by(|(known, _)| known.cmp(dot));
+        index.ok().map(|index| &self.values[index].1)
     }
 
     fn insert(&mut self, dot: Dot<R>, value: V) {
-        let place = self.values.partition_point(|(known, _)| *known < dot);
-        self.values.insert(place, (dot, value));
+        let index = self.values.partition_point(|(known, _)| *known < dot);
+        self.values.insert(index, (dot, value));
     }
 }

@@ -1,12 +1,16 @@
 //! Hybrid logical clocks (Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical Physical Clocks
 //! and Consistent Snapshots in Globally Distributed Databases", 2014; figure 5 is the algorithm).
 
-/// A hybrid logical clock, and the stamp of an event. It orders as a Lamport clock does, and
-/// stays as near to the wall clock as the wall clocks are to each other.
+/// A hybrid logical clock, which also serves as an event's timestamp. It orders events like a
+/// Lamport clock, and differs from the wall clock by no more than the maximum clock skew.
 ///
-/// What the paper proves of an event f, its wall clock showing pt, where no two wall clocks
-/// differ by more than ε: if e happened before f, then (l, c) of e is smaller; l ≥ pt;
-/// l − pt ≤ ε; and c is at most the number of events before f that have the same l.
+/// The paper proves four properties for an event f with timestamp (l, c) and wall-clock time pt,
+/// provided that no two wall clocks differ by more than ε:
+///
+/// - If e happened before f, then e has the smaller timestamp.
+/// - l ≥ pt.
+/// - l − pt ≤ ε.
+/// - c is at most the number of events that happened before f and have the same l.
 ///
 /// ```
 /// use happens_before_primitives::clocks::Hlc;
@@ -24,31 +28,31 @@ pub struct Hlc {
     c: u32,
 }
 
-/// A message whose stamp lies further ahead of the receiver's wall clock than clocks may differ:
-/// somebody's clock is wrong, and must not become everybody's.
+/// The error for a timestamp that is further ahead of the receiver's wall clock than the allowed
+/// skew. One of the clocks is wrong, and accepting the timestamp could spread the error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TooFarAhead {
-    /// By how much it is ahead of the receiver's wall clock, in the unit of the clock.
+    /// How far the timestamp is ahead of the receiver's wall clock, in the clock's unit.
     pub by: u64,
 }
 
 impl Hlc {
-    /// A clock that goes on from there.
+    /// A clock that resumes from the given wall time and counter.
     pub const fn at(wall: u64, count: u32) -> Hlc {
         Hlc { l: wall, c: count }
     }
 
-    /// l: the greatest wall time that is known, in the unit of the wall clock.
+    /// The paper's l: the greatest wall-clock time seen so far.
     pub const fn wall(self) -> u64 {
         self.l
     }
 
-    /// c: tells events with the same l apart.
+    /// The paper's c: a counter that orders events with the same l.
     pub const fn count(self) -> u32 {
         self.c
     }
 
-    /// An event of this process alone, or a sending, when its wall clock shows `wall`.
+    /// Records a local or send event at wall-clock time `wall`, and returns its timestamp.
     pub fn tick(&mut self, wall: u64) -> Hlc {
         if wall > self.l {
             *self = Hlc { l: wall, c: 0 };
@@ -58,7 +62,8 @@ impl Hlc {
         *self
     }
 
-    /// The receipt of a message with this stamp when the wall clock shows `wall`.
+    /// Records that a message with the timestamp `carried` arrived at wall-clock time `wall`, and
+    /// returns the timestamp of the receive event.
     pub fn receive(&mut self, carried: Hlc, wall: u64) -> Hlc {
         let l = self.l.max(carried.l).max(wall);
         let c = match (l == self.l, l == carried.l) {
@@ -71,12 +76,12 @@ impl Hlc {
         *self
     }
 
-    /// The same, but a message from too far in the future is refused and changes nothing. The
-    /// bound on l holds only as long as ε does: one clock that is simply wrong would become
-    /// everybody's, and l never goes back.
+    /// Like [`receive`](Self::receive), but rejects a timestamp from too far in the future and
+    /// leaves the clock unchanged. Without this check, one faulty clock would advance l on every
+    /// node, and l never decreases.
     ///
     /// # Errors
-    /// The stamp is more than `most` ahead of `wall`.
+    /// The timestamp is more than `most` ahead of `wall`.
     pub fn receive_within(
         &mut self,
         carried: Hlc,

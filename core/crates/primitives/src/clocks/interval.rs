@@ -1,27 +1,27 @@
-//! Interval clocks: a clock that says how little it knows (Corbett et al., "Spanner: Google's
-//! Globally-Distributed Database", 2012, section 3: TrueTime).
+//! Interval clocks, which report the time together with its uncertainty (Corbett et al., "Spanner:
+//! Google's Globally-Distributed Database", 2012, section 3: TrueTime).
 
-/// A reading with its uncertainty: true time lies between the two, ends included.
+/// A clock reading with its uncertainty: the true time is in `earliest..=latest`.
 ///
 /// ```
 /// use happens_before_primitives::clocks::Interval;
 ///
-/// let commit = Interval::around(1_000, 7).latest; // s: no earlier than any true time now
+/// let commit = Interval::around(1_000, 7).latest; // s is at least the true time
 /// assert_eq!(commit, 1_007);
-/// // Commit-wait: its effects are shown only when s is past everywhere.
+/// // Commit wait: the effects become visible only once s has definitely passed.
 /// assert!(!Interval::around(1_010, 7).is_after(commit));
 /// assert!(Interval::around(1_015, 7).is_after(commit));
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Interval {
-    /// True time is not before this.
+    /// The earliest that the true time can be.
     pub earliest: u64,
-    /// True time is not after this.
+    /// The latest that the true time can be.
     pub latest: u64,
 }
 
 impl Interval {
-    /// What is known when a clock shows `reading` and is at most `uncertainty` off.
+    /// The interval for a clock that shows `reading` and is off by at most `uncertainty`.
     pub const fn around(reading: u64, uncertainty: u64) -> Interval {
         Interval {
             earliest: reading.saturating_sub(uncertainty),
@@ -39,12 +39,12 @@ impl Interval {
         self.latest < t
     }
 
-    /// Everything in this one lies before everything in the other: the order is certain.
+    /// Whether this interval ends before the other begins, so that their order is certain.
     pub const fn precedes(self, other: Interval) -> bool {
         self.latest < other.earliest
     }
 
-    /// Some time may lie in both: the order is not known.
+    /// Whether the intervals have an instant in common, so that their order is unknown.
     pub const fn overlaps(self, other: Interval) -> bool {
         !self.precedes(other) && !other.precedes(self)
     }
@@ -54,8 +54,8 @@ impl Interval {
         (self.latest - self.earliest) / 2
     }
 
-    /// How uncertain a clock is that was set `elapsed` ago with an error of at most `error`, and
-    /// drifts by at most `ppm` parts per million. In all three the same unit of time.
+    /// The uncertainty of a clock that was synchronised `elapsed` ago to within `error`, and drifts
+    /// by at most `ppm` parts per million. All times are in the same unit.
     ///
     /// ```
     /// use happens_before_primitives::clocks::Interval;

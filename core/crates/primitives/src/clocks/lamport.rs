@@ -1,10 +1,10 @@
 //! Lamport's logical clock ("Time, Clocks, and the Ordering of Events in a Distributed System",
 //! 1978).
 
-/// A logical clock: one counter. It holds the number of the last event of its process.
+/// A Lamport clock: a counter that holds the timestamp of its process's latest event.
 ///
-/// If a happened before b, a's number is smaller (the clock condition). The converse does not
-/// hold: of two events with ordered numbers neither need have caused the other.
+/// If a happened before b, then a has the smaller timestamp (the clock condition). The converse
+/// does not hold: an event with a smaller timestamp may be concurrent with the other.
 ///
 /// ```
 /// use happens_before_primitives::clocks::Lamport;
@@ -19,47 +19,48 @@
 pub struct Lamport(u64);
 
 impl Lamport {
-    /// Before the first event.
+    /// A clock at zero, before the first event.
     pub const fn new() -> Lamport {
         Lamport(0)
     }
 
-    /// Goes on from this number, as after a restart from the disk.
+    /// A clock that resumes from `number`, for example a value read from disk after a restart.
     pub const fn at(number: u64) -> Lamport {
         Lamport(number)
     }
 
-    /// The number of the last event.
+    /// The timestamp of the latest event.
     pub const fn now(self) -> u64 {
         self.0
     }
 
-    /// An event of this process alone, or a sending; gives its number, which a message carries.
-    /// IR1: "Each process Pi increments Ci between any two successive events."
+    /// Records a local or send event and returns its timestamp, which a message should carry. IR1:
+    /// "Each process Pi increments Ci between any two successive events."
     pub fn tick(&mut self) -> u64 {
         self.0 += 1;
         self.0
     }
 
-    /// The receipt of a message with this number; gives the number of the receipt. IR2: "Upon
-    /// receiving a message m, process Pj sets Cj greater than or equal to its present value and
-    /// greater than Tm."
+    /// Records the arrival of a message with the timestamp `carried`, and returns the timestamp of
+    /// the receive event. IR2: "Upon receiving a message m, process Pj sets Cj greater than or
+    /// equal to its present value and greater than Tm."
     pub fn receive(&mut self, carried: u64) -> u64 {
         self.0 = self.0.max(carried) + 1;
         self.0
     }
 
-    /// The receipt by a clock that also runs by itself, as in the figure with three clocks of
-    /// different rates: it is moved only if it shows too little.
+    /// Like [`receive`](Self::receive), for a clock that also advances by itself, as in the
+    /// textbook figure of three clocks with different rates. It jumps only if it is not already
+    /// past `carried`.
     pub fn receive_running(&mut self, carried: u64) -> u64 {
         self.0 = self.0.max(carried + 1);
         self.0
     }
 }
 
-/// An event's number and its process: Lamport's total order "⇒". Numbers that are equal are
-/// ordered by the processes, "an arbitrary total ordering ≺ of the processes". It extends
-/// happened-before to all events; what it adds to it means nothing but that all agree.
+/// A timestamp paired with its process, which gives Lamport's total order "⇒". Ties are broken by
+/// "an arbitrary total ordering ≺ of the processes". This extends happened-before to all events:
+/// concurrent events get an arbitrary order, but every process agrees on it.
 ///
 /// ```
 /// use happens_before_primitives::clocks::Stamp;
@@ -69,8 +70,8 @@ impl Lamport {
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp<P> {
-    /// The event's number.
+    /// The event's Lamport timestamp.
     pub number: u64,
-    /// Its process.
+    /// The process at which the event occurred.
     pub process: P,
 }

@@ -1,17 +1,16 @@
-//! Clocks as plain data types: logical ones that count causes, hybrid ones that stay near the
-//! wall, intervals that say how little they know, and the arithmetic by which real clocks are
-//! set. They know no world: use one alone, in any program. Integers only; no time is ever read,
-//! it is handed in.
+//! Clocks as plain data types: logical clocks, hybrid logical clocks, uncertainty intervals and the
+//! arithmetic of clock synchronisation. They do not depend on the simulator, so any program can use
+//! them. They use only integers and never read a clock: the caller passes the time in.
 //!
-//! | type | compares | costs | source |
+//! | Type | What it tells you | Size | Source |
 //! |---|---|---|---|
-//! | [`Lamport`] | a → b gives a smaller number, not the other way round | 8 bytes | Lamport 1978 |
-//! | [`VectorClock`] | a → b exactly if smaller | one count a process | Fidge 1988, Mattern 1989 |
-//! | [`VersionVector`] | versions of one object | one count a replica | Parker et al. 1983 |
-//! | [`Siblings`] | single writes, exactly | one count a replica, one for each value | Preguiça et al. 2010 |
-//! | [`Hlc`] | as Lamport's, and near the wall clock | 12 bytes | Kulkarni et al. 2014 |
-//! | [`Interval`] | certain order, or "don't know" | 16 bytes | Corbett et al. 2012 |
-//! | [`Exchange`] | how far two clocks are apart | four readings | Mills, RFC 5905 |
+//! | [`Lamport`] | If a → b, then a is smaller | 8 bytes | Lamport 1978 |
+//! | [`VectorClock`] | a → b if and only if a is smaller | One count per process | Fidge 1988, Mattern 1989 |
+//! | [`VersionVector`] | Which version of an object is newer | One count per replica | Parker et al. 1983 |
+//! | [`Siblings`] | Which writes are concurrent | One count per replica and per value | Preguiça et al. 2010 |
+//! | [`Hlc`] | Lamport order, close to wall-clock time | 12 bytes | Kulkarni et al. 2014 |
+//! | [`Interval`] | A definite order, or "unknown" | 16 bytes | Corbett et al. 2012 |
+//! | [`Exchange`] | The offset between two clocks | Four timestamps | Mills, RFC 5905 |
 
 mod dotted;
 mod hybrid;

@@ -1,10 +1,10 @@
-//! The arithmetic by which real clocks are set: NTP's exchange (Mills, "Internet Time
-//! Synchronization", 1991; RFC 5905, section 8), Cristian's ("Probabilistic Clock
-//! Synchronization", 1989) and Berkeley's (Gusella and Zatti, 1989).
+//! The arithmetic of clock synchronisation: NTP (Mills, "Internet Time Synchronization", 1991; RFC
+//! 5905, section 8), Cristian's algorithm ("Probabilistic Clock Synchronization", 1989) and the
+//! Berkeley algorithm (Gusella and Zatti, 1989).
 
 use alloc::vec::Vec;
 
-/// The four readings of one exchange with a time server, in any unit.
+/// The four timestamps of one exchange with a time server, all in the same unit.
 ///
 /// ```
 /// use happens_before_primitives::clocks::Exchange;
@@ -14,49 +14,50 @@ use alloc::vec::Vec;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Exchange {
-    /// The client sends, by its own clock.
+    /// When the client sent the request, by the client's clock.
     pub t1: i64,
-    /// The server receives, by the server's clock.
+    /// When the server received the request, by the server's clock.
     pub t2: i64,
-    /// The server answers, by the server's clock.
+    /// When the server sent the reply, by the server's clock.
     pub t3: i64,
-    /// The client receives, by its own clock.
+    /// When the client received the reply, by the client's clock.
     pub t4: i64,
 }
 
 impl Exchange {
-    /// θ: by how much the server's clock is ahead of the client's, if both ways took equally
-    /// long: ((t2 − t1) + (t3 − t4)) / 2, rounded down.
+    /// The offset θ: how far the server's clock is ahead of the client's, assuming equal delays in
+    /// both directions. It is ((t2 − t1) + (t3 − t4)) / 2, rounded down.
     pub const fn offset(self) -> i64 {
         ((self.t2 - self.t1) + (self.t3 - self.t4)).div_euclid(2)
     }
 
-    /// δ: how long the two ways took together: (t4 − t1) − (t3 − t2).
+    /// The round-trip delay δ: (t4 − t1) − (t3 − t2).
     pub const fn delay(self) -> i64 {
         (self.t4 - self.t1) - (self.t3 - self.t2)
     }
 
-    /// By how much the offset can be wrong at most, if neither way took less than nothing:
-    /// half the delay, rounded up. It is that wrong when one way took all of it.
+    /// The maximum error of the offset: half the round-trip delay, rounded up. The error is this
+    /// large when one direction accounts for the whole delay.
     pub const fn error(self) -> i64 {
         (self.delay() + 1).div_euclid(2)
     }
 }
 
 /// Marzullo's algorithm (Marzullo and Owicki, "Maintaining the Time in a Distributed System",
-/// 1983), on which NTP's choice among sources rests (RFC 5905, section 11.2.1): each source says
-/// from where to where the right value can be, ends included. The first of the spans that lie in
-/// as many of these as any: in how many, from where, to where. None without sources.
+/// 1983), the basis of NTP's source selection (RFC 5905, section 11.2.1). Each source gives a
+/// closed interval that should contain the true value. Returns the earliest interval on which the
+/// most sources agree, as `(sources, start, end)`, or `None` if no source gives a valid one.
 ///
 /// ```
 /// use happens_before_primitives::clocks::marzullo;
 ///
-/// // Two of three agree; the third cannot be right, if more than half of them are.
+/// // Two of the three sources agree. If a majority is correct, the third must be wrong.
 /// assert_eq!(marzullo(&[(8, 12), (11, 13), (14, 15)]), Some((2, 11, 12)));
 /// ```
 pub fn marzullo(spans: &[(i64, i64)]) -> Option<(usize, i64, i64)> {
     let holds = |at: i64| spans.iter().filter(|span| span.0 <= at && at <= span.1).count();
-    // Where most agree that begins where one of them does, and ends where the first of them does.
+    // The best interval begins at the start of some source's interval, and ends at the earliest end
+    // among those that contain that start.
     let mut best: Option<(usize, i64)> = None;
     for &(from, _) in spans {
         let count = holds(from);
@@ -70,18 +71,18 @@ pub fn marzullo(spans: &[(i64, i64)]) -> Option<(usize, i64, i64)> {
     Some((count, from, to))
 }
 
-/// What a client knows of the time when an answer comes.
+/// A client's estimate of the server's time at the moment the reply arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Reading {
-    /// The server's clock now, at its most likely.
+    /// The best estimate of the server's clock.
     pub time: i64,
-    /// It is at most this much off.
+    /// The maximum error of the estimate.
     pub error: i64,
 }
 
-/// Cristian's algorithm: the server said `time`, the answer took `round` there and back by the
-/// client's clock, and no message takes less than `least` one way. Any unit; drift within one
-/// exchange is not counted.
+/// Cristian's algorithm. The server replied with `time`, the round trip took `round` by the
+/// client's clock, and `least` is the minimum one-way delay. All are in the same unit. Drift during
+/// the exchange is ignored.
 ///
 /// ```
 /// use happens_before_primitives::clocks::cristian;
@@ -96,9 +97,9 @@ pub const fn cristian(time: i64, round: i64, least: i64) -> Reading {
     Reading { time: time + round.div_euclid(2), error: if error < 0 { 0 } else { error } }
 }
 
-/// Berkeley's algorithm: nobody has the right time; the master asks all and takes the mean of
-/// those clocks that are within `most` of its own, and tells each by how much to move. Readings
-/// are taken at one instant (the master has already taken off the delays), the master's first.
+/// The Berkeley algorithm, for a group with no reference clock. The master averages the clocks that
+/// are within `most` of its own. Returns the adjustment that each clock needs. `readings` starts
+/// with the master's, and must already be corrected for message delays.
 ///
 /// ```
 /// use happens_before_primitives::clocks::berkeley;
@@ -109,7 +110,7 @@ pub const fn cristian(time: i64, round: i64, least: i64) -> Reading {
 pub fn berkeley(readings: &[i64], most: i64) -> Vec<i64> {
     let Some(&master) = readings.first() else { return Vec::new() };
     let near = |reading: &&i64| (*reading - master).abs() <= most;
-    // Differences from the master's clock: sums of times of day could leave 64 bits.
+    // Sum the differences from the master's clock, because a sum of absolute times could overflow.
     let (sum, count) = readings
         .iter()
         .filter(near)

@@ -1,4 +1,4 @@
-//! The laws of the clocks, on random executions and against what they mean by definition.
+//! Checks the clocks against their definitions on random executions.
 
 use super::*;
 use crate::draw::{Purpose, below, draw};
@@ -15,11 +15,11 @@ fn vector(counts: &[(&'static str, u64)]) -> VectorClock<&'static str> {
     counts.iter().copied().collect()
 }
 
-// ---- C1 ----
+// ---- Lamport clocks ----
 
 #[test]
-fn c1_three_clocks_of_rates_6_8_and_10() {
-    // Each clock runs by itself; here they are where the figure has them when messages arrive.
+fn three_lamport_clocks_with_rates_6_8_and_10() {
+    // Each clock starts at the value that the textbook figure shows when the message arrives.
     let mut p2 = Lamport::at(16);
     assert_eq!(p2.receive_running(6), 16, "m1: sent at 6, arrives at 16: nothing to correct");
     let mut p3 = Lamport::at(40);
@@ -32,10 +32,10 @@ fn c1_three_clocks_of_rates_6_8_and_10() {
     assert!(order(6, 1) < order(6, 2) && order(6, 9) < order(7, 1));
 }
 
-// ---- C2 ----
+// ---- vector clocks ----
 
 #[test]
-fn c2_vectors_compare_and_merge() {
+fn vectors_compare_and_merge() {
     assert!(vector(&[("a", 1)]) < vector(&[("a", 1), ("b", 1)]));
     assert!(vector(&[("a", 2), ("b", 1)]).is_concurrent(&vector(&[("a", 1), ("b", 2)])));
     assert!(vector(&[("a", 1)]).is_concurrent(&vector(&[("b", 1)])));
@@ -45,7 +45,7 @@ fn c2_vectors_compare_and_merge() {
     assert_eq!(b, vector(&[("a", 3), ("b", 5), ("c", 2)]));
 }
 
-/// An execution: for each event its process, and the event whose message it receives.
+/// An execution. Each event has a process and, if it is a receive, the index of the matching send.
 struct Execution {
     events: Vec<(u64, Option<usize>)>,
 }
@@ -64,7 +64,7 @@ impl Execution {
         Execution { events }
     }
 
-    /// The event before on the same process.
+    /// The previous event of the same process.
     fn previous(&self, event: usize) -> Option<usize> {
         (0..event).rev().find(|&before| self.events[before].0 == self.events[event].0)
     }
@@ -83,7 +83,8 @@ impl Execution {
         reaches
     }
 
-    /// Each event's stamp, by how a process goes on from its last and from a message's.
+    /// The timestamp of each event. `step` computes it from the process's previous timestamp and,
+    /// for a receive event, the message's timestamp.
     fn stamps<S: Clone>(&self, zero: &S, step: impl Fn(usize, S, Option<&S>) -> S) -> Vec<S> {
         let mut stamps: Vec<S> = Vec::new();
         for (event, (_, sent)) in self.events.iter().enumerate() {
@@ -120,9 +121,9 @@ fn a_vector_is_smaller_exactly_if_the_event_happened_before() {
         let reaches = execution.reaches();
         for a in 0..vectors.len() {
             for b in 0..vectors.len() {
-                let meant = ordering(reaches[a][b], reaches[b][a], a == b);
-                assert_eq!(vectors[a].partial_cmp(&vectors[b]), meant, "seed {seed}: {a}, {b}");
-                // C2: it suffices to look at one entry.
+                let expected = ordering(reaches[a][b], reaches[b][a], a == b);
+                assert_eq!(vectors[a].partial_cmp(&vectors[b]), expected, "seed {seed}: {a}, {b}");
+                // Comparing a single entry is enough to decide happened-before.
                 let host = process(a);
                 let by_one = a != b && vectors[b].get(&host) >= vectors[a].get(&host);
                 assert_eq!(by_one, reaches[a][b], "seed {seed}: {a}, {b}");
@@ -181,10 +182,10 @@ fn merging_vectors_is_a_least_upper_bound() {
     }
 }
 
-// ---- C4 ----
+// ---- dotted version vectors ----
 
 #[test]
-fn c4_a_shopping_cart_with_versions() {
+fn a_shopping_cart_keeps_concurrent_versions() {
     // DDIA, figure 5-13: one replica, whose count of writes is the version number.
     let mut cart = Siblings::new();
     let upto = |version| VersionVector::from_iter([("n1", version)]);
@@ -201,11 +202,11 @@ fn c4_a_shopping_cart_with_versions() {
     assert_eq!(last, (5, vec!["eggs,milk,ham", "milk,flour,eggs,bacon"]));
 }
 
-/// What siblings mean, by definition: the set of all writes that a replica has heard of, each
-/// with the set of writes that its writer had seen. A value stays if no known write has seen it.
+/// The reference model for siblings: the set of writes that a replica knows of. A value survives
+/// unless the writer of some known write had seen it.
 #[derive(Clone, Default)]
 struct Histories {
-    /// By the write's number.
+    /// The numbers of the known writes.
     known: Vec<usize>,
 }
 
@@ -222,7 +223,7 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
     for seed in random_seeds(0..600) {
         let replicas = 1 + pick(seed, &[0], 3) as usize;
         let mut stored = vec![Siblings::<usize, usize>::new(); replicas];
-        let mut meant = vec![Histories::default(); replicas];
+        let mut expected = vec![Histories::default(); replicas];
         // What each write's writer had seen, and the contexts that clients hold.
         let mut seen: Vec<Vec<usize>> = Vec::new();
         let mut dots = Vec::new();
@@ -231,14 +232,14 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
             let r = pick(seed, &[1, k], replicas as u64) as usize;
             let client = pick(seed, &[2, k], 3) as usize;
             match pick(seed, &[3, k], 4) {
-                0 => held[client] = (stored[r].context(), meant[r].known.clone()),
+                0 => held[client] = (stored[r].context(), expected[r].known.clone()),
                 1 => {
                     let other = pick(seed, &[4, k], replicas as u64) as usize;
-                    let (theirs, known) = (stored[other].clone(), meant[other].known.clone());
+                    let (theirs, known) = (stored[other].clone(), expected[other].known.clone());
                     stored[r].merge(&theirs);
                     for write in known {
-                        if !meant[r].known.contains(&write) {
-                            meant[r].known.push(write);
+                        if !expected[r].known.contains(&write) {
+                            expected[r].known.push(write);
                         }
                     }
                 }
@@ -248,18 +249,18 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
                     let dot = stored[r].write(r, &context, write);
                     dots.push(DottedVersion::new(dot, context));
                     for old in &past {
-                        if !meant[r].known.contains(old) {
-                            meant[r].known.push(*old);
+                        if !expected[r].known.contains(old) {
+                            expected[r].known.push(*old);
                         }
                     }
-                    meant[r].known.push(write);
+                    expected[r].known.push(write);
                     seen.push(past);
                 }
             }
-            for (stored, meant) in stored.iter().zip(&meant) {
+            for (stored, expected) in stored.iter().zip(&expected) {
                 let mut values: Vec<usize> = stored.values().copied().collect();
                 values.sort_unstable();
-                let mut wanted = meant.values(&seen);
+                let mut wanted = expected.values(&seen);
                 wanted.sort_unstable();
                 assert_eq!(values, wanted, "seed {seed}, step {k}");
                 most_siblings = most_siblings.max(values.len());
@@ -267,8 +268,8 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
         }
         for a in 0..seen.len() {
             for b in 0..seen.len() {
-                let meant = ordering(seen[b].contains(&a), seen[a].contains(&b), a == b);
-                assert_eq!(dots[a].partial_cmp(&dots[b]), meant, "seed {seed}: {a}, {b}");
+                let expected = ordering(seen[b].contains(&a), seen[a].contains(&b), a == b);
+                assert_eq!(dots[a].partial_cmp(&dots[b]), expected, "seed {seed}: {a}, {b}");
             }
         }
     }
@@ -276,7 +277,7 @@ fn siblings_are_exactly_the_writes_that_no_known_write_has_seen() {
 }
 
 #[test]
-fn merging_siblings_commutes_associates_and_repeats_without_effect() {
+fn merging_siblings_is_commutative_associative_and_idempotent() {
     for seed in random_seeds(0..500) {
         let mut stored = vec![Siblings::<u64, u64>::new(); 3];
         for k in 0..12 {
@@ -309,7 +310,7 @@ fn an_hlc_keeps_the_clock_condition_and_the_published_bounds() {
     for seed in random_seeds(0..400) {
         let execution = Execution::random(seed);
         let epsilon = pick(seed, &[10], 30);
-        // Real time passes between events; each process is off by less than ε, and changes.
+        // Real time advances between events, and each process's clock is ahead by at most ε.
         let real = |event: usize| 1_000 + event as u64 / 2;
         let process = |event: usize| execution.events[event].0;
         let skew = |event: usize| pick(seed, &[11, process(event)], epsilon + 1);
@@ -349,7 +350,7 @@ fn a_message_from_too_far_ahead_changes_nothing() {
 fn after_commit_wait_every_later_commit_has_a_greater_stamp() {
     for seed in random_seeds(0..2_000) {
         let epsilon = pick(seed, &[0], 50);
-        // Two clocks, each off by at most ε; real time t.
+        // Two clocks, each within ε of the real time t.
         let off = |which| pick(seed, &[1, which], 2 * epsilon + 1) as i64 - epsilon as i64;
         let now = |which, t: u64| Interval::around(t.saturating_add_signed(off(which)), epsilon);
         let start = 10_000 + pick(seed, &[2], 1_000);
@@ -366,10 +367,10 @@ fn after_commit_wait_every_later_commit_has_a_greater_stamp() {
     assert!(a.is_before(14) && !a.is_before(13));
 }
 
-// ---- C7 ----
+// ---- clock synchronisation ----
 
 #[test]
-fn c7_ntp_cristian_and_berkeley() {
+fn ntp_cristian_and_berkeley_match_worked_examples() {
     let exchange = |t1, t2, t3, t4| Exchange { t1, t2, t3, t4 };
     let first = exchange(100, 160, 165, 125);
     assert_eq!((first.offset(), first.delay(), first.error()), (50, 20, 10));
@@ -402,14 +403,14 @@ fn an_exchange_is_never_further_off_than_half_its_delay() {
 }
 
 #[test]
-fn where_most_sources_agree_is_where_the_right_ones_do() {
+fn marzullo_finds_the_interval_on_which_most_sources_agree() {
     assert_eq!(marzullo(&[]), None);
     assert_eq!(marzullo(&[(3, 3)]), Some((1, 3, 3)));
     assert_eq!(marzullo(&[(5, 4)]), None, "a span that ends before it begins says nothing");
     assert_eq!(marzullo(&[(0, 10), (4, 6), (6, 20), (30, 31)]), Some((3, 6, 6)));
     let mut decided = 0;
     for seed in random_seeds(0..5_000) {
-        // More than half are right: the true value lies in their spans.
+        // A majority of the sources are correct: their intervals contain the true value.
         let count = 1 + 2 * pick(seed, &[0], 4);
         let wrong = pick(seed, &[1], count.div_ceil(2));
         let truth = 1_000;

@@ -1,15 +1,15 @@
 //! Vector clocks (Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial
-//! Ordering", 1988; Mattern, "Virtual Time and Global States of Distributed Systems", 1989), and
+//! Ordering", 1988; Mattern, "Virtual Time and Global States of Distributed Systems", 1989) and
 //! version vectors (Parker et al., "Detection of Mutual Inconsistency in Distributed Systems",
-//! 1983), which have the same shape and count other things.
+//! 1983), which have the same structure but count only updates.
 
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-/// For each process, how many of its events are known. What is missing counts 0.
+/// A vector clock: the number of known events of each process. A missing entry counts as 0.
 ///
-/// As an event's stamp: a happened before b exactly if a's vector is smaller than b's, and the
-/// two are concurrent exactly if neither is (`partial_cmp` gives `None`).
+/// Event a happened before event b if and only if a's vector is smaller than b's. If the vectors
+/// are incomparable (`partial_cmp` returns `None`), the events are concurrent.
 ///
 /// ```
 /// use happens_before_primitives::clocks::VectorClock;
@@ -25,14 +25,14 @@ use core::cmp::Ordering;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct VectorClock<P> {
-    /// By process; no count is 0.
+    /// Sorted by process. Entries with a count of 0 are not stored.
     counts: Vec<(P, u64)>,
 }
 
-/// For each replica, how many of its updates an object has seen: a vector clock of which only
-/// updates are events. One version replaces another if its vector is greater; of two that are
-/// concurrent both are kept. One vector for each client or replica is exact; one vector for each
-/// replica through which many clients write is not: see [`Siblings`](super::Siblings).
+/// A version vector: how many updates from each replica an object has seen. A version supersedes
+/// another if its vector is greater, and concurrent versions are both kept. This is exact when each
+/// writer has its own entry. When many clients write through one replica, it cannot tell that their
+/// writes are concurrent: use [`Siblings`](super::Siblings) for that.
 pub type VersionVector<R> = VectorClock<R>;
 
 impl<P> Default for VectorClock<P> {
@@ -42,37 +42,37 @@ impl<P> Default for VectorClock<P> {
 }
 
 impl<P: Ord + Clone> VectorClock<P> {
-    /// Nothing is known.
+    /// A clock with every count at 0.
     pub const fn new() -> VectorClock<P> {
         VectorClock { counts: Vec::new() }
     }
 
     /// How many events of this process are known.
     pub fn get(&self, process: &P) -> u64 {
-        self.place(process).map_or(0, |place| self.counts[place].1)
+        self.index(process).map_or(0, |index| self.counts[index].1)
     }
 
     /// Sets the count of a process.
     pub fn set(&mut self, process: P, count: u64) {
-        match (self.place(&process), count) {
-            (Ok(place), 0) => drop(self.counts.remove(place)),
-            (Ok(place), _) => self.counts[place].1 = count,
+        match (self.index(&process), count) {
+            (Ok(index), 0) => drop(self.counts.remove(index)),
+            (Ok(index), _) => self.counts[index].1 = count,
             (Err(_), 0) => {}
-            (Err(place), _) => self.counts.insert(place, (process, count)),
+            (Err(index), _) => self.counts.insert(index, (process, count)),
         }
     }
 
-    fn place(&self, process: &P) -> Result<usize, usize> {
+    fn index(&self, process: &P) -> Result<usize, usize> {
         self.counts.binary_search_by(|(known, _)| known.cmp(process))
     }
 
-    /// An event of this process alone, or a sending: its message carries the whole vector.
+    /// Records a local or send event at the process `own`. A message should carry the whole vector.
     pub fn tick(&mut self, own: P) {
         let count = self.get(&own) + 1;
         self.set(own, count);
     }
 
-    /// The greater count of each process: the least vector that is not before either.
+    /// Takes the maximum of each entry, which gives the least upper bound of the two vectors.
     pub fn merge(&mut self, other: &Self) {
         for (process, count) in &other.counts {
             if *count > self.get(process) {
@@ -81,29 +81,30 @@ impl<P: Ord + Clone> VectorClock<P> {
         }
     }
 
-    /// The receipt of a message that carries this vector: merge, then count the receipt.
+    /// Records that the process `own` received a message with the vector `carried`: merges, then
+    /// ticks.
     pub fn receive(&mut self, carried: &Self, own: P) {
         self.merge(carried);
         self.tick(own);
     }
 
-    /// Whether it knows all that the other knows: it is equal or greater.
+    /// Whether this vector is greater than or equal to the other in every entry.
     pub fn descends(&self, other: &Self) -> bool {
         other.counts.iter().all(|(process, count)| *count <= self.get(process))
     }
 
-    /// Neither knows all that the other knows.
+    /// Whether neither vector descends from the other.
     pub fn is_concurrent(&self, other: &Self) -> bool {
         self.partial_cmp(other).is_none()
     }
 
-    /// The processes of which events are known, in order, and how many.
+    /// The non-zero entries, sorted by process.
     pub fn iter(&self) -> impl Iterator<Item = (&P, u64)> {
         self.counts.iter().map(|(process, count)| (process, *count))
     }
 
-    /// The sum of all counts. It grows with causality, as a Lamport clock does, and like that
-    /// tells nothing about events that are not ordered.
+    /// The sum of all counts. Like a Lamport timestamp, it is consistent with happened-before but
+    /// cannot detect concurrency.
     pub fn sum(&self) -> u64 {
         self.counts.iter().map(|(_, count)| count).sum()
     }

@@ -84,7 +84,7 @@ impl<R: Ord + Clone, T: Ord + Clone> OrSet<R, T> {
 
     /// The dots of the adds that keep an element in the set.
     pub fn dots(&self, element: &T) -> &[Dot<R>] {
-        self.find(element).map_or(&[], |place| &self.entries[place].1)
+        self.find(element).map_or(&[], |index| &self.entries[index].1)
     }
 
     /// How many adds of each replica this set has seen.
@@ -114,10 +114,10 @@ impl<R: Ord + Clone, T: Ord + Clone> OrSet<R, T> {
             self.context.set(dot.replica.clone(), dot.count);
             insert(self.entry(&operation.element), dot);
         }
-        if let Ok(place) = self.find(&operation.element) {
-            self.entries[place].1.retain(|dot| !operation.observed.contains(dot));
-            if self.entries[place].1.is_empty() {
-                self.entries.remove(place);
+        if let Ok(index) = self.find(&operation.element) {
+            self.entries[index].1.retain(|dot| !operation.observed.contains(dot));
+            if self.entries[index].1.is_empty() {
+                self.entries.remove(index);
             }
         }
     }
@@ -148,16 +148,16 @@ impl<R: Ord + Clone, T: Ord + Clone> OrSet<R, T> {
     }
 
     fn entry(&mut self, element: &T) -> &mut Vec<Dot<R>> {
-        let place = self.find(element).unwrap_or_else(|place| {
-            self.entries.insert(place, (element.clone(), Vec::new()));
-            place
+        let index = self.find(element).unwrap_or_else(|index| {
+            self.entries.insert(index, (element.clone(), Vec::new()));
+            index
         });
-        &mut self.entries[place].1
+        &mut self.entries[index].1
     }
 }
 
 fn insert<R: Ord>(dots: &mut Vec<Dot<R>>, dot: Dot<R>) {
-    if let Err(place) = dots.binary_search(&dot) {
-        dots.insert(place, dot);
+    if let Err(index) = dots.binary_search(&dot) {
+        dots.insert(index, dot);
     }
 }

@@ -1,4 +1,4 @@
-//! The laws of merging and each type's specification, in random executions; and published examples.
+//! Checks each type's merge laws and specification on random executions.
 
 use super::*;
 use crate::draw::Purpose;
@@ -49,10 +49,10 @@ macro_rules! replicates_with {
     };
 }
 
-/// The numbers of the updates that go up and that no known update cancels.
+/// The numbers of the adds or writes that no known update cancels.
 fn survivors(known: &Known, cancels: fn(&Update, usize, &Update) -> bool) -> BTreeSet<i64> {
-    let survives = |(place, update): &&(usize, &Update)| {
-        update.is_up && !known.iter().any(|(_, other)| cancels(other, *place, update))
+    let survives = |(index, update): &&(usize, &Update)| {
+        update.is_up && !known.iter().any(|(_, other)| cancels(other, *index, update))
     };
     known.iter().filter(survives).map(|(_, update)| update.number as i64).collect()
 }
@@ -112,8 +112,8 @@ impl Tested for OrSet<u64, u64> {
         self.iter().map(|element| *element as i64).collect()
     }
     fn specified(known: &Known) -> BTreeSet<i64> {
-        survivors(known, |other, place, add| {
-            !other.is_up && other.number == add.number && other.past.contains(&place)
+        survivors(known, |other, index, add| {
+            !other.is_up && other.number == add.number && other.past.contains(&index)
         })
     }
 }
@@ -128,7 +128,7 @@ impl Tested for MvRegister<u64, u64> {
         self.values().map(|value| *value as i64).collect()
     }
     fn specified(known: &Known) -> BTreeSet<i64> {
-        survivors(known, |other, place, _| other.past.contains(&place))
+        survivors(known, |other, index, _| other.past.contains(&index))
     }
 }
 
@@ -184,7 +184,7 @@ fn a_state_depends_only_on_its_updates_and_grows_with_them<C: Tested>() {
     for_each_execution::<C>(|run, rng, seed| {
         for (state, known) in &run.states {
             let updates: Vec<_> =
-                known.iter().map(|&place| (place, &run.updates[place].0)).collect();
+                known.iter().map(|&index| (index, &run.updates[index].0)).collect();
             assert_eq!(state.read(), C::specified(&updates), "seed {seed}");
             let (other, theirs) = rng.pick(&run.states);
             if theirs.is_subset(known) {
@@ -199,10 +199,10 @@ fn operations_give_the_same_state_as_merging<C: Tested>() {
         let (tolerates_any_order, tolerates_duplicates) = C::TOLERATES;
         let (mut state, mut applied) = (C::default(), BTreeSet::new());
         while applied.len() < run.updates.len() {
-            let place = rng.between(0, run.updates.len() as u64 - 1) as usize;
-            let (update, operation) = &run.updates[place];
+            let index = rng.between(0, run.updates.len() as u64 - 1) as usize;
+            let (update, operation) = &run.updates[index];
             let is_ready = tolerates_any_order || update.past.is_subset(&applied);
-            if is_ready && (applied.insert(place) || tolerates_duplicates) {
+            if is_ready && (applied.insert(index) || tolerates_duplicates) {
                 state.apply_op(operation);
             }
         }

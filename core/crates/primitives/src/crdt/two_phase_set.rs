@@ -45,7 +45,7 @@ impl<T: Ord + Clone> TwoPhaseSet<T> {
 
     /// Whether the element has been added and not removed.
     pub fn contains(&self, element: &T) -> bool {
-        self.find(element).is_ok_and(|place| !self.entries[place].1)
+        self.find(element).is_ok_and(|index| !self.entries[index].1)
     }
 
     /// The elements, in order.
@@ -93,8 +93,8 @@ impl<T: Ord + Clone> TwoPhaseSet<T> {
 
     fn note(&mut self, element: &T, is_removed: bool) {
         match self.find(element) {
-            Ok(place) => self.entries[place].1 |= is_removed,
-            Err(place) => self.entries.insert(place, (element.clone(), is_removed)),
+            Ok(index) => self.entries[index].1 |= is_removed,
+            Err(index) => self.entries.insert(index, (element.clone(), is_removed)),
         }
     }
 }

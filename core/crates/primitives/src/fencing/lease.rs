@@ -1,44 +1,44 @@
-//! Leases: locks that end by themselves. When the holder has to stop, and when the granter may
-//! give again, if their clocks do not run at one rate.
+//! Leases: locks that expire. Computes when the holder must stop and when the granter may grant the
+//! lock again, allowing for clock drift between them.
 
 use super::token::{Token, Tokens};
 
-/// How far the rates of two clocks may lie apart: while one shows a million microseconds,
-/// the other shows at most this many more. Nothing is assumed of what they show, only of how
-/// fast they run; so a clock that is stepped must not be used for leases.
+/// A bound on the drift between two clocks: while one advances by a million microseconds, the other
+/// advances by at most `bound_ppm` more. Only the rates matter, not the readings, so leases need a
+/// clock that never jumps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rates {
-    /// Millionths.
+    /// The maximum relative drift, in parts per million.
     pub bound_ppm: u64,
 }
 
 impl Rates {
-    /// All clocks run alike.
+    /// No drift: all clocks run at the same rate.
     pub const EQUAL: Rates = Rates { bound_ppm: 0 };
 
-    /// A span that the faster clock shows, as the slower one is sure to show it too early
-    /// rather than too late: one microsecond is taken off for each clock, which show whole ones.
+    /// Shortens a duration so that it elapses on the slower clock no later than the full duration
+    /// does on the faster one. One more microsecond is subtracted for each clock, to allow for
+    /// rounding.
     pub const fn shortened_us(self, span_us: u64) -> u64 {
         let whole = span_us.saturating_sub(1) as u128 * 1_000_000;
         ((whole / (1_000_000 + self.bound_ppm as u128)) as u64).saturating_sub(1)
     }
 }
 
-/// A lease as its holder keeps it, in the time of the holder's own clock.
+/// The holder's view of a lease, measured on the holder's own clock.
 ///
-/// It begins when the question left, not when the answer came: the granter counts from some
-/// moment between the two. And it is as much shorter as the granter's clock may be faster (Gray
-/// and Cheriton 1989, §2: a holder's term is the server's, less the time that the grant was on
-/// its way and an allowance for clocks).
+/// The lease is counted from when the request was sent, because the granter may have started
+/// counting at any time between the request and the reply. It is also shortened to allow for a
+/// granter whose clock runs faster (Gray and Cheriton 1989, §2).
 ///
-/// It says when to *begin* nothing more. What has begun takes its time, and a process may
-/// stand still between looking at its lease and doing what the lease allows: that is why a
-/// store has to look at tokens.
+/// A lease only tells the holder when to stop *starting* operations. An operation takes time, and a
+/// process may pause between checking its lease and acting on it. That is why the store must also
+/// check fencing tokens.
 ///
 /// ```
 /// use happens_before_primitives::fencing::{Lease, Rates};
 ///
-/// // Asked at 5 s for a lease of 2 s; clocks may differ by 1 %.
+/// // A lease of 2 s is requested at 5 s. Clock rates may differ by 1%.
 /// let lease = Lease::asked_at(5_000_000, 2_000_000, Rates { bound_ppm: 10_000 });
 /// assert!(lease.holds_at(6_900_000));
 /// assert!(!lease.holds_at(6_990_000), "a fast granter has given it away by now");
@@ -49,43 +49,43 @@ pub struct Lease {
 }
 
 impl Lease {
-    /// Asked for at that time, for so long by the granter's clock.
+    /// A lease that was requested at `asked_us` and lasts `length_us` on the granter's clock.
     pub const fn asked_at(asked_us: u64, length_us: u64, rates: Rates) -> Lease {
         Lease { end_us: asked_us.saturating_add(rates.shortened_us(length_us)) }
     }
 
-    /// Whether it still holds.
+    /// Whether the lease is still valid at `now_us`.
     pub const fn holds_at(&self, now_us: u64) -> bool {
         now_us < self.end_us
     }
 
-    /// From when on it holds no longer.
+    /// The time at which the lease expires.
     pub const fn end_us(&self) -> u64 {
         self.end_us
     }
 
-    /// The later end counts: a renewal never shortens a lease.
+    /// Combines this lease with a renewal. The later expiry wins, so a renewal never shortens it.
     #[must_use]
     pub fn renewed(self, by: Lease) -> Lease {
         Lease { end_us: self.end_us.max(by.end_us) }
     }
 }
 
-/// A lock that somebody else holds.
+/// The error for acquiring a lock that another client holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Held {
     /// The holder's token.
     pub token: Token,
-    /// When its lease ends by the granter's clock.
+    /// When the holder's lease expires, by the granter's clock.
     pub until_us: u64,
 }
 
-/// Who renews or releases does not hold it: its lease ended, or it never had it.
+/// The error for renewing or releasing a lock with a token that does not currently hold it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotHeld;
 
-/// One lock as its granter keeps it, in the time of the granter's own clock. A lease that has
-/// ended is over without anybody saying so; a token is never given twice.
+/// The granter's view of one lock, measured on the granter's own clock. A lease expires without any
+/// message, and no token is issued twice.
 ///
 /// ```
 /// use happens_before_primitives::fencing::{Lock, Token};
@@ -106,26 +106,27 @@ pub struct Lock<O> {
 }
 
 impl<O: Clone + PartialEq> Lock<O> {
-    /// Free; the first grant gets this token.
+    /// A free lock whose first grant will get the token `first`.
     pub const fn first_token(first: u64) -> Lock<O> {
         Lock { tokens: Tokens::after(Token(first.saturating_sub(1))), holder: None }
     }
 
-    /// Who holds it at that time, with which token.
+    /// The holder and its token at `now_us`, or `None` if the lock is free.
     pub fn holder(&self, now_us: u64) -> Option<(&O, Token)> {
         let held = self.holder.as_ref().filter(|(_, _, until_us)| now_us < *until_us);
         held.map(|(owner, token, _)| (owner, *token))
     }
 
-    /// The last token given out: it has to survive a restart.
+    /// The last token issued. It must be stored durably, so that it survives a restart.
     pub fn last_token(&self) -> Token {
         self.tokens.last()
     }
 
-    /// Gives it to `owner` for so long. Who holds it and asks again gets a new token.
+    /// Grants the lock to `owner` for `length_us`. If `owner` already holds it, it gets a new
+    /// token.
     ///
     /// # Errors
-    /// Somebody else holds it.
+    /// Another client holds the lock.
     pub fn acquire(&mut self, owner: O, now_us: u64, length_us: u64) -> Result<Token, Held> {
         if let Some((other, token, until_us)) = &self.holder
             && *other != owner
@@ -138,10 +139,10 @@ impl<O: Clone + PartialEq> Lock<O> {
         Ok(token)
     }
 
-    /// The lease with this token lasts so long from now on.
+    /// Extends the lease of `token` to at least `length_us` from now.
     ///
     /// # Errors
-    /// It has ended.
+    /// The token does not hold the lock, for example because its lease has expired.
     pub fn renew(&mut self, token: Token, now_us: u64, length_us: u64) -> Result<(), NotHeld> {
         match &mut self.holder {
             Some((_, held, until_us)) if *held == token && now_us < *until_us => {
@@ -152,10 +153,10 @@ impl<O: Clone + PartialEq> Lock<O> {
         }
     }
 
-    /// Gives it back.
+    /// Releases the lock.
     ///
     /// # Errors
-    /// Its lease had ended already: somebody else may hold it, and keeps it.
+    /// The token does not hold the lock. If another client holds it, that client keeps it.
     pub fn release(&mut self, token: Token, now_us: u64) -> Result<(), NotHeld> {
         if self.holder(now_us).is_some_and(|(_, held)| held == token) {
             self.holder = None;

@@ -1,10 +1,10 @@
-//! What keeps two holders of one lock apart: tokens that rise with every grant, leases that end
-//! by themselves, and a store that refuses who comes too late (Gray and Cheriton, "Leases",
-//! 1989; Kleppmann, "How to do distributed locking", 2016; *Designing Data-Intensive
-//! Applications*, chapter 8, figures 8-4 and 8-5). Plain data: no clock is read, nothing is
-//! sent; whoever uses them passes the time of its own clock, µs.
+//! Safe distributed locking: fencing tokens that increase with every grant, leases that expire, and
+//! a store that rejects stale tokens (Gray and Cheriton, "Leases", 1989; Kleppmann, "How to do
+//! distributed locking", 2016; *Designing Data-Intensive Applications*, chapter 8, figures 8-4 and
+//! 8-5). These types read no clock and send no messages: the caller passes in its own time, in
+//! microseconds.
 //!
-//! Figure 8-5, as it is drawn there:
+//! This example follows figure 8-5:
 //!
 //! ```
 //! use happens_before_primitives::fencing::{Lease, Lock, Rates, Store, Token};
@@ -17,12 +17,12 @@
 //! let lease = Lease::asked_at(0, 1_000_000, Rates::EQUAL);
 //! assert_eq!(first, Token(33));
 //!
-//! // It stands still for longer than that. The lock is given again, with token 34.
+//! // Client 1 pauses until its lease has expired. Client 2 gets the lock, with token 34.
 //! let second = lock.acquire("client 2", 1_002_000, 1_000_000).unwrap();
 //! assert_eq!(second, Token(34));
 //! assert!(!lease.holds_at(1_500_000));
 //!
-//! // Client 2 writes. Client 1 wakes up and writes as well: it is refused.
+//! // Client 2 writes. Client 1 resumes and tries to write, but its token is stale.
 //! assert!(file.write(second, "by client 2").is_ok());
 //! assert_eq!(file.write(first, "by client 1").unwrap_err().seen, Token(34));
 //! assert_eq!(*file.peek(), "by client 2");

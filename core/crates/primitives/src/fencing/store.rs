@@ -1,25 +1,24 @@
-//! A store that refuses who comes too late.
+//! A store that rejects requests with stale fencing tokens.
 
 use super::token::Token;
 
-/// Refused: somebody with a higher token has been here.
+/// The error for a request whose token is lower than one that the store has already seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stale {
     /// The highest token seen.
     pub seen: Token,
 }
 
-/// One value that only the newest holder of a lock may change: "the storage server remembers
-/// that it has already processed a write with a higher token number, and so it rejects the
-/// request" (DDIA, chapter 8). Refused is only what is *lower* than the highest token seen: the
-/// same holder may write again.
+/// A value that only the latest holder of a lock may change: "the storage server remembers that it
+/// has already processed a write with a higher token number, and so it rejects the request" (DDIA,
+/// chapter 8). Only *lower* tokens are rejected, so the same holder can write again.
 ///
-/// A holder that reads in order to write says its token when it reads, too (`read`). Otherwise
-/// an older holder may write between the two, with no higher token seen yet, and the newer one
-/// overwrites that without having seen it.
+/// For a read-modify-write, the holder must also present its token when it reads (`read`).
+/// Otherwise an earlier holder could write between the read and the write, because the store has
+/// not seen a higher token yet, and that update would be lost.
 ///
-/// Value and highest token must survive a restart together: a store that forgets the token
-/// welcomes everybody.
+/// The value and the highest token must be stored durably together. A store that forgets the token
+/// in a restart will accept stale writes.
 ///
 /// ```
 /// use happens_before_primitives::fencing::{Store, Token};
@@ -29,7 +28,7 @@ pub struct Stale {
 /// assert!(store.write(Token(34), 2).is_ok(), "the same holder again");
 /// assert_eq!(store.write(Token(33), 3).unwrap_err().seen, Token(34));
 ///
-/// // After a restart: from what was kept.
+/// // After a restart, resume from the saved state.
 /// let mut store = Store::resume(*store.peek(), store.highest());
 /// assert!(store.write(Token(33), 3).is_err());
 /// ```
@@ -40,12 +39,12 @@ pub struct Store<V> {
 }
 
 impl<V> Store<V> {
-    /// Nobody has been here.
+    /// A store that has not seen any token.
     pub const fn new(value: V) -> Store<V> {
         Store { value, highest: Token::NONE }
     }
 
-    /// As it was kept.
+    /// Restores a store from its saved value and highest token.
     pub const fn resume(value: V, highest: Token) -> Store<V> {
         Store { value, highest }
     }
@@ -55,10 +54,10 @@ impl<V> Store<V> {
         self.highest
     }
 
-    /// Notes a token.
+    /// Checks a token and records it as the highest seen.
     ///
     /// # Errors
-    /// It is lower than the highest seen.
+    /// The token is lower than the highest seen.
     pub fn admit(&mut self, token: Token) -> Result<(), Stale> {
         if token < self.highest {
             return Err(Stale { seen: self.highest });
@@ -67,7 +66,7 @@ impl<V> Store<V> {
         Ok(())
     }
 
-    /// Reads in order to write: whoever held the lock before is refused from now on.
+    /// Reads the value for a read-modify-write. From now on, earlier holders are rejected.
     ///
     /// # Errors
     /// The token is lower than the highest seen.
@@ -76,7 +75,7 @@ impl<V> Store<V> {
         Ok(&self.value)
     }
 
-    /// Writes.
+    /// Replaces the value.
     ///
     /// # Errors
     /// The token is lower than the highest seen; nothing is changed.
@@ -86,7 +85,7 @@ impl<V> Store<V> {
         Ok(())
     }
 
-    /// Reads only: no token is needed, and none is noted.
+    /// Reads the value without checking or recording a token.
     pub fn peek(&self) -> &V {
         &self.value
     }

@@ -3,14 +3,14 @@ use crate::draw::{Purpose, between, draw};
 use crate::test_seeds::random_seeds;
 use alloc::vec::Vec;
 
-/// The `k`-th number of this seed, from `low..=high`.
+/// The `k`-th random number for this seed, in `low..=high`.
 fn pick(seed: u64, k: u64, low: u64, high: u64) -> u64 {
     between(draw(seed, Purpose::Generate, &[900, k]), low, high)
 }
 
-/// Cases F1: 33, 34, a late 33, a second 34.
+/// Writes with token 33, then 34, then a stale 33, then 34 again.
 #[test]
-fn only_what_is_lower_is_refused() {
+fn only_lower_tokens_are_rejected() {
     let mut store = Store::new("");
     assert!(store.write(Token(33), "a").is_ok());
     assert!(store.write(Token(34), "b").is_ok());
@@ -20,7 +20,7 @@ fn only_what_is_lower_is_refused() {
 }
 
 #[test]
-fn who_reads_to_write_keeps_older_holders_out() {
+fn a_fenced_read_locks_out_earlier_holders() {
     let mut store = Store::new(0);
     assert_eq!(store.read(Token(34)), Ok(&0));
     assert_eq!(store.write(Token(33), 1), Err(Stale { seen: Token(34) }));
@@ -28,7 +28,7 @@ fn who_reads_to_write_keeps_older_holders_out() {
     assert_eq!(*store.peek(), 0);
 }
 
-/// Unique, monotonic, available: tokens over restarts that keep the last one.
+/// Tokens keep their three properties across restarts, as long as the last one is saved.
 #[test]
 fn tokens_are_unique_monotonic_and_available() {
     for seed in random_seeds(0..500) {
@@ -46,9 +46,9 @@ fn tokens_are_unique_monotonic_and_available() {
     }
 }
 
-/// By definition: a write counts if no admitted read or write before it had a higher token.
+/// The specification: a request is accepted unless an earlier accepted one had a higher token.
 #[test]
-fn a_store_admits_what_the_definition_says() {
+fn a_store_matches_its_specification() {
     let (mut refused, mut admitted) = (0, 0);
     for seed in random_seeds(0..2_000) {
         let mut store = Store::new(0);
@@ -93,10 +93,9 @@ impl Clock {
     }
 }
 
-/// One granter, three holders, each with a clock of its own rate within the bound; questions and
-/// answers take their time. Whenever somebody believes that it holds the lock, nobody else does,
-/// and the granter agrees.
-fn two_believe(seed: u64, rates: Rates) -> Option<u64> {
+/// Simulates a granter and three clients with drifting clocks and delayed messages. Returns the
+/// first real time at which two clients both believe that they hold the lock.
+fn first_overlap_us(seed: u64, rates: Rates) -> Option<u64> {
     let bound_ppm = pick(seed, 1, 0, 500_000);
     let clock = |k: u64| Clock {
         offset_us: pick(seed, 10 + k, 0, 1_000_000),
@@ -112,7 +111,7 @@ fn two_believe(seed: u64, rates: Rates) -> Option<u64> {
         let who = pick(seed, 100 + 4 * k, 0, 2) as usize;
         let mine = clock(1 + who as u64);
         let asked_us = mine.shows_us(real_us);
-        real_us += pick(seed, 101 + 4 * k, 0, 3_000); // on its way there
+        real_us += pick(seed, 101 + 4 * k, 0, 3_000); // the request is in transit
         let now_us = granter.shows_us(real_us);
         let length_us = 10_000;
         let renews = belief[who].filter(|(token, _)| lock.renew(*token, now_us, length_us).is_ok());
@@ -136,20 +135,20 @@ fn two_believe(seed: u64, rates: Rates) -> Option<u64> {
 }
 
 #[test]
-fn nobody_believes_in_a_lease_that_another_holds() {
+fn leases_never_overlap_when_drift_is_allowed_for() {
     for seed in random_seeds(0..20_000) {
-        assert_eq!(two_believe(seed, Rates { bound_ppm: 1 }), None, "seed {seed}");
+        assert_eq!(first_overlap_us(seed, Rates { bound_ppm: 1 }), None, "seed {seed}");
     }
 }
 
 #[test]
-fn who_does_not_allow_for_the_clocks_is_caught() {
-    let caught = (0..20_000).filter(|&seed| two_believe(seed, Rates::EQUAL).is_some()).count();
+fn leases_overlap_when_drift_is_ignored() {
+    let caught = (0..20_000).filter(|&seed| first_overlap_us(seed, Rates::EQUAL).is_some()).count();
     assert!(caught > 100, "{caught} of 20,000");
 }
 
 #[test]
-fn a_lock_is_held_by_one_and_given_again_when_its_lease_ends() {
+fn a_lock_has_one_holder_and_is_free_after_its_lease_expires() {
     for seed in random_seeds(0..2_000) {
         let mut lock = Lock::first_token(33);
         let (mut now_us, mut last) = (0, Token(32));

@@ -1,14 +1,14 @@
-//! Fencing tokens: numbers that rise with every grant.
+//! Fencing tokens: numbers that increase every time a lock is granted.
 
 use core::fmt;
 
 /// "A number that increases every time a lock is granted" (DDIA, chapter 8, "Fencing tokens").
-/// 0 is before every grant.
+/// Token 0 is never issued.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Token(pub u64);
 
 impl Token {
-    /// Older than every token that is ever given out.
+    /// A token that is lower than every issued token.
     pub const NONE: Token = Token(0);
 }
 
@@ -18,14 +18,15 @@ impl fmt::Display for Token {
     }
 }
 
-/// Gives out tokens. What DDIA asks of them (chapter 8, "Correctness of an algorithm"):
+/// Issues fencing tokens with the properties that DDIA requires (chapter 8, "Correctness of an
+/// algorithm"):
 ///
-/// - *unique*: no two requests get the same one;
-/// - *monotonic*: if one request was answered before another began, its token is lower;
-/// - *available*: who asks and does not crash gets an answer; here at once.
+/// - *Uniqueness*: no two requests get the same token.
+/// - *Monotonicity*: if one request completed before another began, its token is lower.
+/// - *Availability*: a client that requests a token and does not crash gets a response.
 ///
-/// The last token given is all there is to remember: keep it on disk before a token leaves,
-/// or in a replicated log. One who forgets it is neither unique nor monotonic any more.
+/// The only state is the last token issued. Store it on disk or in a replicated log before sending
+/// it to a client. If it is lost, tokens are no longer unique or monotonic.
 ///
 /// ```
 /// use happens_before_primitives::fencing::{Token, Tokens};
@@ -34,7 +35,7 @@ impl fmt::Display for Token {
 /// assert_eq!(tokens.issue(), Token(1));
 /// assert_eq!(tokens.issue(), Token(2));
 ///
-/// // After a restart: from what was kept.
+/// // After a restart, resume from the saved state.
 /// let mut tokens = Tokens::after(Token(2));
 /// assert_eq!(tokens.issue(), Token(3));
 /// ```
@@ -44,21 +45,21 @@ pub struct Tokens {
 }
 
 impl Tokens {
-    /// Goes on behind this one.
+    /// An issuer whose next token is the one after `last`.
     pub const fn after(last: Token) -> Tokens {
         Tokens { last }
     }
 
-    /// The next one.
+    /// Issues the next token.
     ///
     /// # Panics
-    /// After 2^64 - 1 tokens: a counter that began anew would break every promise above.
+    /// After 2^64 - 1 tokens, because wrapping around would break uniqueness and monotonicity.
     pub fn issue(&mut self) -> Token {
         self.last = Token(self.last.0.checked_add(1).expect("a token is left"));
         self.last
     }
 
-    /// The last one given out: what has to survive a restart.
+    /// The last token issued. It must be stored durably, so that it survives a restart.
     pub fn last(&self) -> Token {
         self.last
     }

@@ -1,4 +1,4 @@
-//! A key's value, to which appending takes constant time. It is joined into one text when it is read.
+//! A string value with constant-time appends. Its parts are concatenated when it is read.
 
 use super::Text;
 use crate::chunks::text_weight;
@@ -27,7 +27,7 @@ pub(super) struct Parts {
     joined: OnceCell<Text>,
 }
 
-// The cell only caches what the other fields say, so a panic cannot leave it inconsistent.
+// The cell is only a cache of the other fields, so a panic cannot leave it inconsistent.
 impl RefUnwindSafe for Parts {}
 
 impl Value {

@@ -1,4 +1,4 @@
-//! A set of members as bits. Small enough to be copied, so that sets can be enumerated.
+//! A set of members as a bit mask, which is cheap to copy and to enumerate.
 
 /// A set of up to 64 members, numbered from 0.
 ///
@@ -12,50 +12,50 @@
 pub struct Members(u64);
 
 impl Members {
-    /// Nobody.
+    /// The empty set.
     pub const EMPTY: Members = Members(0);
 
-    /// Members 0 to `count` - 1; no more than 64.
+    /// The members `0..count`, limited to 64.
     pub const fn first(count: u16) -> Members {
         Members(if count >= 64 { u64::MAX } else { (1 << count) - 1 })
     }
 
-    /// Those whose bits are set.
+    /// The set that contains member `i` if bit `i` is set.
     pub const fn of_bits(bits: u64) -> Members {
         Members(bits)
     }
 
-    /// Whether it has this member.
+    /// Whether the set contains this member.
     pub const fn has(self, member: u16) -> bool {
         member < 64 && self.0 >> member & 1 == 1
     }
 
-    /// The same and this one. One beyond the 64th is nobody.
+    /// This set with `member` added. A member numbered 64 or higher is ignored.
     pub const fn with(self, member: u16) -> Members {
         Members(if member < 64 { self.0 | 1 << member } else { self.0 })
     }
 
-    /// The same without this one.
+    /// This set with `member` removed.
     pub const fn without(self, member: u16) -> Members {
         Members(if member < 64 { self.0 & !(1 << member) } else { self.0 })
     }
 
-    /// How many.
+    /// The number of members.
     pub const fn count(self) -> u16 {
         self.0.count_ones() as u16
     }
 
-    /// Those in either.
+    /// The union of the two sets.
     pub const fn or(self, other: Members) -> Members {
         Members(self.0 | other.0)
     }
 
-    /// Those in both.
+    /// The intersection of the two sets.
     pub const fn both(self, other: Members) -> Members {
         Members(self.0 & other.0)
     }
 
-    /// All of the 64 that are not in it.
+    /// The complement of the set, among all 64 possible members.
     pub const fn others(self) -> Members {
         Members(!self.0)
     }
@@ -65,12 +65,12 @@ impl Members {
         self.0 & other.0 != 0
     }
 
-    /// Whether all of the other's members are in it.
+    /// Whether this set is a superset of the other.
     pub const fn includes(self, other: Members) -> bool {
         other.0 & !self.0 == 0
     }
 
-    /// Its members in order.
+    /// The members in ascending order.
     pub fn iter(self) -> impl Iterator<Item = u16> {
         (0..64).filter(move |&member| self.has(member))
     }

@@ -1,7 +1,7 @@
-//! Quorums: which sets of members may decide, and whether any two of them have a member in
-//! common. Plain data types and arithmetic: majorities, votes by weight (Gifford 1979), grids
-//! (Maekawa 1985; Cheung, Ammar and Ahamad 1992), quorums that differ by phase (Howard, Malkhi
-//! and Spiegelman 2016), and N, R and W (DeCandia et al. 2007). Knows no protocol and no world.
+//! Quorum systems: which sets of members may make a decision, and whether any two of them
+//! intersect. Covers majorities, weighted voting (Gifford 1979), grids (Maekawa 1985; Cheung, Ammar
+//! and Ahamad 1992), flexible quorums (Howard, Malkhi and Spiegelman 2016) and Dynamo's N, R and W
+//! (DeCandia et al. 2007). Nothing here depends on a protocol or on the simulator.
 //!
 //! ```
 //! use happens_before_primitives::quorum::{Members, Quorums};
@@ -10,7 +10,7 @@
 //! assert!(majority.suffices([0, 2, 4].into()));
 //! assert!(majority.meets(&majority), "two majorities have a member in common");
 //! assert_eq!(majority.tolerates(), Some(2));
-//! // Two of four, and the other two: both believe that they decide.
+//! // With quorums of two out of four, two disjoint halves could both decide.
 //! let half = Quorums::any(2, 4);
 //! let (one, other) = half.disjoint(&half).expect("two that do not meet");
 //! assert_eq!((one, other), (Members::from([0, 1]), Members::from([2, 3])));
@@ -29,7 +29,7 @@ pub use tally::Outcome;
 use crate::order::CompactSort;
 use alloc::vec::Vec;
 
-/// More than half of so many.
+/// The size of the smallest majority in a group of `of` members.
 ///
 /// ```
 /// use happens_before_primitives::quorum::majority;
@@ -39,7 +39,7 @@ pub const fn majority(of: u16) -> u16 {
     of / 2 + 1
 }
 
-/// Whether any `a` of `of` members and any `b` of them must have a member in common.
+/// Whether every set of `a` members intersects every set of `b` members, in a group of `of`.
 ///
 /// ```
 /// use happens_before_primitives::quorum::overlap;
@@ -49,7 +49,7 @@ pub const fn overlap(a: u16, b: u16, of: u16) -> bool {
     a as u32 + b as u32 > of as u32
 }
 
-/// The fewest of `of` members that meet any `other` of them.
+/// The smallest quorum size that intersects every set of `other` members, in a group of `of`.
 ///
 /// ```
 /// use happens_before_primitives::quorum::fewest_that_meet;
@@ -59,67 +59,67 @@ pub const fn fewest_that_meet(other: u16, of: u16) -> u16 {
     if other >= of { 1 } else { of + 1 - other }
 }
 
-/// A system of quorums over up to 64 members: the sets that suffice. Whoever adds a member to
-/// a quorum has a quorum.
+/// A quorum system over up to 64 members. Every superset of a quorum is also a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Quorums {
-    /// Any `need` of `of` members.
+    /// Any `need` members of a group of size `of`.
     Any {
-        /// How many.
+        /// The quorum size.
         need: u16,
-        /// Of how many.
+        /// The number of members.
         of: u16,
     },
-    /// Members whose votes sum up to `need`: who is more reliable, or nearer, may have more of
-    /// them, and who only watches none (Gifford, "Weighted Voting for Replicated Data", 1979).
+    /// Any members that together have at least `need` votes. A more reliable or closer member can
+    /// be given more votes, and an observer none (Gifford, "Weighted Voting for Replicated Data",
+    /// 1979).
     Votes {
         /// The votes of each member.
         votes: Vec<u16>,
-        /// How many votes suffice.
+        /// The number of votes that a quorum needs.
         need: u32,
     },
-    /// Members that stand in rows and columns: member `row * columns + column`.
+    /// Members arranged in a grid and numbered `row * columns + column`.
     Grid {
         /// Number of rows.
         rows: u16,
         /// Number of columns.
         columns: u16,
-        /// Which part of it suffices.
+        /// Which members of the grid form a quorum.
         take: Take,
     },
 }
 
-/// Which part of a grid is a quorum.
+/// The shape of a quorum in a grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Take {
-    /// All of one row. Meets any column (Howard et al. 2016).
+    /// A whole row. It intersects every column (Howard et al. 2016).
     Row,
-    /// All of one column.
+    /// A whole column.
     Column,
-    /// One of each column: what the grid protocol reads from (Cheung, Ammar and Ahamad 1992).
+    /// One member of each column: the grid protocol's read quorum (Cheung, Ammar and Ahamad 1992).
     Cover,
-    /// One of each column, and all of one column: what the grid protocol writes to.
+    /// One member of each column, plus a whole column: the grid protocol's write quorum.
     CoverAndColumn,
-    /// A row and a column: any two of them meet (after Maekawa 1985).
+    /// A whole row and a whole column. Any two such quorums intersect (after Maekawa 1985).
     RowAndColumn,
 }
 
 impl Quorums {
-    /// Any `need` of `of` members.
+    /// Quorums of any `need` members of a group of size `of`.
     pub const fn any(need: u16, of: u16) -> Quorums {
         Quorums::Any { need, of }
     }
 
-    /// More than half of so many members.
+    /// Majority quorums for a group of `of` members.
     pub const fn majority(of: u16) -> Quorums {
         Quorums::Any { need: majority(of), of }
     }
 
-    /// More than half of all votes.
+    /// Weighted majority quorums: any members that hold more than half of all votes.
     ///
     /// ```
     /// use happens_before_primitives::quorum::Quorums;
-    /// // The first has three votes of five: it decides alone, and nobody without it.
+    /// // Member 0 has three of the five votes, so it is both necessary and sufficient.
     /// let weighted = Quorums::most_votes(&[3, 1, 1]);
     /// assert!(weighted.suffices([0].into()) && !weighted.suffices([1, 2].into()));
     /// ```
@@ -128,7 +128,7 @@ impl Quorums {
         Quorums::Votes { votes: votes.into(), need: all / 2 + 1 }
     }
 
-    /// Part of a grid.
+    /// Grid quorums of the given shape.
     ///
     /// ```
     /// use happens_before_primitives::quorum::{Quorums, Take};
@@ -141,7 +141,7 @@ impl Quorums {
         Quorums::Grid { rows, columns, take }
     }
 
-    /// How many members there are; those from the 65th on are not looked at.
+    /// The number of members. Any beyond the first 64 are ignored.
     pub fn of(&self) -> u16 {
         let of = match self {
             Quorums::Any { of, .. } => *of,
@@ -151,7 +151,7 @@ impl Quorums {
         of.min(64)
     }
 
-    /// Whether these members are a quorum, or more than one.
+    /// Whether these members include a quorum.
     pub fn suffices(&self, who: Members) -> bool {
         let who = who.both(Members::first(self.of()));
         match self {
@@ -164,8 +164,8 @@ impl Quorums {
         }
     }
 
-    /// The quorums from which nobody can be left out, in the order of their bits. There may be
-    /// many: of 64 members, more than fit into any memory. Meant for up to some twenty.
+    /// The minimal quorums, from which no member can be removed, sorted by their bit masks. Their
+    /// number can grow exponentially, so use this only for up to about twenty members.
     ///
     /// ```
     /// use happens_before_primitives::quorum::Quorums;
@@ -179,14 +179,15 @@ impl Quorums {
         found
     }
 
-    /// Adds all quorums that consist of `who` and of members from `next` on, each found as soon
-    /// as it is one: none of them is left out that is minimal.
+    /// Collects quorums by extending `who` with members numbered `next` or higher. A set is not
+    /// extended once it is a quorum, so the result includes every minimal quorum, and may include
+    /// others.
     fn extend(&self, who: Members, next: u16, found: &mut Vec<Members>) {
         if self.suffices(who) {
             found.push(who);
             return;
         }
-        // With all that are left it is none either: look no further.
+        // Prune this branch if even adding all remaining members would not give a quorum.
         let rest = Members::first(self.of()).both(Members::first(next).others());
         if self.suffices(who.or(rest)) {
             for member in rest.iter() {
@@ -195,7 +196,7 @@ impl Quorums {
         }
     }
 
-    /// How many members its smallest quorum has; none if not even all of them suffice.
+    /// The size of the smallest quorum, or `None` if the system has no quorum at all.
     pub fn smallest(&self) -> Option<u16> {
         if !self.suffices(Members::first(self.of())) {
             return None;
@@ -203,7 +204,7 @@ impl Quorums {
         Some(match self {
             Quorums::Any { need, .. } => *need,
             Quorums::Votes { votes, need } => {
-                // Those with the most votes first.
+                // Take the members with the most votes first.
                 let mut votes: Vec<u16> = votes.iter().copied().take(64).collect();
                 votes.order_by(|a, b| b.cmp(a));
                 let mut sum = 0;
@@ -222,8 +223,8 @@ impl Quorums {
         })
     }
 
-    /// How many members may fail, whichever they are, so that a quorum is left; none if not
-    /// even all of them suffice.
+    /// The largest number of failures that always leaves a quorum, whichever members fail. Returns
+    /// `None` if the system has no quorum at all.
     ///
     /// ```
     /// use happens_before_primitives::quorum::{Quorums, Take};
@@ -237,7 +238,7 @@ impl Quorums {
         Some(match self {
             Quorums::Any { need, of } => of - need,
             Quorums::Votes { votes, need } => {
-                // The worst that can happen: those with the most votes fail first.
+                // In the worst case, the members with the most votes fail first.
                 let mut votes: Vec<u16> = votes.iter().copied().take(64).collect();
                 votes.order_by(|a, b| b.cmp(a));
                 let mut left: u32 = votes.iter().map(|&of| u32::from(of)).sum();
@@ -247,8 +248,8 @@ impl Quorums {
                 });
                 failing.count() as u16
             }
-            // One in each row leaves no row, one in each column no column; a column of failures
-            // leaves no cover.
+            // One failure in each row breaks every row, and one in each column breaks every column.
+            // The failure of a whole column breaks every cover.
             Quorums::Grid { rows, columns, take } => match take {
                 Take::Row | Take::Cover => rows - 1,
                 Take::Column => columns - 1,
@@ -258,27 +259,27 @@ impl Quorums {
         })
     }
 
-    /// Whether each of its quorums has a member in common with each of the other's. For two
-    /// systems that count this is arithmetic; else all minimal quorums of this one are looked
-    /// at.
+    /// Whether every quorum of this system intersects every quorum of the other. For two threshold
+    /// systems of the same size this is arithmetic. Otherwise it enumerates the minimal quorums.
     pub fn meets(&self, other: &Quorums) -> bool {
-        if let (Quorums::Any { need, of }, Quorums::Any { need: of_other, of: as_many }) =
+        if let (Quorums::Any { need, of }, Quorums::Any { need: other_need, of: other_of }) =
             (self, other)
-            && of == as_many
+            && of == other_of
         {
-            let both_are = need <= of && of_other <= of;
-            return overlap(*need, *of_other, *of) && *need > 0 && *of_other > 0 || !both_are;
+            let both_have_quorums = need <= of && other_need <= of;
+            return overlap(*need, *other_need, *of) && *need > 0 && *other_need > 0
+                || !both_have_quorums;
         }
         self.disjoint(other).is_none()
     }
 
-    /// A quorum of this and one of the other that have no member in common: both may decide,
-    /// and neither hears of it.
+    /// Finds a quorum of this system and a quorum of the other that have no member in common. Each
+    /// of the two could make a decision without the other learning of it.
     pub fn disjoint(&self, other: &Quorums) -> Option<(Members, Members)> {
         let everyone = Members::first(self.of().max(other.of()));
         self.minimal().into_iter().find_map(|one| {
             let rest = everyone.both(one.others());
-            // Whoever can be left out of the others is left out.
+            // Reduce the remaining members to a minimal quorum of the other system.
             let least = |rest: Members| {
                 let out = |rest: Members, member: u16| {
                     let fewer = rest.without(member);

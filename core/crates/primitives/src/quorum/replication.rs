@@ -1,37 +1,37 @@
-//! Quorums that come in pairs: one for each phase of a protocol, or one for reads and one for
-//! writes. What matters is which of them must meet.
+//! Pairs of quorum systems: one for each phase of a protocol, or one for reads and one for writes.
+//! Safety depends on which of them intersect.
 
 use super::{Quorums, fewest_that_meet, majority, overlap};
 
-/// The quorums of the two phases of Paxos. Those of different phases must meet, those of one
-/// phase need not (Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
+/// The quorums for the two phases of Paxos. Quorums of different phases must intersect, but two
+/// quorums of the same phase need not (Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016).
 ///
 /// ```
 /// use happens_before_primitives::quorum::{Phases, Quorums, Take};
 ///
-/// // Ten acceptors: a new leader asks eight, and each command then takes three.
+/// // Of ten acceptors, a new leader needs eight, and each command then needs only three.
 /// let by_count = Phases { first: Quorums::any(8, 10), second: Quorums::any(3, 10) };
 /// assert!(by_count.are_safe() && !by_count.second.meets(&by_count.second));
-/// // The same with a grid: a row to lead, a column to decide.
+/// // With a grid, a row elects the leader and a column accepts each command.
 /// let grid = |take| Quorums::grid(2, 5, take);
 /// assert!(Phases { first: grid(Take::Row), second: grid(Take::Column) }.are_safe());
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Phases {
-    /// Who must promise: the prepares of a new leader.
+    /// The phase 1 quorums, from which a new leader needs promises.
     pub first: Quorums,
-    /// Who must accept: each command.
+    /// The phase 2 quorums, which must accept each command.
     pub second: Quorums,
 }
 
 impl Phases {
-    /// The smallest first phase that is safe with a second one of `second` of so many.
+    /// Phase 2 quorums of `second` out of `of` members, with the smallest safe phase 1 quorums.
     pub const fn with_second(second: u16, of: u16) -> Phases {
         let first = Quorums::any(fewest_that_meet(second, of), of);
         Phases { first, second: Quorums::any(second, of) }
     }
 
-    /// Whether every quorum of the first phase meets every one of the second.
+    /// Whether every phase 1 quorum intersects every phase 2 quorum.
     pub fn are_safe(&self) -> bool {
         self.first.meets(&self.second)
     }
@@ -46,13 +46,13 @@ impl Phases {
 /// let usual = Replication::new(3, 2, 2).expect("R and W of 1 to N");
 /// assert!(usual.reads_meet_writes() && usual.writes_meet());
 /// assert_eq!((usual.reads_tolerate(), usual.writes_tolerate()), (1, 1));
-/// // A read asks one replica: it may be the one that the write did not reach.
+/// // With R = 1, a read may ask the one replica that the write did not reach.
 /// assert!(!Replication::new(3, 1, 2).expect("valid").reads_meet_writes());
 /// ```
 ///
-/// That reads meet writes is not linearizability: while a write is on its way, one reader may
-/// see it and a later one may not (Kleppmann, "Designing Data-Intensive Applications", figure
-/// 9-6). The rooms `dynamo` and `abd` show it, and what is missing.
+/// Overlapping read and write quorums do not guarantee linearizability: while a write is in
+/// progress, one read may see it and a later read may not (Kleppmann, "Designing Data-Intensive
+/// Applications", figure 9-6). The `dynamo` protocol shows this, and `abd` shows the fix.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Replication {
     n: u16,
@@ -61,63 +61,64 @@ pub struct Replication {
 }
 
 impl Replication {
-    /// N, R and W; none unless R and W are 1 to N.
+    /// Returns `None` unless R and W are both between 1 and N.
     pub const fn new(n: u16, r: u16, w: u16) -> Option<Replication> {
         if r >= 1 && w >= 1 && r <= n && w <= n { Some(Replication { n, r, w }) } else { None }
     }
 
-    /// R and W are majorities of N, which is at least 1.
+    /// A configuration in which R and W are majorities of N. An N of 0 is treated as 1.
     pub const fn majorities(n: u16) -> Replication {
         let n = if n == 0 { 1 } else { n };
         Replication { n, r: majority(n), w: majority(n) }
     }
 
-    /// How many replicas.
+    /// N: the number of replicas.
     pub const fn n(self) -> u16 {
         self.n
     }
 
-    /// How many answer a read.
+    /// R: the number of replicas that must answer a read.
     pub const fn r(self) -> u16 {
         self.r
     }
 
-    /// How many acknowledge a write.
+    /// W: the number of replicas that must acknowledge a write.
     pub const fn w(self) -> u16 {
         self.w
     }
 
-    /// R + W > N: a read asks at least one replica of the last acknowledged write.
+    /// Whether R + W > N, so that every read reaches a replica that has the last acknowledged
+    /// write.
     pub const fn reads_meet_writes(self) -> bool {
         overlap(self.r, self.w, self.n)
     }
 
-    /// 2W > N: of two acknowledged writes at least one replica has seen both.
+    /// Whether 2W > N, so that any two acknowledged writes have a replica in common.
     pub const fn writes_meet(self) -> bool {
         overlap(self.w, self.w, self.n)
     }
 
-    /// How many of the replicas that acknowledged a write a read asks at least: R + W - N.
+    /// The minimum overlap between a read quorum and a write quorum: R + W - N, or 0.
     pub const fn shared(self) -> u16 {
         (self.r + self.w).saturating_sub(self.n)
     }
 
-    /// How many replicas may be down so that reads are answered: N - R.
+    /// How many replicas can be down while reads still succeed: N - R.
     pub const fn reads_tolerate(self) -> u16 {
         self.n - self.r
     }
 
-    /// How many replicas may be down so that writes are acknowledged: N - W.
+    /// How many replicas can be down while writes still succeed: N - W.
     pub const fn writes_tolerate(self) -> u16 {
         self.n - self.w
     }
 
-    /// The sets that answer a read.
+    /// The read quorums.
     pub const fn reads(self) -> Quorums {
         Quorums::any(self.r, self.n)
     }
 
-    /// The sets that acknowledge a write.
+    /// The write quorums.
     pub const fn writes(self) -> Quorums {
         Quorums::any(self.w, self.n)
     }

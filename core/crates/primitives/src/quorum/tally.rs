@@ -1,20 +1,20 @@
-//! What is known while answers come in: how a vote stands, and up to where a log is committed.
+//! Counting responses: the outcome of a vote, and the commit index of a log.
 
 use super::{Members, Quorums};
 
-/// How a vote stands.
+/// The outcome of a vote so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// A quorum has granted it.
+    /// A quorum has voted in favour.
     Won,
-    /// Too many have refused: whoever is silent yet can't change that.
+    /// So many members have refused that the rest cannot form a quorum.
     Lost,
-    /// Neither, so far.
+    /// The outcome depends on members that have not answered yet.
     Pending,
 }
 
 impl Quorums {
-    /// How a vote stands that these have granted and those refused.
+    /// The outcome of a vote, given the members that have granted it and those that have refused.
     ///
     /// ```
     /// use happens_before_primitives::quorum::{Outcome, Quorums};
@@ -32,8 +32,8 @@ impl Quorums {
         }
     }
 
-    /// The highest log index that a quorum has, of the highest that each member is known to
-    /// have; 0 if there is none (Ongaro and Ousterhout 2014, figure 2, rules for leaders).
+    /// The highest log index that is replicated on a quorum, or 0 if there is none. `indexes` holds
+    /// each member's match index (Ongaro and Ousterhout 2014, figure 2, rules for leaders).
     ///
     /// ```
     /// use happens_before_primitives::quorum::Quorums;

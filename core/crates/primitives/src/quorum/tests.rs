@@ -1,10 +1,10 @@
-//! Every answer against its definition, by enumeration of all subsets of few members.
+//! Checks each function against its definition, by enumerating all subsets of a small group.
 
 use super::*;
 use crate::draw::{Purpose, between, draw};
 use crate::test_seeds::random_seeds;
 
-/// Some system of up to seven members, sensible or not.
+/// A random quorum system of up to seven members, which may be degenerate.
 fn random(seed: u64, rank: u64) -> Quorums {
     let pick =
         |k: u64, low, high| between(draw(seed, Purpose::Generate, &[rank, k]), low, high) as u16;
@@ -31,7 +31,7 @@ fn subsets(of: u16) -> impl Iterator<Item = Members> {
 }
 
 #[test]
-fn a_larger_set_suffices_as_well() {
+fn a_superset_of_a_quorum_is_a_quorum() {
     for seed in random_seeds(0..400) {
         let system = random(seed, 0);
         for who in subsets(system.of()).filter(|&who| system.suffices(who)) {
@@ -43,7 +43,7 @@ fn a_larger_set_suffices_as_well() {
 }
 
 #[test]
-fn minimal_quorums_are_those_that_lose_by_every_loss() {
+fn minimal_quorums_contain_no_smaller_quorum() {
     for seed in random_seeds(0..1_000) {
         let system = random(seed, 1);
         let is_minimal = |who: &Members| {
@@ -93,7 +93,7 @@ fn two_systems_meet_if_all_their_quorums_do() {
 }
 
 #[test]
-fn counting_is_arithmetic() {
+fn threshold_formulas_match_the_quorum_systems() {
     for of in 0..=7 {
         assert!(Quorums::majority(of).meets(&Quorums::majority(of)));
         let less = majority(of).saturating_sub(1);
@@ -121,7 +121,7 @@ fn counting_is_arithmetic() {
 }
 
 #[test]
-fn numbers_of_the_papers() {
+fn examples_from_the_papers() {
     // Gifford 1979: votes and quorums; Maekawa 1985: about the square root of n.
     let grid = Quorums::grid(5, 5, Take::RowAndColumn);
     assert_eq!((grid.of(), grid.smallest(), grid.tolerates()), (25, Some(9), Some(4)));
@@ -136,7 +136,7 @@ fn numbers_of_the_papers() {
 }
 
 #[test]
-fn more_than_64_are_not_looked_at() {
+fn members_beyond_64_are_ignored() {
     assert_eq!(Members::first(100).count(), 64);
     assert!(!Members::from([70]).has(70));
     let many = Quorums::any(3, 100);

@@ -1,5 +1,5 @@
-//! The definitions themselves, tried in all ways: every order of a view, every causal order,
-//! every arbitration. Shares no code with what it judges.
+//! A brute-force oracle that tries every view, causal order and arbitration order. It shares no
+//! code with the checker.
 
 use super::super::{Action, History, Model, Op};
 use alloc::vec::Vec;
@@ -7,8 +7,8 @@ use alloc::vec::Vec;
 /// A relation between operations, as a matrix.
 type Relation = Vec<Vec<bool>>;
 
-/// Whether some order of these operations keeps the relation, so that each of the reads in
-/// question returns the last value written to its key.
+/// Whether some order of `members` respects `keeps` and lets each of `reads` return the latest
+/// write to its key.
 fn view(history: &History, members: &[usize], reads: &[usize], keeps: &Relation) -> bool {
     extend(history, members, reads, keeps, &mut Vec::new())
 }
@@ -36,7 +36,7 @@ fn extend(
         })
 }
 
-/// Whether a read after these operations returns what it did.
+/// Whether `read` returns the latest write to its key in `order`.
 fn returns(history: &History, order: &[usize], read: usize) -> bool {
     let Op { key, action, .. } = history.ops[read];
     let last = order.iter().rev().find_map(|op| match history.ops[*op] {
@@ -65,7 +65,7 @@ fn source(history: &History, read: usize) -> Option<usize> {
     history.ops.iter().position(|op| op.key == key && op.action == Action::Write(value))
 }
 
-/// What a view of this process has to keep in a model of views.
+/// The relation that every view must preserve under this model.
 fn kept(history: &History, model: Model) -> Relation {
     let order = program(history);
     let ops = &history.ops;
@@ -86,9 +86,8 @@ fn kept(history: &History, model: Model) -> Relation {
     })
 }
 
-/// Whether a model holds, by its definition. `wide`: so many pairs of operations of different
-/// processes at most may be related in all ways for the causal orders; beyond that only the
-/// smallest causal order is tried.
+/// Whether a model holds, by its definition. All causal orders are tried if at most `wide` pairs of
+/// operations belong to different processes. Otherwise only the smallest one is.
 pub fn holds(history: &History, model: Model, wide: usize) -> bool {
     let all: Vec<usize> = (0..history.ops.len()).collect();
     let reads: Vec<usize> = all.iter().copied().filter(|op| is_read(&history.ops[*op])).collect();
@@ -113,7 +112,7 @@ pub fn holds(history: &History, model: Model, wide: usize) -> bool {
     }
 }
 
-/// Whether a model of causality holds with this causal order.
+/// Whether a causal model holds with this causal order.
 fn causal(history: &History, model: Model, order: &Relation) -> bool {
     let all: Vec<usize> = (0..history.ops.len()).collect();
     let program = program(history);
@@ -142,7 +141,7 @@ fn causal(history: &History, model: Model, order: &Relation) -> bool {
     }
 }
 
-/// Whether some total order that keeps a relation passes.
+/// Whether some total order that extends `keeps` satisfies `passes`.
 fn arbitrations(
     rest: &[usize],
     keeps: &Relation,

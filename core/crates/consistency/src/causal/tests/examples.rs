@@ -1,10 +1,11 @@
-//! The example histories of Bouajjani et al. 2017 that tell the models apart, and others by hand.
+//! The histories with which Bouajjani et al. 2017 separate the models, and other small examples.
 
 use super::super::{Action, Convergence, History, Model, Op, Pattern, Verdict, check, converged};
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-/// One line a process: `wx1` writes 1 to x, `rx1` reads 1, `rx0` the initial value.
+/// Parses one line per process: `wx1` writes 1 to x, `rx1` reads 1, and `rx0` reads the initial
+/// value.
 fn history(lines: &[&str]) -> History {
     let mut ops = Vec::new();
     for (process, line) in lines.iter().enumerate() {
@@ -58,7 +59,7 @@ fn convergence_but_not_causal_memory() {
 }
 
 #[test]
-fn both_but_not_sequential() {
+fn convergence_and_causal_memory_but_not_sequential() {
     let lines = ["wx1 ry0 wy1 rx1", "wx2 ry0 wy2 rx2"];
     assert_eq!(verdicts(&lines), [true, true, true, false]);
     assert_eq!(violation(&lines, Model::Sequential).0, Pattern::NoOrder);
@@ -83,11 +84,11 @@ fn not_even_causal() {
 }
 
 #[test]
-fn each_pattern_by_its_name() {
+fn each_bad_pattern_is_identified() {
     assert_eq!(violation(&["rx1"], Model::Causal).0, Pattern::ThinAirRead);
     assert_eq!(violation(&["rx1 wy1", "ry1 wx1"], Model::Causal).0, Pattern::CyclicCO);
     assert_eq!(violation(&["wx1 wy1", "ry1 rx0"], Model::Causal).0, Pattern::WriteCOInitRead);
-    // Each write to x comes before the other in what the last process saw.
+    // The last process sees the two writes to x in both orders.
     let lines = ["wx1", "wx2", "rx1 rx2 rx1"];
     assert_eq!(violation(&lines, Model::CausalMemory).0, Pattern::CyclicHB);
 }
@@ -107,7 +108,7 @@ fn session_guarantees_one_by_one() {
 }
 
 #[test]
-fn a_value_written_twice_and_a_budget_that_ends() {
+fn duplicate_writes_are_rejected_and_a_spent_budget_gives_unknown() {
     let twice = check(&history(&["wx1", "wx1"]), 1_000).expect_err("written twice");
     assert_eq!(twice.ops, (0, 1));
     let report = check(&history(&["wx1 ry0 wy1 rx1", "wx2 ry0 wy2 rx2"]), 3).expect("unique");
@@ -115,8 +116,8 @@ fn a_value_written_twice_and_a_budget_that_ends() {
 }
 
 #[test]
-fn last_reads() {
-    // Here the order of the operations is that of time, and each line is later than the one before.
+fn convergence_compares_the_final_reads() {
+    // The operations are in time order here: each line happens after the one before it.
     let differ = converged(&history(&["wx1", "wx2", "rx1", "rx2"]));
     assert!(matches!(&differ, Convergence::Differs { ops: (2, 3), .. }), "{differ:?}");
     let agree = converged(&history(&["wx1", "rx0", "wx2", "rx2", "rx1 rx2"]));
@@ -124,7 +125,7 @@ fn last_reads() {
     assert_eq!(converged(&history(&["wx1", "rx1"])), Convergence::NothingToCompare);
 }
 
-/// Three processes that write in turn, each of which reads what the one before wrote.
+/// Three processes take turns to write, and each reads what the previous one wrote.
 #[test]
 #[ignore = "long"]
 fn long_histories() {

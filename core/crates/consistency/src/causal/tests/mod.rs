@@ -1,4 +1,4 @@
-//! Against the definitions on small random histories, and the examples of the paper by hand.
+//! Checks against the definitions on small random histories, and against the paper's examples.
 
 mod brute;
 mod examples;

@@ -16,7 +16,7 @@ fn history(seed: u64) -> History {
     };
     let ops = 2 + below(5);
     let (processes, keys) = (1 + below(3), 1 + below(2));
-    // By key, what is ever written, so that reads may also come before.
+    // Generate all writes first, so that a read can also return a value that is written later.
     let mut values: BTreeMap<u32, Vec<i64>> = BTreeMap::new();
     let mut value = 0;
     let mut history = History::default();
@@ -37,7 +37,7 @@ fn history(seed: u64) -> History {
         *seen = match below(known.len() as u64 + 1) as usize {
             _ if below(200) == 0 => Some(99),
             0 => None,
-            place => Some(known[place - 1]),
+            index => Some(known[index - 1]),
         };
     }
     history.ops.sort_by_key(|op| op.process);
@@ -65,7 +65,8 @@ fn many(seeds: core::ops::Range<u64>, wide: usize) {
             *broken.entry(model).or_default() += u32::from(!expected);
         }
     }
-    // Every model is broken by some and kept by more than a few, and no two by the same ones.
+    // Each model must be violated by some histories and satisfied by others, and no two models may
+    // have the same number of violations.
     assert_eq!(broken.len(), Model::ALL.len());
     let mut counts: Vec<u32> = broken.values().copied().collect();
     assert!(counts.iter().all(|count| *count > all / 100 && *count < all * 9 / 10), "{broken:?}");
@@ -81,7 +82,7 @@ fn all_models_agree_with_the_definitions() {
 
 #[test]
 #[ignore = "a million histories, minutes"]
-fn a_million_agree() {
+fn a_million_histories_agree_with_the_definitions() {
     many(random_seeds(1_000_000..1_950_000), 4);
     many(random_seeds(2_000_000..2_050_000), 6);
 }

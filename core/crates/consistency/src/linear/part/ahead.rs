@@ -1,4 +1,4 @@
-//! What the next read shows: orders that it cannot follow lead nowhere and are given up.
+//! Lookahead: prunes an order as soon as the next read can no longer get its recorded result.
 
 use super::super::history::History;
 use super::super::layout::{HEAD, Member, Node};
@@ -7,13 +7,13 @@ use super::super::specification::{Outcomes, Specification};
 use super::{Furthest, Part, Standing};
 use alloc::vec::Vec;
 
-/// Events that are looked at for the next read, at most.
+/// The maximum number of events to scan for the next read.
 const AHEAD_MAX: usize = 256;
 
 impl<S: Specification> Part<S> {
-    /// Whether the next read to return can still have its result once the operation of a call has
-    /// left this state: by what was called before that return.
-    pub(super) fn leads_on(
+    /// Whether the next read to return can still get its result, if the call at node `taken` is
+    /// linearized and gives the state `after`. Only operations called before that return can help.
+    pub(super) fn next_read_is_possible(
         &self,
         specification: &S,
         history: &History<S::Input, S::Output>,
@@ -45,9 +45,9 @@ impl<S: Specification> Part<S> {
         true
     }
 
-    /// Everything was tried. What was given up may have come further than what was not, but as
-    /// all that is left ends before some return, only what a read before that one shows to lead
-    /// nowhere may be given up: once more, with that in mind.
+    /// Ends an exhausted search, or restarts it once to find the exact furthest point. A pruned
+    /// order might have got further than the orders that were explored, so the second pass prunes
+    /// only on reads that return before the furthest point of the first.
     pub(super) fn refuted(&mut self) {
         if !(S::LOOKS_AHEAD && self.exact && self.ahead == u32::MAX) {
             self.standing = Standing::Refuted;

@@ -1,4 +1,4 @@
-//! Follows an order that was found without a search.
+//! Verifies an order that was found without a search.
 
 use super::super::history::History;
 use super::super::layout::Node;
@@ -7,9 +7,9 @@ use super::{Frame, Part, Standing};
 use alloc::vec::Vec;
 
 impl<S: Specification> Part<S> {
-    /// Takes operations in this order; whether it explains all results. If not, nothing has
-    /// happened. Before any search. The states on the way are not kept: there is one for each
-    /// operation, and nobody asks for them.
+    /// Linearizes the operations in this order, and returns whether that explains all results. If
+    /// it does not, they are undone. Call this before searching. Intermediate states are not
+    /// stored, because nothing needs them.
     pub fn follow(
         &mut self,
         specification: &S,
@@ -24,12 +24,12 @@ impl<S: Specification> Part<S> {
         let (mut before, mut state) = (1, specification.start());
         for operation in order {
             let call = calls.binary_search_by_key(operation, |&(operation, _)| operation);
-            let call = call.ok().map(|place| calls[place].1);
-            let went = call.is_some_and(|node| {
+            let call = call.ok().map(|index| calls[index].1);
+            let linearized = call.is_some_and(|node| {
                 before = self.first_return(before);
-                node < before && self.go(specification, history, node, &mut state)
+                node < before && self.linearize(specification, history, node, &mut state)
             });
-            if !went {
+            if !linearized {
                 break;
             }
         }
@@ -43,7 +43,7 @@ impl<S: Specification> Part<S> {
         false
     }
 
-    /// The first return, from this node on, of what has not been taken.
+    /// The first return at or after node `from` whose operation is not linearized yet.
     fn first_return(&self, from: u32) -> u32 {
         let waits = |node: &&Node| {
             node.is_return && !self.linearized.has(self.members[node.member as usize].bit as usize)
@@ -52,8 +52,8 @@ impl<S: Specification> Part<S> {
         after.iter().take_while(|node| !waits(node)).count() as u32 + from
     }
 
-    /// Takes the operation of a call, if it is legal and leaves one state.
-    fn go(
+    /// Linearizes the call at `node`, if it is legal and has exactly one outcome.
+    fn linearize(
         &mut self,
         specification: &S,
         history: &History<S::Input, S::Output>,

@@ -27,7 +27,7 @@ impl<S: Specification> Part<S> {
         }
         let (bit, returns) = (member.bit as usize, member.returns);
         if let Some(guide) = &mut self.guide {
-            guide.give_back(member.operation);
+            guide.undo(member.operation);
         }
         if let Some(returns) = returns {
             self.relink(returns);

@@ -51,7 +51,7 @@ impl Trails {
         operations
     }
 
-    /// About how many bytes it holds.
+    /// Estimates the memory in use, in bytes.
     pub fn weight(&self) -> usize {
         8 * self.links.capacity() + 4 * self.saved.capacity()
     }

@@ -1,22 +1,22 @@
-//! Operations of registers and strings as effects on a register that never holds the same value
-//! twice, if they are that.
+//! Translates operations on registers and strings into effects on a register with unique values,
+//! where that is possible.
 
 use super::super::specification::{Effect, Effects};
 use crate::machine::Edit;
 use alloc::vec::Vec;
 
-/// What an operation does to a register; `None` in the place of a value is nil.
+/// What an operation does to a register. A value of `None` is nil.
 pub enum Touch<'a, V: ?Sized> {
-    /// It reads this.
+    /// A read that returned this value.
     Reads(Option<&'a V>),
-    /// It writes this.
+    /// A write of this value.
     Writes(Option<&'a V>),
-    /// It finds the first and writes the second.
+    /// A successful compare-and-set from the first value to the second.
     Swaps(Option<&'a V>, Option<&'a V>),
 }
 
-/// The same with numbers for values; none if a value is written twice, or written and there at
-/// first.
+/// Numbers the values and returns each operation's effect. Returns `None` if a value is written
+/// twice, or if the initial value is written.
 pub fn of_register<V: Ord + ?Sized>(start: Option<&V>, touches: &[Touch<V>]) -> Option<Effects> {
     let written = touches.iter().filter_map(|touch| match touch {
         Touch::Reads(_) => None,
@@ -29,8 +29,8 @@ pub fn of_register<V: Ord + ?Sized>(start: Option<&V>, touches: &[Touch<V>]) -> 
         return None;
     }
     let number = |value: &Option<&V>| {
-        let place = values.binary_search_by(|(known, _)| known.cmp(value));
-        place.map_or(Effect::NOWHERE, |place| values[place].1)
+        let index = values.binary_search_by(|(known, _)| known.cmp(value));
+        index.map_or(Effect::NOWHERE, |index| values[index].1)
     };
     let effect = |touch: &Touch<V>| match touch {
         Touch::Reads(value) => Effect::Reads(number(value)),
@@ -40,7 +40,8 @@ pub fn of_register<V: Ord + ?Sized>(start: Option<&V>, touches: &[Touch<V>]) -> 
     Some(Effects::Register(touches.iter().map(effect).collect()))
 }
 
-/// The same of a register of texts, to which some operations may append.
+/// The effects of operations on a string register, which may include appends. Returns `None` unless
+/// every state of the register is known to be unique.
 pub fn of_text(start: Option<&str>, edits: &[Edit]) -> Option<Effects> {
     match edits.iter().map(touch).collect::<Option<Vec<_>>>() {
         Some(touches) => of_register(start, &touches),
@@ -57,18 +58,18 @@ fn touch<'a>(edit: &Edit<'a>) -> Option<Touch<'a, str>> {
     }
 }
 
-/// The same with numbers for strings, where strings can be cut into what was written and
-/// appended in one way only: none if one of those is empty, stands twice, or is the beginning of
-/// another.
+/// The effects of operations that include appends. Each string that is read must split into written
+/// and appended pieces in only one way, so this returns `None` if a piece is empty, occurs twice or
+/// is a prefix of another.
 ///
-/// An append that is to be seen in what was read finds what stands before it there. One that is
-/// nowhere to be seen may have found anything.
+/// An append that appears in a read becomes a compare-and-set from the string that precedes it
+/// there. An append that no read shows may have been applied to any string.
 fn of_string(start: Option<&str>, edits: &[Edit]) -> Option<Effects> {
     let mut strings = Strings { pieces: Vec::new(), states: alloc::vec![None; edits.len()] };
     for (index, edit) in edits.iter().enumerate() {
         match edit {
             Edit::Reads(_) => {}
-            // What it finds can be written and appended in more than one way.
+            // The string that a compare-and-set expects could have been built in more than one way.
             Edit::Swaps(..) => return None,
             Edit::Writes(text) | Edit::Appends(text) => strings.pieces.push((text, index as u32)),
         }
@@ -86,7 +87,7 @@ fn of_string(start: Option<&str>, edits: &[Edit]) -> Option<Effects> {
         if let Edit::Reads(text) = edit {
             let value = match text {
                 None if start.is_none() => Some(Effect::START),
-                // What was appended to nil is not empty.
+                // No piece is empty, so a register that starts as nil never holds the empty string.
                 Some("") if start.is_none() => None,
                 None => None,
                 Some(text) => strings.value(text, first, edits),
@@ -106,20 +107,20 @@ fn of_string(start: Option<&str>, edits: &[Edit]) -> Option<Effects> {
     Some(Effects::Register(effects))
 }
 
-/// The number of the string that an edit leaves.
+/// The number that identifies the string after this edit.
 fn number(edit: u32) -> u32 {
     edit + 1
 }
 
 struct Strings<'a> {
-    /// What was written and appended, sorted, with whose it is.
+    /// The written and appended pieces in sorted order, each with the index of its edit.
     pieces: Vec<(&'a str, u32)>,
-    /// By edit: the string to which it was appended, where that was seen.
+    /// For each edit, the number of the string that it was appended to, if a read shows it.
     states: Vec<Option<u32>>,
 }
 
 impl Strings<'_> {
-    /// The number of a string that was read; none if it cannot have been there.
+    /// The number of a string that was read, or `None` if the register cannot have held it.
     fn value(&mut self, text: &str, first: &str, edits: &[Edit]) -> Option<u32> {
         let (mut value, mut rest) = (Effect::START, text);
         if let Some(after) = text.strip_prefix(first) {
@@ -146,7 +147,7 @@ impl Strings<'_> {
         (at_first || !begins).then_some(value)
     }
 
-    /// The piece with which a text begins.
+    /// The piece that is a prefix of `text`, and the index of its edit.
     fn piece(&self, text: &str) -> Option<(&str, u32)> {
         let after = self.pieces.partition_point(|(piece, _)| *piece <= text);
         let (piece, edit) = self.pieces[after.checked_sub(1)?];

@@ -16,42 +16,42 @@ pub struct Map<K> {
 }
 
 impl<K> Map<K> {
-    /// Every key holds this at first.
+    /// A map in which every key has the initial value `start`.
     pub fn new(start: Option<String>) -> Self {
         Map { start, key: PhantomData }
     }
 }
 
-/// What is asked of a key.
+/// An operation on one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MapAction {
-    /// Read it.
+    /// Reads the value.
     Get,
-    /// Write.
+    /// Writes a value.
     Put(String),
-    /// Write what it holds, followed by this. Nothing is taken for the empty string.
+    /// Appends to the value. A missing value is treated as the empty string.
     Append(String),
-    /// If it holds the first, write the second.
+    /// Compare-and-set: replaces the first value with the second.
     Cas(String, String),
 }
 
-/// What is asked of a map.
+/// An operation on a map.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MapInput<K> {
-    /// Of which key.
+    /// The key.
     pub key: K,
-    /// What.
+    /// The operation on that key.
     pub action: MapAction,
 }
 
-/// What a map answers.
+/// The result of an operation on a map.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MapOutput {
-    /// The write has happened.
+    /// The put, append or compare-and-set succeeded.
     Done,
-    /// The compare-and-set found something else.
+    /// The compare-and-set found a different value.
     Refused,
-    /// What the key holds.
+    /// The value that a get returned.
     Value(Option<String>),
 }
 
@@ -127,9 +127,9 @@ impl<K: Datum> Specification for Map<K> {
         (_, output): (&MapInput<K>, &MapOutput),
         others: &[&MapInput<K>],
     ) -> bool {
-        // What a refused compare-and-set found is not known.
+        // A failed compare-and-set does not reveal the value that it found.
         let MapOutput::Value(seen) = output else { return true };
-        // What was there once is not nil again.
+        // Once a key has a value, it never becomes nil again.
         let Some(seen) = seen else { return false };
         let from =
             |text: &str| seen.strip_prefix(text).is_some_and(|rest| can_be_appended(rest, others));
@@ -179,7 +179,8 @@ impl<K: Datum> Specification for Map<K> {
     }
 }
 
-/// Whether some of these can append this text, each at most once; true if there is a choice.
+/// Whether appends among `others`, each used at most once, can produce `rest`. Conservatively
+/// returns true if the text can be split in more than one way.
 fn can_be_appended<K>(mut rest: &str, others: &[&MapInput<K>]) -> bool {
     let mut taken: Vec<&str> = Vec::new();
     while !rest.is_empty() {
@@ -206,7 +207,7 @@ fn can_be_appended<K>(mut rest: &str, others: &[&MapInput<K>]) -> bool {
     true
 }
 
-/// What an action does to its key.
+/// Translates an action and its result into an edit of the key's string, where that is possible.
 fn edit<'a>(action: &'a MapAction, output: Option<&'a MapOutput>) -> Option<Edit<'a>> {
     match (action, output) {
         (MapAction::Get, Some(MapOutput::Value(value))) => Some(Edit::Reads(value.as_deref())),

@@ -24,25 +24,25 @@ use alloc::vec::Vec;
 use core::fmt::{Debug, Display};
 use core::hash::Hash;
 
-/// What can be a value or a key: anything that can be compared, hashed and shown.
+/// A type that can be used as a value or a key: anything that can be compared, hashed and
+/// displayed.
 pub trait Datum: Clone + Ord + Hash + Display + Debug {}
 
 impl<T: Clone + Ord + Hash + Display + Debug> Datum for T {}
 
-/// A value in words, or `nil`.
+/// Formats a value, or `nil` if there is none.
 fn name<V: Datum>(value: Option<&V>) -> String {
     value.map_or_else(|| "nil".to_string(), V::to_string)
 }
 
-/// Pieces, one after another.
 fn join(pieces: &[&str]) -> String {
     pieces.concat()
 }
 
-/// Of more values than these only the first and the last are listed.
+/// A list with more values than this is shown with its middle left out.
 const LISTED: usize = 12;
 
-/// Values in words, within brackets.
+/// Formats values as a list in brackets.
 fn list<'a, V: Datum + 'a>(values: impl Iterator<Item = &'a V>) -> String {
     let mut words: Vec<String> = values.map(ToString::to_string).collect();
     if words.len() > LISTED {

@@ -7,16 +7,16 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::marker::PhantomData;
 
-/// Registers by keys.
+/// A set of registers, identified by keys.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MultiRegister<K, V> {
-    /// What each holds at first.
+    /// The initial value of every register.
     pub start: Option<V>,
     keys: PhantomData<K>,
 }
 
 impl<K, V> MultiRegister<K, V> {
-    /// Registers that all hold this at first.
+    /// Registers that all have the initial value `start`.
     pub fn new(start: Option<V>) -> Self {
         MultiRegister { start, keys: PhantomData }
     }
@@ -33,7 +33,7 @@ pub enum Access<K, V> {
 
 impl<K: Datum, V: Datum> Specification for MultiRegister<K, V> {
     type State = BTreeMap<K, V>;
-    /// Accesses, one after another; a read sees the writes before it.
+    /// The accesses, in order. A read sees the earlier writes of the same operation.
     type Input = Vec<Access<K, V>>;
     /// What the reads returned, in their order.
     type Output = Vec<Option<V>>;

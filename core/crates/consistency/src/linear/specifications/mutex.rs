@@ -1,28 +1,28 @@
-//! A lock that knows who holds it.
+//! A lock that tracks its owner.
 
 use super::super::specification::{Outcomes, Specification};
 use super::join;
 use alloc::string::{String, ToString};
 
-/// A lock; free at first. Of a lock that anybody may release, let the owner always be 0.
+/// A lock that is initially free. To model a lock that any process may release, always use owner 0.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mutex;
 
-/// What is asked of a lock, and who asks.
+/// An operation on a lock, with the ID of the owner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MutexInput {
-    /// Take it.
+    /// Acquires the lock.
     Acquire(u64),
-    /// Give it back.
+    /// Releases the lock.
     Release(u64),
 }
 
-/// What a lock answers.
+/// The result of an operation on a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MutexOutput {
-    /// It was taken, or given back.
+    /// The lock was acquired or released.
     Done,
-    /// To one who wants it: somebody holds it. To one who gives it back: you do not hold it.
+    /// An acquire found the lock held, or a release came from an owner that did not hold it.
     Refused,
 }
 

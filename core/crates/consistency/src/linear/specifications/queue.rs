@@ -10,7 +10,7 @@ use core::fmt::{self, Debug, Formatter};
 use core::hash::{Hash, Hasher};
 use core::marker::PhantomData;
 
-/// A queue; empty at first.
+/// A FIFO queue that is initially empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Queue<V>(PhantomData<V>);
 
@@ -20,28 +20,28 @@ impl<V> Default for Queue<V> {
     }
 }
 
-/// What is asked of a queue.
+/// An operation on a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueueInput<V> {
-    /// Put in at the back.
+    /// Adds a value at the back.
     Enqueue(V),
-    /// Take out at the front.
+    /// Removes the value at the front.
     Dequeue,
 }
 
-/// What a queue answers.
+/// The result of an operation on a queue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum QueueOutput<V> {
-    /// It is in.
+    /// The value was enqueued.
     Done,
-    /// There was nothing in it.
+    /// The queue was empty.
     Empty,
-    /// What was taken out.
+    /// The value that was dequeued.
     Value(V),
 }
 
-/// What stands in a queue: a piece of a list that grows at its end and is shared by all queues that
-/// it can be shared by, so that an operation costs as much in a long queue as in a short one.
+/// The contents of a queue, as a range of an append-only list. Successive states share the list
+/// where they can, so the cost of an operation does not grow with the length of the queue.
 #[derive(Clone)]
 pub struct Line<V> {
     list: Rc<RefCell<Vec<V>>>,
@@ -50,8 +50,8 @@ pub struct Line<V> {
 }
 
 impl<V: Datum> Line<V> {
-    /// The values, first those that leave first.
-    fn look<T>(&self, at: impl FnOnce(&[V]) -> T) -> T {
+    /// Calls a function with the values, front first.
+    fn with_values<T>(&self, at: impl FnOnce(&[V]) -> T) -> T {
         at(&self.list.borrow()[self.front..self.back])
     }
 
@@ -61,7 +61,7 @@ impl<V: Datum> Line<V> {
             list.push(value);
             return Line { back: self.back + 1, ..self.clone() };
         }
-        // Another queue went on from here with another value.
+        // Another state has already extended the shared list, so make a copy.
         let mut own = list[self.front..self.back].to_vec();
         own.push(value);
         Line { front: 0, back: own.len(), list: Rc::new(RefCell::new(own)) }
@@ -70,7 +70,7 @@ impl<V: Datum> Line<V> {
 
 impl<V: Datum> PartialEq for Line<V> {
     fn eq(&self, other: &Line<V>) -> bool {
-        self.look(|mine| other.look(|others| mine == others))
+        self.with_values(|mine| other.with_values(|others| mine == others))
     }
 }
 
@@ -78,13 +78,13 @@ impl<V: Datum> Eq for Line<V> {}
 
 impl<V: Datum> Hash for Line<V> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.look(|values| values.hash(hasher));
+        self.with_values(|values| values.hash(hasher));
     }
 }
 
 impl<V: Datum> Debug for Line<V> {
     fn fmt(&self, out: &mut Formatter) -> fmt::Result {
-        self.look(|values| values.fmt(out))
+        self.with_values(|values| values.fmt(out))
     }
 }
 
@@ -114,7 +114,7 @@ impl<V: Datum> Specification for Queue<V> {
             }
             (QueueInput::Dequeue, None) => rest(),
             (QueueInput::Dequeue, Some(QueueOutput::Value(value)))
-                if state.look(|values| values.first() == Some(value)) =>
+                if state.with_values(|values| values.first() == Some(value)) =>
             {
                 rest()
             }
@@ -145,8 +145,8 @@ impl<V: Datum> Specification for Queue<V> {
             return None;
         }
         let number = |value: &V| {
-            let place = values.binary_search_by(|known| (*known).cmp(value));
-            place.map_or(Effect::NOWHERE, |place| place as u32)
+            let index = values.binary_search_by(|known| (*known).cmp(value));
+            index.map_or(Effect::NOWHERE, |index| index as u32)
         };
         let passage = |(input, output): &(&QueueInput<V>, Option<&QueueOutput<V>>)| {
             Some(match (input, output) {
@@ -180,7 +180,7 @@ impl<V: Datum> Specification for Queue<V> {
     }
 
     fn name_state(&self, state: &Line<V>) -> String {
-        state.look(|values| list(values.iter()))
+        state.with_values(|values| list(values.iter()))
     }
 
     fn weight(&self, state: &Line<V>) -> usize {

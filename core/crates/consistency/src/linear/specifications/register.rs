@@ -9,29 +9,29 @@ use alloc::vec::Vec;
 /// A register; it holds a value or nil.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Register<V> {
-    /// What it holds at first.
+    /// The initial value.
     pub start: Option<V>,
 }
 
-/// What is asked of a register.
+/// An operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegisterInput<V> {
-    /// Read it.
+    /// Reads the value.
     Read,
-    /// Write.
+    /// Writes a value.
     Write(Option<V>),
-    /// If it holds the first, write the second.
+    /// Compare-and-set: replaces the first value with the second.
     Cas(Option<V>, Option<V>),
 }
 
-/// What a register answers.
+/// The result of an operation on a register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RegisterOutput<V> {
-    /// The write, or the compare-and-set, has happened.
+    /// The write or compare-and-set succeeded.
     Done,
-    /// The compare-and-set found something else.
+    /// The compare-and-set found a different value.
     Refused,
-    /// What it holds.
+    /// The value that a read returned.
     Value(Option<V>),
 }
 
@@ -87,7 +87,7 @@ impl<V: Datum> Specification for Register<V> {
         (_, output): (&RegisterInput<V>, &RegisterOutput<V>),
         others: &[&RegisterInput<V>],
     ) -> bool {
-        // What a refused compare-and-set found is not known.
+        // A failed compare-and-set does not reveal the value that it found.
         let RegisterOutput::Value(seen) = output else { return true };
         others.iter().any(|other| match other {
             RegisterInput::Read => false,
@@ -144,7 +144,7 @@ fn touch<'a, V>(
         (RegisterInput::Cas(from, to), None | Some(RegisterOutput::Done)) => {
             Some(Touch::Swaps(from.as_ref(), to.as_ref()))
         }
-        // What a refused compare-and-set found is not known.
+        // A failed compare-and-set does not reveal the value that it found.
         _ => None,
     }
 }

@@ -1,4 +1,4 @@
-//! A set with add, remove, contains and a read of the whole.
+//! A set with add, remove, contains and a read of all elements.
 
 use super::super::specification::{Outcomes, Specification};
 use super::{Datum, join, list};
@@ -6,7 +6,7 @@ use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use core::marker::PhantomData;
 
-/// A set; empty at first.
+/// A set that is initially empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Set<V>(PhantomData<V>);
 
@@ -16,27 +16,27 @@ impl<V> Default for Set<V> {
     }
 }
 
-/// What is asked of a set.
+/// An operation on a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetInput<V> {
-    /// Put in.
+    /// Adds an element.
     Add(V),
-    /// Take out.
+    /// Removes an element.
     Remove(V),
-    /// Is it in?
+    /// Tests whether an element is in the set.
     Contains(V),
-    /// All elements.
+    /// Reads all elements.
     Read,
 }
 
-/// What a set answers.
+/// The result of an operation on a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetOutput<V> {
-    /// The addition or removal has happened; whether it changed anything is not said.
+    /// The add or remove succeeded, without reporting whether it changed the set.
     Done,
-    /// Whether it was in.
+    /// Whether the element was in the set before the operation.
     Was(bool),
-    /// All elements.
+    /// The elements that a read returned.
     Elements(BTreeSet<V>),
 }
 

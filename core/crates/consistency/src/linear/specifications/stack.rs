@@ -6,7 +6,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::marker::PhantomData;
 
-/// A stack; empty at first.
+/// A stack that is initially empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stack<V>(PhantomData<V>);
 
@@ -16,23 +16,23 @@ impl<V> Default for Stack<V> {
     }
 }
 
-/// What is asked of a stack.
+/// An operation on a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StackInput<V> {
-    /// Put on top.
+    /// Adds a value on top.
     Push(V),
-    /// Take from the top.
+    /// Removes the top value.
     Pop,
 }
 
-/// What a stack answers.
+/// The result of an operation on a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StackOutput<V> {
-    /// It is on top.
+    /// The value was pushed.
     Done,
-    /// There was nothing on it.
+    /// The stack was empty.
     Empty,
-    /// What was taken.
+    /// The value that was popped.
     Value(V),
 }
 

@@ -1,5 +1,5 @@
-//! On random small histories the search says what the definition says: the verdict, the first
-//! return that nothing explains, and that what it shows for evidence is so.
+//! Compares the search with brute force on small random histories: the verdict, the first
+//! unexplained return and the evidence that it reports.
 
 use super::super::*;
 use super::brute::{Apply, first_unexplained, linearizable, replays};
@@ -8,8 +8,8 @@ use crate::test_seeds::random_seeds;
 use alloc::collections::{BTreeMap, BTreeSet, VecDeque};
 use alloc::vec::Vec;
 
-/// A history of up to six operations. Results come from a run, so that it is linearizable; then
-/// some results are replaced by what another state would have given.
+/// A history of up to six operations. It starts as a linearizable execution, and then some results
+/// are replaced by results from other states.
 pub fn random_history<M: Clone, I: Clone, O: Clone>(
     random: &mut Random,
     start: &M,
@@ -61,7 +61,7 @@ pub fn random_history<M: Clone, I: Clone, O: Clone>(
     history
 }
 
-/// Compares so many random histories of one object.
+/// Compares the search with brute force on `seeds` random histories of one object.
 fn agree<S, M>(
     name: &str,
     specification: &S,
@@ -82,7 +82,7 @@ fn agree<S, M>(
         let operations = history.operations();
         assert_eq!(expected.is_none(), linearizable(operations, start, apply), "{name} {seed}");
         let mut search = Search::new(specification.clone(), history.clone(), Budget::default());
-        // However it is cut into slices.
+        // The verdict must not depend on how many steps each call takes.
         let verdict = loop {
             if let Progress::Done(verdict) = search.advance(1 + random.below(9)) {
                 break verdict;
@@ -108,11 +108,11 @@ fn agree<S, M>(
             assert!(!way.contains(&violation.operation));
         }
     }
-    // Neither verdict is rare.
+    // Both verdicts must be common, or the comparison would prove little.
     assert!(bad * 20 > seeds && bad * 20 < seeds * 19, "{name}: {bad} of {seeds} are bad");
 }
 
-/// So many histories over all specifications.
+/// Runs the comparison on `histories` histories, split evenly among the specifications.
 fn agree_on_all(histories: u64) {
     let seeds = histories / 8;
     agree("register", &Register { start: None }, &None, register, register_input, seeds);
@@ -127,12 +127,12 @@ fn agree_on_all(histories: u64) {
 }
 
 #[test]
-fn says_what_the_definition_says() {
+fn the_search_agrees_with_brute_force() {
     agree_on_all(20_000);
 }
 
 #[test]
 #[ignore = "a minute or so; in release"]
-fn says_what_the_definition_says_a_million_times() {
+fn the_search_agrees_with_brute_force_on_a_million_histories() {
     agree_on_all(1_000_000);
 }

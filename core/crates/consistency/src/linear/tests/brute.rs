@@ -1,11 +1,11 @@
-//! Linearizability by its definition: try every order that respects real time. Shares no code
-//! with the search, not even the specifications: an object is a function from a state and an
-//! input to whatever may come of it.
+//! A brute-force oracle that tries every order that respects real time. It shares no code with the
+//! search, not even the specifications: an object is a function from a state and an input to all
+//! possible outcomes.
 
 use super::super::{History, Operation};
 use alloc::vec::Vec;
 
-/// What may come of an input: states and what comes back.
+/// Returns every possible pair of next state and result for an input.
 pub type Apply<M, I, O> = fn(&M, &I) -> Vec<(M, O)>;
 
 /// Whether some order of all operations that `must` happen, and of any that `may`, explains
@@ -73,15 +73,15 @@ pub fn first_unexplained<M, I: Clone, O: Clone + PartialEq>(
     bad.map(|&(_, source)| source)
 }
 
-/// Whether these operations can happen in just this order, which respects real time.
+/// Whether this exact order respects real time and explains the results of its operations.
 pub fn replays<M: Clone, I, O: PartialEq>(
     operations: &[Operation<I, O>],
     order: &[usize],
     start: &M,
     apply: Apply<M, I, O>,
 ) -> bool {
-    let in_time = order.iter().enumerate().all(|(place, &later)| {
-        order[..place].iter().all(|&earlier| {
+    let in_time = order.iter().enumerate().all(|(index, &later)| {
+        order[..index].iter().all(|&earlier| {
             let end = operations[later].end.as_ref();
             end.is_none_or(|end| end.time >= operations[earlier].call)
         })

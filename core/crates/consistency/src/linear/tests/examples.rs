@@ -1,13 +1,13 @@
-//! Small histories whose verdicts follow from a look at them.
+//! Small histories whose verdicts can be checked by inspection.
 
 use super::super::*;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// (process, call, return, input, output); a return of 0 is none.
+/// (process, call time, return time, input, output). An open operation has no output.
 type Row<I, O> = (u64, u64, u64, I, Option<O>);
 
-/// Sources are the times.
+/// Builds a history in which each event's source is its time.
 fn history<I: Clone, O: Clone>(rows: &[Row<I, O>]) -> History<I, O> {
     let mut history = History::new();
     for (process, call, end, input, output) in rows.iter().cloned() {
@@ -62,7 +62,7 @@ fn cas(
 }
 
 #[test]
-fn a_stale_read_is_found_with_its_line_its_reason_and_what_it_takes() {
+fn a_stale_read_is_reported_with_its_line_reason_and_counterexample() {
     let violation = violated(
         NIL,
         &[
@@ -82,12 +82,12 @@ fn a_stale_read_is_found_with_its_line_its_reason_and_what_it_takes() {
         "read returned 1; every order that explains the earlier results ends with 2"
     );
     assert_eq!(violation.longest, [[0, 1, 2, 3, 4]]);
-    // The read of 2 forbids 1 as well as the write does; one of them is enough.
+    // Either the write of 2 or the read of 2 makes the read of 1 stale, so one is enough.
     assert_eq!(violation.shrunk, [2, 4, 5]);
 }
 
 #[test]
-fn a_read_of_what_nobody_wrote_is_bad_alone() {
+fn a_read_of_an_unwritten_value_is_a_counterexample_by_itself() {
     let violation = violated(NIL, &[write(0, 1, 2, 0), read(1, 3, 6, 3), write(2, 4, 7, 4)]);
     assert_eq!((violation.source, violation.shrunk.as_slice()), (6, [1].as_slice()));
     assert_eq!(
@@ -97,7 +97,7 @@ fn a_read_of_what_nobody_wrote_is_bad_alone() {
 }
 
 #[test]
-fn two_reads_may_not_go_back() {
+fn a_later_read_may_not_return_an_older_value() {
     let new_then_old = [write(0, 1, 2, 0), write(0, 3, 0, 1), read(1, 4, 5, 1), read(2, 6, 7, 0)];
     assert_eq!(violated(NIL, &new_then_old).source, 7);
     let at_once = [write(0, 1, 2, 0), write(0, 3, 0, 1), read(1, 4, 6, 1), read(2, 5, 7, 0)];
@@ -105,14 +105,14 @@ fn two_reads_may_not_go_back() {
 }
 
 #[test]
-fn what_returns_when_another_is_called_is_concurrent_with_it() {
+fn a_return_and_a_call_at_the_same_time_are_concurrent() {
     let rows = |read_at| [write(0, 1, 2, 1), write(0, 3, 5, 2), read(1, read_at, 9, 1)];
     assert_eq!(verdict(NIL, &rows(5)), Verdict::Linearizable);
     assert_eq!(violated(NIL, &rows(6)).source, 9);
 }
 
 #[test]
-fn what_never_returned_may_happen_late_or_never() {
+fn an_open_operation_may_take_effect_late_or_never() {
     let open = write(0, 1, 0, 5);
     let late = [open.clone(), write(1, 2, 3, 1), read(1, 4, 5, 1), read(1, 6, 7, 5)];
     assert_eq!(verdict(NIL, &late), Verdict::Linearizable);
@@ -161,7 +161,7 @@ fn the_first_unexplained_return_is_the_first_of_all_keys() {
         let action = MapAction::Append(value.to_string());
         (1, call, end, MapInput { key: key.to_string(), action }, Some(MapOutput::Done))
     };
-    // The search turns to "a" first, but "b" goes wrong earlier.
+    // The search starts with "a", but "b" has the earlier violation.
     let rows = [
         append("a", 1, 2, "x"),
         append("b", 3, 4, "x"),
@@ -181,7 +181,7 @@ fn the_first_unexplained_return_is_the_first_of_all_keys() {
 #[test]
 fn one_hard_key_does_not_hide_a_refutation_in_another() {
     let mut rows = Vec::new();
-    // Twenty appends at once, and a result that none of their orders gives.
+    // Twenty concurrent appends, and a read that no order of them explains.
     for process in 0..20 {
         let action = MapAction::Append(process.to_string());
         rows.push((process, 1, 3, MapInput { key: 0, action }, Some(MapOutput::Done)));
@@ -195,13 +195,13 @@ fn one_hard_key_does_not_hide_a_refutation_in_another() {
         panic!("not refuted");
     };
     assert_eq!(violation.source, 7);
-    // Whether the hard key goes wrong earlier was not found out, and that is said.
+    // The report admits that it does not know whether the hard key fails earlier.
     assert!(!violation.first && violation.steps < 1_000);
 }
 
 #[test]
-fn budgets_end_a_search_and_more_can_be_given() {
-    // One value is there twice, so that a search is needed.
+fn a_search_stops_at_its_budget_and_resumes_when_it_is_raised() {
+    // One value is written twice, so that a search is needed.
     let mut rows: Vec<_> = (0..12).map(|n| write(n, 1, 3, n as i64 % 11)).collect();
     rows.extend([read(20, 4, 5, 99)]);
     let steps = Budget { steps: 500, ..Budget::default() };
@@ -283,7 +283,7 @@ fn sets_and_several_registers() {
 }
 
 #[test]
-fn events_that_make_no_history_are_refused() {
+fn invalid_returns_are_rejected() {
     let mut history: History<RegisterInput<i64>, RegisterOutput<i64>> = History::new();
     let operation = history.call(0, 5, 0, RegisterInput::Read);
     let output = RegisterOutput::Value(None);

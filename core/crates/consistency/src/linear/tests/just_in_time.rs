@@ -1,6 +1,6 @@
-//! What explains a verdict, on random small histories: an order that explains all results does;
-//! all orders that come furthest end before the return that nothing explains, and begin with
-//! what they agree on.
+//! Checks the evidence for verdicts on small random histories. A reported linearization must be
+//! valid. The longest partial orders must stop before the unexplained return, and must start with
+//! the agreed prefix.
 
 use super::super::*;
 use super::agreement::random_history;
@@ -69,7 +69,7 @@ fn explains<S, M>(
 }
 
 #[test]
-fn orders_that_end_at_a_violation_are_orders_and_share_their_beginning() {
+fn partial_orders_are_valid_and_share_the_agreed_prefix() {
     explains("register", &Register { start: None }, &None, register, register_input);
     explains("queue", &Queue::default(), &VecDeque::new(), queue, queue_input);
     explains("mutex", &Mutex, &None, mutex, mutex_input);

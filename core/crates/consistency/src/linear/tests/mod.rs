@@ -1,5 +1,4 @@
-//! The search against a definition by brute force, and against small examples whose verdicts
-//! are known.
+//! Checks the search against brute force, and against small examples with known verdicts.
 
 mod agreement;
 mod brute;

@@ -1,4 +1,4 @@
-//! The objects of the specifications once more, as plain functions, and random inputs for them.
+//! Independent implementations of the specified objects as plain functions, with random inputs.
 
 use super::super::{
     Access, MapAction, MapInput, MapOutput, MutexInput, MutexOutput, Outcomes, QueueInput,
@@ -13,7 +13,7 @@ use alloc::vec::Vec;
 pub struct Random(pub u64);
 
 impl Random {
-    /// One of so many.
+    /// A random number in `0..bound`.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -137,7 +137,7 @@ pub fn set_input(random: &mut Random) -> SetInput<i64> {
     }
 }
 
-/// Additions and removals may say what they found, or not.
+/// An add or a remove may or may not report whether the element was present.
 pub fn set(state: &BTreeSet<i64>, input: &SetInput<i64>) -> Vec<(BTreeSet<i64>, SetOutput<i64>)> {
     let mut after = state.clone();
     match input {
@@ -196,8 +196,8 @@ pub fn multi_register(
     alloc::vec![(after, output)]
 }
 
-/// A counter that adds one or two when asked to add: an object with several outcomes. Asked to
-/// read it returns what it holds.
+/// A nondeterministic counter, to test operations with several outcomes. An add increases it by one
+/// or two, and a read returns its value.
 #[derive(Clone, Debug)]
 pub struct Sloppy;
 

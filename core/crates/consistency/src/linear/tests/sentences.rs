@@ -1,5 +1,5 @@
-//! The states that a sentence speaks of are those that all orders leave which explain what
-//! returned before.
+//! Checks that a violation's sentence lists exactly the states that can be reached by an order that
+//! explains the earlier results.
 
 use super::super::*;
 use super::agreement::random_history;
@@ -23,7 +23,7 @@ impl<M, I, O: PartialEq> Orders<'_, M, I, O> {
         end(index).is_some_and(|it| Some(it) < end(self.blocked))
     }
 
-    fn go(&mut self, taken: &mut Vec<bool>, state: &M) {
+    fn explore(&mut self, taken: &mut Vec<bool>, state: &M) {
         if (0..taken.len()).all(|index| taken[index] || !self.must(index)) {
             self.states.insert((self.name)(state));
         }
@@ -39,7 +39,7 @@ impl<M, I, O: PartialEq> Orders<'_, M, I, O> {
             taken[next] = true;
             for (after, output) in (self.apply)(state, &it.input) {
                 if it.end.as_ref().is_none_or(|end| end.output == output) {
-                    self.go(taken, &after);
+                    self.explore(taken, &after);
                 }
             }
             taken[next] = false;
@@ -73,20 +73,20 @@ fn agree<S, M: Clone>(
         };
         let mut orders =
             Orders { operations, blocked: found.operation, apply, name, states: BTreeSet::new() };
-        orders.go(&mut alloc::vec![false; operations.len()], start);
-        let (_, said) = found.sentence.split_once(" ends with ").expect("states");
-        let said: BTreeSet<String> =
-            said.split(", ").flat_map(|it| it.split(" or ")).map(String::from).collect();
-        if said.contains("other states") {
+        orders.explore(&mut alloc::vec![false; operations.len()], start);
+        let (_, listed) = found.sentence.split_once(" ends with ").expect("states");
+        let listed: BTreeSet<String> =
+            listed.split(", ").flat_map(|it| it.split(" or ")).map(String::from).collect();
+        if listed.contains("other states") {
             continue;
         }
-        assert_eq!(said, orders.states, "{seed}: {} {operations:#?}", found.sentence);
+        assert_eq!(listed, orders.states, "{seed}: {} {operations:#?}", found.sentence);
     }
     assert!(bad > 100, "{bad}");
 }
 
 #[test]
-fn states_are_all_that_can_be() {
+fn a_sentence_lists_exactly_the_reachable_states() {
     let maybe = |state: &Option<i64>| state.map_or("nil".to_string(), |it| it.to_string());
     agree(&Register { start: None }, &None, register, register_input, maybe);
     let list = |state: &alloc::collections::VecDeque<i64>| {

@@ -1,5 +1,5 @@
-//! Histories in which no value is there twice: what is said of them without a search is what the
-//! search says, to the word.
+//! Checks that, on histories with unique values, the fast path reports exactly what the search
+//! does.
 
 use super::super::*;
 use super::objects::Random;
@@ -7,7 +7,7 @@ use crate::test_seeds::random_seeds;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// The same object, but always searched.
+/// Wraps a specification and disables its fast paths, so that it is always searched.
 #[derive(Clone)]
 struct Searched<S>(S);
 
@@ -59,12 +59,11 @@ impl<S: Specification> Specification for Searched<S> {
     }
 }
 
-/// Says what an object would do next: from its state and a fresh value the input, what comes
-/// back, and the state after.
+/// Generates an operation from a state and a fresh value, as (input, output, next state).
 type Next<S, I, O> = fn(&mut Random, &S, u64) -> (I, O, S);
 
-/// A history of up to eight operations: a run, of which some results are exchanged for others
-/// and some operations never return, or never happen.
+/// A history of up to eight operations. Some results are replaced by others, and some operations
+/// never return or never take effect.
 fn random_history<S: Clone, I, O: Clone>(
     random: &mut Random,
     start: &S,
@@ -111,7 +110,7 @@ fn verdict<S: Specification>(search: &mut Search<S>) -> Verdict {
     }
 }
 
-/// Both say the same, of so many seeds.
+/// Compares the fast path with the search on `seeds` random histories.
 fn agree<S>(
     name: &str,
     specification: &S,
@@ -134,12 +133,12 @@ fn agree<S>(
             (quick, slow) => panic!("{name} {seed}: {quick:?}, but {slow:?}: {history:#?}"),
         };
         bad += 1;
-        let told = |it: &Violation| {
+        let summary = |it: &Violation| {
             let longest = it.longest.first().map(Vec::len);
             (it.operation, it.source, it.first, it.sentence.clone(), longest)
         };
-        assert_eq!(told(&quick), told(&slow), "{name} {seed}: {history:#?}");
-        // What is left is bad alone.
+        assert_eq!(summary(&quick), summary(&slow), "{name} {seed}: {history:#?}");
+        // The shrunk operations must be a violation by themselves.
         let mut alone = History::new();
         for &index in &quick.shrunk {
             let it = &history.operations()[index];
@@ -208,7 +207,7 @@ fn front(state: &[u64]) -> QueueOutput<u64> {
     state.first().map_or(QueueOutput::Empty, |value| QueueOutput::Value(*value))
 }
 
-/// What another state would have given, or nothing that ever was.
+/// The result of a read in another state, sometimes corrupted.
 fn other_text(random: &mut Random, state: &Option<String>) -> MapOutput {
     MapOutput::Value(match random.below(6) {
         0 => None,
@@ -234,26 +233,26 @@ fn agree_on_all(histories: u64) {
     let is_dequeue = |input: &QueueInput<u64>| *input == QueueInput::Dequeue;
     let other = |random: &mut Random, state: &Vec<u64>| match random.below(8) {
         0 => QueueOutput::Value(random.below(9)),
-        place => front(state.get(place as usize % 3..).unwrap_or_default()),
+        index => front(state.get(index as usize % 3..).unwrap_or_default()),
     };
     let draw = |random: &mut Random| random_history(random, &Vec::new(), queue, other, is_dequeue);
     agree("queue", &Queue::default(), seeds, draw);
 }
 
 #[test]
-fn without_a_search_the_same_is_said() {
+fn the_fast_path_agrees_with_the_search() {
     agree_on_all(6_000);
 }
 
 #[test]
 #[ignore = "a minute or so; in release"]
-fn without_a_search_the_same_is_said_a_million_times() {
+fn the_fast_path_agrees_with_the_search_on_a_million_histories() {
     agree_on_all(1_000_000);
 }
 
 #[test]
 fn many_clients_on_one_key_need_no_search() {
-    // Fifty appends at once, all seen by a read in some order: 50! orders to choose from.
+    // Fifty concurrent appends, all seen by one read. There are 50! possible orders.
     let mut history = History::new();
     let append = |n: u64| MapInput { key: 0, action: MapAction::Append(alloc::format!("<{n}>")) };
     for n in 0..50 {
@@ -274,12 +273,11 @@ fn many_clients_on_one_key_need_no_search() {
     assert_eq!(violation.source, 301);
     let leaves = alloc::format!("ends with \"{all}\"");
     assert!(violation.sentence.ends_with(&leaves), "{}", violation.sentence);
-    // The two reads contradict each other, whoever appended.
+    // The two reads contradict each other regardless of the appends.
     assert_eq!(violation.shrunk, [50, 51]);
 }
 
-/// A queue that fills up and is emptied again by four clients at a time; of each value the one that
-/// `taken` says comes out.
+/// Four concurrent clients fill a queue and then drain it. The `n`-th dequeue returns `taken(n)`.
 fn long_queue(
     count: u64,
     taken: impl Fn(u64) -> u64,
@@ -302,7 +300,7 @@ fn a_long_queue_needs_no_search() {
     let mut search = Search::new(Queue::default(), long_queue(10_000, swapped), Budget::default());
     assert_eq!(search.advance(50_000), Progress::Done(Verdict::Linearizable));
     assert_eq!(search.order(0).map(|order| order.len()), Some(20_000));
-    // One leaves too early, before others that entered before it.
+    // One value is dequeued before others that were enqueued earlier.
     let early = |turn: u64| match turn {
         500 => 509,
         501..510 => turn - 1,
@@ -311,6 +309,6 @@ fn a_long_queue_needs_no_search() {
     let verdict = check(Queue::default(), long_queue(1_000, early), Budget::default());
     let Verdict::Violated(violation) = verdict else { panic!("{verdict:?}") };
     assert!(violation.sentence.starts_with("dequeue returned 509; "), "{}", violation.sentence);
-    // Any dequeue called before that could have taken what should have left before it.
+    // The counterexample keeps an enqueue that was overtaken.
     assert!(violation.shrunk.contains(&505), "{:?}", violation.shrunk);
 }

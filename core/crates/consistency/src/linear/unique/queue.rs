@@ -1,36 +1,36 @@
-//! Queues that no value enters twice: each dequeue tells which enqueue it saw. An order explains all
-//! results unless a value leaves before it enters, or twice, or not in its turn, or unless somebody
-//! finds nothing though some value is there all the while (Henzinger, Sezgin and Vafeiadis,
-//! "Aspect-Oriented Linearizability Proofs", 2013).
+//! A fast path for queues in which no value is enqueued twice, so that each dequeue identifies its
+//! enqueue. The history is linearizable unless a value is dequeued before it is enqueued, twice or
+//! out of order, or a dequeue finds the queue empty although it was non-empty throughout
+//! (Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs", 2013).
 
 use super::super::specification::Passage;
 use super::{BEFORE_ALL, Item, Moment, NEVER};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
-/// After all times at which anything leaves.
+/// The dequeue time of a value that stays in the queue. It is later than all other times.
 const STAYS: Moment = NEVER + 1;
 
-/// From when to when something can take effect.
+/// The interval in which an operation can take effect.
 #[derive(Clone, Copy, Debug)]
 struct Span {
     from: Moment,
     to: Moment,
 }
 
-/// A value's way through the queue. Who finds nothing there is one, too: as if something entered
-/// and left at the same moment.
+/// When one value is enqueued and dequeued. A dequeue that finds the queue empty is modelled as a
+/// value that enters and leaves at the same instant.
 #[derive(Clone, Copy, Debug)]
 struct Visit {
     enters: Span,
     leaves: Span,
-    /// The enqueue, or who finds nothing, as the index of an item.
+    /// The item index of the enqueue, or of the dequeue that found the queue empty.
     by: u32,
-    /// The dequeue, as the index of an item; none if the value stays.
+    /// The item index of the dequeue, or `None` if the value stays in the queue.
     taken_by: Option<u32>,
 }
 
-/// Who touches a value, as indexes of items.
+/// The operations on one value, as indexes of items.
 #[derive(Clone, Copy, Debug, Default)]
 struct Touched {
     enqueue: Option<u32>,
@@ -39,19 +39,18 @@ struct Touched {
     maybe: Option<u32>,
 }
 
-/// All items by what they do, as indexes.
+/// The indexes of all items, grouped by their effect.
 struct Roles {
     values: Vec<Touched>,
-    /// Who find nothing.
-    idle: Vec<u32>,
-    /// Who may have taken any value, or none.
+    /// The dequeues that found the queue empty.
+    empty_dequeues: Vec<u32>,
+    /// The dequeues with unknown results, which may have removed any value or none.
     open: Vec<u32>,
 }
 
-/// The order in which these operations explain all results, as indexes of items; none if there is
-/// no such order.
+/// Finds a linearization, as indexes of items, or returns `None` if there is none.
 pub fn order(items: &[Item<Passage>]) -> Option<Vec<u32>> {
-    let Roles { values, idle, open } = roles(items)?;
+    let Roles { values, empty_dequeues, open } = roles(items)?;
     let (mut visits, mut waiting) = (Vec::new(), Vec::new());
     for Touched { enqueue, dequeue, maybe } in values {
         let Some(by) = enqueue else { continue };
@@ -69,15 +68,15 @@ pub fn order(items: &[Item<Passage>]) -> Option<Vec<u32>> {
             let leaves = Span { from: STAYS, to: STAYS };
             waiting.push(Visit { enters, leaves, by, taken_by: maybe });
         }
-        // Else it may as well not have happened.
+        // Otherwise the enqueue is optional and unobserved, so assume that it never happened.
     }
     take(items, &visits, &mut waiting, open);
     let mut last = visits.iter().map(|visit| visit.enters.from).max().unwrap_or(BEFORE_ALL);
-    for (visit, moment) in moments(items, &idle, visits.iter().chain(&waiting))? {
+    for (visit, moment) in moments(items, &empty_dequeues, visits.iter().chain(&waiting))? {
         last = last.max(moment);
         visits.push(visit);
     }
-    // What nothing comes after need not be taken.
+    // A value that blocks no later dequeue can stay in the queue.
     for visit in waiting.iter_mut().filter(|visit| visit.enters.to >= last) {
         visit.leaves = Span { from: STAYS, to: STAYS };
         visit.taken_by = None;
@@ -86,11 +85,11 @@ pub fn order(items: &[Item<Passage>]) -> Option<Vec<u32>> {
     Some(merge(&visits, &sort(&visits)?))
 }
 
-/// None if a value is taken twice, or taken and never put in.
+/// Groups the items. Returns `None` if a value is dequeued twice, or dequeued but never enqueued.
 fn roles(items: &[Item<Passage>]) -> Option<Roles> {
     let mut values: Vec<Touched> = Vec::new();
     values.resize(items.len() + 1, Touched::default());
-    let mut roles = Roles { values, idle: Vec::new(), open: Vec::new() };
+    let mut roles = Roles { values, empty_dequeues: Vec::new(), open: Vec::new() };
     for (index, item) in (0..).zip(items) {
         match item.effect {
             Passage::Enters(value) => roles.values.get_mut(value as usize)?.enqueue = Some(index),
@@ -104,29 +103,30 @@ fn roles(items: &[Item<Passage>]) -> Option<Roles> {
                 _ => return None,
             },
             Passage::LeavesUnseen => roles.open.push(index),
-            Passage::FindsNothing => roles.idle.push(index),
+            Passage::FindsNothing => roles.empty_dequeues.push(index),
         }
     }
     if roles.values.iter().any(|it| it.dequeue.is_some() && it.enqueue.is_none()) {
         return None;
     }
-    if !roles.idle.is_empty() && !roles.open.is_empty() {
-        // When nothing can have been there would depend on who has taken what. So what those
-        // return later that need not have happened yet is not looked at.
+    if !roles.empty_dequeues.is_empty() && !roles.open.is_empty() {
+        // The times at which the queue can be empty would depend on which dequeue removed which
+        // value. To avoid that choice, treat the optional dequeues as if their results were
+        // unknown.
         roles.open.extend(roles.values.iter_mut().filter_map(|value| value.maybe.take()));
     }
     Some(roles)
 }
 
-/// Lets values leave with whom they may have left: with the dequeue that is known to take them, if
-/// it was called in time, else with one that may have taken any. Those are needed in the order in
-/// which the values entered, and so given out in the order of their calls.
+/// Assigns a dequeue to each value in `waiting`: the optional dequeue that returned it, if that was
+/// called early enough, or else one with an unknown result. Values leave in the order in which they
+/// entered, so the unknown dequeues are assigned in call order.
 fn take(items: &[Item<Passage>], visits: &[Visit], waiting: &mut [Visit], mut open: Vec<u32>) {
     let call = |index: u32| items[index as usize].call;
     open.sort_unstable_by_key(|&index| call(index));
     let any = open.iter().copied().find(|&index| items[index as usize].free);
     let mut open = VecDeque::from(open);
-    // What enters after a value leaves after it: at the latest when.
+    // A value must leave before any value that enters after it. Compute those deadlines.
     let mut later: Vec<(Moment, Moment)> =
         visits.iter().map(|visit| (visit.enters.from, visit.leaves.to)).collect();
     later.sort_unstable();
@@ -147,19 +147,19 @@ fn take(items: &[Item<Passage>], visits: &[Visit], waiting: &mut [Visit], mut op
     }
 }
 
-/// For each who finds nothing the first moment at which no value has to be there; none if there is
-/// no such moment for one of them.
+/// For each dequeue that found the queue empty, finds the first instant at which the queue can have
+/// been empty. Returns `None` if one of them has no such instant.
 fn moments<'v>(
     items: &[Item<Passage>],
-    idle: &[u32],
+    empty_dequeues: &[u32],
     visits: impl Iterator<Item = &'v Visit>,
 ) -> Option<Vec<(Visit, Moment)>> {
-    let mut there: Vec<(Moment, Moment)> = visits
+    let mut occupied: Vec<(Moment, Moment)> = visits
         .map(|visit| (visit.enters.to, visit.leaves.from))
         .filter(|(from, until)| from < until)
         .collect();
-    there.sort_unstable();
-    there.dedup_by(|next, known| {
+    occupied.sort_unstable();
+    occupied.dedup_by(|next, known| {
         let meets = next.0 < known.1;
         if meets {
             known.1 = known.1.max(next.1);
@@ -168,19 +168,20 @@ fn moments<'v>(
     });
     let moment = |&by: &u32| {
         let Item { call, end, .. } = items[by as usize];
-        let before = there.partition_point(|(from, _)| *from < call);
-        let until = before.checked_sub(1).map_or(call, |place| there[place].1);
+        let before = occupied.partition_point(|(from, _)| *from < call);
+        let until = before.checked_sub(1).map_or(call, |index| occupied[index].1);
         let at = call.max(until);
         let span = Span { from: at, to: at };
         (at <= end).then_some((Visit { enters: span, leaves: span, by, taken_by: None }, at))
     };
-    idle.iter().map(moment).collect()
+    empty_dequeues.iter().map(moment).collect()
 }
 
-/// The order in which values enter and leave, as places; none if two of them have to come before
-/// each other, by when they enter and by when they leave.
+/// The order in which values pass through the queue, as indexes of visits. Returns `None` if the
+/// order of the enqueues contradicts the order of the dequeues.
 fn sort(visits: &[Visit]) -> Option<Vec<usize>> {
-    /// One of the two: what nobody who is left has to come before comes free in the order of `from`.
+    /// Tracks the real-time order of either the enqueues or the dequeues. A visit passes the gate
+    /// once no remaining visit must precede it, which happens in the order of `from`.
     struct Gate {
         from: Vec<(Moment, usize)>,
         to: Vec<(Moment, usize)>,
@@ -191,7 +192,7 @@ fn sort(visits: &[Visit]) -> Option<Vec<usize>> {
         let sorted = |moment: fn(Span) -> Moment| {
             let visits = visits.iter().enumerate();
             let mut sorted: Vec<(Moment, usize)> =
-                visits.map(|(place, visit)| (moment(span(visit)), place)).collect();
+                visits.map(|(index, visit)| (moment(span(visit)), index)).collect();
             sorted.sort_unstable();
             sorted
         };
@@ -203,15 +204,15 @@ fn sort(visits: &[Visit]) -> Option<Vec<usize>> {
     let (mut free, mut order) = (Vec::new(), Vec::with_capacity(visits.len()));
     while order.len() < visits.len() {
         for gate in &mut gates {
-            while gate.to.get(gate.closed).is_some_and(|(_, place)| is_taken[*place]) {
+            while gate.to.get(gate.closed).is_some_and(|(_, index)| is_taken[*index]) {
                 gate.closed += 1;
             }
             let until = gate.to.get(gate.closed).map_or(STAYS, |(to, _)| *to);
-            while let Some((_, place)) = gate.from.get(gate.opened).filter(|it| it.0 <= until) {
+            while let Some((_, index)) = gate.from.get(gate.opened).filter(|it| it.0 <= until) {
                 gate.opened += 1;
-                passed[*place] += 1;
-                if passed[*place] == 2 {
-                    free.push(*place);
+                passed[*index] += 1;
+                if passed[*index] == 2 {
+                    free.push(*index);
                 }
             }
         }
@@ -222,12 +223,12 @@ fn sort(visits: &[Visit]) -> Option<Vec<usize>> {
     Some(order)
 }
 
-/// All operations, each as early as it can be once values enter and leave in this order.
+/// Interleaves the enqueues and dequeues, each as early as this order of values allows.
 fn merge(visits: &[Visit], order: &[usize]) -> Vec<u32> {
     let (mut entered, mut left) = (BEFORE_ALL, BEFORE_ALL);
     let mut events: Vec<(Moment, usize, bool, u32)> = Vec::new();
-    for (turn, &place) in order.iter().enumerate() {
-        let Visit { enters, leaves, by, taken_by } = visits[place];
+    for (turn, &index) in order.iter().enumerate() {
+        let Visit { enters, leaves, by, taken_by } = visits[index];
         entered = entered.max(enters.from);
         events.push((entered, turn, false, by));
         if let Some(by) = taken_by {

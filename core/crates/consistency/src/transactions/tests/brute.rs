@@ -1,12 +1,11 @@
-//! The definitions themselves, tried in all ways: serializability by every order of the
-//! transactions, snapshot isolation by every order of their snapshots and commits. Shares no code
-//! with what it judges.
+//! A brute-force oracle. It tries every order of transactions for serializability, and every order
+//! of snapshots and commits for snapshot isolation. It shares no code with the checker.
 
 use super::super::{History, Op, Outcome, Transaction};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
 
-/// Which order from outside has to be kept.
+/// The additional order that an execution must respect.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Keep {
     Nothing,
@@ -14,7 +13,7 @@ pub enum Keep {
     RealTime,
 }
 
-/// Lists and registers alike: a register is a list of which only the end is read.
+/// Holds both lists and registers: a register is a list of which only the last element is read.
 type Store = BTreeMap<u32, Vec<i64>>;
 
 /// Whether a must come before b.
@@ -26,7 +25,7 @@ fn before(a: &Transaction, b: &Transaction, keep: Keep) -> bool {
     }
 }
 
-/// Runs a transaction; false if a read of it shows something else.
+/// Runs a transaction, and returns whether all its reads match the store.
 fn run(transaction: &Transaction, store: &mut Store) -> bool {
     transaction.ops.iter().all(|op| {
         let cell = store.entry(op.key()).or_default();
@@ -42,7 +41,7 @@ fn run(transaction: &Transaction, store: &mut Store) -> bool {
     })
 }
 
-/// All choices of transactions that may have happened.
+/// Every possible set of committed transactions.
 fn choices(history: &History) -> Vec<Vec<&Transaction>> {
     let mut choices = alloc::vec![Vec::new()];
     for transaction in &history.transactions {
@@ -79,12 +78,12 @@ fn orders(rest: &[&Transaction], store: &Store, keep: Keep) -> bool {
 #[derive(Clone)]
 struct Begun<'h> {
     transaction: &'h Transaction,
-    /// Keys that others have committed to since.
+    /// The keys that other transactions have written since the snapshot.
     taken: BTreeSet<u32>,
 }
 
-/// Whether some order of snapshots and commits explains all reads, so that of two transactions
-/// that write the same key one has committed before the other takes its snapshot.
+/// Whether some order of snapshots and commits explains all reads. If two transactions write the
+/// same key, one must commit before the other takes its snapshot.
 pub fn snapshot_isolation(history: &History, keep: Keep) -> bool {
     choices(history).into_iter().any(|rest| snapshots(&rest, &[], &Store::new(), keep))
 }

@@ -1,5 +1,5 @@
-//! Reads the sentences of a refutation as a proof: the cases leave none out, and each has a cycle of
-//! dependencies that these transactions can have.
+//! Parses the sentences of a refutation and verifies them as a proof: the cases must be exhaustive,
+//! and each must have a cycle of dependencies that is possible for these transactions.
 
 use super::super::{Anomaly, Finding, History, Op, Outcome};
 use alloc::collections::BTreeSet;
@@ -9,7 +9,7 @@ fn numbers(text: &str) -> Vec<usize> {
     text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
 }
 
-/// Keys must be called by their numbers.
+/// Verifies a refutation. The history must have no key names, so that keys are printed as numbers.
 pub fn prove(history: &History, finding: &Finding, seed: u64) {
     let mut cases = Vec::new();
     for (supposed, cycle) in finding.lines.iter().filter_map(|line| line.split_once(": ")) {
@@ -34,7 +34,7 @@ pub fn prove(history: &History, finding: &Finding, seed: u64) {
     }
 }
 
-/// Of three words such as `T1 -wr(0)-> T2`.
+/// Whether a step such as `T1 -wr(0)-> T2`, given as three words, is possible in this history.
 fn can_be(history: &History, step: &[&str]) -> bool {
     let [from, to] = [step[0], step[2]].map(|it| &history.transactions[numbers(it)[0] - 1]);
     let on_key = |op: &&Op| numbers(step[1]) == [op.key() as usize];

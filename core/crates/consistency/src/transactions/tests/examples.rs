@@ -1,4 +1,4 @@
-//! Histories of the literature, and one for each anomaly, by hand.
+//! Histories from the literature, and a small example of each anomaly.
 
 use super::super::{
     Anomaly, Broken, History, Model, Op, Order, Outcome, Report, Rule, Shape, Transaction, weakest,
@@ -7,14 +7,14 @@ use super::check;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-/// One line a transaction, all concurrent and each of its own process: `ax1` appends 1 to x,
-/// `rx12` reads [1 2], `rx` the empty list; `wx1` writes 1 to the register x, `gx1` reads it,
-/// `gx` reads the initial value. A line that begins with `!` failed, with `?` nobody knows.
+/// Parses one transaction per line. All are concurrent, each in its own process. `ax1` appends 1 to
+/// x, `rx12` reads [1 2] and `rx` reads the empty list. `wx1` writes 1 to register x, `gx1` reads 1
+/// and `gx` reads the initial value. A leading `!` means aborted, and `?` an unknown outcome.
 fn history(lines: &[&str]) -> History {
     let digit = |byte: &u8| i64::from(byte - b'0');
     let mut history = History::default();
     history.keys.extend(["x", "y", "z"].map(|name| name.to_string()));
-    for (place, line) in lines.iter().enumerate() {
+    for (index, line) in lines.iter().enumerate() {
         let (outcome, words) = match line.as_bytes()[0] {
             b'!' => (Outcome::Fail, &line[1..]),
             b'?' => (Outcome::Info, &line[1..]),
@@ -31,7 +31,7 @@ fn history(lines: &[&str]) -> History {
                 _ => Op::Read { key, value: values.first().copied() },
             }
         });
-        let (process, called) = (place as u64, place as u64);
+        let (process, called) = (index as u64, index as u64);
         let transaction =
             Transaction { process, called, returned: 100 + called, outcome, ops: ops.collect() };
         history.transactions.push(transaction);
@@ -43,7 +43,7 @@ fn report(lines: &[&str]) -> Report {
     check(&history(lines)).unwrap_or_else(|broken| panic!("{broken:?}"))
 }
 
-/// What is found, by name, and the weakest models that it rules out.
+/// The names of the anomalies found, and the weakest models that they rule out.
 fn found(lines: &[&str]) -> (Vec<&'static str>, Vec<Model>) {
     let report = report(lines);
     let mut names: Vec<&str> = report.counts.iter().map(|(anomaly, _)| anomaly.name()).collect();
@@ -57,7 +57,7 @@ fn lines(report: &Report, shape: Shape, order: Order) -> Vec<String> {
 }
 
 #[test]
-fn cycles_by_their_names() {
+fn each_kind_of_cycle_is_classified() {
     use Model::*;
     assert_eq!(found(&["ax1 ay1", "ax2 ay2", "rx12 ry21"]).0, ["G0"]);
     assert_eq!(found(&["ax1 ry1", "ay1 rx1"]), (["G1c"].to_vec(), [ReadCommitted].to_vec()));
@@ -67,7 +67,7 @@ fn cycles_by_their_names() {
     let skew = found(&["ax1 ay1", "ry rx1"]);
     assert_eq!(skew.0, ["G-single", "fractured-read"]);
     assert_eq!(skew.1, [ReadAtomic, ConsistentView, RepeatableRead]);
-    // Seen in part where another wrote on top of it.
+    // The first transaction is only partly visible, underneath another one's append.
     assert_eq!(found(&["ax1 ay1", "rx1 ax2", "rx12 ry"]).0, ["G-single"]);
     assert_eq!(found(&["rx ay1", "ry ax1"]), (["G2-item"].to_vec(), [RepeatableRead].to_vec()));
     // Long fork: each reader sees one of the two writes and not the other.
@@ -97,7 +97,7 @@ fn snapshot_isolation_without_g_single() {
 }
 
 #[test]
-fn orders_from_outside() {
+fn process_and_real_time_order_close_cycles() {
     let mut stale = history(&["ax1", "rx"]);
     stale.transactions[0].returned = 1;
     stale.transactions[1].called = 2;
@@ -114,14 +114,14 @@ fn orders_from_outside() {
     stale.transactions[1].process = 0;
     let report = check(&stale).expect("keeps the rules");
     assert_eq!(weakest(&report.ruled_out), [Model::StrongSessionSnapshotIsolation]);
-    // A return and a call at the same place are concurrent.
+    // A return and a call at the same position are concurrent.
     stale.transactions[1].process = 1;
     stale.transactions[1].called = 1;
     assert!(check(&stale).expect("keeps the rules").allows(Model::StrictSerializable));
 }
 
 #[test]
-fn what_is_no_cycle() {
+fn anomalies_other_than_cycles_are_found() {
     use Model::*;
     assert_eq!(found(&["!ax1", "rx1"]), (["G1a"].to_vec(), [ReadCommitted].to_vec()));
     assert!(found(&["ax1 ax2", "rx1", "rx12"]).0.contains(&"G1b"));
@@ -137,7 +137,7 @@ fn what_is_no_cycle() {
         ["T1, T2 all read [] from x and then appended to it, but only one of them can have \
              come next."]
     );
-    // One of unknown end that was seen has happened; one that was not may not have.
+    // A transaction with an unknown outcome counts as committed only if one of its writes was read.
     assert_eq!(found(&["?ax1 ay1", "rx1 ry"]).0, ["G-single", "observed-transaction-vanishes"]);
     assert_eq!(found(&["?ax1 ay1", "rx ry"]).0, [""; 0]);
 }
@@ -155,8 +155,8 @@ fn registers() {
     assert_eq!(found(&["wx1", "gx1 wx2", "gx2"]).0, [""; 0]);
 }
 
-/// Each register alone is linearizable, and so are both but for the real time of writes that nobody
-/// had read.
+/// Each register is linearizable by itself. The cycle appears only once real time orders the two
+/// blind writes to x.
 #[test]
 fn versions_in_real_time_across_registers() {
     let mut across = history(&["wx1", "wx2", "gx2 wy1", "gy1 gx1"]);
@@ -181,7 +181,7 @@ fn versions_in_real_time_across_registers() {
 }
 
 #[test]
-fn rules_of_the_input() {
+fn invalid_histories_are_rejected() {
     let rule = |lines: &[&str]| check(&history(lines)).map_err(|broken| broken.rule).err();
     let twice = check(&history(&["ax1", "ax1"])).expect_err("appended twice");
     let expected =
@@ -203,19 +203,19 @@ fn nothing_to_check() {
     assert_eq!(report.ruled_out, []);
 }
 
-/// A chain of a hundred thousand neither overflows a stack nor takes quadratic time.
+/// A chain of 100,000 transactions neither overflows the stack nor takes quadratic time.
 #[test]
 #[ignore = "long"]
 fn long_chains() {
     let mut long = History::default();
-    for place in 0..100_000u64 {
-        let value = place as i64;
+    for index in 0..100_000u64 {
+        let value = index as i64;
         let ops = alloc::vec![
             Op::Read { key: 0, value: (value > 0).then_some(value) },
             Op::Write { key: 0, value: value + 1 },
         ];
-        let (called, returned) = (2 * place, 2 * place + 1);
-        let process = place % 7;
+        let (called, returned) = (2 * index, 2 * index + 1);
+        let process = index % 7;
         let outcome = Outcome::Ok;
         long.transactions.push(Transaction { process, called, returned, outcome, ops });
     }
@@ -229,7 +229,8 @@ fn long_chains() {
 
 #[test]
 fn writes_that_fit_in_neither_order() {
-    // Write skew is allowed only to those that write no key in common, read or not.
+    // Snapshot isolation allows write skew only if the write sets are disjoint, even on unread
+    // keys.
     let skew = report(&["rx ay1 az1", "ry ax1 az2"]);
     let finding = skew.finding(Anomaly::NoSnapshotOrder(Order::Data));
     assert_eq!(

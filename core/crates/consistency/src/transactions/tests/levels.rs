@@ -1,17 +1,16 @@
-//! Weaker levels of isolation by their definitions: those of Adya's thesis (1999) by every choice
-//! of who committed, every order of versions and the dependencies that follow; atomic visibility
-//! (Cerone et al. 2015, Bailis et al. 2014) by every order of transactions and everything that a
-//! read may have known of. Of registers only. Shares no code with what it judges.
+//! A brute-force oracle for the weaker isolation levels, on registers only. For Adya's levels
+//! (1999), it tries every set of committed transactions and every version order. For atomic
+//! visibility (Cerone et al. 2015, Bailis et al. 2014), it tries every transaction order and every
+//! visible set. It shares no code with the checker.
 
 use super::super::{History, Model, Op, Outcome, Transaction};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// A read from outside: of which key, and what it found.
+/// An external read: the key and the value that was read.
 type Read = (u32, Option<i64>);
 
-/// What a transaction reads from outside, in its order, and whether what it reads of its own
-/// writes is right.
+/// A transaction's external reads in order, and whether its reads of its own writes are correct.
 fn reads(transaction: &Transaction) -> (Vec<Read>, bool) {
     let mut own: BTreeMap<u32, i64> = BTreeMap::new();
     let (mut reads, mut right) = (Vec::new(), true);
@@ -35,7 +34,7 @@ fn last_write(transaction: &Transaction, key: u32) -> Option<i64> {
     })
 }
 
-/// All choices of transactions that committed.
+/// Every possible set of committed transactions.
 fn choices(history: &History) -> Vec<Vec<&Transaction>> {
     let mut choices = alloc::vec![Vec::new()];
     for transaction in &history.transactions {
@@ -65,7 +64,7 @@ fn orders(of: &[usize]) -> Vec<Vec<usize>> {
     all
 }
 
-/// Whether a history can have come from this level.
+/// Whether a history satisfies this isolation level.
 pub fn holds(history: &History, model: Model) -> bool {
     choices(history).iter().any(|committed| match model {
         Model::ReadAtomic | Model::MonotonicAtomicView => atomic(committed, model),
@@ -73,7 +72,7 @@ pub fn holds(history: &History, model: Model) -> bool {
     })
 }
 
-/// A kind of dependency from one to another.
+/// A kind of dependency between two transactions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Ww,
@@ -91,7 +90,7 @@ fn adya(committed: &[&Transaction], model: Model) -> bool {
     let mut keys: Vec<u32> = committed.iter().flat_map(|by| &by.ops).map(Op::key).collect();
     keys.sort_unstable();
     keys.dedup();
-    // Of each key, the dependencies of each order of its versions.
+    // One set of edges for each combination of version orders of the keys so far.
     let mut edges: Vec<Vec<Edge>> = alloc::vec![Vec::new()];
     for key in keys {
         let writers: Vec<usize> =
@@ -106,7 +105,8 @@ fn adya(committed: &[&Transaction], model: Model) -> bool {
     edges.iter().any(|edges| !forbidden(edges, model))
 }
 
-/// None if something was read that was not installed.
+/// The dependencies on one key under this version order, or `None` if a read saw no installed
+/// version.
 fn dependencies(committed: &[&Transaction], key: u32, order: &[usize]) -> Option<Vec<Edge>> {
     let mut edges: Vec<Edge> = order.windows(2).map(|two| (two[0], two[1], Kind::Ww)).collect();
     for (reader, transaction) in committed.iter().enumerate() {
@@ -155,19 +155,20 @@ fn forbidden(edges: &[Edge], model: Model) -> bool {
     edges.iter().any(|edge| walk(edges, &mut alloc::vec![*edge], model))
 }
 
-/// Whether some order of transactions, and something that each read knows of, explains all reads.
+/// Whether some transaction order, with some set of visible transactions for each read, explains
+/// all reads.
 fn atomic(committed: &[&Transaction], model: Model) -> bool {
     let all: Vec<usize> = (0..committed.len()).collect();
     orders(&all).iter().any(|order| {
-        order.iter().enumerate().all(|(place, by)| {
+        order.iter().enumerate().all(|(index, by)| {
             let (reads, right) = reads(committed[*by]);
-            right && explains(committed, &order[..place], 0, &reads, model)
+            right && explains(committed, &order[..index], 0, &reads, model)
         })
     })
 }
 
-/// Whether reads are explained by something that is known of those before: a bit for each. It only
-/// grows, and for read atomic it is the same for all reads.
+/// Whether some visible subsets of `before` explain the reads. `known` is the visible set as a bit
+/// mask. It can only grow from read to read, and under read atomic it is the same for all reads.
 fn explains(
     committed: &[&Transaction],
     before: &[usize],

@@ -1,4 +1,4 @@
-//! Against brute force on small random histories, and by hand on the examples of the literature.
+//! Checks against brute force on small random histories, and against examples from the literature.
 
 mod brute;
 mod cases;
@@ -10,7 +10,7 @@ mod stores;
 
 use super::{Broken, History, Report};
 
-/// With the budget that the page begins with.
+/// Checks a history with the web page's initial budget.
 fn check(history: &History) -> Result<Report, Broken> {
     super::check(history, |_| 20_000_000)
 }

@@ -1,5 +1,5 @@
-//! Histories that are made for the search to go astray: many keys with two blind writes each, whose
-//! orders depend on each other.
+//! Histories designed to be hard for the search: many keys with two blind writes each, whose orders
+//! depend on each other.
 
 use super::super::{Anomaly, History, Model, Op, Order, Outcome, Transaction};
 use super::check;
@@ -7,8 +7,8 @@ use super::random::Draws;
 use crate::draw::mix;
 use alloc::vec::Vec;
 
-/// Transactions 2k and 2k + 1 write key k, and each writer has a reader, `writers` places behind it.
-/// A link says that a writer is also seen by another one's reader, at a key of the link's own.
+/// Transactions 2k and 2k + 1 write key k, and transaction `writers + i` reads what writer i wrote.
+/// A link (a, b) adds a key that writer a writes and b's reader reads.
 fn history(writers: usize, links: &[(usize, usize)]) -> History {
     let mut ops = alloc::vec![Vec::new(); 2 * writers];
     let own = (0..writers).map(|writer| (writer / 2, (writer, writer)));
@@ -22,8 +22,8 @@ fn history(writers: usize, links: &[(usize, usize)]) -> History {
     History { transactions: (0..).zip(ops).map(at_once).collect(), ..History::default() }
 }
 
-/// Tries all ways to say which writers come second. Such a one has to wait for the reader of the
-/// first, and so for all whom that has seen.
+/// Tries every choice of which writer of each key comes second. That writer must follow the first
+/// one's reader, and therefore every writer that this reader has seen.
 fn solvable(writers: usize, links: &[(usize, usize)]) -> bool {
     (0..1usize << (writers / 2)).any(|ways| {
         let mut done: Vec<bool> = (0..writers).map(|it| ways >> (it / 2) & 1 == it % 2).collect();
@@ -43,7 +43,7 @@ fn links(seed: u64, writers: usize, count: usize) -> Vec<(usize, usize)> {
 }
 
 #[test]
-fn the_search_agrees_with_trying_all_ways() {
+fn the_search_agrees_with_brute_force() {
     let (mut all, mut refuted) = (0, 0);
     for seed in crate::test_seeds::test_seeds(4_500) {
         let writers = 6 + 2 * (seed as usize % 7);
@@ -60,7 +60,7 @@ fn the_search_agrees_with_trying_all_ways() {
 }
 
 #[test]
-fn what_is_too_hard_is_undecided_and_not_passed() {
+fn a_spent_budget_gives_undecided_instead_of_a_pass() {
     let history = history(400, &links(0, 400, 3_600));
     let report = super::super::check(&history, |_| 0).unwrap_or_else(|broken| panic!("{broken:?}"));
     assert!(report.undecided.contains(&Anomaly::NoSerialOrder(Order::Data)), "{report:?}");

@@ -1,4 +1,4 @@
-//! Small random histories, all kinds of isolation, checked against the definitions.
+//! Checks small random histories from stores with various isolation levels against the definitions.
 
 use super::super::{
     Anomaly, Because, Finding, History, Model, Op, Order, Outcome, Shape, Shown, Transaction,
@@ -11,7 +11,7 @@ use crate::test_seeds::random_seeds;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Draws from a seed, one after another.
+/// A seeded random number generator.
 pub struct Draws(pub u64);
 
 impl Draws {
@@ -21,8 +21,8 @@ impl Draws {
     }
 }
 
-/// A history as some store might make it: serial, by snapshots, without isolation, or of reads
-/// out of thin air.
+/// A random history from a store that may be serial, use snapshots, have no isolation or return
+/// arbitrary old values.
 fn history(seed: u64, lists: bool) -> History {
     let mut draws = Draws(mix(seed));
     let transactions = 1 + draws.below(4);
@@ -42,7 +42,7 @@ fn history(seed: u64, lists: bool) -> History {
         time += 1 + draws.below(3);
         let called = time.max(free.get(&process).map_or(0, |free| free + 1));
         let returned = called + draws.below(6);
-        // Some that do not know how their transaction ended do nothing more.
+        // Some clients stop after a transaction with an unknown outcome.
         let process = match outcome {
             Outcome::Info if draws.below(2) == 0 => 100 + history.transactions.len() as u64,
             _ => process,
@@ -90,7 +90,7 @@ fn history(seed: u64, lists: bool) -> History {
         if happens {
             store = own;
         }
-        // The next one begins from an older state, as concurrent ones do.
+        // Start the next transaction from an older state, as if it were concurrent.
         if manner >= 1 && draws.below(3) == 0 {
             let later: Vec<(u32, Vec<i64>)> = store
                 .iter()
@@ -111,10 +111,10 @@ fn history(seed: u64, lists: bool) -> History {
         }
         history.transactions.push(transaction);
     }
-    // Calls in another order than the store's.
+    // Sometimes make the order of calls differ from the order of execution.
     if draws.below(3) == 0 {
-        for (place, transaction) in history.transactions.iter_mut().enumerate() {
-            transaction.process = 1000 + place as u64;
+        for (index, transaction) in history.transactions.iter_mut().enumerate() {
+            transaction.process = 1000 + index as u64;
             let moved = draws.below(8);
             transaction.called += moved;
             transaction.returned += moved;
@@ -123,13 +123,13 @@ fn history(seed: u64, lists: bool) -> History {
     history
 }
 
-/// How many histories had which verdicts.
+/// The number of histories with each verdict.
 #[derive(Default, Debug)]
 struct Tally {
     serializable: u32,
     snapshot: u32,
     strict: u32,
-    /// Findings that took a search.
+    /// The number of findings that needed a search for a version order.
     searched: u32,
     skew: u32,
     all: u32,
@@ -175,7 +175,8 @@ fn is_searched(finding: &Finding) -> bool {
     matches!(finding.anomaly, Anomaly::NoSerialOrder(_) | Anomaly::NoSnapshotOrder(_))
 }
 
-/// Whether a cycle closes, has the name that its edges give it, and each edge is true.
+/// Asserts that a reported cycle is closed, is classified correctly, and has only real
+/// dependencies.
 fn sound(history: &History, finding: &Finding, seed: u64) {
     if is_searched(finding) {
         return super::cases::prove(history, finding, seed);
@@ -194,8 +195,8 @@ fn sound(history: &History, finding: &Finding, seed: u64) {
             by.outcome == Outcome::Ok && by.returned < to.called && knew(by) && knew(to)
         })
     };
-    for (place, step) in steps.iter().enumerate() {
-        let next = &steps[(place + 1) % steps.len()];
+    for (index, step) in steps.iter().enumerate() {
+        let next = &steps[(index + 1) % steps.len()];
         assert_eq!(step.to, next.from, "seed {seed}: {finding:#?}");
         let [from, to] = [step.from, step.to].map(|t| &history.transactions[t as usize]);
         let wrote = |by: &Transaction, key, value| {
@@ -277,7 +278,8 @@ fn registers_agree_with_the_definitions() {
     many(crate::test_seeds::test_seeds(10_000), false);
 }
 
-/// Blind writes, and reads of any version or of empty lists: little tells an order.
+/// A history that reveals little about the version order: blind writes, and reads of arbitrary
+/// versions or of empty lists.
 fn blind(seed: u64) -> History {
     let mut draws = Draws(mix(seed));
     let (lists, keys) = (seed.is_multiple_of(3), 2 + draws.below(3) as u32);
@@ -313,7 +315,7 @@ fn blind(seed: u64) -> History {
 
 #[test]
 #[ignore = "long"]
-fn orders_that_nothing_tells_are_tried_out() {
+fn unknown_version_orders_are_searched() {
     let mut tally = Tally::default();
     for seed in crate::test_seeds::test_seeds(6_000) {
         agree(seed, blind(seed), &mut tally);
@@ -323,13 +325,13 @@ fn orders_that_nothing_tells_are_tried_out() {
 
 #[test]
 #[ignore = "a million histories, minutes"]
-fn a_million_agree() {
+fn a_million_histories_agree_with_the_definitions() {
     many(random_seeds(1_000_000..1_500_000), true);
     many(random_seeds(1_000_000..1_500_000), false);
 }
 
 #[test]
-fn weaker_levels_are_ruled_out_only_if_they_are() {
+fn weaker_levels_are_ruled_out_only_if_violated() {
     let levels = [
         Model::ReadUncommitted,
         Model::ReadCommitted,
@@ -351,8 +353,8 @@ fn weaker_levels_are_ruled_out_only_if_they_are() {
     assert!(found > 100, "{found}");
 }
 
-/// Reads and blind writes of several registers by clients that overlap, of a store that is strict
-/// serializable but for some reads that are answered from the past.
+/// Concurrent reads and blind writes of several registers. The store is strictly serializable,
+/// except that `stale` percent of the reads may return an older version.
 fn stale_reads(seed: u64, stale: u64) -> History {
     let mut draws = Draws(mix(seed));
     let count = 4 + draws.below(4);
@@ -367,7 +369,7 @@ fn stale_reads(seed: u64, stale: u64) -> History {
     times.sort_unstable();
     let mut past: BTreeMap<u32, Vec<Option<i64>>> = BTreeMap::new();
     let mut history = History::default();
-    for (place, (_, called, returned)) in (0..).zip(times) {
+    for (index, (_, called, returned)) in (0..).zip(times) {
         let outcome = if draws.below(8) == 0 { Outcome::Info } else { Outcome::Ok };
         let mut ops = Vec::new();
         for op in 0..1 + draws.below(2) {
@@ -375,7 +377,7 @@ fn stale_reads(seed: u64, stale: u64) -> History {
             let versions = past.entry(key).or_insert_with(|| [None].to_vec());
             let newest = versions.len() as u64 - 1;
             if draws.below(5) < 2 {
-                let value = 10 * place as i64 + op as i64;
+                let value = 10 * index as i64 + op as i64;
                 versions.push(Some(value));
                 ops.push(Op::Write { key, value });
             } else {
@@ -383,7 +385,7 @@ fn stale_reads(seed: u64, stale: u64) -> History {
                 ops.push(Op::Read { key, value: versions[(newest - back) as usize] });
             }
         }
-        history.transactions.push(Transaction { process: place, called, returned, outcome, ops });
+        history.transactions.push(Transaction { process: index, called, returned, outcome, ops });
     }
     history
 }
@@ -395,7 +397,7 @@ fn stale_reads_across_registers_are_found() {
         let history = stale_reads(seed, 10 * (seed % 3));
         let report = check(&history).unwrap_or_else(|broken| panic!("{seed}: {broken:?}"));
         let allowed = report.allows(Model::StrictSerializable);
-        // A store that answers as it should is never called wrong.
+        // A correct store must never be reported as faulty.
         let holds = seed % 3 == 0 || serializable(&history, Keep::RealTime);
         assert_eq!(allowed, holds, "seed {seed}: {history:#?} {report:#?}");
         for finding in &report.findings {

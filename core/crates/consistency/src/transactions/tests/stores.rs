@@ -1,5 +1,5 @@
-//! Long histories of stores that keep a promise: the search for an order of versions never refutes
-//! them, and nearly always finds one within its budget.
+//! Long histories from stores that implement their isolation level correctly. The search must never
+//! refute them, and should nearly always find a version order within its budget.
 
 use super::super::{History, Model, Op, Outcome, Transaction};
 use super::check;
@@ -8,8 +8,8 @@ use crate::draw::mix;
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Clients of a store of registers with many versions, where the first committer wins. Under the
-/// weaker promises snapshots are some hundred transactions old at times.
+/// A history from a multi-version store of registers in which the first committer wins. Under the
+/// weaker models, a snapshot can be a few hundred transactions old.
 fn history(seed: u64, promise: Model, count: u64, clients: u64, keys: u64) -> History {
     let mut draws = Draws(mix(seed));
     let mut free = alloc::vec![0; clients as usize];
@@ -65,7 +65,7 @@ const PROMISES: [Model; 4] = [
 ];
 
 #[test]
-fn a_store_that_keeps_its_promise_is_found_to() {
+fn a_correct_store_is_never_refuted() {
     let mut undecided = Vec::new();
     for seed in crate::test_seeds::test_seeds(108) {
         let promise = PROMISES[seed as usize % 4];
@@ -77,6 +77,6 @@ fn a_store_that_keeps_its_promise_is_found_to() {
         let is_strict = promise == Model::StrictSerializable;
         assert!(keys > 50 || report.allows(Model::StrictSerializable) == is_strict, "seed {seed}");
     }
-    // Where real time says little, the search can lose its way.
+    // Without real-time constraints, the search occasionally runs out of budget.
     assert!(matches!(undecided[..], [] | [(_, Model::Serializable)]), "{undecided:?}");
 }
