@@ -1,6 +1,5 @@
-//! What must hold of locks, tokens and the store. What clients rely on is read from their own
-//! state and their own clocks, what the store has written from what it writes: never from what
-//! the lock service believes.
+//! The safety checks for locks, tokens and storage. They look at the clients' own state and clocks
+//! and at what storage writes, never at what the lock service believes.
 
 use super::declare::{Event, Invariant};
 use super::message::Message;
@@ -19,21 +18,21 @@ use alloc::format;
 use alloc::vec::Vec;
 use litemap::LiteMap;
 
-/// What is known of a client that is up.
+/// The checker's model of one running client.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known {
     relies_on: Vec<Held>,
     asks_for: Option<(Text, Turn)>,
-    /// The highest token that anybody had of that lock when this client began to ask.
+    /// The highest token that any client had received for the lock when this client requested it.
     floor: Token,
 }
 
-/// Who got each token of one lock.
+/// The recipient of each token of one lock.
 #[derive(Clone, Debug, Default, Hash)]
 struct Grants {
-    /// In the order of their tokens.
+    /// The grants that arrived in token order.
     in_order: Chunked<(Token, (NodeId, Turn))>,
-    /// Those that arrived after a higher token.
+    /// The grants that arrived after a higher token.
     late: BTreeMap<Token, (NodeId, Turn)>,
 }
 
@@ -42,7 +41,7 @@ impl Grants {
         self.in_order.last().map_or(Token::NONE, |(token, _)| *token)
     }
 
-    /// Notes a grant, and returns who got its token first.
+    /// Records a grant, and returns the first recipient of its token.
     fn insert(&mut self, token: Token, holder: (NodeId, Turn)) -> (NodeId, Turn) {
         match self.in_order.get(self.in_order.partition_point(|(known, _)| *known < token)) {
             Some(&(known, first)) if known == token => first,
@@ -55,16 +54,16 @@ impl Grants {
     }
 }
 
-/// The checks' state.
+/// The state of the lock service's safety checks.
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     servers: u16,
     clients: LiteMap<NodeId, Known>,
-    /// By lock.
+    /// The grants so far, by lock name.
     grants: LiteMap<Text, Grants>,
     store: Watch,
     synced: Synced,
-    /// What a crash of the store has erased.
+    /// Violations found when storage crashed, which are reported at the next step.
     lost: Deferred,
     examined: Examined,
 }
@@ -112,7 +111,7 @@ impl Checker<Node> for Invariants {
                 for held in &now.relies_on {
                     let known = |old: &Held| (&old.lock, old.token) == (&held.lock, held.token);
                     if !before.relies_on.iter().any(known) {
-                        self.got(node, held, &before, found);
+                        self.check_grant(node, held, &before, found);
                     }
                 }
                 if asks_for != now.asks_for {
@@ -123,7 +122,7 @@ impl Checker<Node> for Invariants {
                 let gained = now.relies_on != before.relies_on;
                 self.clients.insert(node, now);
                 if gained {
-                    self.one_holder(node, kernel, found);
+                    self.check_one_holder(node, kernel, found);
                 }
             }
             Node::Store(storage) => self.check_store(node, storage, fresh, found),
@@ -134,7 +133,8 @@ impl Checker<Node> for Invariants {
                     else {
                         continue;
                     };
-                    // A lock that is granted is not waited for, though the answer may not have come.
+                    // A client that has been granted its lock is not waiting for it, even if the
+                    // grant has not arrived yet.
                     let waiting = |client: NodeId| {
                         let known = self.clients.get(&client)?;
                         let (lock, turn) = known.asks_for.as_ref()?;
@@ -171,7 +171,7 @@ impl Checker<Node> for Invariants {
         }
     }
 
-    /// What the store has written.
+    /// The number of writes that storage has accepted.
     fn committed(&self) -> u64 {
         self.store.count()
     }
@@ -195,7 +195,8 @@ impl Checker<Node> for Invariants {
 }
 
 impl Invariants {
-    /// Fails if a crash of the store has erased synced records, and no step has followed.
+    /// Reports how many cases a check has examined. Fails if a storage crash has erased synced
+    /// records and no later step has reported it.
     pub(super) fn judgement(&self, config: &Config, check: u8) -> Result<Judgement, Finding> {
         self.lost.ensure_none(check)?;
         let is_idle = self.examined.count(check) == 0;
@@ -221,13 +222,14 @@ impl Invariants {
         Ok(self.examined.judgement(check, singular, plural))
     }
 
-    /// Clients come behind the servers and the store.
+    /// A client's name. Clients are numbered after the servers and the storage node.
     fn name(&self, client: NodeId) -> alloc::string::String {
         format!("c{}", client.0.saturating_sub(self.servers))
     }
 
-    /// A client has got a lock.
-    fn got(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Findings) {
+    /// Checks that the token which a client has just received is unique and higher than earlier
+    /// ones.
+    fn check_grant(&mut self, node: NodeId, held: &Held, before: &Known, found: &mut Findings) {
         let Some((_, turn)) = before.asks_for.clone() else { return };
         let grants = self.grants.entry(held.lock.clone()).or_default();
         self.examined.note(Invariant::OneHolder.index());
@@ -266,8 +268,9 @@ impl Invariants {
         }
     }
 
-    /// Nobody else relies on a lock that this client relies on, each by its own clock.
-    fn one_holder(&self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
+    /// Checks that no other client relies on a lock that this one does. Each client's lease is
+    /// judged by its own clock.
+    fn check_one_holder(&self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let Some(mine) = self.clients.get(&node) else { return };
         for (other, known) in self.clients.iter().filter(|(other, _)| **other != node) {
             for (ours, theirs) in mine
@@ -303,7 +306,8 @@ impl Invariants {
         }
     }
 
-    /// An invented token is higher than any other, so the write is judged by its client's real one.
+    /// Finds a stale write that an invented token let through. Such a token is higher than any real
+    /// one, so the write is judged by the token that its client was actually granted.
     fn stale_lie(&self, record: &files::Record) -> Option<Found> {
         let files::Record::Written(id, writes) = record else { return None };
         writes.iter().find_map(|write| {
@@ -343,7 +347,7 @@ impl Invariants {
                     let may_refuse = has_token && storage.checks_tokens();
                     self.examined.add(Invariant::Newest.index(), may_refuse.into());
                 }
-                // A token without a signature is rightly refused, whatever its number.
+                // It is correct to refuse an unsigned token, however high it is.
                 Effect::Send {
                     message: Message::Stored(files::Told::Refused { attempt, .. }),
                     ..
@@ -365,7 +369,7 @@ mod tests {
     use crate::process::RequestId;
 
     #[test]
-    fn every_grant_is_remembered_in_whatever_order_it_arrives() {
+    fn grants_are_recorded_in_any_order() {
         let holder = |client| (NodeId(client), Turn { operation: 1, attempt: 1 });
         let mut grants = Grants::default();
         for token in (2..1_000).chain([1]) {

@@ -1,6 +1,6 @@
-//! A client: takes the locks that its operation needs, reads the files, works on them, looks at
-//! its lease, writes them back, gives the locks back ("THIS CODE IS BROKEN", as Kleppmann 2016
-//! says of just that, unless the store looks at tokens). All of it is lost in a crash.
+//! A lock client. It acquires the locks for its operation, reads the files, edits them, checks its
+//! lease, writes them back and releases the locks. Kleppmann (2016) marks this sequence "THIS CODE
+//! IS BROKEN", and it is, unless storage checks fencing tokens. A client keeps nothing on disk.
 
 use super::declare::Event;
 use super::message::{Ask, Message, Told, Turn};
@@ -17,49 +17,49 @@ use alloc::vec::Vec;
 
 type Context<'a> = crate::process::Context<'a, Node>;
 
-/// A lock that the client has.
+/// A lock that the client has been granted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Held {
-    /// Which.
+    /// The lock's name.
     pub lock: Text,
-    /// Its token.
+    /// The grant's fencing token.
     pub token: Token,
-    /// How long it may count on it, by its own clock; none where locks do not end.
+    /// How long the client may rely on the lock, by its own clock. `None` if locks never expire.
     pub lease: Option<Lease>,
-    /// Number of the last renewal that was asked for.
+    /// The number of the latest renewal request.
     renewal: u64,
-    /// Those without an answer: their numbers, and when they were asked for, µs.
+    /// The unanswered renewal requests, each with its number and its send time in local µs.
     renewals: Vec<(u64, u64)>,
 }
 
-/// How far an operation is.
+/// The current step of a client's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It asks for the lock at this place.
+    /// Acquiring the next lock.
     Acquiring,
-    /// It reads in order to write.
+    /// Reading the files that it will edit.
     Fetching,
-    /// It works on what it has read.
+    /// Editing the files locally.
     Working,
-    /// It writes.
+    /// Writing the files back.
     Writing,
-    /// It gives its locks back, and is done.
+    /// Releasing its locks after a successful write.
     Done,
-    /// It gives its locks back, and starts over.
+    /// Releasing its locks after a failed attempt.
     Again,
-    /// It waits before it starts over.
+    /// Backing off before the next attempt.
     Resting,
-    /// It only reads.
+    /// Reading a file without a lock.
     Reading,
-    /// It claims a name.
+    /// Claiming a name by compare-and-set.
     Claiming,
-    /// It looks whether a name is free.
+    /// Checking whether a name is free.
     Looking,
-    /// It takes a name that it has found free.
+    /// Writing a name that it has found to be free.
     Putting,
 }
 
-/// The operation that is under way.
+/// The operation in progress.
 #[derive(Clone, Debug, Hash)]
 struct Open {
     id: RequestId,
@@ -68,13 +68,15 @@ struct Open {
     attempt: u64,
     tries: u32,
     phase: Phase,
-    /// When the lock that it waits for was asked for in this attempt, µs, question by question.
+    /// When each Acquire for the next lock was sent in this attempt, in local µs.
     asked_us: Vec<u64>,
-    /// The service has said that it has to wait.
+    /// The service has replied with Wait, so the next retry goes to the same server.
     settled: bool,
+    /// Invariant: locks are acquired in the order of `locks`, and the client has all of them before
+    /// it reads or writes.
     held: Vec<Held>,
     read: Rc<[File]>,
-    /// The write of this attempt carries invented tokens.
+    /// Whether this attempt's write carries invented tokens.
     is_lying: bool,
 }
 
@@ -82,31 +84,33 @@ struct Open {
 #[derive(Clone, Debug, Hash)]
 pub struct Client {
     config: Rc<Config>,
-    /// The server of the lock service that it speaks to.
+    /// The lock server that it sends requests to.
     target: NodeId,
     queue: Vec<(RequestId, Command)>,
+    /// Invariant: one operation runs at a time. Later ones wait in `queue`.
     open: Option<Open>,
-    /// It has been told to invent the token of its next write.
+    /// Whether it has been told to invent the token for its next write.
     pub(super) will_lie: bool,
 }
 
 impl Client {
-    /// Speaks to `target` first.
+    /// Creates a client that contacts `target` first.
     pub fn new(config: &Rc<Config>, target: NodeId) -> Client {
         Client { config: config.clone(), target, queue: Vec::new(), open: None, will_lie: false }
     }
 
-    /// The server of the lock service that it speaks to.
+    /// The lock server that the client sends requests to.
     pub fn target(&self) -> NodeId {
         self.target
     }
 
-    /// The locks that it has.
+    /// The locks that the client has been granted and has not finished releasing.
     pub fn held(&self) -> &[Held] {
         self.open.as_ref().map_or(&[], |open| &open.held)
     }
 
-    /// The locks that it relies on: from the answer until it gives them back.
+    /// The locks that the client relies on, from receiving the grant until it starts to release
+    /// them.
     pub fn relies_on(&self) -> &[Held] {
         match self.phase() {
             Some(Phase::Acquiring | Phase::Fetching | Phase::Working | Phase::Writing) => {
@@ -116,28 +120,28 @@ impl Client {
         }
     }
 
-    /// The operation that is under way: one that is answered, too, until its locks are given back.
+    /// The operation in progress. An answered operation counts until its locks are released.
     pub fn operation(&self) -> Option<RequestId> {
         self.open.as_ref().map(|open| open.id)
     }
 
-    /// How far its operation is.
+    /// The current step of the operation in progress.
     pub fn phase(&self) -> Option<Phase> {
         self.open.as_ref().map(|open| open.phase)
     }
 
-    /// The files as it last read them for this operation.
+    /// The files as they were last read for this operation.
     pub(super) fn fetched(&self) -> &[File] {
         self.open.as_ref().map_or(&[], |open| &open.read)
     }
 
-    /// The lock that it asks for, and since when, with whose turn.
+    /// The lock that the client is waiting for, and the attempt that requested it.
     pub fn asks_for(&self) -> Option<(&Text, Turn)> {
         let open = self.open.as_ref().filter(|open| open.phase == Phase::Acquiring)?;
         Some((open.locks.get(open.held.len())?, open.turn()))
     }
 
-    /// The workload asks; one operation after the other.
+    /// Starts an operation, or queues it if another is in progress.
     pub fn on_request(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         if self.open.is_some() {
             self.queue.push((id, command.clone()));
@@ -147,6 +151,7 @@ impl Client {
     }
 
     fn begin(&mut self, id: RequestId, command: Command, cx: &mut Context) {
+        cx.ensure(self.open.is_none(), "lock.one_operation_at_a_time");
         let locks = if self.config.locks { command.locks() } else { Vec::new() };
         let phase = match &command {
             Command::Read(_) => Phase::Reading,
@@ -170,7 +175,7 @@ impl Client {
         if phase == Phase::Acquiring { self.next_lock(cx) } else { self.send(cx) }
     }
 
-    /// Goes to a phase and sends what belongs to it.
+    /// Moves to `phase` and sends its request.
     fn enter(&mut self, phase: Phase, cx: &mut Context) {
         if let Some(open) = &mut self.open {
             (open.phase, open.tries, open.settled) = (phase, 0, false);
@@ -178,7 +183,7 @@ impl Client {
         self.send(cx);
     }
 
-    /// Sends what the phase asks, and again until it is answered.
+    /// Sends the current phase's request, and sets the retry timer.
     fn send(&mut self, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         open.tries += 1;
@@ -194,7 +199,7 @@ impl Client {
         cx.set_timer(Timer::Retry, self.config.retry_us);
     }
 
-    /// The next lock that it lacks, or the files if it has all.
+    /// Requests the next lock, or reads the files once the client has them all.
     fn next_lock(&mut self, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         open.asked_us.clear();
@@ -205,7 +210,7 @@ impl Client {
 
     // ---- The lock service ----
 
-    /// The lock service speaks.
+    /// Handles a reply from the lock service.
     pub fn on_told(&mut self, from: NodeId, told: &Told, cx: &mut Context) {
         match told {
             Told::Granted { lock, turn, token, round } => {
@@ -233,16 +238,16 @@ impl Client {
             Told::Released { lock, turn } => self.on_released(lock, *turn, cx),
             Told::Elsewhere(turn, hint) => self.on_elsewhere(from, *turn, *hint, cx),
             Told::Claimed(turn, won) => {
-                if self.is_now(*turn, &[Phase::Claiming, Phase::Putting]) {
+                if self.is_current(*turn, &[Phase::Claiming, Phase::Putting]) {
                     self.answer(Answer::Claimed(*won), cx);
-                    self.next(cx);
+                    self.finish_operation(cx);
                 }
             }
             Told::Looked(turn, taken) => {
-                if !self.is_now(*turn, &[Phase::Looking]) {
+                if !self.is_current(*turn, &[Phase::Looking]) {
                 } else if *taken {
                     self.answer(Answer::Claimed(false), cx);
-                    self.next(cx);
+                    self.finish_operation(cx);
                 } else {
                     self.enter(Phase::Putting, cx);
                 }
@@ -250,7 +255,7 @@ impl Client {
         }
     }
 
-    fn is_now(&self, turn: Turn, phases: &[Phase]) -> bool {
+    fn is_current(&self, turn: Turn, phases: &[Phase]) -> bool {
         self.open.as_ref().is_some_and(|open| open.turn() == turn && phases.contains(&open.phase))
     }
 
@@ -259,8 +264,8 @@ impl Client {
         open.held.iter_mut().find(|held| held.lock == *lock)
     }
 
-    /// A lease as this client counts it: from when it was asked for, and shorter by what the
-    /// service's clock may be the faster one (Gray and Cheriton 1989).
+    /// The lease as the client must count it. It starts when the request was sent, and is shortened
+    /// in case the service's clock runs faster (Gray and Cheriton 1989).
     fn lease(&self, asked_us: u64, cx: &Context) -> Lease {
         let rules = self.config.rules;
         let from_us = if rules.is_on(Rule::LeaseFromAsking) { asked_us } else { cx.now_us() };
@@ -278,15 +283,16 @@ impl Client {
     ) {
         let known = self.held_in(lock, turn).is_some();
         if known {
-            return; // it came twice
+            return; // a duplicate
         }
         if self.asks_for() != Some((lock, turn)) {
-            // Of a turn that is over: nobody here would ever give it back.
+            // This grant is for an abandoned attempt. Release it now, because nothing else will.
             let release = Ask::Release { lock: lock.clone(), turn, token };
             cx.send(from, Message::Ask(release), WriteId::NONE);
             return;
         }
-        // The lease began after this question had come: it counts from when that left.
+        // The service started the lease after receiving request number `round`, so it is safe to
+        // count from when that request was sent.
         let asked_us = self
             .open
             .as_ref()
@@ -303,12 +309,13 @@ impl Client {
         self.next_lock(cx);
     }
 
-    /// Keeps its leases alive: asks long before they end, and another server when the one that it
-    /// asks is silent. That one may have been the leader, and its leases outlive it.
+    /// Renews the leases well before they expire. If the server has stopped responding, tries the
+    /// next one: leases survive a failover, so a new leader can renew them.
     pub fn on_keep_alive(&mut self, cx: &mut Context) {
-        let silent_us = cx.now_us().saturating_sub(self.config.retry_us);
-        let waits = |held: &Held| held.renewals.first().is_some_and(|(_, at)| *at <= silent_us);
-        if self.relies_on().iter().any(waits) {
+        let overdue_before_us = cx.now_us().saturating_sub(self.config.retry_us);
+        let is_overdue =
+            |held: &Held| held.renewals.first().is_some_and(|(_, at)| *at <= overdue_before_us);
+        if self.relies_on().iter().any(is_overdue) {
             self.target = NodeId((self.target.0 + 1) % cx.servers().max(1));
         }
         self.renew(cx);
@@ -316,15 +323,16 @@ impl Client {
 
     fn renew(&mut self, cx: &mut Context) {
         let (now_us, target, lease_us) = (cx.now_us(), self.target, self.config.lease_us);
-        let keeps = self.config.keep_alive && self.config.leases;
-        if !keeps || self.relies_on().is_empty() {
+        let renews = self.config.keep_alive && self.config.leases;
+        if !renews || self.relies_on().is_empty() {
             return;
         }
         let Some(open) = &mut self.open else { return };
         let turn = open.turn();
         for held in &mut open.held {
             held.renewal += 1;
-            // After a whole lease an answer is worth nothing.
+            // Forget requests that are older than a lease, because their replies could not extend
+            // it.
             held.renewals.retain(|(_, asked_us)| now_us.saturating_sub(*asked_us) < lease_us);
             held.renewals.push((held.renewal, now_us));
             let (lock, token, round) = (held.lock.clone(), held.token, held.renewal);
@@ -334,21 +342,21 @@ impl Client {
         cx.set_timer(Timer::KeepAlive, lease_us / 3);
     }
 
-    /// The lease began again after that question had come, however many have left since.
+    /// Extends a lease, counting from when the answered request was sent, not from any later one.
     fn on_renewed(&mut self, lock: &Text, turn: Turn, round: u64) {
         let (rules, lease_us) = (self.config.rules, self.config.lease_us);
         let bound_ppm = if rules.is_on(Rule::RateMargin) { self.config.drift_ppm } else { 0 };
         let Some(held) = self.held_in(lock, turn) else { return };
-        if let Some(place) = held.renewals.iter().position(|(known, _)| *known == round) {
-            let (_, asked_us) = held.renewals[place];
-            held.renewals.drain(..=place);
-            let by = Lease::asked_at(asked_us, lease_us, Rates { bound_ppm });
-            held.lease = held.lease.map(|lease| lease.renewed(by));
+        if let Some(answered) = held.renewals.iter().position(|(known, _)| *known == round) {
+            let (_, asked_us) = held.renewals[answered];
+            held.renewals.drain(..=answered);
+            let renewal = Lease::asked_at(asked_us, lease_us, Rates { bound_ppm });
+            held.lease = held.lease.map(|lease| lease.renewed(renewal));
         }
     }
 
     fn on_released(&mut self, lock: &Text, turn: Turn, cx: &mut Context) {
-        if !self.is_now(turn, &[Phase::Done, Phase::Again]) {
+        if !self.is_current(turn, &[Phase::Done, Phase::Again]) {
             return;
         }
         let Some(open) = &mut self.open else { return };
@@ -361,18 +369,18 @@ impl Client {
         if !current || from != self.target {
             return;
         }
-        let again_us = self.config.retry_us / 4;
+        let delay_us = self.config.retry_us / 4;
         self.target = hint.unwrap_or(self.target);
-        match (hint, self.speaks_to_service()) {
+        match (hint, self.is_waiting_for_service()) {
             (Some(_), true) => self.send(cx),
-            (None, true) => cx.set_timer(Timer::Retry, again_us),
-            // It has asked to renew a lease.
+            (None, true) => cx.set_timer(Timer::Retry, delay_us),
+            // The redirected request was a renewal.
             (Some(_), false) => self.renew(cx),
-            (None, false) => cx.set_timer(Timer::KeepAlive, again_us),
+            (None, false) => cx.set_timer(Timer::KeepAlive, delay_us),
         }
     }
 
-    fn speaks_to_service(&self) -> bool {
+    fn is_waiting_for_service(&self) -> bool {
         !matches!(
             self.phase(),
             None | Some(
@@ -381,9 +389,9 @@ impl Client {
         )
     }
 
-    // ---- The store ----
+    // ---- Storage ----
 
-    /// The store speaks.
+    /// Handles a reply from storage.
     pub fn on_stored(&mut self, told: &files::Told, cx: &mut Context) {
         let Some(open) = &mut self.open else { return };
         let phase = open.phase;
@@ -401,7 +409,7 @@ impl Client {
             files::Told::Written { id, files } if *id == open.id => {
                 let locked = !open.held.is_empty();
                 self.answer(Answer::Files(files.to_vec()), cx);
-                if locked { self.enter(Phase::Done, cx) } else { self.next(cx) }
+                if locked { self.enter(Phase::Done, cx) } else { self.finish_operation(cx) }
             }
             files::Told::Refused { id, attempt, token, .. }
                 if (*id, Attempt::from(*attempt).number) == (open.id, open.attempt) =>
@@ -415,27 +423,28 @@ impl Client {
             }
             files::Told::Content { id, file } if *id == open.id => {
                 self.answer(Answer::Files(alloc::vec![file.clone()]), cx);
-                self.next(cx);
+                self.finish_operation(cx);
             }
             _ => {}
         }
     }
 
-    /// It has worked on the files. It looks at its leases, and writes: what stands between the
-    /// look and the write leaving can be as long as it likes.
+    /// Checks the leases after editing, and then writes. The check cannot make the write safe,
+    /// because any amount of time may pass before the write reaches storage.
     pub fn on_worked(&mut self, cx: &mut Context) {
         let now_us = cx.now_us();
         let Some(open) = self.open.as_mut().filter(|open| open.phase == Phase::Working) else {
             return;
         };
         let token = open.token();
+        cx.ensure(open.held.len() == open.locks.len(), "lock.writer_acquired_every_lock");
         open.is_lying = core::mem::take(&mut self.will_lie);
         if open.is_lying {
             cx.event(Event::Invent).index(token + INVENTED_LEAD).emit();
             return self.enter(Phase::Writing, cx);
         }
-        let over = |held: &Held| held.lease.is_some_and(|lease| !lease.holds_at(now_us));
-        if self.config.look && open.held.iter().any(over) {
+        let has_expired = |held: &Held| held.lease.is_some_and(|lease| !lease.holds_at(now_us));
+        if self.config.look && open.held.iter().any(has_expired) {
             cx.event(Event::Late).index(token).emit();
             self.start_over(cx);
             return;
@@ -444,22 +453,22 @@ impl Client {
         self.enter(Phase::Writing, cx);
     }
 
-    // ---- Time, and the end of it ----
+    // ---- Timeouts and completion ----
 
-    /// No answer in time, or a rest is over.
+    /// Handles a request's timeout, or the end of a back-off.
     pub fn on_retry(&mut self, cx: &mut Context) {
-        let most = self.config.tries;
+        let max_tries = self.config.tries;
         let Some(open) = &mut self.open else { return };
         match open.phase {
             Phase::Resting => self.next_lock(cx),
             Phase::Working => {}
-            Phase::Done | Phase::Again if open.tries >= most => {
+            Phase::Done | Phase::Again if open.tries >= max_tries => {
                 open.held.clear();
                 self.after_release(cx);
             }
-            _ if open.tries >= most => self.give_up(cx),
+            _ if open.tries >= max_tries => self.give_up(cx),
             _ => {
-                if !core::mem::take(&mut open.settled) && self.speaks_to_service() {
+                if !core::mem::take(&mut open.settled) && self.is_waiting_for_service() {
                     self.target = NodeId((self.target.0 + 1) % cx.servers().max(1));
                 }
                 self.send(cx);
@@ -467,7 +476,7 @@ impl Client {
         }
     }
 
-    /// What it has done so far counts for nothing: it gives its locks back and begins again.
+    /// Abandons the current attempt: releases the locks, and then tries again.
     fn start_over(&mut self, cx: &mut Context) {
         cx.cancel_timer(Timer::Work);
         let Some(open) = &mut self.open else { return };
@@ -480,11 +489,11 @@ impl Client {
     }
 
     fn after_release(&mut self, cx: &mut Context) {
-        let most = u64::from(self.config.tries);
+        let max_tries = u64::from(self.config.tries);
         let Some(open) = &mut self.open else { return };
         if open.phase == Phase::Done {
-            self.next(cx);
-        } else if open.attempt >= most {
+            self.finish_operation(cx);
+        } else if open.attempt >= max_tries {
             self.give_up(cx);
         } else {
             open.attempt += 1;
@@ -506,10 +515,10 @@ impl Client {
         if let Some(open) = &self.open {
             cx.give_up(open.id);
         }
-        self.next(cx);
+        self.finish_operation(cx);
     }
 
-    fn next(&mut self, cx: &mut Context) {
+    fn finish_operation(&mut self, cx: &mut Context) {
         for timer in [Timer::Retry, Timer::Work, Timer::KeepAlive] {
             cx.cancel_timer(timer);
         }
@@ -521,7 +530,7 @@ impl Client {
     }
 }
 
-/// The store.
+/// The storage node.
 fn store(cx: &Context) -> NodeId {
     cx.services().next().unwrap_or(NodeId(0))
 }
@@ -531,7 +540,7 @@ impl Open {
         Turn { operation: self.id.number, attempt: self.attempt }
     }
 
-    /// Its first token, 0 without a lock.
+    /// The token of the first lock, or 0 if there is none.
     fn token(&self) -> u64 {
         self.held.first().map_or(0, |held| held.token.0)
     }
@@ -541,7 +550,7 @@ impl Open {
         held.map_or(Token::NONE, |held| held.token)
     }
 
-    /// What belongs to its phase.
+    /// The request to send in the current phase, if there is one.
     fn message(&self) -> Option<Message> {
         let (id, attempt, turn) = (self.id, self.attempt, self.turn());
         Some(match self.phase {

@@ -101,7 +101,7 @@ states! {
 }
 
 message_kinds! {
-    /// The service's own kinds of message. In the declaration they follow Raft's.
+    /// The service's own message kinds. In the declaration they follow Raft's.
     pub enum Kind {
         Acquire = message("acquire", Symbol::Ask, "acquire"),
         Grant = message("grant", Symbol::Grant, "grant"),
@@ -202,7 +202,7 @@ events! {
 }
 
 impl Event {
-    /// The service's event for one of Raft's, if the service reports it.
+    /// The service's event that corresponds to a Raft event, if the service reports it.
     pub fn of_raft(event: raft::Event) -> Option<Event> {
         match event {
             raft::Event::Election => Some(Event::Election),
@@ -235,15 +235,14 @@ const BY_TOKENS_CLAIMS: Given = &[("store", "tokens"), ("locks", "on"), ("claims
 const BY_VERSIONS: Given = &[("store", "versions")];
 const BY_VERSIONS_CLAIMS: Given = &[("store", "versions"), ("claims", "cas")];
 
-/// What holds when. Tokens are promised whatever happens to time; leases are not: they rely on
-/// clocks, and on nothing else.
+/// The guarantees and their assumptions. Fencing tokens do not depend on timing, but leases do.
 ///
-/// - Tokens come out of Raft's log: unique and monotonic in an asynchronous system. That they
-///   are *available* is what the service's liveness says: a majority up and connected.
-/// - At most one client relies on a lease while clocks keep within the bound on their rates and
-///   no machine is suspended. Pauses, crashes and the network are no matter.
-/// - A store that looks at tokens needs none of that: no update is lost whatever leases do. Nor
-///   is one lost by compare-and-set, with locks or without.
+/// - Tokens come from Raft's log, so they are unique and increasing even in an asynchronous system.
+///   Issuing one needs a majority that is up and connected.
+/// - At most one client relies on a lease, provided that clock drift stays within its bound and no
+///   machine is suspended. Pauses, crashes and network faults do not break this.
+/// - If storage checks tokens, no update is lost even when leases overlap. The same is true of
+///   compare-and-set, with or without locks.
 const PROMISES: &[Promise] = &[
     Invariant::OneHolder.promised(LEASES, Synchronous),
     Invariant::Unique.promised(&[], Asynchronous),

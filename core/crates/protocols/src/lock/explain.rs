@@ -1,4 +1,4 @@
-//! The answers to "Why?": the events that led to a violation.
+//! Explains the cause of a lock service violation from the trace.
 
 use super::declare::{Event, Invariant};
 use crate::common::explain::evidence::{PriorEvents, since, time};
@@ -42,7 +42,7 @@ fn two_holders(before: PriorEvents, violation: &Violation) -> Option<Cause> {
     })
 }
 
-/// When the service granted the lock that a client has just received.
+/// Describes when the service granted the lock that a client has just received.
 fn grant(before: PriorEvents, hold: &TraceEvent) -> Option<String> {
     let (client, received) = (before.name(hold.node), time(hold));
     // A leader that only repeats its predecessor's grant emits no event for it.

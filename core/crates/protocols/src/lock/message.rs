@@ -1,4 +1,4 @@
-//! What the room's nodes send each other and what they write to disk.
+//! The lock service's messages and disk records.
 
 use super::declare::Kind;
 use crate::common::files;
@@ -7,72 +7,74 @@ use crate::machine::Text;
 use crate::process::{NodeId, Wire};
 use crate::raft;
 
-/// A client's try at a lock: a new request gets a new one, and a retry repeats the same.
+/// Identifies one attempt at an operation. A retransmitted request keeps its turn, and starting
+/// over gets a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Turn {
-    /// Number of the client's operation.
+    /// The number of the client's operation.
     pub operation: u64,
-    /// Which try of that.
+    /// The attempt at that operation, from 1.
     pub attempt: u64,
 }
 
 /// What a client asks of the lock service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Ask {
-    /// The lock. Who waits asks again and again: a lease counts from a question.
+    /// Requests a lock. A waiting client repeats this, so that its lease can be counted from a
+    /// recent request.
     Acquire {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
-        /// Which question of that turn, from 1.
+        /// The number of this request within the turn, from 1.
         round: u64,
     },
-    /// The lease, for longer.
+    /// Requests an extension of a lease.
     Renew {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
-        /// The token.
+        /// The fencing token of the lease.
         token: Token,
-        /// Tells questions apart: an answer to an earlier one says nothing of a later one.
+        /// The number of this renewal request, which lets the client match the reply to it.
         round: u64,
     },
-    /// The lock is given back.
+    /// Releases a lock.
     Release {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
-        /// The token.
+        /// The fencing token of the grant being released.
         token: Token,
     },
-    /// A name for somebody, if nobody has it.
+    /// Registers a name if it is free (compare-and-set).
     Claim {
-        /// Which.
+        /// The name.
         name: Text,
-        /// For whom.
+        /// The would-be owner.
         who: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// Whether somebody has that name.
+    /// Asks whether a name is taken.
     Look {
-        /// Which.
+        /// The name.
         name: Text,
-        /// For whom.
+        /// The would-be owner.
         who: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// A name for somebody, whoever has it.
+    /// Registers a name unconditionally.
     Put {
-        /// Which.
+        /// The name.
         name: Text,
-        /// For whom.
+        /// The would-be owner.
         who: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
 }
@@ -80,74 +82,75 @@ pub enum Ask {
 /// What the lock service answers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Told {
-    /// Yours.
+    /// The client now holds the lock.
     Granted {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
-        /// With this token.
+        /// The grant's fencing token.
         token: Token,
-        /// The last question that had come when the lease began.
+        /// The number of an Acquire that arrived before the lease began. The client counts its
+        /// lease from when it sent that request.
         round: u64,
     },
-    /// Somebody has it: wait.
+    /// Another client holds the lock, so this one has been queued.
     Wait {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// Who waits for you is who you wait for.
+    /// The request is refused, because waiting would create a cycle in the wait-for graph.
     Deadlock {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// The lease begins again with that question.
+    /// The lease has been extended.
     Renewed {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
-        /// Which question.
+        /// The number of the renewal request that this answers.
         round: u64,
     },
-    /// It is yours no longer.
+    /// The client no longer holds the lock.
     Gone {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// Given back.
+    /// The lock has been released.
     Released {
-        /// Which.
+        /// The lock's name.
         lock: Text,
-        /// Whose turn.
+        /// The client's attempt.
         turn: Turn,
     },
-    /// Not here; perhaps there.
+    /// This server is not the leader. Names the leader, if it is known.
     Elsewhere(Turn, Option<NodeId>),
-    /// Whether the name is yours now.
+    /// Whether the client now owns the name.
     Claimed(Turn, bool),
-    /// Whether somebody else has it.
+    /// Whether another client owns the name.
     Looked(Turn, bool),
 }
 
-/// Everything that travels.
+/// A message between lock servers, storage and clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Between the servers of the lock service.
+    /// A Raft message between lock servers.
     Raft(raft::Message),
-    /// To the lock service.
+    /// A client's request to the lock service.
     Ask(Ask),
-    /// From it.
+    /// The lock service's reply.
     Told(Told),
-    /// To the store.
+    /// A client's request to storage.
     ToStore(files::Ask),
-    /// From it.
+    /// Storage's reply.
     Stored(files::Told),
 }
 
@@ -183,7 +186,8 @@ impl Wire for Message {
         if let Message::Raft(message) = self { message.epoch() } else { 0 }
     }
 
-    /// The token, where there is one.
+    /// The fencing token that the message carries, or 0 if it has none. A Raft message reports its
+    /// own number.
     fn number(&self) -> u64 {
         match self {
             Message::Raft(message) => message.number(),
@@ -208,27 +212,28 @@ impl Wire for Message {
     }
 }
 
-/// What is on disk: at a server of the lock service Raft's log, at the store its own.
+/// A disk record of a lock server or of storage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// Of the lock service.
+    /// A lock server's Raft record.
     Raft(raft::Record),
-    /// Of the store.
+    /// A storage record.
     File(files::Record),
 }
 
-/// Who holds a lock: what stands in the replicated key-value machine under the lock's name. The
-/// token stays when the lock is free, or the next one could not be higher.
+/// A lock's replicated state, stored in the key-value machine under the lock's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Holding {
-    /// The last token given.
+    /// The last token issued. Invariant: every grant increases it. It is kept while the lock is
+    /// free, so that the next token can be higher.
     pub token: Token,
-    /// Whose, while somebody holds it.
+    /// The client that holds the lock and the attempt that acquired it, or `None` if it is free.
     pub owner: Option<(NodeId, Turn)>,
 }
 
 impl Holding {
-    /// "34 @4 1.1" (token, node, turn) or "34 free". An empty value is a lock that nobody has had yet.
+    /// Parses "34 @4 1.1" (token, node, turn) or "34 free". An empty value is a lock that has never
+    /// been granted.
     pub fn parse(value: &str, first_token: u64) -> Holding {
         let mut words = value.split([' ', '.']);
         let mut next = || words.next();
@@ -240,7 +245,7 @@ impl Holding {
         Holding { token, owner: client.map(|client| (NodeId(client), turn)) }
     }
 
-    /// As `parse` reads it.
+    /// The stored form, which `parse` reads.
     pub fn text(&self) -> Text {
         match self.owner {
             None => alloc::format!("{} free", self.token),
@@ -251,14 +256,14 @@ impl Holding {
         .into()
     }
 
-    /// What a cell of the log says: "34 c2".
+    /// A label for a cell of the log table, such as "34 c2".
     pub fn short(&self, before_clients: u16) -> alloc::string::String {
         match self.owner {
             None if self.token == Token::NONE => alloc::string::String::new(),
             None => alloc::format!("{} free", self.token),
             Some((client, _)) => {
-                let place = client.0.saturating_sub(before_clients) + 1;
-                alloc::format!("{} c{place}", self.token)
+                let number = client.0.saturating_sub(before_clients) + 1;
+                alloc::format!("{} c{number}", self.token)
             }
         }
     }

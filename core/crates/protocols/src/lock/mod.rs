@@ -1,8 +1,8 @@
-//! A lock service on this project's own Raft, a store, and clients that need both: locks with
-//! leases and fencing tokens (DDIA, chapter 8, figures 8-4 and 8-5; Kleppmann 2016). Here: the
-//! nodes behind one process, parameters, operations. The keeper of the locks stands in `server`,
-//! what clients do in `client`, what must hold in `check`, and which promise holds under which
-//! assumptions in `declare`.
+//! A lock service with leases and fencing tokens, built on this project's Raft, together with a
+//! storage node and the clients that use both (DDIA, chapter 8, figures 8-4 and 8-5; Kleppmann
+//! 2016). This file defines the nodes and parameters. The lock manager is in `server`, the client
+//! in `client`, the safety checks in `check`, and the guarantees and their assumptions in
+//! `declare`.
 
 mod check;
 mod client;
@@ -33,7 +33,7 @@ use crate::kit::*;
 use crate::raft;
 use declare::State;
 
-/// The protocol.
+/// The lock service protocol.
 pub struct LockService;
 
 /// Parameters and rules of a run.
@@ -41,48 +41,48 @@ pub struct LockService;
 pub struct Config {
     /// Which rules are on.
     pub rules: Rules,
-    /// Raft's own.
+    /// The configuration of the embedded Raft servers.
     pub raft: Rc<raft::Config>,
-    /// For each client the server it speaks to first.
+    /// For each client, the server that it contacts first.
     pub first_servers: Vec<Option<NodeId>>,
-    /// How long a client waits for one attempt, µs.
+    /// How long a client waits for a reply before it retries, in µs.
     pub retry_us: u64,
-    /// Its tries.
+    /// How many times a client tries before it gives up.
     pub tries: u32,
-    /// How long a lease is, µs.
+    /// The length of a lease, in µs.
     pub lease_us: u64,
-    /// How long a client works on a file, µs.
+    /// How long a client works on a file, in µs.
     pub work_us: u64,
-    /// How much faster one clock may run than another, millionths.
+    /// How much faster one clock may run than another, in parts per million.
     pub drift_ppm: u64,
     /// The token of the first grant.
     pub first_token: u64,
-    /// Whether a lock ends by itself.
+    /// Whether locks expire.
     pub leases: bool,
-    /// Whether the store compares versions, not tokens.
+    /// Whether storage checks file versions instead of fencing tokens.
     pub versions: bool,
     /// Whether clients take locks.
     pub locks: bool,
-    /// Whether a client looks at its lease before it writes.
+    /// Whether a client checks its lease before it writes.
     pub look: bool,
-    /// Whether a client keeps its lease alive.
+    /// Whether a client renews its lease while it works.
     pub keep_alive: bool,
-    /// Whether the service looks for deadlocks.
+    /// Whether the service detects deadlocks.
     pub deadlocks: bool,
     /// Whether names are registered by compare-and-set.
     pub cas: bool,
 }
 
-/// The timers.
+/// The timers of lock servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// Raft's.
+    /// A timer of the embedded Raft server.
     Raft(raft::Timer),
-    /// A leader's: the next lease ends.
+    /// The next lease expires on the leader.
     Expire,
     /// A client's retry timeout.
     Retry,
-    /// A client has worked long enough.
+    /// A client finishes editing.
     Work,
     /// A client renews its leases.
     KeepAlive,
@@ -165,7 +165,7 @@ impl Actor<Node> for Server {
         self.raft().heap_size(later.map(Server::raft))
     }
 
-    /// Raft's log, its cells saying what a lock's key becomes: "34 c2".
+    /// Raft's log, with each cell showing the lock's new state, such as "34 c2".
     fn cells(&self, most: usize) -> Cells {
         let mut cells = self.raft().cells(most);
         for cell in &mut cells.cells {
@@ -177,7 +177,7 @@ impl Actor<Node> for Server {
 }
 
 impl Server {
-    /// "file c1, b free, ann = first": who has each lock, and what stands at each name.
+    /// Lists the holder of each lock and the owner of each name: "file c1, b free, ann = first".
     fn holders(&self) -> String {
         let Some(raft) = self.server() else { return String::new() };
         let pairs = raft.machine().pairs().filter(|(_, value)| !value.is_empty());
@@ -230,7 +230,7 @@ impl Actor<Node> for Client {
         self.will_lie = true;
     }
 
-    /// A client's epoch is the token of its latest lock.
+    /// Reports the token of the client's latest lock as its epoch, which the diagrams display.
     fn status(&self) -> NodeStatus {
         let state = if !self.relies_on().is_empty() {
             State::Holder
@@ -306,7 +306,8 @@ impl Protocol for LockService {
         Some(Timer::Raft(raft::Timer::Election))
     }
 
-    /// Without leases, a dead client holds its lock for ever. So does a deadlocked one that renews.
+    /// A live run needs leases, or a dead client holds its lock forever. With renewals it also
+    /// needs deadlock detection, or deadlocked clients do the same.
     fn adjust_live_run(draft: &mut Draft, _: u64, _: u64) {
         draft.put("set leases on");
         if draft.is_set("keep-alive", "on") {

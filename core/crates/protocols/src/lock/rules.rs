@@ -1,4 +1,5 @@
-//! The rules that can be switched off one by one, and who made the mistake.
+//! The lock service's safety rules. Each can be switched off to plant a bug, and cites its source
+//! or a real system that had that bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -8,7 +9,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// The store looks at tokens (DDIA, chapter 8, figure 8-5).
+        /// Storage checks fencing tokens (DDIA, chapter 8, figure 8-5).
         CheckTokens = bug(
             "ignore-tokens",
             "Check fencing tokens",
@@ -16,7 +17,7 @@ rules! {
              newer data.",
             "Designing Data-Intensive Applications, figure 8-4",
         ),
-        /// The store keeps the highest token over a restart.
+        /// Storage keeps its highest token across a restart.
         KeepHighest = bug(
             "forget-highest",
             "Keep the highest token on disk",
@@ -24,7 +25,7 @@ rules! {
              writes again.",
             "Designing Data-Intensive Applications, chapter 8",
         ),
-        /// Who reads in order to write shows its token, too.
+        /// The read in a read-modify-write is fenced too.
         FenceReads = bug(
             "unfenced-read",
             "Check tokens on reads too",
@@ -32,7 +33,7 @@ rules! {
              holder's read and its write.",
             "Designing Data-Intensive Applications, figure 8-5, which fences only writes",
         ),
-        /// The same token again is welcome (cases F1).
+        /// Storage accepts a token equal to its highest, so a holder can make several requests.
         EqualIsWelcome = bug(
             "reject-equal",
             "Accept an equal token",
@@ -56,14 +57,14 @@ rules! {
              failover.",
             "Kleppmann, How to do distributed locking, 2016",
         ),
-        /// A lease is counted by a clock that never jumps.
+        /// Leases are timed with a monotonic clock.
         MonotonicLease = bug(
             "wall-clock-lease",
             "Time leases with a monotonic clock",
             "The leader times leases with its wall clock, so a jump forward expires them early.",
             "Kleppmann, How to do distributed locking, 2016",
         ),
-        /// A lease is counted from when the client asked (Gray and Cheriton 1989).
+        /// A client times its lease from when it sent the request (Gray and Cheriton 1989).
         LeaseFromAsking = bug(
             "lease-from-answer",
             "Time the lease from the request",
@@ -71,7 +72,7 @@ rules! {
              trust the lease for too long.",
             "Gray and Cheriton, Leases, 1989; etcd #11456",
         ),
-        /// The holder allows for clocks that run at other rates (Gray and Cheriton 1989).
+        /// A client shortens its lease to allow for clock drift (Gray and Cheriton 1989).
         RateMargin = bug(
             "lease-without-margin",
             "Allow for clock drift",
@@ -79,7 +80,7 @@ rules! {
              that has already expired.",
             "Gray and Cheriton, Leases, 1989",
         ),
-        /// A lock is given back only by its holder.
+        /// Only the holder can release a lock.
         OwnerReleases = bug(
             "release-anyone",
             "Let only the holder release a lock",
@@ -87,7 +88,7 @@ rules! {
              lock.",
             "Redis documentation, SETNX",
         ),
-        /// A lease is renewed only by a leader that has made sure that it still is one.
+        /// A leader confirms its leadership with a majority before it renews a lease.
         RenewConfirmed = bug(
             "renew-unconfirmed",
             "Confirm leadership before renewing",
@@ -103,7 +104,7 @@ rules! {
              still using them.",
             "etcd #2660, fixed by #4778",
         ),
-        /// Who waits no longer is no longer in the wait-for graph.
+        /// An edge is removed from the wait-for graph when the wait ends.
         FreshEdges = bug(
             "stale-edges",
             "Remove edges when waits end",

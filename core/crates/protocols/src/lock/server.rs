@@ -1,9 +1,10 @@
-//! A server of the lock service: one of Raft's, with a lock keeper around it. Raft runs as it
-//! is, inside; what it wants sent and written is handed on, what it answers stays here. A lock
-//! is a key of its key-value machine, "34 @4 1.1" or "34 free", changed by compare-and-set: so
-//! tokens come out of the replicated log, and each change has one winner. Who waits, and until
-//! when a lease lasts, only the leader knows, by its own clock; a new leader lets every lease
-//! run its full length (as etcd does since #4778).
+//! A lock server: a lock manager wrapped around an unmodified Raft server. Raft's messages and
+//! writes are forwarded to the simulator, and its replies come back to the lock manager.
+//!
+//! Each lock is a key in Raft's key-value machine, with a value such as "34 @4 1.1" or "34 free".
+//! It changes only by compare-and-set, so fencing tokens come from the replicated log and each
+//! change has one winner. Wait queues and lease deadlines exist only in the leader's memory. A new
+//! leader therefore restarts every lease at its full length (as etcd does since #4778).
 
 mod claims;
 mod graph;
@@ -28,67 +29,69 @@ type Context<'a> = crate::process::Context<'a, Node>;
 /// A client that waits for a lock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Waiter {
-    /// Who.
+    /// The waiting client.
     pub client: NodeId,
-    /// Its turn.
+    /// The client's attempt.
     pub turn: Turn,
-    /// Its last question.
+    /// The number of its latest Acquire.
     round: u64,
-    /// When that came, by this server's clock, µs.
+    /// When that request arrived, in local µs.
     asked_us: u64,
 }
 
-/// What a lock waits for: at most one command is on its way for each.
+/// The purpose of a lock's pending Raft command.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Pending {
-    /// The key is made.
+    /// Creates the lock's key.
     Create,
-    /// It is given to this client, whose last question had this number.
+    /// Grants the lock to a client, in reply to its Acquire number `round`.
     Grant { client: NodeId, turn: Turn, token: Token, round: u64 },
-    /// It is freed, because its lease has ended or because it is given back.
+    /// Frees the lock, because its lease has expired or its holder has released it.
     Free { holder: Option<NodeId>, token: Token, tell: Option<(NodeId, Turn)> },
-    /// The leader makes sure that it still is one before it renews the lease, or says again that
-    /// it is granted.
+    /// Confirms leadership with a read before renewing the lease or, if `again`, resending the
+    /// grant.
     Renew { client: NodeId, turn: Turn, token: Token, round: u64, again: bool },
 }
 
-/// What a leader keeps of a lock in memory.
+/// A leader's volatile state for one lock.
 #[derive(Clone, Debug, Default, Hash)]
 struct Lock {
-    /// Until when the lease with this token lasts, by this server's clock, µs.
+    /// The current lease's token, and its expiry in local µs.
     lease: Option<(Token, u64)>,
-    /// Number of the command on its way, and what it is for.
+    /// The request number and purpose of the Raft command in flight. Invariant: a lock has at most
+    /// one, so each decision is made after the previous one has been applied.
     pending: Option<(u64, Pending)>,
-    /// Who waits, first come first served.
+    /// The clients waiting for the lock, in arrival order. Invariant: each appears at most once.
     waiting: Vec<Waiter>,
-    /// Renewals and releases that wait for the command on its way.
+    /// Renewals, releases and repeated Acquires that are queued behind the pending command.
     asked: Vec<(NodeId, Ask)>,
 }
 
-/// A server.
+/// A lock server, which replicates its locks with Raft.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     raft: raft::Node,
     config: Rc<Config>,
-    /// Place of the first client.
+    /// The node ID of the first client.
     clients_from: u16,
-    /// The term that it leads; 0 when it does not. All below is of that term alone.
+    /// The term that this server leads, or 0 if it is not the leader. Invariant: commands are
+    /// proposed only while Raft leads this term. The fields below are reset whenever it changes.
     term: u64,
-    /// Commands proposed in it.
+    /// The number of commands proposed in this term.
     proposed: u64,
     locks: LiteMap<Text, Lock>,
     claims: Vec<(u64, Claiming)>,
-    /// Edges of the wait-for graph that a leader without `FreshEdges` has ever seen.
+    /// With the `stale-edges` bug, every wait-for edge that this leader has ever seen.
     edges: Vec<(NodeId, NodeId)>,
-    /// The last token that a leader without `TokensReplicated` has given.
+    /// With the `tokens-from-memory` bug, the last token that this leader issued.
     counted: Token,
 }
 
-/// Answers of Raft to what this server proposed, by the proposal's number.
+/// Raft's replies to this server's own proposals, each with its request ID.
 type Answers = Vec<(RequestId, ClientReply<Answer>)>;
 
 impl Server {
-    /// Starts from what the disk holds.
+    /// Recovers the embedded Raft server from disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record>>,
@@ -104,7 +107,7 @@ impl Server {
         cx.run_nested(&mut effects, |inner| {
             booted = raft::Node::boot(inner, &config.raft, &mut of_raft);
         });
-        hand_on(effects, cx);
+        forward_effects(effects, cx);
         Ok(Server {
             raft: booted?,
             config: config.clone(),
@@ -118,7 +121,7 @@ impl Server {
         })
     }
 
-    /// Raft inside.
+    /// The embedded Raft node.
     pub fn raft(&self) -> &raft::Node {
         &self.raft
     }
@@ -130,17 +133,17 @@ impl Server {
         }
     }
 
-    /// Lets Raft do something, then does what follows for the locks.
+    /// Runs `act` on the embedded Raft node, and then advances the locks as far as possible.
     pub fn drive(
         &mut self,
         cx: &mut Context,
         act: impl FnOnce(&mut raft::Node, &mut crate::process::Context<raft::Node>),
     ) {
-        let mut answers = self.within(cx, act);
-        self.follow_leadership(cx);
+        let mut answers = self.run_raft(cx, act);
+        self.reset_on_leadership_change(cx);
         loop {
-            for (id, said) in answers {
-                self.on_answer(id, &said, cx);
+            for (id, reply) in answers {
+                self.on_answer(id, &reply, cx);
             }
             answers = self.advance_all(cx);
             if answers.is_empty() {
@@ -150,29 +153,32 @@ impl Server {
         self.set_expiry(cx);
     }
 
-    fn within(
+    fn run_raft(
         &mut self,
         cx: &mut Context,
         act: impl FnOnce(&mut raft::Node, &mut crate::process::Context<raft::Node>),
     ) -> Answers {
         let (raft, mut effects) = (&mut self.raft, Vec::new());
         cx.run_nested(&mut effects, |inner| act(raft, inner));
-        hand_on(effects, cx)
+        forward_effects(effects, cx)
     }
 
-    /// Puts a command into Raft's log, or a read to its leader. Its number is higher than any
-    /// that this server has used before: a server leads a term at most once.
+    /// Submits a command or a read to Raft, and returns its request number and any immediate
+    /// replies. The number includes the term, so it keeps increasing across restarts and Raft's
+    /// session table does not mistake it for a retry.
     fn propose(&mut self, command: Command, cx: &mut Context) -> (u64, Answers) {
+        let leads = self.server().is_some_and(|raft| raft.leads() && raft.term() == self.term);
+        cx.ensure(leads, "lock.only_leader_proposes");
         self.proposed += 1;
         let number = (self.term << 24) + self.proposed;
         let id = RequestId { client: cx.id(), number };
         let message = raft::Message::Request(id, command);
         let me = cx.id();
-        (number, self.within(cx, |raft, inner| raft.on_message(me, &message, inner)))
+        (number, self.run_raft(cx, |raft, inner| raft.on_message(me, &message, inner)))
     }
 
-    /// A new leader knows nothing yet of who waits; one that leads no more forgets.
-    fn follow_leadership(&mut self, cx: &mut Context) {
+    /// Clears the leader-only state when this server gains or loses leadership.
+    fn reset_on_leadership_change(&mut self, cx: &mut Context) {
         let term = self.server().filter(|raft| raft.leads()).map_or(0, raft::Server::term);
         if term != self.term {
             self.term = term;
@@ -187,7 +193,7 @@ impl Server {
 
     // ---- Clients ----
 
-    /// A client asks.
+    /// Handles a client's request, or redirects the client if this server is not the leader.
     pub fn on_ask(&mut self, from: NodeId, ask: &Ask, cx: &mut Context) {
         if self.term == 0 {
             let leader = self.server().and_then(raft::Server::leader);
@@ -202,8 +208,8 @@ impl Server {
             }
             Ask::Claim { .. } | Ask::Look { .. } | Ask::Put { .. } => {
                 let answers = self.on_claim(from, ask, cx);
-                for (id, said) in answers {
-                    self.on_answer(id, &said, cx);
+                for (id, reply) in answers {
+                    self.on_answer(id, &reply, cx);
                 }
             }
         }
@@ -214,25 +220,25 @@ impl Server {
         self.locks.entry(name.clone()).or_default()
     }
 
-    /// Who holds a lock, as far as this server has applied its log.
+    /// A lock's state, according to the entries that this server has applied.
     pub fn holding(&self, name: &str) -> Holding {
         let value = self.server().and_then(|raft| raft.machine().get(name));
         Holding::parse(value.map_or("", |value| value), self.config.first_token)
     }
 
-    /// The term that it leads; 0 when it does not.
+    /// The term that this server leads, or 0 if it is not the leader.
     pub(super) fn term(&self) -> u64 {
         self.term
     }
 
-    /// Clients that wait for a lock, first come first served; only a leader knows.
+    /// The clients waiting for a lock, in arrival order. Empty except on a leader.
     pub(super) fn waiting(&self, name: &Text) -> Vec<NodeId> {
         let lock = self.locks.get(name);
         lock.map_or(Vec::new(), |lock| lock.waiting.iter().map(|waiter| waiter.client).collect())
     }
 
-    /// Until when the lease of a lock lasts by this server's clock, µs, and whether that is the
-    /// monotonic one; none where locks do not end.
+    /// When a lock's lease expires in local µs, and whether that is by the monotonic clock. Returns
+    /// `None` if there is no lease or locks never expire.
     pub(super) fn lease_until(&self, name: &Text) -> Option<(u64, bool)> {
         let (token, until_us) = self.locks.get(name)?.lease.filter(|_| self.config.leases)?;
         let monotonic = self.config.rules.is_on(Rule::MonotonicLease);
@@ -251,7 +257,7 @@ impl Server {
     fn on_acquire(&mut self, from: NodeId, name: &Text, turn: Turn, round: u64, cx: &mut Context) {
         let holding = self.holding(name);
         if holding.owner == Some((from, turn)) {
-            // Asked again: the answer was lost, or given by the leader before this one.
+            // The client already holds the lock, but the grant was lost or is still on its way.
             let ask = Ask::Acquire { lock: name.clone(), turn, round };
             self.lock(name).asked.push((from, ask));
             return;
@@ -261,15 +267,15 @@ impl Server {
         let known = lock.waiting.iter().position(|known| known.client == from);
         let is_new = known.is_none();
         match known {
-            Some(place) => {
-                let waiter = &mut lock.waiting[place];
+            Some(queued) => {
+                let waiter = &mut lock.waiting[queued];
                 if (turn, round) >= (waiter.turn, waiter.round) {
                     (waiter.turn, waiter.round, waiter.asked_us) = (turn, round, asked_us);
                 }
             }
             None => {
                 lock.waiting.push(Waiter { client: from, turn, round, asked_us });
-                self.note_edges(from, name);
+                self.record_stale_edge(from, name);
             }
         }
         let Some((holder, _)) = holding.owner.filter(|(holder, _)| *holder != from) else { return };
@@ -287,12 +293,12 @@ impl Server {
 
     // ---- Locks ----
 
-    /// The clock by which leases are counted.
+    /// The current time on the clock that measures leases.
     fn lease_clock_us(&self, cx: &Context) -> u64 {
         if self.config.rules.is_on(Rule::MonotonicLease) { cx.now_us() } else { cx.wall_us() }
     }
 
-    /// Whatever can be done now for any lock. Gives answers that came at once.
+    /// Takes the next step for every lock, and returns Raft's immediate replies.
     fn advance_all(&mut self, cx: &mut Context) -> Answers {
         if self.term == 0 {
             return Answers::new();
@@ -306,8 +312,8 @@ impl Server {
         answers
     }
 
-    /// A leader lets every lease that it finds run its full length from now on: the one before
-    /// it may have renewed it until it was replaced.
+    /// Starts a full-length lease for each held lock that has none on this leader. The previous
+    /// leader may have renewed it just before being replaced.
     fn adopt_leases(&mut self, cx: &mut Context) {
         let Some(raft) = self.server() else { return };
         let first = self.config.first_token;
@@ -331,8 +337,8 @@ impl Server {
         }
     }
 
-    /// Whether the lease of this lock has ended by this server's clock.
-    fn has_ended(&self, name: &Text, token: Token, cx: &Context) -> bool {
+    /// Whether the lease with this token has expired by this server's clock.
+    fn has_expired(&self, name: &Text, token: Token, cx: &Context) -> bool {
         let now_us = self.lease_clock_us(cx);
         let lease = self.locks.get(name).and_then(|lock| lock.lease);
         self.config.leases && lease.is_some_and(|(known, until)| known == token && now_us >= until)
@@ -344,33 +350,33 @@ impl Server {
         if lock.pending.is_some() {
             return Answers::new();
         }
-        // Who has not asked for so long waits no longer.
+        // Drop the waiters that have stopped retrying.
         lock.waiting.retain(|waiter| waiter.asked_us >= stale_us);
         let holding = self.holding(name);
         if let Some((holder, _)) = holding.owner
-            && self.has_ended(name, holding.token, cx)
+            && self.has_expired(name, holding.token, cx)
         {
             cx.event(Event::Expire).peer(holder).index(holding.token.0).emit();
             return self.free(name, holding, None, cx);
         }
         if !self.lock(name).asked.is_empty() {
             let (from, ask) = self.lock(name).asked.remove(0);
-            return self.on_holder(from, &ask, holding, cx);
+            return self.on_holder_request(from, &ask, holding, cx);
         }
         let Some(waiter) = self.lock(name).waiting.first().cloned() else { return Answers::new() };
         if holding.owner.is_some() {
             return Answers::new();
         }
         if !self.exists(name) {
-            // A compare-and-set needs something to compare.
+            // Compare-and-set needs the key to exist.
             let empty = Command::Append(name.clone(), "".into());
             return self.start(name, Pending::Create, empty, cx);
         }
         let token = self.next_token(holding);
         let owner = Some((waiter.client, waiter.turn));
-        let swap = self.swap(name, holding, Holding { token, owner });
+        let cas_command = self.cas_command(name, holding, Holding { token, owner });
         let Waiter { client, turn, round, .. } = waiter;
-        self.start(name, Pending::Grant { client, turn, token, round }, swap, cx)
+        self.start(name, Pending::Grant { client, turn, token, round }, cas_command, cx)
     }
 
     /// The next token is one more than the last in the replicated log.
@@ -382,7 +388,7 @@ impl Server {
         self.counted
     }
 
-    fn swap(&self, name: &Text, from: Holding, to: Holding) -> Command {
+    fn cas_command(&self, name: &Text, from: Holding, to: Holding) -> Command {
         let value = self.server().and_then(|raft| raft.machine().get(name).cloned());
         let from = value.unwrap_or_else(|| from.text());
         Command::Cas { key: name.clone(), from, to: to.text() }
@@ -395,6 +401,7 @@ impl Server {
         command: Command,
         cx: &mut Context,
     ) -> Answers {
+        cx.ensure(self.lock(name).pending.is_none(), "lock.one_pending_command_per_lock");
         let (number, answers) = self.propose(command, cx);
         self.lock(name).pending = Some((number, pending));
         answers
@@ -407,13 +414,14 @@ impl Server {
         tell: Option<(NodeId, Turn)>,
         cx: &mut Context,
     ) -> Answers {
-        let swap = self.swap(name, holding, Holding { token: holding.token, owner: None });
+        let cas_command =
+            self.cas_command(name, holding, Holding { token: holding.token, owner: None });
         let holder = holding.owner.map(|(holder, _)| holder);
-        self.start(name, Pending::Free { holder, token: holding.token, tell }, swap, cx)
+        self.start(name, Pending::Free { holder, token: holding.token, tell }, cas_command, cx)
     }
 
-    /// A holder renews or gives back.
-    fn on_holder(
+    /// Handles a release, a renewal or a holder's repeated Acquire.
+    fn on_holder_request(
         &mut self,
         from: NodeId,
         ask: &Ask,
@@ -423,7 +431,7 @@ impl Server {
         match ask {
             Ask::Release { lock, turn, .. } => {
                 let owner = holding.owner == Some((from, *turn));
-                // "Deletes the lock only if it is still its own": a late release changes nothing.
+                // Only the current holder may release the lock, so a late release changes nothing.
                 let anyone = !self.config.rules.is_on(Rule::OwnerReleases);
                 if owner || (anyone && holding.owner.is_some()) {
                     return self.free(lock, holding, Some((from, *turn)), cx);
@@ -434,8 +442,8 @@ impl Server {
                 if holding.owner != Some((from, *turn)) {
                     tell(from, Told::Gone { lock: lock.clone(), turn: *turn }, cx);
                 } else if self.config.rules.is_on(Rule::RenewConfirmed) {
-                    // A read by Raft's own rules: answered only by who has made sure, after the
-                    // question came, that it still leads (dissertation §6.4).
+                    // Use a linearizable read to confirm that this server was still the leader
+                    // after the request arrived (dissertation §6.4).
                     let read = Command::Get(lock.clone());
                     let (client, turn, token, round) = (from, *turn, *token, *round);
                     let pending = Pending::Renew { client, turn, token, round, again: false };
@@ -470,22 +478,22 @@ impl Server {
         tell(client, Told::Renewed { lock: name.clone(), turn, round }, cx);
     }
 
-    // ---- What Raft answers ----
+    // ---- Raft's replies ----
 
-    fn on_answer(&mut self, id: RequestId, said: &ClientReply<Answer>, cx: &mut Context) {
-        if let Some(place) = self.claims.iter().position(|(number, _)| *number == id.number) {
-            let (_, claiming) = self.claims.remove(place);
-            self.on_claim_answer(claiming, said, cx);
+    fn on_answer(&mut self, id: RequestId, reply: &ClientReply<Answer>, cx: &mut Context) {
+        if let Some(queued) = self.claims.iter().position(|(number, _)| *number == id.number) {
+            let (_, claiming) = self.claims.remove(queued);
+            self.on_claim_answer(claiming, reply, cx);
             return;
         }
-        let is_it = |lock: &Lock| lock.pending.as_ref().is_some_and(|(n, _)| *n == id.number);
-        let name = self.locks.iter().find(|(_, lock)| is_it(lock)).map(|(name, _)| name.clone());
+        let is_match = |lock: &Lock| lock.pending.as_ref().is_some_and(|(n, _)| *n == id.number);
+        let name = self.locks.iter().find(|(_, lock)| is_match(lock)).map(|(name, _)| name.clone());
         let Some(name) = name else { return };
         let Some((_, pending)) = self.lock(&name).pending.take() else { return };
-        let ClientReply::Result(answer) = said else { return };
-        let done = matches!(answer, Answer::Swapped(true));
+        let ClientReply::Result(answer) = reply else { return };
+        let is_swapped = matches!(answer, Answer::Swapped(true));
         match pending {
-            Pending::Grant { client, turn, token, round } if done => {
+            Pending::Grant { client, turn, token, round } if is_swapped => {
                 let until_us = self.lease_clock_us(cx).saturating_add(self.config.lease_us);
                 let lock = self.lock(&name);
                 lock.lease = Some((token, until_us));
@@ -493,12 +501,12 @@ impl Server {
                 cx.event(Event::Grant).peer(client).index(token.0).emit();
                 tell(client, Told::Granted { lock: name, turn, token, round }, cx);
             }
-            Pending::Free { holder, token, tell: Some((client, turn)) } if done => {
+            Pending::Free { holder, token, tell: Some((client, turn)) } if is_swapped => {
                 cx.event(Event::Release).peer(holder).index(token.0).emit();
                 tell(client, Told::Released { lock: name, turn }, cx);
             }
             Pending::Renew { client, turn, token, round, again } => {
-                // Nothing was on its way for this lock meanwhile: what is applied is what is.
+                // This lock had no other command in flight, so its applied state is up to date.
                 if self.holding(&name).owner != Some((client, turn)) {
                     tell(client, Told::Gone { lock: name, turn }, cx);
                 } else if again {
@@ -509,25 +517,26 @@ impl Server {
                     self.renew(&name, client, turn, token, round, cx);
                 }
             }
-            // Something of an earlier leader's came first: look again.
+            // The key was created, a lease expired, or the compare-and-set lost to an earlier
+            // leader's entry. There is no reply to send, and `advance` takes the next step.
             _ => {}
         }
     }
 
-    /// A lease may have ended.
+    /// Handles the expiry timer by freeing any locks whose leases have expired.
     pub fn on_expire(&mut self, cx: &mut Context) {
         self.drive(cx, |_, _| {});
     }
 
-    /// Wakes when the next lease ends.
+    /// Sets the timer for the next lease to expire.
     fn set_expiry(&mut self, cx: &mut Context) {
         if self.term == 0 || !self.config.leases {
             return;
         }
         let now_us = self.lease_clock_us(cx);
-        let free = |lock: &&Lock| lock.pending.is_none();
+        let is_idle = |lock: &&Lock| lock.pending.is_none();
         let ends =
-            self.locks.iter().map(|(_, lock)| lock).filter(free).filter_map(|lock| lock.lease);
+            self.locks.iter().map(|(_, lock)| lock).filter(is_idle).filter_map(|lock| lock.lease);
         let due = ends.map(|(_, until_us)| until_us).filter(|&until_us| until_us > now_us).min();
         match due {
             Some(until_us) => cx.set_timer(Timer::Expire, until_us - now_us),
@@ -536,7 +545,7 @@ impl Server {
     }
 }
 
-/// Whose turn a question is.
+/// The client attempt that a request belongs to.
 pub fn turn_of(ask: &Ask) -> Turn {
     match ask {
         Ask::Acquire { turn, .. }
@@ -552,14 +561,18 @@ fn tell(client: NodeId, told: Told, cx: &mut Context) {
     cx.send(client, Message::Told(told), WriteId::NONE);
 }
 
-/// Raft's effects as this room's. What it answers to this server itself comes back. Its own
-/// order of commands is not the clients': what they did is judged by the store's.
-fn hand_on(effects: Vec<crate::process::EffectOf<raft::Node>>, cx: &mut Context) -> Answers {
+/// Forwards Raft's effects to the simulator, and returns its replies to this server. Its reports of
+/// applied commands are dropped, because clients' operations are checked against storage's order,
+/// not Raft's.
+fn forward_effects(
+    effects: Vec<crate::process::EffectOf<raft::Node>>,
+    cx: &mut Context,
+) -> Answers {
     let mut answers = Answers::new();
     for effect in effects {
         match effect {
-            Effect::Send { to, message: raft::Message::Reply(id, said), .. } if to == cx.id() => {
-                answers.push((id, said));
+            Effect::Send { to, message: raft::Message::Reply(id, reply), .. } if to == cx.id() => {
+                answers.push((id, reply));
             }
             Effect::Send { message: raft::Message::Reply(..), .. } => {}
             Effect::Send { to, message, after } => cx.send(to, Message::Raft(message), after),
@@ -594,12 +607,12 @@ fn hand_on(effects: Vec<crate::process::EffectOf<raft::Node>>, cx: &mut Context)
 }
 
 impl Server {
-    /// Raft inside, to share chunks with an earlier state.
+    /// The embedded Raft node, for sharing memory with an earlier state.
     pub(super) fn raft_mut(&mut self) -> &mut raft::Node {
         &mut self.raft
     }
 
-    /// "34 c2": what a cell of the log says.
+    /// A label for a cell of the log table, such as "34 c2".
     pub(super) fn label(&self, holding: Holding) -> alloc::string::String {
         holding.short(self.clients_from)
     }

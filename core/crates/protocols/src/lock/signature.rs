@@ -1,15 +1,15 @@
-//! Signed fencing tokens. Cryptography is symbolic: a token that the service has granted comes with
-//! its signature, and a token that a client has invented cannot.
+//! Signed fencing tokens. The cryptography is symbolic: a token that the service has granted counts
+//! as signed, and one that a client has invented does not.
 //!
-//! The messages are released types and have no field for a signature. So it is the lack of one that
-//! travels, in the top bit of their field `attempt`. Only the conversions of [`Attempt`] know this.
+//! The message types are part of the released API and have no signature field, so the top bit of
+//! `attempt` marks a token as unsigned. Only the conversions of [`Attempt`] depend on this.
 
 use super::rules::Rule;
 use crate::kit::{Bug, bug};
 
 /// A lying client adds this to its token.
 pub(super) const INVENTED_LEAD: u64 = 100;
-/// No real attempt has this bit: attempts count from 1 to `client-tries`, which is at most 1,000.
+/// Marks an unsigned token. Real attempt numbers never set it: `client-tries` is at most 1,000.
 const UNSIGNED: u64 = 1 << 63;
 
 /// The rule that storage verifies signatures. The released enum [`Rule`] cannot gain a variant.
@@ -28,7 +28,7 @@ pub(super) const BUGS: &[Bug] = &{
     all
 };
 
-/// What a write says about itself, and what storage's refusal repeats.
+/// The decoded `attempt` field of a write, which storage echoes in a refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Attempt {
     /// The client's own number for the attempt.

@@ -1,4 +1,4 @@
-//! How things stand: who holds a lock, and whether the service can grant one.
+//! Summarises the run: who holds a lock, and whether the service can grant one.
 
 use super::{LockService, Node};
 use crate::common::explain::situation::{no_majority, nodes_that, nodes_where, number_of};

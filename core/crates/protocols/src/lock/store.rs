@@ -26,7 +26,7 @@ fn file_record(record: &Record) -> Option<&files::Record> {
     Some(record)
 }
 
-/// The request as storage sees it if it does not look for signatures.
+/// The request with its unsigned marker removed.
 fn unverified(ask: &Ask) -> Ask {
     let mut ask = ask.clone();
     if let Ask::Write { attempt, .. } = &mut ask {
@@ -79,7 +79,7 @@ impl Actor<Node> for Storage {
         }
     }
 
-    /// The store's epoch is the highest token that it has seen.
+    /// Reports the highest token that storage has seen as its epoch, which the diagrams display.
     fn status(&self) -> NodeStatus {
         State::Storage.in_epoch(self.highest_of_all().0)
     }

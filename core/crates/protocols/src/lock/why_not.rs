@@ -1,5 +1,5 @@
-//! Why an operation has no answer: who holds the lock that it waits for and until when, who stands
-//! before it, or what its client does meanwhile. And why no server of the lock service leads.
+//! Explains why the lock service has no leader, or why an operation has no reply: who holds the
+//! lock and for how long, who is ahead in the queue, or what else the client is doing.
 
 use super::client::Phase;
 use super::declare::{Kind, State};
@@ -31,7 +31,7 @@ fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
     })
 }
 
-/// The leader of the highest term that reaches a majority.
+/// The leader with the highest term among those that can reach a majority.
 fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
     let need = usize::from(majority(view.servers().count() as u16));
     let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
@@ -45,21 +45,21 @@ fn no_leader(view: &View) -> Vec<Reason> {
     }
     let need = usize::from(majority(view.servers().count() as u16));
     let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
-    let able: Vec<NodeId> =
+    let eligible: Vec<NodeId> =
         running(view).map(|(id, _)| id).filter(|&id| reached(id) >= need).collect();
-    if able.is_empty() {
+    if eligible.is_empty() {
         let what = format!("A leader needs the votes of {need} servers");
         return waiting::too_few(view, &what, "Raft §5.2");
     }
-    let seeks = |id: &NodeId| {
+    let is_candidate = |id: &NodeId| {
         view.process(*id).is_some_and(|process| process.status().state == State::Candidate.index())
     };
-    let candidates: Vec<NodeId> = able.iter().copied().filter(seeks).collect();
+    let candidates: Vec<NodeId> = eligible.iter().copied().filter(is_candidate).collect();
     if candidates.is_empty() {
         let timer = Timer::Raft(raft::Timer::Election);
         return waiting::timers(
             view,
-            able.into_iter(),
+            eligible.into_iter(),
             timer,
             "No election has started",
             "Raft §5.2",
@@ -113,7 +113,7 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     because
 }
 
-/// What has become of its question to the store.
+/// Explains what has happened to a client's request to storage.
 fn store(view: &View, me: NodeId) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
@@ -124,7 +124,8 @@ fn store(view: &View, me: NodeId) -> Vec<Reason> {
     view.why_no_replies(&view.services().collect::<Vec<_>>(), &exchange)
 }
 
-/// What has become of its question to the lock service, or why nobody there can do it.
+/// Explains what has happened to a client's request to the lock service, and whether the service
+/// has a leader to handle it.
 fn service(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     let exchange = Exchange {
         asks: me,
@@ -150,19 +151,19 @@ fn service(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     because
 }
 
-/// Who holds the lock, and who stands before it.
+/// Describes who holds the lock, and who is ahead of this client in the queue.
 fn acquiring(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     let Some((lock, turn)) = client.asks_for() else { return Vec::new() };
     let name = view.name(me);
     let Some((leads, server)) = leader(view) else { return service(view, me, client) };
-    let keeper = view.name(leads);
+    let leader_name = view.name(leads);
     let holder = server.holding(lock).owner;
     let granted = view.in_transit(leads, me, &[Kind::Grant.index_after_raft()]);
     let sentence = match holder {
         Some(owner) if owner == (me, turn) => match granted {
             Some(coming) => {
                 format!(
-                    "{keeper} has granted {name} the lock on “{lock}”, and the grant is {coming}."
+                    "{leader_name} has granted {name} the lock on “{lock}”, and the grant is {coming}."
                 )
             }
             None => format!("{name} was granted the lock on “{lock}”, but does not know it yet."),
@@ -171,23 +172,25 @@ fn acquiring(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
             let holder = view.name(holder);
             format!("{holder} holds the lock on “{lock}”{}.", lease(view, leads, server, lock))
         }
-        None => format!("According to {keeper}'s committed log, the lock on “{lock}” is free."),
+        None => {
+            format!("According to {leader_name}'s committed log, the lock on “{lock}” is free.")
+        }
     };
     let mut because = alloc::vec![Reason::new(sentence, "")];
     if let Some((holder, turn)) = holder.filter(|(holder, _)| *holder != me) {
-        because.extend(gone(view, holder, turn));
+        because.extend(why_holder_cannot_release(view, holder, turn));
     }
     let waiting = server.waiting(lock);
     match waiting.iter().position(|&client| client == me) {
         Some(0) if holder.is_none() => {
             let sentence = format!(
-                "{name} is next, and {keeper} is waiting for a majority to store the grant."
+                "{name} is next, and {leader_name} is waiting for a majority to store the grant."
             );
             because.push(Reason::new(sentence, "Raft §5.3"));
         }
         Some(0) => because.push(Reason::new(format!("{name} is next in the queue."), "")),
-        Some(place) => {
-            let before = view.list(waiting[..place].iter().copied());
+        Some(rank) => {
+            let before = view.list(waiting[..rank].iter().copied());
             because.push(Reason::new(format!("{name} is behind {before} in the queue."), ""));
         }
         None if holder.is_some_and(|(holder, _)| holder == me) => {}
@@ -196,7 +199,7 @@ fn acquiring(view: &View, me: NodeId, client: &Client) -> Vec<Reason> {
     because
 }
 
-/// " for another 300 ms, unless it renews its lease".
+/// The time left on a lease, as a phrase: " for another 300 ms, unless it renews its lease".
 fn lease(view: &View, leads: NodeId, server: &Server, lock: &Text) -> String {
     let Some((until_us, monotonic)) = server.lease_until(lock) else { return String::new() };
     let (monotonic_us, wall_us) = view.clocks_us(leads);
@@ -205,8 +208,8 @@ fn lease(view: &View, leads: NodeId, server: &Server, lock: &Text) -> String {
     format!(" for another {left_ms} ms, unless it renews its lease")
 }
 
-/// Whether a holder cannot give its lock back by itself any more.
-fn gone(view: &View, holder: NodeId, turn: Turn) -> Option<Reason> {
+/// Explains why the holder cannot release its lock, if it cannot.
+fn why_holder_cannot_release(view: &View, holder: NodeId, turn: Turn) -> Option<Reason> {
     let name = view.name(holder);
     let sentence = match view.process(holder) {
         None => format!("{name} is down, so it cannot release the lock."),

@@ -1,7 +1,6 @@
-//! What must hold of Multi-Paxos, checked after every handler for the server that it touched.
-//! What is chosen in a slot is counted here, from what acceptors' disks hold, not taken from
-//! what any server says. Values are compared by hashes, so that a step costs the same in a
-//! long run.
+//! Multi-Paxos's safety checks, run after every handler on the server that ran it. The checker
+//! decides what is chosen from the acceptors' disks, not from what any server believes. Values are
+//! compared by hash, so that a step costs no more in a long run.
 
 use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value, Vote};
@@ -14,48 +13,48 @@ use alloc::collections::BTreeSet;
 use alloc::format;
 use core::hash::{Hash, Hasher};
 
-/// What is known of one server.
+/// The checker's model of one server.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known {
     promised: Ballot,
-    /// The highest ballot of which it has said that it promised it or acted in it.
+    /// The highest ballot for which the server has sent a Promise, Accepted or Beat.
     given: Ballot,
-    /// The ballot that it leads since this start; none if it does not.
+    /// The latest ballot that the server has led since it started, or `NONE`.
     leads: Ballot,
-    /// How often it has been started.
+    /// The number of times that the server has started.
     starts: u32,
     applied: u64,
     /// The size of a phase-2 quorum in this server's ballots.
     quorum: u16,
-    /// Records of its disk that have been read.
+    /// The number of disk records read so far.
     records: usize,
-    /// Votes on its disk that are not known to be synced: slot, ballot, value, record.
+    /// Votes that are written but not known to be synced: slot, ballot, value hash and record.
     unsynced: Vec<(u64, Ballot, u64, u64)>,
-    /// What its disk has kept, while it is down.
+    /// The records on the server's disk, while it is down.
     kept: Beside<Chunked<Record>>,
 }
 
-/// What is known of one slot.
+/// The checker's model of one slot.
 #[derive(Clone, Debug, Default, Hash)]
 struct Slot {
-    /// The value with which it was proposed first in each ballot.
+    /// The hash of the first value proposed in each ballot.
     proposals: Vec<(Ballot, u64)>,
-    /// Who has accepted what in each ballot, on a synced disk.
+    /// For each ballot and value hash, the acceptors that have synced their acceptance.
     votes: Vec<(Ballot, u64, Vec<NodeId>)>,
     /// The first proposal to be chosen.
     chosen: Option<(Ballot, u64)>,
-    /// What was executed here first, and by whom.
+    /// The hash of the first value executed in this slot, and the server that executed it.
     executed: Option<(u64, NodeId)>,
 }
 
-/// The checks' state.
+/// The state of Multi-Paxos's safety checks.
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     servers: Vec<Known>,
     slots: Chunked<Slot>,
     /// All slots up to this one are chosen.
     prefix: u64,
-    /// Who led each ballot, and at which start of its process, by ballot.
+    /// Each ballot's leader and that server's start count at the time, sorted by ballot.
     leaders: Chunked<(Ballot, NodeId, u32)>,
     examined: Examined,
 }
@@ -88,7 +87,7 @@ impl Checker<Node> for Invariants {
         known.starts += 1;
         known.applied = 0;
         *known.kept = Chunked::default();
-        known.follow(records);
+        known.replay_records(records);
     }
 
     fn after_handler(
@@ -102,13 +101,13 @@ impl Checker<Node> for Invariants {
         let Node::Server(server) = process else { return };
         self.count_synced(node, kernel, found);
         self.check_promises(node, server, fresh, found);
-        self.note_answers(node, fresh, kernel);
+        self.record_responses(node, fresh, kernel);
         self.check_leader(node, server, found);
         let mut last = None;
         for effect in fresh {
             let Effect::Send { message: Message::Accept(accept), .. } = effect else { continue };
             if last == Some(accept) {
-                continue; // the same to the next peer
+                continue; // the same Accept, sent to another peer
             }
             last = Some(accept);
             for (slot, value) in (accept.first..).zip(accept.values.iter()) {
@@ -126,13 +125,13 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         let Some(known) = self.servers.get_mut(node.index()) else { return };
-        known.follow(records);
+        known.replay_records(records);
         self.count_synced(node, kernel, found);
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.servers.get_mut(node.index()) {
-            known.follow(records);
+            known.replay_records(records);
             *known.kept = records.clone();
         }
     }
@@ -159,13 +158,13 @@ impl Checker<Node> for Invariants {
 }
 
 impl Known {
-    /// Reads what is new on the disk, or forgets what is gone.
-    fn follow(&mut self, records: &Chunked<Record>) {
+    /// Reads the new disk records, and forgets votes whose records were lost.
+    fn replay_records(&mut self, records: &Chunked<Record>) {
         self.unsynced.retain(|(.., write)| *write <= records.len() as u64);
         self.records = self.records.min(records.len());
-        for (place, record) in (self.records as u64 + 1..).zip(records.iter_from(self.records)) {
+        for (position, record) in (self.records as u64 + 1..).zip(records.iter_from(self.records)) {
             if let Record::Accepted { vote, .. } = record {
-                self.unsynced.push((vote.slot, vote.ballot, hash(&vote.value), place));
+                self.unsynced.push((vote.slot, vote.ballot, hash(&vote.value), position));
             }
         }
         self.records = records.len();
@@ -205,7 +204,7 @@ impl Invariants {
         self.examined.judgement(check, singular, plural)
     }
 
-    /// A chosen value must still be on some server, even if none restarts.
+    /// Finds a chosen value that no server has any more, either in memory or on disk.
     pub(super) fn find_loss(&self, view: &WorldView<MultiPaxos>) -> Option<Finding> {
         let copy = |vote: &Vote| (vote.slot, hash(&vote.value));
         let kept = self.servers.iter().flat_map(|known| known.kept.iter());
@@ -245,8 +244,9 @@ impl Invariants {
         self.slots.get_mut((slot as usize).checked_sub(1)?)
     }
 
-    /// What an acceptor says now: answers that wait for the disk have not been said.
-    fn note_answers(&mut self, node: NodeId, fresh: &[EffectOf<Node>], kernel: &Kernel) {
+    /// Records the promises made in this step. A message that is still waiting for a sync has not
+    /// been sent, and does not count.
+    fn record_responses(&mut self, node: NodeId, fresh: &[EffectOf<Node>], kernel: &Kernel) {
         let durable = kernel.node(node).disk.durable;
         for effect in fresh {
             if let Effect::Send { message, after, .. } = effect
@@ -261,7 +261,7 @@ impl Invariants {
         }
     }
 
-    /// P1a: what is promised stays promised, and nothing below it is accepted.
+    /// P1a: an acceptor never lowers its promise, and never accepts a ballot below it.
     fn check_promises(
         &mut self,
         node: NodeId,
@@ -307,7 +307,7 @@ impl Invariants {
         }
     }
 
-    /// A ballot is led once, by one process: a restart begins another.
+    /// Each ballot has at most one leader. A restarted server counts as a different leader.
     fn check_leader(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let known = &mut self.servers[node.index()];
         let Role::Leader(leading) = &server.role else { return };
@@ -317,8 +317,8 @@ impl Invariants {
         }
         let starts = known.starts;
         self.examined.note(Invariant::OneLeader.index());
-        let place = self.leaders.partition_point(|(known, ..)| *known < ballot);
-        match self.leaders.get(place) {
+        let position = self.leaders.partition_point(|(known, ..)| *known < ballot);
+        match self.leaders.get(position) {
             Some(&(other, first, at_start)) if other == ballot => {
                 if (first, at_start) != (node, starts) {
                     let who = if first == node {
@@ -343,17 +343,17 @@ impl Invariants {
                 }
             }
             _ => {
-                // Nearly always at the end: ballots only rise.
-                let later: Vec<_> = self.leaders.iter_from(place).copied().collect();
-                self.leaders.truncate(place);
+                // This is nearly always an append, because ballots increase.
+                let later: Vec<_> = self.leaders.iter_from(position).copied().collect();
+                self.leaders.truncate(position);
                 self.leaders.push((ballot, node, starts));
                 later.into_iter().for_each(|leader| self.leaders.push(leader));
             }
         }
     }
 
-    /// A proposal is issued: the only one of its ballot for this slot, and above a chosen
-    /// ballot of the chosen value (P2b).
+    /// Checks a proposal. Its ballot must have no other value for this slot, and if a lower ballot
+    /// has chosen a value, it must be that one (P2b).
     fn check_proposal(
         &mut self,
         node: NodeId,
@@ -377,7 +377,7 @@ impl Invariants {
                 );
                 found.push(at_slot(Invariant::P2b, node, slot, ballot, statement));
             }
-            return; // the same value again needs no note
+            return; // no need to record a repeat of the chosen value
         }
         match known.proposals.iter().find(|(of, _)| *of == ballot) {
             Some((_, other)) if *other != value => {
@@ -389,7 +389,7 @@ impl Invariants {
         }
     }
 
-    /// Counts what has reached a disk since.
+    /// Counts the votes that have been synced since the last call.
     fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let disk = &kernel.node(node).disk;
         let unsynced = &mut self.servers[node.index()].unsynced;
@@ -421,14 +421,14 @@ impl Invariants {
         let quorum = usize::from(self.servers[leader.index()].quorum);
         let Some(known) = self.slot(slot) else { return };
         if known.chosen.is_some_and(|(_, chosen)| chosen == value) {
-            return; // it can't be more chosen
+            return; // already chosen
         }
         let same = |(b, v, _): &(Ballot, u64, Vec<NodeId>)| (*b, *v) == (ballot, value);
-        let place = known.votes.iter().position(same).unwrap_or_else(|| {
+        let position = known.votes.iter().position(same).unwrap_or_else(|| {
             known.votes.push((ballot, value, Vec::new()));
             known.votes.len() - 1
         });
-        let who = &mut known.votes[place].2;
+        let who = &mut known.votes[position].2;
         if who.contains(&node) {
             return;
         }
@@ -449,11 +449,11 @@ impl Invariants {
             );
             return;
         }
-        self.is_chosen(node, slot, ballot, value, found);
+        self.record_chosen(node, slot, ballot, value, found);
     }
 
-    /// A phase-2 quorum has it on disk.
-    fn is_chosen(
+    /// Records that a phase-2 quorum has synced a value, and checks P2b.
+    fn record_chosen(
         &mut self,
         node: NodeId,
         slot: u64,
@@ -485,7 +485,8 @@ impl Invariants {
         self.prefix = prefix;
     }
 
-    /// What a server executes: slot after slot, everywhere the same, and really chosen.
+    /// Checks that a server executes the slots in order, executes the same values as every other
+    /// server, and executes only chosen values.
     fn check_executed(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let from = self.servers[node.index()].applied;
         self.servers[node.index()].applied = server.applied;
@@ -541,7 +542,7 @@ impl Invariants {
     }
 }
 
-/// Each chosen value is safe on a phase-2 quorum of intact disks.
+/// Reports what is left of the chosen values. Each is safe on a phase-2 quorum of intact disks.
 pub(super) fn examine_loss(view: &WorldView<MultiPaxos>, check: u8) -> Remains {
     if check != Invariant::Durability.index() {
         return Remains::Intact;

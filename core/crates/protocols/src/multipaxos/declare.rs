@@ -111,11 +111,11 @@ checks! {
         OneProposal = invariant("One value per slot and ballot", "Distinct ballots"),
         /// A ballot has one leader.
         OneLeader = invariant("One leader per ballot", "Election safety"),
-        /// P1a, also over restarts.
+        /// P1a, including across restarts.
         Promises = invariant("Promises are kept", "P1a"),
         /// A value that a server treats as chosen is on a phase-2 quorum of synced disks.
         Durability = invariant("Chosen values are on disk", "Durability"),
-        /// Commands are executed in the order of the slots, everywhere the same.
+        /// Every server executes the same commands, in slot order.
         StateMachine = invariant("All servers apply the same commands", "State machine safety"),
         Linearizable = CheckInfo::linearizable("Clients see one copy"),
     }
@@ -123,7 +123,7 @@ checks! {
 
 const LEASE: Given = &[("reads", "lease")];
 
-/// Safety needs no time; but a lease relies on the clocks.
+/// Safety does not depend on timing, except that lease reads rely on clocks.
 const PROMISES: &[Promise] = &[
     Invariant::Agreement.promised(&[], Asynchronous),
     Invariant::P2b.promised(&[], Asynchronous),

@@ -1,4 +1,4 @@
-//! Why a violation of Multi-Paxos came about, in one sentence with times, read off the trace.
+//! Explains the cause of a Multi-Paxos violation from the trace.
 
 use super::declare::{Event, Invariant};
 use crate::common::explain::evidence::{events_before, time};
@@ -6,7 +6,7 @@ use crate::common::explain::local_read;
 use crate::kit::*;
 use alloc::format;
 
-/// The cause of a violation: when the slot was chosen first, and who led since.
+/// Describes when the slot was first chosen, and which server became leader most recently.
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let before = events_before(violation, trace);
     if let Some(cause) = stale_read(violation, before, names) {

@@ -1,18 +1,18 @@
-//! The slots of one server in memory: what it has accepted in each, and what it knows as
-//! chosen. Knows nothing of leaders.
+//! A server's in-memory log: what it has accepted in each slot, and what it knows to be chosen.
 
 use super::message::{Ballot, Value, Vote};
 use crate::chunks::Chunked;
 use crate::process::WriteId;
 
-/// One slot.
+/// The acceptor's and the learner's state for one slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slot {
-    /// What was accepted last.
+    /// The proposal accepted most recently.
     pub accepted: Option<(Ballot, Value)>,
-    /// The write that puts that on disk.
+    /// The write that persists `accepted`.
     pub write: WriteId,
-    /// What is chosen, as far as it is known, and a ballot in which it was proposed.
+    /// The chosen value, if known, and a ballot in which it was proposed. Invariant: once set, it
+    /// never changes.
     pub chosen: Option<(Ballot, Value)>,
 }
 
@@ -22,11 +22,11 @@ impl Default for Slot {
     }
 }
 
-/// Slots from 1 on; those in between may be empty.
+/// Slots numbered from 1. There may be gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     slots: Chunked<Slot>,
-    /// In all slots up to this one it is known what is chosen.
+    /// Invariant: every slot up to this one is known to be chosen, and the next one is not.
     prefix: u64,
 }
 
@@ -36,17 +36,17 @@ impl Log {
         self.slots.len() as u64
     }
 
-    /// In all slots up to this one it is known what is chosen.
+    /// The end of the unbroken run of slots, from 1, that are known to be chosen.
     pub fn prefix(&self) -> u64 {
         self.prefix
     }
 
-    /// A slot that holds something.
+    /// The state of a slot, or `None` if it is past the end of the log.
     pub fn get(&self, slot: u64) -> Option<&Slot> {
         self.slots.get((slot as usize).checked_sub(1)?)
     }
 
-    /// What is known as chosen in a slot.
+    /// The slot's chosen value and its ballot, if known.
     pub fn chosen(&self, slot: u64) -> Option<&(Ballot, Value)> {
         self.get(slot)?.chosen.as_ref()
     }
@@ -58,7 +58,7 @@ impl Log {
         self.slots.get_mut((slot as usize).checked_sub(1)?)
     }
 
-    /// Accepts a vote that this write puts on disk.
+    /// Records an acceptance, and the write that persists it.
     pub fn accept(&mut self, vote: &Vote, write: WriteId) {
         if let Some(slot) = self.get_or_add(vote.slot) {
             slot.accepted = Some((vote.ballot, vote.value.clone()));
@@ -66,7 +66,7 @@ impl Log {
         }
     }
 
-    /// Notes what is chosen in a slot; the first to say so counts.
+    /// Records a slot's chosen value, unless one is already known.
     pub fn choose(&mut self, slot: u64, ballot: Ballot, value: &Value) {
         if let Some(slot) = self.get_or_add(slot) {
             slot.chosen.get_or_insert_with(|| (ballot, value.clone()));
@@ -76,7 +76,7 @@ impl Log {
         }
     }
 
-    /// What was accepted in slots from this one on.
+    /// The accepted proposals in the slots from `slot` on.
     pub fn votes_from(&self, slot: u64) -> impl Iterator<Item = Vote> + '_ {
         let first = slot.max(1);
         let slots = self.slots.iter_from(first as usize - 1);
@@ -91,17 +91,17 @@ impl Log {
         self.slots.iter_from((slot.max(1) - 1) as usize)
     }
 
-    /// The first of the last `most` slots.
+    /// The slot at which the last `most` slots begin.
     pub fn first_of_last(&self, most: usize) -> u64 {
         self.slots.len().saturating_sub(most) as u64 + 1
     }
 
-    /// Takes over from another log the chunks that say the same.
+    /// Saves memory by sharing the chunks that are identical in `other`.
     pub fn share(&mut self, other: &Log) {
         self.slots.share(&other.slots);
     }
 
-    /// About how many bytes it owns that a `later` state does not share.
+    /// Approximate heap usage in bytes, excluding what is shared with `later`.
     pub fn weight(&self, later: Option<&Log>) -> usize {
         self.slots.weight(later.map(|later| &later.slots), |_| 0)
     }

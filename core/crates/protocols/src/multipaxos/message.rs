@@ -1,29 +1,29 @@
-//! What Multi-Paxos servers send each other and what they write to disk: two types that never
-//! mix with volatile state.
+//! Multi-Paxos's messages and disk records.
 
 use crate::kit::*;
 use crate::machine::{Answer, Command};
 
-/// The number of a leader's attempt; 0 is before the first. See `Ballot::above`.
+/// A ballot number, which identifies one attempt to lead. Real ballots start at 1, and come from
+/// `Ballot::above`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot(pub u64);
 
 impl Ballot {
-    /// Before every ballot.
+    /// Lower than every real ballot.
     pub const NONE: Ballot = Ballot(0);
 
-    /// The first ballot of this server above another one: of n servers the k-th has k, k + n,
-    /// k + 2n, ... ("Paxos Made Simple" §2.5: disjoint sets of numbers).
+    /// The lowest ballot that `node` owns above this one. Of n servers, the k-th owns k, k + n, k +
+    /// 2n and so on, so that no two share a ballot ("Paxos Made Simple" §2.5).
     pub fn above(self, node: NodeId, servers: u16) -> Ballot {
-        let (servers, place) = (u64::from(servers.max(1)), u64::from(node.0));
-        let rounds = (self.0 + servers - 1 - place) / servers;
-        Ballot(rounds * servers + place + 1)
+        let (servers, position) = (u64::from(servers.max(1)), u64::from(node.0));
+        let rounds = (self.0 + servers - 1 - position) / servers;
+        Ballot(rounds * servers + position + 1)
     }
 
-    /// Whose it is.
+    /// The server that owns this ballot, or `None` for `Ballot::NONE`.
     pub fn owner(self, servers: u16) -> Option<NodeId> {
-        let place = self.0.checked_sub(1)? % u64::from(servers.max(1));
-        Some(NodeId(place as u16))
+        let position = self.0.checked_sub(1)? % u64::from(servers.max(1));
+        Some(NodeId(position as u16))
     }
 }
 
@@ -32,12 +32,12 @@ impl Ballot {
 pub enum Value {
     /// "A special no-op command that leaves the state unchanged" (§3).
     NoOp,
-    /// A client's command and its session.
+    /// A client's command and its request ID.
     Command(RequestId, Command),
 }
 
 impl Value {
-    /// As short as a cell allows.
+    /// A label short enough for a cell of the log table.
     pub fn short(&self) -> String {
         match self {
             Value::NoOp => "no-op".into(),
@@ -45,7 +45,7 @@ impl Value {
         }
     }
 
-    /// Whose it is.
+    /// The client request, unless this is a no-op.
     pub fn request(&self) -> Option<RequestId> {
         match self {
             Value::NoOp => None,
@@ -57,67 +57,69 @@ impl Value {
 /// What an acceptor has accepted in one slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
-    /// From 1.
+    /// The slot, numbered from 1.
     pub slot: u64,
-    /// In which ballot.
+    /// The ballot in which the value was accepted.
     pub ballot: Ballot,
-    /// What.
+    /// The accepted value.
     pub value: Value,
 }
 
-/// Phase 2 (a): the leader asks to accept these values, in slots from `first` on.
+/// Phase 2 (a): the leader proposes values for consecutive slots.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Accept {
     /// The leader's ballot.
     pub ballot: Ballot,
-    /// The first slot.
+    /// The slot of the first value.
     pub first: u64,
-    /// One for each slot.
+    /// One value per slot.
     pub values: Rc<[Value]>,
-    /// The leader knows what is chosen in all slots up to this one.
+    /// The leader knows the chosen value of every slot up to this one.
     pub chosen: u64,
 }
 
-/// Everything that travels.
+/// A message between Multi-Paxos's servers and clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// Phase 1 (a), for all slots from this one on at once (§3).
     Prepare(Ballot, u64),
-    /// Phase 1 (b): nothing below this ballot will be accepted, and what has been.
+    /// Phase 1 (b): an acceptor will refuse lower ballots, and reports what it has accepted.
     Promise(Ballot, Rc<[Vote]>),
-    /// Phase 2 (a).
+    /// Phase 2 (a): the leader asks the acceptors to accept values.
     Accept(Accept),
-    /// Phase 2 (b): accepted in this ballot, from this slot on, so many.
+    /// Phase 2 (b): the ballot, the first slot accepted and the number of slots.
     Accepted(Ballot, u64, u64),
-    /// An acceptor tells the leader of the first ballot of a promise to the second.
+    /// An acceptor refuses the first ballot because it has promised the second.
     Nack(Ballot, Ballot),
-    /// The leader lives: its ballot, what it knows as chosen, and its clock, µs.
+    /// A leader's heartbeat: its ballot, the end of its chosen prefix, and its local time in µs.
     Heartbeat(Ballot, u64, u64),
-    /// The answer; it gives the clock back.
+    /// The response to a heartbeat: the ballot, the end of the acceptor's chosen prefix, and the
+    /// heartbeat's time, from which the leader measures its lease.
     Beat(Ballot, u64, u64),
-    /// A learner lacks what is chosen from this slot on.
+    /// A learner asks for the chosen values from this slot on.
     Missing(u64),
-    /// What is chosen from this slot on, with the ballots in which it was proposed.
+    /// The chosen values from this slot on, each with a ballot in which it was proposed.
     Chosen(u64, Rc<[(Ballot, Value)]>),
-    /// A client asks.
+    /// A client's request.
     Request(RequestId, Command),
     /// A server answers a client.
     Reply(RequestId, ClientReply<Answer>),
 }
 
-/// What must survive a crash.
+/// A disk record, for the state that must survive a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
     /// An acceptor has promised this ballot.
     Promised(Ballot),
-    /// An acceptor has accepted; up to the slot `known` it knew what is chosen.
+    /// An acceptor has accepted a proposal. The record also carries the chosen prefix, which saves
+    /// a separate write.
     Accepted {
-        /// Slot, ballot, value.
+        /// The accepted proposal.
         vote: Vote,
-        /// The last slot of the prefix that is known as chosen.
+        /// The end of the chosen prefix at the time of writing.
         known: u64,
     },
-    /// A learner was told what is chosen in a slot. Not a vote.
+    /// A chosen value that a learner fetched from another server. It does not count as a vote.
     Chosen(Vote),
 }
 

@@ -1,6 +1,5 @@
-//! Multi-Paxos as a protocol of this crate: its servers and clients behind one process, its
-//! parameters, its operations. The rules of the papers stand in `server`, what must hold in
-//! `check`.
+//! Multi-Paxos: its servers, clients, parameters and operations. `server` implements the papers'
+//! rules, and `check` verifies the safety properties.
 
 mod check;
 mod declare;
@@ -29,7 +28,7 @@ use crate::machine::{Answer, Command, KeyValue};
 use crate::quorum::fewest_that_meet;
 use declare::{PHASE_1_QUORUM, PHASE_2_QUORUM, State};
 
-/// The protocol.
+/// The Multi-Paxos protocol, replicating a key-value store.
 pub struct MultiPaxos;
 
 /// Parameters and rules of a run.
@@ -37,28 +36,27 @@ pub struct MultiPaxos;
 pub struct Config {
     /// Which rules are on.
     pub rules: Rules,
-    /// Between heartbeats, µs.
+    /// The time between heartbeats, in µs.
     pub heartbeat_us: u64,
-    /// Range of election timeouts, µs.
+    /// The range of election timeouts, in µs.
     pub election_us: (u64, u64),
-    /// Promises and acceptances wanted; 0 for a majority.
+    /// The requested sizes of the phase-1 and phase-2 quorums. 0 means a majority.
     pub quorums: (u16, u16),
-    /// Reads by lease.
+    /// Whether a leader with a lease answers reads locally.
     pub by_lease: bool,
-    /// How long a lease is, µs.
+    /// The length of a lease, in µs.
     pub lease_us: u64,
-    /// How much faster a clock may run than another, ppm.
+    /// How much faster one clock may run than another, in parts per million.
     pub drift_ppm: u64,
     /// The clients' retry policy.
     pub patience: RetryPolicy,
-    /// For each client the server it speaks to first.
+    /// For each client, the server that it contacts first.
     pub first_servers: Vec<Option<NodeId>>,
 }
 
 impl Config {
-    /// How many of so many servers are a phase-1 and a phase-2 quorum: "quorums of different
-    /// phases must intersect" (Howard et al. 2016, §3), so a phase-1 quorum that is set too
-    /// small is raised.
+    /// The sizes of the phase-1 and phase-2 quorums for this many servers. "Quorums of different
+    /// phases must intersect" (Howard et al. 2016, §3), so the phase-1 size is raised if necessary.
     pub fn quorums(&self, servers: u16) -> (u16, u16) {
         let wanted = |set: u16| if set == 0 { majority(servers) } else { set.min(servers) };
         let (phase_1, phase_2) = (wanted(self.quorums.0), wanted(self.quorums.1));
@@ -70,7 +68,7 @@ impl Config {
     }
 }
 
-/// Multi-Paxos' timers.
+/// Multi-Paxos's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// The election timeout.
@@ -85,7 +83,7 @@ nodes! {
     /// A server or a client.
     #[derive(Clone, Debug, Hash)]
     pub enum Node {
-        /// Acceptor, learner, and leader if need be.
+        /// An acceptor and learner, which can also become leader.
         Server(Server),
         Client(Client<Node>),
     }
@@ -170,5 +168,5 @@ fn conclude(view: &WorldView<MultiPaxos>, check: u8) -> Result<Judgement, Findin
     judge_survival(view, check, declare::Invariant::Durability, || view.checker().find_loss(view))
 }
 
-/// Ballots belong to servers by their place, and the higher one wins: no two are alike.
+/// Servers are not interchangeable, because each owns different ballots and the higher one wins.
 impl Explored for MultiPaxos {}

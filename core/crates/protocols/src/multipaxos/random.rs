@@ -13,7 +13,7 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     ..RandomRuns::DEFAULT
 };
 
-/// Quorums of any size; leases in a third of the runs, with a bound that the clocks keep.
+/// Picks quorums of any size. About a third of the runs use leases, with a safe drift bound.
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     kinds.push(set("heartbeat", exactly(pace.heartbeat_us)));
     kinds.push(set("election-timeout", pace.election));
@@ -26,7 +26,7 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     if rng.percent(35) {
         kinds.push(word("reads", "lease"));
         kinds.push(set("lease", exactly(lease_us)));
-        // A random run's clocks run at 70% to 130%.
+        // Clocks in a random run tick at 70% to 130% of the true rate.
         kinds.push(count("clock-drift-bound", 900_000));
     }
 }

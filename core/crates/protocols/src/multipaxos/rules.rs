@@ -1,5 +1,6 @@
-//! The safety rules that can be switched off one by one, and who made that mistake. Sections
-//! without a name are those of Lamport, "Paxos Made Simple" (2001).
+//! Multi-Paxos's safety rules. Each can be switched off to plant a bug, and cites its source or a
+//! real system that had that bug. Bare section numbers refer to Lamport, "Paxos Made Simple"
+//! (2001).
 
 use crate::kit::{self, bug, rules};
 
@@ -9,7 +10,7 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A promise is on disk (§2.5).
+        /// An acceptor persists its promise (§2.5).
         PersistPromise = bug(
             "forget-promise",
             "Keep promises on disk",
@@ -17,7 +18,7 @@ rules! {
              deposed leader.",
             "Paxos Made Simple §2.5",
         ),
-        /// What was accepted is on disk (§2.5).
+        /// An acceptor persists its accepted proposals (§2.5).
         PersistAccepted = bug(
             "forget-accepted",
             "Keep accepted values on disk",
@@ -33,7 +34,7 @@ rules! {
              acknowledged commands.",
             "Paxos Made Simple §2.5: “before actually sending the response”",
         ),
-        /// A new leader proposes again what the promises report, slot by slot (§3).
+        /// A new leader re-proposes the value that the promises report for each slot (§3).
         TakeOver = bug(
             "ignore-accepted",
             "Propose the reported values again",
@@ -41,7 +42,7 @@ rules! {
              already chosen.",
             "Paxos Made Simple §3",
         ),
-        /// Of several reports it takes that of the highest ballot (§2.2, P2c).
+        /// If the promises report several values, the highest ballot's is adopted (§2.2, P2c).
         HighestBallot = bug(
             "any-ballot",
             "Adopt the highest ballot's value",
@@ -49,7 +50,7 @@ rules! {
              highest ballot.",
             "Paxos Made Simple §2.2, P2c; a similar bug: OCons PR 21",
         ),
-        /// A no-op goes only where no promise reports anything (§3).
+        /// A no-op fills a slot only if no promise reports a value for it (§3).
         NoOpInGaps = bug(
             "no-op-over",
             "Put no-ops only in unreported slots",
@@ -64,7 +65,7 @@ rules! {
             "A server executes a chosen command without waiting for the earlier slots.",
             "Paxos Made Simple §3",
         ),
-        /// What a learner has accepted is what is chosen only if it did so in the leader's ballot.
+        /// A learner treats its accepted value as chosen only if it came from the leader's ballot.
         SameBallot = bug(
             "learn-stale",
             "Fetch values from older ballots again",
@@ -79,7 +80,7 @@ rules! {
             "A retried command gets a second slot and is executed again.",
             "van Renesse and Altinbuken 2015, §2",
         ),
-        /// Any phase-1 quorum meets any phase-2 quorum (Howard et al. 2016).
+        /// Every phase-1 quorum intersects every phase-2 quorum (Howard et al. 2016).
         QuorumsMeet = bug(
             "quorums-do-not-meet",
             "Make the two phases' quorums intersect",
@@ -87,7 +88,7 @@ rules! {
              chosen value.",
             "Howard, Malkhi and Spiegelman 2016",
         ),
-        /// Nothing below a promise is accepted (§2.2, P1a).
+        /// An acceptor refuses ballots below its promise (§2.2, P1a).
         KeepPromise = bug(
             "accept-below-promise",
             "Refuse ballots below the promise",
@@ -103,7 +104,7 @@ rules! {
              different value.",
             "Paxos Made Simple §2.2; for promises: luohaha/MyPaxos #18",
         ),
-        /// A lease begins when the leader asks for it, not when it hears the answer.
+        /// A lease starts when the leader sends its heartbeat, not when the response arrives.
         LeaseFromSending = bug(
             "lease-from-answer",
             "Start the lease when heartbeats are sent",
@@ -111,7 +112,8 @@ rules! {
              far.",
             "Chandra, Griesemer and Redstone 2007, §5.2; described in YugabyteDB #16",
         ),
-        /// Who has granted a lease promises nothing to others meanwhile (Chandra et al. 2007, §5.2).
+        /// During a lease, an acceptor makes no promise to another server (Chandra et al. 2007,
+        /// §5.2).
         KeepLease = bug(
             "break-lease",
             "Ignore Prepare during a lease",
@@ -119,7 +121,7 @@ rules! {
              still answers reads.",
             "Chandra, Griesemer and Redstone 2007, §5.2; riak_ensemble PR 41",
         ),
-        /// A leader's lease is as much shorter as clocks may differ (Chandra et al. 2007, §5.2).
+        /// The leader shortens its lease by the clock drift bound (Chandra et al. 2007, §5.2).
         ClockBound = bug(
             "lease-without-bound",
             "Shorten the lease to allow for drift",
@@ -127,7 +129,7 @@ rules! {
              that has expired.",
             "Chandra, Griesemer and Redstone 2007, §5.2; TiKV #964 for Raft",
         ),
-        /// After a restart an acceptor waits as long as a lease it may have granted.
+        /// A restarted acceptor waits for one lease period, in case it had granted a lease.
         LeaseOverRestart = bug(
             "forget-lease",
             "Wait for one lease after a restart",
@@ -135,7 +137,7 @@ rules! {
              leader at once.",
             "Chandra, Griesemer and Redstone 2007, §5.2",
         ),
-        /// A new leader reads locally only when it has executed what it has taken over.
+        /// A new leader serves local reads only after executing the slots that it recovered.
         ReadAfterTakingOver = bug(
             "read-too-early",
             "Finish recovery before answering reads",

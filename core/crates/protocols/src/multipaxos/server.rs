@@ -1,8 +1,11 @@
-//! A Multi-Paxos server: "Paxos Made Simple" §3, with what the later papers add: a stable
-//! leader that does phase 1 once for all slots, learners that catch up, sessions, leases,
-//! quorums of two sizes. Here: its state, its disk, and what any message does. Acceptors stand
-//! in `acceptor`, leaders in `leader`, learners and clients in `learner`. Each rule of safety
-//! is a named bit of `Rules`. Never panics under any subset of them.
+//! A Multi-Paxos server, following "Paxos Made Simple" §3. A stable leader runs phase 1 once for
+//! all slots. Later papers add catch-up for learners, client sessions, leases and flexible quorums.
+//! This file has the server's state, its recovery and the message dispatch. The three roles are in
+//! `acceptor`, `leader` and `learner`.
+//!
+//! Each safety rule is a flag in `Rules` that a scenario can switch off, and the server must not
+//! panic whichever are off. For the same reason, `cx.ensure` asserts only what holds regardless of
+//! bugs and disk faults. The rest is left to `check`, which can explain a violation.
 
 mod acceptor;
 mod actor;
@@ -19,86 +22,94 @@ use litemap::LiteMap;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// What a server is at the moment.
+/// A server's current role. It is an acceptor and a learner in all three.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// It has promised a ballot and waits for its leader, if it knows one.
+    /// Is not proposing. Holds the current leader, if it is known.
     Follower(Option<NodeId>),
-    /// Phase 1 of this ballot.
+    /// Is running phase 1 to become leader.
     Preparing(Preparing),
-    /// Phase 2 of this ballot, slot by slot.
+    /// Has completed phase 1, and runs phase 2 for each slot.
     Leader(Leading),
 }
 
-/// Phase 1, for all slots from `first` on.
+/// A proposer's state in phase 1, which covers all slots from `first` on.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Preparing {
-    /// Its ballot.
+    /// The ballot being prepared.
     pub ballot: Ballot,
-    /// The first slot of which it does not know what is chosen.
+    /// The first slot that this server does not know to be chosen.
     pub first: u64,
-    /// What each acceptor reported.
+    /// The votes that each acceptor reported, or `None` if it has not promised yet.
     pub said: Vec<Option<Rc<[Vote]>>>,
 }
 
-/// What a leader knows.
+/// A leader's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
-    /// Its ballot.
+    /// The leader's ballot. Invariant: this server owns it, so no other server can lead it.
     pub ballot: Ballot,
-    /// The slot that the next command gets.
+    /// The slot for the next command. Invariant: it is above every slot proposed in this ballot, so
+    /// that no slot gets two values.
     pub next: u64,
-    /// The last slot that it has taken over.
+    /// The last slot recovered in phase 1. Lease reads wait until it is executed.
     pub taken_over: u64,
-    /// Proposals that are not known as chosen yet.
+    /// The proposals that are not yet known to be chosen, by slot.
     pub open: LiteMap<u64, Proposal>,
-    /// Until when each acceptor's lease lasts by the own clock, µs.
+    /// When the lease from each acceptor expires, in local µs.
     pub leases_us: Vec<u64>,
 }
 
 /// A leader's proposal for one slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal {
-    /// What it proposes.
+    /// The proposed value.
     pub value: Value,
-    /// Who has accepted.
+    /// Whether each acceptor has accepted it.
     pub accepted: Vec<bool>,
-    /// Local time of the last sending, µs.
+    /// When it was last sent, in local µs.
     pub sent_us: u64,
 }
 
-/// All that a server knows.
+/// A server that is acceptor, learner and sometimes leader.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     pub(super) config: Rc<Config>,
-    // Acceptor, on disk: the promise, and what is accepted in `log`.
+    // The acceptor persists its promise, and the accepted proposals in `log`.
+    /// One promise covers all slots. Invariant: it never decreases, and no lower ballot is accepted
+    /// (P1a).
     pub(super) promised: Ballot,
     pub(super) promise_write: WriteId,
     pub(super) log: Log,
-    /// Until when it promises nothing to others, by the own clock, µs, and for whose ballot.
+    /// The lease that this acceptor has granted: its expiry in local µs, and the holder's ballot.
+    /// Invariant: until it expires, no other server gets a promise.
     pub(super) lease: (u64, Ballot),
-    // Leader.
+    // The proposer's state is volatile.
+    /// Invariant: a leader has promises from a quorum that intersects every phase-2 quorum, and
+    /// steps down before it prepares a new ballot.
     pub(super) role: Role,
-    /// The highest ballot that a refusal spoke of.
+    /// The highest ballot that this server has tried, or has seen in a refusal.
     heard: Ballot,
-    // Learner.
+    // The learner's state is rebuilt from the log after a restart.
+    /// The last slot executed. Invariant: slots are executed in order, so between handlers this
+    /// equals `log.prefix()`.
     pub(super) applied: u64,
     pub(super) machine: KeyValue,
-    /// Last command executed for each client, and its answer.
+    /// For each client, the number and result of its last executed command.
     sessions: LiteMap<NodeId, (u64, Answer)>,
-    /// When it may ask again for what it lacks, by the own clock, µs.
+    /// The earliest time at which to ask for missing slots again, in local µs.
     ask_again_us: u64,
     loopback: Loopback<Message>,
     pub(super) durable: WriteId,
 }
 
 impl Server {
-    /// Whether it has executed a client's command.
+    /// Whether this server has executed the request.
     pub(super) fn has_executed(&self, id: RequestId) -> bool {
         self.sessions.get(&id.client).is_some_and(|(last, _)| *last >= id.number)
     }
 
-    /// Starts from what the disk holds.
+    /// Recovers the persistent state by replaying the records on disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -123,8 +134,8 @@ impl Server {
         replay(disk, |record, _| match record {
             Record::Promised(ballot) => server.promised = server.promised.max(*ballot),
             Record::Accepted { vote, known: prefix } => {
-                // "Known up to here" speaks of what was accepted or told before this.
-                server.recall(known, *prefix);
+                // The record's chosen prefix refers to the log as it was before this vote.
+                server.mark_accepted_as_chosen(known, *prefix);
                 known = known.max(*prefix);
                 server.promised = server.promised.max(vote.ballot);
                 server.log.accept(vote, WriteId::NONE);
@@ -134,7 +145,7 @@ impl Server {
             }
         })?;
         server.execute(cx);
-        // It may have granted a lease, which is nowhere on disk.
+        // Leases are not persisted, so assume that one was granted just before the restart.
         if config.by_lease && config.rules.is_on(Rule::LeaseOverRestart) {
             server.lease = (cx.now_us() + config.lease_us, Ballot::NONE);
         }
@@ -142,8 +153,9 @@ impl Server {
         Ok(server)
     }
 
-    /// It knew what is chosen up to `upto`: what it had accepted there, or was told.
-    fn recall(&mut self, from: u64, upto: u64) {
+    /// Marks the accepted values in the slots after `from`, up to `upto`, as chosen. A slot that
+    /// has its own Chosen record keeps that value.
+    fn mark_accepted_as_chosen(&mut self, from: u64, upto: u64) {
         for slot in from + 1..=upto {
             let accepted = self.log.get(slot).and_then(|known| known.accepted.clone());
             if let Some((ballot, value)) = accepted {
@@ -152,9 +164,9 @@ impl Server {
         }
     }
 
-    // ---- what happens to it ----
+    // ---- Handlers ----
 
-    /// Everything that arrives.
+    /// Handles an incoming message, and then any that the server sent to itself.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.handle(from, message, cx);
         self.drain_loopback(cx);
@@ -180,7 +192,7 @@ impl Server {
         }
     }
 
-    /// A timer runs out.
+    /// Handles an expired timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (timer, &self.role) {
             (Timer::Election, Role::Follower(_) | Role::Preparing(_)) => self.prepare(cx),
@@ -190,14 +202,14 @@ impl Server {
         self.drain_loopback(cx);
     }
 
-    /// Records are synced: what it says to itself counts now.
+    /// Handles a completed sync, which may release messages that the server sent to itself.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
         self.drain_loopback(cx);
     }
 
-    /// It has promised this ballot, or accepted in it: it is no leader of a lower one.
-    fn advance(&mut self, ballot: Ballot, cx: &mut Context) {
+    /// Raises the promise to `ballot`, and steps down if this server's own ballot is lower.
+    fn raise_promise(&mut self, ballot: Ballot, cx: &mut Context) {
         if ballot > self.promised {
             self.promised = ballot;
         }
@@ -219,7 +231,7 @@ impl Server {
         cx.set_timer(Timer::Election, delay_us);
     }
 
-    // ---- messages to itself ----
+    // ---- Sending ----
 
     /// "An acceptor records its intended response in stable storage before actually sending
     /// the response" (§2.5).
@@ -228,7 +240,7 @@ impl Server {
         self.loopback.send(to, message, if sync { after } else { WriteId::NONE }, cx);
     }
 
-    /// Handles the messages to itself that no longer wait for the disk.
+    /// Handles the messages that the server sent to itself, once their writes are synced.
     fn drain_loopback(&mut self, cx: &mut Context) {
         while let Some(message) = self.loopback.receive(self.durable) {
             self.handle(cx.id(), &message, cx);

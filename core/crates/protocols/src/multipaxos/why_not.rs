@@ -1,4 +1,4 @@
-//! Why there is no leader, and why an operation has no answer, read from the state of all servers.
+//! Explains why there is no leader, or why an operation has no reply, from the servers' state.
 
 use super::message::{Kind, Message};
 use super::server::{Preparing, Proposal, Role};
@@ -25,7 +25,7 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     }
 }
 
-/// Servers that can act, and how many each can speak to, itself among them.
+/// The running servers, each with the number of servers that it can reach, including itself.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server, usize)> {
     let reached = |id: NodeId| view.servers().filter(|&other| view.reaches(id, other)).count();
     let runs = view.servers().filter(|&id| view.is_running(id));
@@ -38,7 +38,7 @@ fn quorums(view: &View, server: &Server) -> (usize, usize) {
     (usize::from(phase_1), usize::from(phase_2))
 }
 
-/// The leader that can have something chosen, of the highest ballot.
+/// The leader with the highest ballot among those that can reach a phase-2 quorum.
 fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
     let leads = running(view).filter(|(_, server, reached)| {
         matches!(server.role, Role::Leader(_)) && *reached >= quorums(view, server).1
@@ -50,26 +50,26 @@ fn no_leader(view: &View) -> Vec<Reason> {
     if leader(view).is_some() {
         return Vec::new();
     }
-    let able: Vec<(NodeId, &Server)> = running(view)
+    let eligible: Vec<(NodeId, &Server)> = running(view)
         .filter(|(_, server, reached)| {
             let (phase_1, phase_2) = quorums(view, server);
             *reached >= phase_1.max(phase_2)
         })
         .map(|(id, server, _)| (id, server))
         .collect();
-    if able.is_empty() {
+    if eligible.is_empty() {
         let need = running(view).next().map_or(0, |(_, server, _)| quorums(view, server).0);
         let what = format!("A leader needs promises from {need} servers");
         return waiting::too_few(view, &what, "Paxos Made Simple §2.2");
     }
     let mut because = Vec::new();
-    for &(id, server) in &able {
+    for &(id, server) in &eligible {
         if let Role::Preparing(preparing) = &server.role {
-            because.extend(prepares(view, id, server, preparing));
+            because.extend(describe_phase_1(view, id, server, preparing));
         }
     }
     if because.is_empty() {
-        let ids = able.iter().map(|(id, _)| *id);
+        let ids = eligible.iter().map(|(id, _)| *id);
         because = waiting::timers(
             view,
             ids,
@@ -81,8 +81,8 @@ fn no_leader(view: &View) -> Vec<Reason> {
     because
 }
 
-/// How phase 1 of a ballot stands.
-fn prepares(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Reason> {
+/// Describes the promises that a proposer has, and why each of the others is missing.
+fn describe_phase_1(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<Reason> {
     let (name, ballot) = (view.name(id), preparing.ballot);
     let (have, need) = (preparing.said.iter().flatten().count(), quorums(view, of).0);
     let sentence = format!(
@@ -100,8 +100,8 @@ fn prepares(view: &View, id: NodeId, of: &Server, preparing: &Preparing) -> Vec<
             view.in_transit(other, id, &[Kind::Promise.index(), Kind::Nack.index()])
         {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = view.why_unreachable(id, other) {
-            because.push(Reason::unreachable(&hindrance));
+        } else if let Some(cause) = view.why_unreachable(id, other) {
+            because.push(Reason::unreachable(&cause));
             continue;
         } else if of.promise_write > view.durable(id) {
             (
@@ -151,7 +151,7 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
         && let Some((slot, proposal)) =
             leading.open.iter().find(|(_, proposal)| proposal.value.request() == Some(id))
     {
-        return proposed(view, leads, of, *slot, proposal);
+        return describe_phase_2(view, leads, of, *slot, proposal);
     }
     let prefix = of.log.prefix();
     let chosen =
@@ -174,8 +174,8 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     asking.why(view, client)
 }
 
-/// How phase 2 of a proposal stands.
-fn proposed(
+/// Describes the acceptances that a proposal has, and why each of the others is missing.
+fn describe_phase_2(
     view: &View,
     leads: NodeId,
     of: &Server,
@@ -208,8 +208,8 @@ fn proposed(
         });
         let (sentence, source) = if let Some(coming) = view.in_transit_if(other, leads, &answers) {
             (format!("{acceptor}'s answer is {coming}."), "")
-        } else if let Some(hindrance) = view.why_unreachable(leads, other) {
-            because.push(Reason::unreachable(&hindrance));
+        } else if let Some(cause) = view.why_unreachable(leads, other) {
+            because.push(Reason::unreachable(&cause));
             continue;
         } else if has.is_some_and(|write| write > view.durable(other)) {
             (

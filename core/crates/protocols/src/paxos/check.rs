@@ -1,6 +1,6 @@
-//! What must hold of Paxos, checked after every handler for the server that it touched. What
-//! is chosen is counted here, from what acceptors' disks hold, not taken from what any server
-//! says: a proposal is chosen when a majority has it, or has had it, on a synced disk.
+//! Paxos's safety checks, run after every handler on the server that ran it. The checker decides
+//! what is chosen from the acceptors' disks, not from what any server believes. A proposal is
+//! chosen once a majority of the acceptors have synced it, even if some later overwrite it.
 
 use super::declare::{Event, Invariant};
 use super::message::{Ballot, Message, Record, Value};
@@ -12,33 +12,33 @@ use crate::renaming::Beside;
 use alloc::format;
 use litemap::LiteMap;
 
-/// What is known of one server.
+/// The checker's model of one server.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known {
     promised: Ballot,
     accepted: Ballot,
-    /// The highest ballot of which it has said that it promised or accepted it: a restart
-    /// does not unsay it.
+    /// The highest ballot for which the server has sent a Promise or Accepted. A restart does not
+    /// release it from that promise.
     given: Ballot,
-    /// Records of its disk that have been read.
+    /// The number of disk records read so far.
     records: Beside<usize>,
-    /// Acceptances on its disk that are not known to be synced, with their record's position.
+    /// Acceptances that are written but not known to be synced, each with its record's position.
     unsynced: Vec<(Ballot, Value, u64)>,
 }
 
-/// The checks' state.
+/// The state of Paxos's safety checks.
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants {
     servers: Vec<Known>,
     /// Values that clients have asked for.
     wanted: Chunked<Value>,
-    /// The value with which each ballot was proposed first.
+    /// The first value proposed in each ballot.
     proposals: LiteMap<Ballot, Value>,
-    /// Who has accepted what in each ballot, on a synced disk.
+    /// For each ballot and value, the acceptors that have synced their acceptance.
     votes: LiteMap<Ballot, Vec<(Value, Vec<NodeId>)>>,
     /// The first proposal to be chosen.
     chosen: Option<(Ballot, Value)>,
-    /// The first value that a server took for chosen, and which.
+    /// The first value that any server learned, and the server that learned it.
     learned: Option<(Value, NodeId)>,
     examined: Examined,
 }
@@ -86,7 +86,7 @@ impl Checker<Node> for Invariants {
         let known = &mut self.servers[node.index()];
         known.promised = server.promised;
         known.accepted = accepted(server);
-        known.follow(records);
+        known.replay_records(records);
     }
 
     fn after_handler(
@@ -98,12 +98,12 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         let Node::Server(server) = process else {
-            self.note_wishes(fresh);
+            self.record_requests(fresh);
             return;
         };
         self.count_synced(node, kernel, found);
         self.check_promises(node, server, found);
-        self.note_answers(node, fresh, kernel);
+        self.record_responses(node, fresh, kernel);
         if let Attempt::Proposing(ballot, value) = &server.attempt {
             self.check_proposal(node, *ballot, value, found);
         }
@@ -120,13 +120,13 @@ impl Checker<Node> for Invariants {
         found: &mut Findings,
     ) {
         let Some(known) = self.servers.get_mut(node.index()) else { return };
-        known.follow(records);
+        known.replay_records(records);
         self.count_synced(node, kernel, found);
     }
 
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         if let Some(known) = self.servers.get_mut(node.index()) {
-            known.follow(records);
+            known.replay_records(records);
         }
     }
 
@@ -142,20 +142,21 @@ impl Checker<Node> for Invariants {
             + self.votes.iter().map(vote).sum::<usize>()
     }
 
-    /// The one decree, once it is chosen.
+    /// There is only one decree, so this is 1 once a value is chosen.
     fn committed(&self) -> u64 {
         u64::from(self.chosen.is_some())
     }
 }
 
 impl Known {
-    /// Reads what is new on the disk, or forgets what is gone.
-    fn follow(&mut self, records: &Chunked<Record>) {
+    /// Reads the new disk records, and forgets acceptances whose records were lost.
+    fn replay_records(&mut self, records: &Chunked<Record>) {
         self.unsynced.retain(|(_, _, write)| *write <= records.len() as u64);
         *self.records = self.records.min(records.len());
-        for (place, record) in (*self.records as u64 + 1..).zip(records.iter_from(*self.records)) {
+        for (position, record) in (*self.records as u64 + 1..).zip(records.iter_from(*self.records))
+        {
             if let Record::Accepted(ballot, value) = record {
-                self.unsynced.push((*ballot, value.clone(), place));
+                self.unsynced.push((*ballot, value.clone(), position));
             }
         }
         *self.records = records.len();
@@ -167,8 +168,8 @@ fn accepted(server: &Server) -> Ballot {
 }
 
 impl Invariants {
-    /// What clients ask for.
-    fn note_wishes(&mut self, fresh: &[EffectOf<Node>]) {
+    /// Records the values that a client requests, for the Validity check.
+    fn record_requests(&mut self, fresh: &[EffectOf<Node>]) {
         for effect in fresh {
             if let Effect::Send { message: Message::Request(request, propose), .. } = effect {
                 let value = Value { request: *request, text: propose.0.clone() };
@@ -181,8 +182,9 @@ impl Invariants {
         }
     }
 
-    /// What an acceptor says now: answers that wait for the disk have not been said.
-    fn note_answers(&mut self, node: NodeId, fresh: &[EffectOf<Node>], kernel: &Kernel) {
+    /// Records the promises and acceptances sent in this step. A message that is still waiting for
+    /// a sync has not been sent, and does not count.
+    fn record_responses(&mut self, node: NodeId, fresh: &[EffectOf<Node>], kernel: &Kernel) {
         let durable = kernel.node(node).disk.durable;
         for effect in fresh {
             if let Effect::Send { message, after, .. } = effect
@@ -195,7 +197,7 @@ impl Invariants {
         }
     }
 
-    /// P1a: what is promised stays promised, and nothing below it is accepted.
+    /// P1a: an acceptor never lowers its promise, and never accepts a ballot below it.
     fn check_promises(&mut self, node: NodeId, server: &Server, found: &mut Findings) {
         let known = &mut self.servers[node.index()];
         let (promised, now) = (server.promised, accepted(server));
@@ -233,8 +235,8 @@ impl Invariants {
         }
     }
 
-    /// A proposal is issued: the only one of its ballot, of a value that some client wants,
-    /// and above a chosen ballot of that value (P2b).
+    /// Checks a proposal. A client must have requested its value, its ballot must have no other
+    /// value, and if a lower ballot has chosen a value, it must be that one (P2b).
     fn check_proposal(
         &mut self,
         node: NodeId,
@@ -267,7 +269,7 @@ impl Invariants {
                 );
                 wrong(Invariant::P2b, statement);
             }
-            return; // the same value again needs no note
+            return; // no need to record a repeat of the chosen value
         }
         match self.proposals.get(&ballot) {
             Some(other) if other != value => {
@@ -280,7 +282,7 @@ impl Invariants {
         }
     }
 
-    /// Counts what has reached a disk since.
+    /// Counts the acceptances that have been synced since the last call.
     fn count_synced(&mut self, node: NodeId, kernel: &Kernel, found: &mut Findings) {
         let disk = &kernel.node(node).disk;
         let unsynced = &mut self.servers[node.index()].unsynced;
@@ -302,29 +304,36 @@ impl Invariants {
 
     fn count_vote(&mut self, node: NodeId, ballot: Ballot, value: Value, found: &mut Findings) {
         if self.chosen.as_ref().is_some_and(|(_, chosen)| *chosen == value) {
-            return; // it can't be more chosen
+            return; // already chosen
         }
         if !self.votes.contains_key(&ballot) {
             self.votes.insert(ballot, Vec::new());
         }
         let Some(of_ballot) = self.votes.get_mut(&ballot) else { return };
-        let place = of_ballot.iter().position(|(known, _)| *known == value).unwrap_or_else(|| {
-            of_ballot.push((value.clone(), Vec::new()));
-            of_ballot.len() - 1
-        });
-        let who = &mut of_ballot[place].1;
+        let position =
+            of_ballot.iter().position(|(known, _)| *known == value).unwrap_or_else(|| {
+                of_ballot.push((value.clone(), Vec::new()));
+                of_ballot.len() - 1
+            });
+        let who = &mut of_ballot[position].1;
         if who.contains(&node) {
             return;
         }
         who.push(node);
         if who.len() > self.servers.len() / 2 {
             let who = who.clone();
-            self.is_chosen(&who, ballot, &value, found);
+            self.record_chosen(&who, ballot, &value, found);
         }
     }
 
-    /// A majority has it on disk.
-    fn is_chosen(&mut self, who: &[NodeId], ballot: Ballot, value: &Value, found: &mut Findings) {
+    /// Records that a majority has synced a proposal, and checks Agreement and P2b.
+    fn record_chosen(
+        &mut self,
+        who: &[NodeId],
+        ballot: Ballot,
+        value: &Value,
+        found: &mut Findings,
+    ) {
         let node = who[who.len() - 1];
         let violation = |check: Invariant, statement| {
             check
@@ -355,7 +364,7 @@ impl Invariants {
         }
     }
 
-    /// A server takes a value for chosen: it is, and no other was.
+    /// Checks that a learned value really is chosen, and that no server learned a different one.
     fn check_learned(&mut self, node: NodeId, ballot: Ballot, value: &Value, found: &mut Findings) {
         let who = server_name(node);
         let violation = |check: Invariant, statement| {
@@ -380,9 +389,9 @@ impl Invariants {
             Some(_) => return,
             None => self.learned = Some((value.clone(), node)),
         }
-        let really = self.chosen.as_ref().is_some_and(|(_, chosen)| chosen == value);
-        if !really {
-            // If a majority has it, another value was chosen before: that is known by then.
+        let is_really_chosen = self.chosen.as_ref().is_some_and(|(_, chosen)| chosen == value);
+        if !is_really_chosen {
+            // If a majority has synced it, it is a second chosen value, which Agreement reports.
             let votes = self.votes.get(&ballot).into_iter().flatten();
             let disks =
                 votes.filter(|(of, _)| of == value).map(|(_, who)| who.len()).sum::<usize>();
@@ -399,7 +408,7 @@ impl Invariants {
     }
 }
 
-/// The chosen value is safe on a majority of intact disks.
+/// Reports what is left of the chosen value. It is safe on a majority of undamaged disks.
 pub(super) fn examine_loss(view: &WorldView<super::Paxos>, check: u8) -> Remains {
     let (Some(Invariant::Durability), Some((ballot, value))) =
         (Invariant::at(check), &view.checker().chosen)

@@ -81,12 +81,12 @@ checks! {
         Validity = invariant("Only a proposed value is chosen", "Validity"),
         /// P2b (§2.2).
         P2b = invariant("Later ballots keep the chosen value", "P2b"),
-        /// A ballot has one value (§2.2: "different proposals have different numbers").
+        /// Each ballot has only one value (§2.2: "different proposals have different numbers").
         OneProposal = invariant("One value per ballot", "Distinct ballots"),
-        /// P1a (§2.2), also over restarts (§2.5).
+        /// P1a (§2.2), including across restarts (§2.5).
         Promises = invariant("Promises are kept", "P1a"),
         /// "A process never learns that a value has been chosen unless it actually has been"
-        /// (§2.1), and that is: on a quorum of synced disks.
+        /// (§2.1). Here, chosen means synced to disk by a quorum.
         Durability = invariant("Chosen values are on disk", "Durability"),
         Linearizable = CheckInfo::linearizable("Clients see one copy"),
     }

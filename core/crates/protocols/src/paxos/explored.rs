@@ -1,27 +1,28 @@
-//! What exhaustive exploration may take for one. Changes nothing.
+//! State-space reductions for exhaustive exploration.
 
 use super::Paxos;
 use super::message::{Ballot, Record};
 use crate::world::Explored;
 use core::hash::{Hash, Hasher};
 
-/// Ballots belong to servers by their place, and the higher one wins: no two servers are alike.
+/// Servers are not interchangeable, because each owns different ballots and the higher one wins.
 impl Explored for Paxos {
-    /// `Server::boot` folds the records into a ballot tried, one promised, and a proposal. An
-    /// acceptance is a promise, or it is not: both are told.
+    /// Hashes only what `Server::boot` recovers: the ballot tried, the ballot promised and the
+    /// accepted proposal. Whether accepting also raises the promise depends on a rule, so the
+    /// promise is hashed both ways.
     fn disk<H: Hasher>(records: &mut dyn Iterator<Item = &Record>, state: &mut H) {
-        let (mut tried, mut promised, mut bound, mut accepted) =
+        let (mut tried, mut promised, mut implied_promise, mut accepted) =
             (Ballot::NONE, Ballot::NONE, Ballot::NONE, None);
         for record in records {
             match record {
                 Record::Tried(ballot) => tried = *ballot,
-                Record::Promised(ballot) => (promised, bound) = (*ballot, *ballot),
+                Record::Promised(ballot) => (promised, implied_promise) = (*ballot, *ballot),
                 Record::Accepted(ballot, value) => {
                     accepted = Some((*ballot, value));
-                    bound = bound.max(*ballot);
+                    implied_promise = implied_promise.max(*ballot);
                 }
             }
         }
-        (tried, promised, bound, accepted).hash(state);
+        (tried, promised, implied_promise, accepted).hash(state);
     }
 }

@@ -1,11 +1,11 @@
-//! What clients believe that they talk to: a register that is written once. The first value
-//! stays, and every answer is that value.
+//! The specification that clients see: a write-once register. The first value written is kept, and
+//! every request returns it.
 
 use crate::chunks::text_weight;
 use crate::machine::{Machine, Text};
 use core::fmt::{self, Display};
 
-/// "Let this be the value", `propose 7`.
+/// A request to choose this value, such as `propose 7`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Propose(pub Text);
 
@@ -25,7 +25,7 @@ impl Display for Chosen {
     }
 }
 
-/// The one decree.
+/// A write-once register that holds the chosen value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Decree(Option<Text>);
 
@@ -37,7 +37,7 @@ impl Machine for Decree {
         Chosen(self.0.get_or_insert_with(|| command.0.clone()).clone())
     }
 
-    /// Once written, all that a proposal does is to read.
+    /// Once the register is written, a proposal only reads it.
     fn only_reads(&self, _command: &Propose) -> bool {
         self.0.is_some()
     }

@@ -1,33 +1,32 @@
-//! What Paxos servers send each other and what they write to disk: two types that never mix
-//! with volatile state.
+//! Paxos's messages and disk records.
 
 use super::machine::{Chosen, Propose};
 use crate::kit::*;
 
-/// The number of a proposal; 0 is before the first. See `Ballot::above`.
+/// A proposal number. Real ballots start at 1, and come from `Ballot::above`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot(pub u64);
 
 impl Ballot {
-    /// Before every ballot.
+    /// Lower than every real ballot.
     pub const NONE: Ballot = Ballot(0);
 
-    /// The first ballot of this proposer above another one. "Different proposers choose their
-    /// numbers from disjoint sets of numbers" (§2.5): of n servers the k-th has k, k + n,
-    /// k + 2n, ...
+    /// The lowest ballot that `node` owns above this one. "Different proposers choose their numbers
+    /// from disjoint sets of numbers" (§2.5): of n servers, the k-th owns k, k + n, k + 2n and so
+    /// on.
     pub fn above(self, node: NodeId, servers: u16) -> Ballot {
-        let (servers, place) = (u64::from(servers.max(1)), u64::from(node.0));
-        let rounds = (self.0 + servers - 1 - place) / servers;
-        Ballot(rounds * servers + place + 1)
+        let (servers, position) = (u64::from(servers.max(1)), u64::from(node.0));
+        let rounds = (self.0 + servers - 1 - position) / servers;
+        Ballot(rounds * servers + position + 1)
     }
 }
 
 /// A value that a client wants to be chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Value {
-    /// Whose it is.
+    /// The client request that proposed it.
     pub request: RequestId,
-    /// What it says.
+    /// The value itself.
     pub text: Text,
 }
 
@@ -35,7 +34,7 @@ pub struct Value {
 pub type Proposal = (Ballot, Value);
 
 messages! {
-    /// Everything that travels.
+    /// A message between Paxos's servers and clients.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     pub enum Message {
         /// Phase 1 (a): a proposer asks for promises.
@@ -44,20 +43,20 @@ messages! {
         Promise(Ballot, Option<Proposal>) = message("promise", Symbol::Grant, "Promise"),
         /// Phase 2 (a): a proposer asks the acceptors to accept a value.
         Accept(Ballot, Value) = message("accept", Symbol::Carry, "Accept"),
-        /// Phase 2 (b): an acceptor has accepted it.
+        /// Phase 2 (b): an acceptor has accepted the proposal.
         Accepted(Ballot, Value) = message("accepted", Symbol::Stored, "Accepted"),
         /// An acceptor refuses the first ballot because it has promised the second (§2.5).
         Nack(Ballot, Ballot) = message("nack", Symbol::Refuse, "Nack"),
-        /// A learner tells the others (§2.3).
+        /// A learner tells the other servers which proposal was chosen (§2.3).
         Chosen(Ballot, Value) = message("chosen", Symbol::Pulse, "Chosen"),
-        /// A client asks.
+        /// A client asks a server to propose a value.
         Request(RequestId, Propose) = message("request", Symbol::Request, "request"),
         /// A server answers a client.
         Reply(RequestId, ClientReply<Chosen>) = message("reply", Symbol::Reply, "reply"),
     }
 }
 
-/// What must survive a crash (§2.5).
+/// A disk record, for the state that must survive a crash (§2.5).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
     /// A proposer has tried this ballot.

@@ -1,6 +1,5 @@
-//! Single-decree Paxos as a protocol of this crate: its servers and clients behind one
-//! process, its parameters, its operation. The rules of the paper stand in `server`, what must
-//! hold in `check`.
+//! Single-decree Paxos: its servers, clients, parameters and one operation. `server` implements the
+//! paper's rules, and `check` verifies the safety properties.
 
 mod check;
 mod declare;
@@ -28,17 +27,17 @@ pub use server::{Attempt, Server, Vote};
 use crate::kit::*;
 use declare::State;
 
-/// The protocol.
+/// The single-decree Paxos protocol, which chooses one value.
 pub struct Paxos;
 
 impl Config {
-    /// A majority of so many servers.
+    /// The quorum size for this many servers.
     fn quorum(&self, servers: u16) -> u16 {
         if self.rules.is_on(Rule::Majority) { majority(servers) } else { servers.div_ceil(2) }
     }
 }
 
-/// Paxos' timers.
+/// Paxos's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
     /// A ballot's timeout, or the proposer's back-off.
@@ -97,8 +96,8 @@ impl Protocol for Paxos {
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Propose> {
-        let said = call.arguments.first().cloned().unwrap_or_else(|| fresh.to_string());
-        Some(Propose(said.as_str().into()))
+        let text = call.arguments.first().cloned().unwrap_or_else(|| fresh.to_string());
+        Some(Propose(text.as_str().into()))
     }
 
     fn ignores_command(node: &Node, _: u8, _: &[u64]) -> Option<&'static str> {

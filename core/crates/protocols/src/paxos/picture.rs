@@ -1,8 +1,8 @@
-//! The picture: what each acceptor has promised and accepted, the replies that bind a proposer, and
-//! the ballots over time. Colour is the ballot.
+//! The diagrams of Paxos: what each acceptor has promised and accepted, the replies that determine
+//! a proposer's value, and the ballots over time. Each ballot has its own colour.
 //!
-//! This file labels the messages, takes the notes and chooses the figure. Its modules compose one
-//! figure each.
+//! This file labels the messages, records the history and chooses the figure. Each submodule draws
+//! one figure.
 
 mod ballots;
 mod round;
@@ -21,11 +21,11 @@ const PHASE: &str = "phase";
 const REPLY: &str = "reply";
 /// The ballot that an acceptor has promised.
 const PROMISED: &str = "promised";
-/// The Accept of the latest ballot, once it has one, noted under the first server.
+/// The latest ballot's Accept, once it has been sent. Recorded under the first server.
 const PROPOSAL: (&str, NodeId) = ("proposal", NodeId(0));
-/// The latest ballot of any proposer and what that proposer wants, noted under the first server.
+/// The latest ballot of any proposer, and the value it wants. Recorded under the first server.
 const LATEST: (&str, NodeId) = ("latest", NodeId(0));
-/// The oldest message that the scheduler holds back, noted under the first server.
+/// The oldest message that the scheduler is holding back. Recorded under the first server.
 const HELD: (&str, NodeId) = ("held", NodeId(0));
 
 type View<'a> = WorldView<'a, Paxos>;
@@ -51,7 +51,7 @@ fn promise(ballot: Ballot, accepted: Option<&Proposal>) -> Chip {
     }
 }
 
-/// What a promise reports, given its label.
+/// Extracts the reported proposal from a promise's label.
 fn reported(promise: &Chip) -> Chip {
     match promise.text.split_once(": ") {
         None => Chip::outlined("none"),
@@ -140,7 +140,7 @@ mod tests {
     use crate::common::testing::pictures::diagram_at;
 
     #[test]
-    fn a_proposer_hears_of_two_values_and_the_highest_ballot_wins() {
+    fn a_proposer_adopts_the_higher_of_two_reported_ballots() {
         let figure = diagram_at(include_str!("scenarios/chosen-again.hb"), 361).figure;
         let text = |name| &*figure.part(name).unwrap().chip.text;
         assert_eq!(

@@ -3,7 +3,7 @@
 use crate::common::random::*;
 
 pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
-    // Nearly all are answered with what was chosen long ago: there and back.
+    // Nearly every request arrives after a value is chosen, and takes a single round trip.
     operation_steps: |_| 3,
     parameters,
     operation: "propose",
@@ -15,7 +15,7 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
     ..RandomRuns::DEFAULT
 };
 
-/// Back-offs from none at all to a few rounds; a timeout that mostly suffices for a round.
+/// Picks a back-off between zero and a few rounds, and a timeout that usually fits one round.
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     let mut rng = Rng::new(seed, Purpose::Generate, 20);
     let round_us = 4 * pace.latency.high + 4 * pace.disk.high;

@@ -1,5 +1,5 @@
-//! The safety rules that can be switched off one by one, and who made that mistake. Sections
-//! are those of Lamport, "Paxos Made Simple" (2001).
+//! Paxos's safety rules. Each can be switched off to plant a bug, and cites its source or a real
+//! system that had that bug. Section numbers refer to Lamport, "Paxos Made Simple" (2001).
 
 use crate::kit::{self, bug, rules};
 
@@ -9,14 +9,14 @@ pub type Rules = kit::Rules<Rule>;
 rules! {
     /// A rule that a scenario can switch off.
     pub enum Rule {
-        /// A promise is on disk (§2.5).
+        /// An acceptor persists its promise (§2.5).
         PersistPromise = bug(
             "forget-promise",
             "Keep promises on disk",
             "An acceptor forgets its promise when it restarts, so it can accept a lower ballot.",
             "Paxos Made Simple §2.5",
         ),
-        /// What was accepted is on disk (§2.5).
+        /// An acceptor persists its accepted proposal (§2.5).
         PersistAccepted = bug(
             "forget-accepted",
             "Keep accepted values on disk",
@@ -32,7 +32,7 @@ rules! {
              or an acceptance.",
             "Paxos Made Simple §2.5: “before actually sending the response”",
         ),
-        /// A proposer takes over the value of the responses (§2.2, P2c).
+        /// A proposer adopts a value that the promises report (§2.2, P2c).
         TakeOver = bug(
             "own-value",
             "Adopt the reported value",
@@ -40,7 +40,7 @@ rules! {
              may already be chosen.",
             "Paxos Made Simple §2.2, P2c",
         ),
-        /// Of several it takes that of the highest ballot (§2.2, P2c).
+        /// If the promises report several values, the highest ballot's is adopted (§2.2, P2c).
         HighestBallot = bug(
             "most-frequent",
             "Adopt the highest ballot's value",
@@ -48,7 +48,7 @@ rules! {
              highest ballot.",
             "Paxos Made Simple §2.2, P2c",
         ),
-        /// No two proposers share a number (§2.5).
+        /// No two proposers use the same ballot (§2.5).
         DisjointBallots = bug(
             "shared-ballots",
             "Give each proposer its own ballots",
@@ -62,14 +62,14 @@ rules! {
             "A proposer that restarts can reuse a ballot number for a different value.",
             "Paxos Made Simple §2.5; discussed in phxpaxos #145 (phxpaxos is safe)",
         ),
-        /// Nothing below a promise is accepted (§2.2, P1a).
+        /// An acceptor refuses ballots below its promise (§2.2, P1a).
         KeepPromise = bug(
             "accept-below-promise",
             "Refuse ballots below the promise",
             "An acceptor accepts a proposal even though it has promised a higher ballot.",
             "Paxos Made Simple §2.2, P1a",
         ),
-        /// Who accepts a ballot has thereby promised it (maxBal in Lamport's TLA+ specification).
+        /// Accepting a ballot also promises it (maxBal in Lamport's TLA+ specification).
         AcceptIsAPromise = bug(
             "accept-without-promise",
             "Raise the promise when accepting",
@@ -92,7 +92,7 @@ rules! {
              was accepted since.",
             "luohaha/MyPaxos #18",
         ),
-        /// An acceptor counts once (§2.2: "a set").
+        /// Each acceptor is counted once (§2.2: "a set").
         ASet = bug(
             "count-twice",
             "Count each acceptor once",

@@ -1,7 +1,10 @@
-//! A Paxos server: "each process plays the role of proposer, acceptor, and learner" (Lamport,
-//! "Paxos Made Simple", 2001, §2.5). Here: its state, its disk, and what learners do (§2.3);
-//! phase 1 and phase 2 stand in `acceptor` and `proposer`. Each rule of safety is a named bit
-//! of `Rules`. Never panics under any subset of them.
+//! A Paxos server, in which "each process plays the role of proposer, acceptor, and learner"
+//! (Lamport, "Paxos Made Simple", 2001, §2.5). This file has the server's state, its recovery and
+//! the learner (§2.3). Phases 1 and 2 are in `proposer` and `acceptor`.
+//!
+//! Each safety rule is a flag in `Rules` that a scenario can switch off, and the server must not
+//! panic whichever are off. For the same reason, `cx.ensure` asserts only what holds regardless of
+//! bugs and disk faults. The rest is left to `check`, which can explain a violation.
 
 mod acceptor;
 mod actor;
@@ -16,62 +19,70 @@ use crate::kit::*;
 
 type Context<'a> = crate::kit::Context<'a, Node>;
 
-/// A learner counts the votes of at most so many ballots.
+/// A learner keeps a tally for at most this many ballots.
 const BALLOTS_COUNTED: usize = 16;
 
 /// What a proposer is doing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Attempt {
-    /// Nothing, or waiting for the end of its back-off.
+    /// Idle, or backing off after a refusal.
     None,
-    /// Phase 1 of this ballot: what each acceptor said, and how many of them count.
+    /// In phase 1 of this ballot. Holds each acceptor's promise, with the proposal that it
+    /// reported, and the number of promises counted.
     Preparing(Ballot, Vec<Option<Option<Proposal>>>, u16),
-    /// Phase 2 of this ballot.
+    /// In phase 2 of this ballot, proposing this value.
     Proposing(Ballot, Value),
 }
 
-/// Who has accepted a proposal, as a learner hears of it.
+/// A learner's tally of the acceptances of one proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
-    /// Its ballot.
+    /// The proposal's ballot.
     pub ballot: Ballot,
-    /// Its value.
+    /// The proposal's value.
     pub value: Value,
-    /// Acceptors.
+    /// Whether each acceptor has accepted it.
     pub from: Vec<bool>,
-    /// How many of them count.
+    /// The number of acceptances. With the `count-twice` bug, duplicates count too.
     pub count: u16,
 }
 
-/// All that a server knows.
+/// A server that is proposer, acceptor and learner.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     pub(super) config: Rc<Config>,
-    // Acceptor, on disk: "the highest-numbered proposal that it has ever accepted and the
-    // number of the highest-numbered prepare request to which it has responded" (§2.2).
+    // The acceptor persists "the highest-numbered proposal that it has ever accepted and the number
+    // of the highest-numbered prepare request to which it has responded" (§2.2).
+    /// Invariant: the promise never decreases, and no lower ballot is accepted (P1a).
     pub(super) promised: Ballot,
+    /// Invariant: the accepted proposal's ballot is at most `promised`.
     pub(super) accepted: Option<Proposal>,
+    /// The writes that persist `promised` and `accepted`. Responses wait until they are synced.
     promise_write: WriteId,
     accept_write: WriteId,
-    // Proposer; the highest ballot that it has tried is on disk (§2.5).
+    // The proposer persists the highest ballot that it has tried (§2.5).
+    /// Invariant: every new ballot is higher than this, so none is used twice.
     pub(super) tried: Ballot,
     tried_write: WriteId,
-    /// The highest ballot that a refusal spoke of.
+    /// The highest promise reported by any refusal.
     pub(super) heard: Ballot,
+    /// Invariant: an attempt in progress has the ballot `tried`, and a client is waiting for it.
     pub(super) attempt: Attempt,
-    /// Clients that wait, with what they propose.
+    /// The values of the clients that are waiting for a reply. Invariant: empty once `chosen` is
+    /// set.
     pub(super) waiting: Vec<Value>,
-    // Learner.
+    // The learner's state is volatile.
     pub(super) votes: Vec<Vote>,
+    /// Invariant: once set, it never changes, and the server starts no more ballots.
     pub(super) chosen: Option<Proposal>,
     loopback: Loopback<Message>,
     pub(super) durable: WriteId,
-    /// It alters the values that it proposes, until its process ends.
+    /// Whether the server alters the values that it proposes. A restart clears this.
     pub(super) is_traitor: bool,
 }
 
 impl Server {
-    /// Starts from what the disk holds.
+    /// Recovers the persistent state by replaying the records on disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: Disk<Record>,
@@ -107,9 +118,9 @@ impl Server {
         Ok(server)
     }
 
-    // ---- what happens to it ----
+    // ---- Handlers ----
 
-    /// Everything that arrives.
+    /// Handles an incoming message, and then any that the server sent to itself.
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         self.handle(from, message, cx);
         self.drain_loopback(cx);
@@ -133,7 +144,7 @@ impl Server {
         }
     }
 
-    /// A proposer's round has timed out, or its back-off is over.
+    /// Starts a new ballot when the current one times out or the back-off ends.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         if timer == Timer::Round && !self.waiting.is_empty() {
             self.prepare(cx);
@@ -141,13 +152,13 @@ impl Server {
         }
     }
 
-    /// Records are synced: what it says to itself counts now.
+    /// Handles a completed sync, which may release messages that the server sent to itself.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context) {
         self.durable = upto;
         self.drain_loopback(cx);
     }
 
-    /// A client proposes a value.
+    /// Replies with the chosen value if it is known, and otherwise proposes the client's value.
     fn on_client(&mut self, id: RequestId, propose: &Propose, cx: &mut Context) {
         let value = Value { request: id, text: propose.0.clone() };
         if let Some((_, chosen)) = self.chosen.clone() {
@@ -164,10 +175,10 @@ impl Server {
         }
     }
 
-    // ---- learning a chosen value (§2.3) ----
+    // ---- Learning a chosen value (§2.3) ----
 
-    /// An acceptor has accepted. "The acceptors could respond with their acceptances to some
-    /// set of distinguished learners" (§2.3): here to the proposer of the ballot.
+    /// Counts an acceptance. "The acceptors could respond with their acceptances to some set of
+    /// distinguished learners" (§2.3). Here, that is the ballot's proposer.
     fn on_accepted(&mut self, from: NodeId, ballot: Ballot, value: &Value, cx: &mut Context) {
         if self.chosen.is_some() {
             return;
@@ -176,7 +187,7 @@ impl Server {
         let same = |vote: &Vote| {
             vote.value == *value && (vote.ballot == ballot || !rules.is_on(Rule::OneBallot))
         };
-        let place = self.votes.iter().position(same).unwrap_or_else(|| {
+        let position = self.votes.iter().position(same).unwrap_or_else(|| {
             if self.votes.len() == BALLOTS_COUNTED {
                 self.votes.remove(0);
             }
@@ -184,9 +195,9 @@ impl Server {
             self.votes.push(Vote { ballot, value: value.clone(), from, count: 0 });
             self.votes.len() - 1
         });
-        let vote = &mut self.votes[place];
-        let Some(said) = vote.from.get_mut(from.index()) else { return };
-        if !core::mem::replace(said, true) || !rules.is_on(Rule::ASet) {
+        let vote = &mut self.votes[position];
+        let Some(has_accepted) = vote.from.get_mut(from.index()) else { return };
+        if !core::mem::replace(has_accepted, true) || !rules.is_on(Rule::ASet) {
             vote.count += 1;
         }
         if vote.count < self.quorum(cx) {
@@ -199,8 +210,8 @@ impl Server {
         send_all(cx.peers(), Message::Chosen(ballot, value.clone()), cx);
     }
 
-    /// It knows what was chosen, and so do the clients that wait. Forgotten in a crash: "a
-    /// learner can have a proposer issue a proposal" to find it out again (§2.3).
+    /// Records the chosen value and replies to the waiting clients. This need not be persisted,
+    /// because "a learner can have a proposer issue a proposal" to find the value again (§2.3).
     fn learn(&mut self, ballot: Ballot, value: &Value, cx: &mut Context) {
         if self.chosen.is_some() {
             return;
@@ -210,19 +221,19 @@ impl Server {
         self.votes.clear();
         cx.cancel_timer(Timer::Round);
         cx.applied(1, Some(value.request));
-        for waits in core::mem::take(&mut self.waiting) {
-            self.answer(&waits, value, cx);
+        for pending in core::mem::take(&mut self.waiting) {
+            self.answer(&pending, value, cx);
         }
     }
 
-    fn answer(&mut self, waits: &Value, chosen: &Value, cx: &mut Context) {
-        let id = waits.request;
+    fn answer(&mut self, pending: &Value, chosen: &Value, cx: &mut Context) {
+        let id = pending.request;
         cx.read_at(1, id);
         let reply = Message::Reply(id, ClientReply::Result(Chosen(chosen.text.clone())));
         cx.send(id.client, reply, WriteId::NONE);
     }
 
-    // ---- quorums, and messages to itself ----
+    // ---- Quorums and sending ----
 
     /// A majority of the acceptors.
     pub(super) fn quorum(&self, cx: &Context) -> u16 {
@@ -236,7 +247,7 @@ impl Server {
         self.loopback.send(to, message, if sync { after } else { WriteId::NONE }, cx);
     }
 
-    /// Handles the messages to itself that no longer wait for the disk.
+    /// Handles the messages that the server sent to itself, once their writes are synced.
     fn drain_loopback(&mut self, cx: &mut Context) {
         while let Some(message) = self.loopback.receive(self.durable) {
             self.handle(cx.id(), &message, cx);

@@ -1,4 +1,4 @@
-//! How things stand: whether a value is chosen, and who knows it.
+//! Summarises the run: whether a value is chosen, and how many servers know it.
 
 use super::{Node, Paxos, Rule};
 use crate::common::explain::situation::{no_majority, nodes_where, quoted, share};

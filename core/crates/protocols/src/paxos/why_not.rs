@@ -1,5 +1,5 @@
-//! Why a proposal has no answer: how far its proposer is, who has not answered it, and which ballot
-//! outbid it.
+//! Explains why a proposal has no reply: which phase its proposer is in, which acceptors have not
+//! responded, and which ballot outbid it.
 
 use super::message::{Ballot, Kind, Message};
 use super::server::Attempt;
@@ -14,13 +14,13 @@ type View<'a> = WorldView<'a, Paxos>;
 
 pub(super) fn why_not(view: &View, question: Question) -> Vec<Reason> {
     match question {
-        // Every server may propose: nobody is missed while none does.
+        // Any server may propose, so Paxos never waits for a leader.
         Question::Leader => Vec::new(),
         Question::Answer(id) => no_answer(view, id),
     }
 }
 
-/// Servers that can act.
+/// The servers that are neither down nor paused.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
     view.servers().filter(|&id| view.is_running(id)).filter_map(|id| match view.process(id) {
         Some(Node::Server(server)) => Some((id, server)),
@@ -36,10 +36,10 @@ fn no_answer(view: &View, id: RequestId) -> Vec<Reason> {
     let proposers: Vec<(NodeId, &Server)> = running(view)
         .filter(|(_, server)| server.waiting.iter().any(|value| value.request == id))
         .collect();
-    // The one that it asked last, or else one that it asked before.
+    // Prefer the server that the client asked last, then any that it asked before.
     let asked = proposers.iter().find(|(server, _)| *server == client.target());
     if let Some(&(proposer, server)) = asked.or(proposers.first()) {
-        return proposes(view, proposer, server, id);
+        return describe_attempt(view, proposer, server, id);
     }
     let target = client.target();
     let knows = |server: &NodeId| matches!(view.process(*server), Some(Node::Server(s)) if s.chosen.is_some());
@@ -60,8 +60,8 @@ fn asks(message: &Message, id: RequestId) -> bool {
     matches!(message, Message::Request(known, _) if *known == id)
 }
 
-/// How far a proposer is with a client's value.
-fn proposes(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> {
+/// Describes a proposer's progress with a client's value.
+fn describe_attempt(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> {
     let name = view.name(me);
     let (ballot, mut because) = match &of.attempt {
         Attempt::None => {
@@ -73,11 +73,11 @@ fn proposes(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> 
             );
             return alloc::vec![Reason::new(sentence, "Paxos Made Simple §2.5")];
         }
-        Attempt::Preparing(ballot, said, count) => {
+        Attempt::Preparing(ballot, promises, count) => {
             let what = format!("{name} asks for promises for ballot {}", ballot.0);
             let silent: Vec<NodeId> = view
                 .servers()
-                .filter(|server| said.get(server.index()).is_some_and(Option::is_none))
+                .filter(|server| promises.get(server.index()).is_some_and(Option::is_none))
                 .collect();
             (*ballot, phase(view, (me, of), *ballot, &what, *count, &silent))
         }
@@ -107,7 +107,7 @@ fn proposes(view: &View, me: NodeId, of: &Server, id: RequestId) -> Vec<Reason> 
     because
 }
 
-/// How a phase of a ballot stands.
+/// Describes the responses so far in one phase of a ballot.
 fn phase(
     view: &View,
     (me, of): (NodeId, &Server),
@@ -134,7 +134,7 @@ fn phase(
         word: "answer",
     };
     let need = usize::from(of.config.quorum(view.servers().count() as u16));
-    // Its own answer is certain, and only late.
+    // The proposer's own response cannot be lost. It is only waiting for the disk.
     let own = usize::from(others.len() < silent.len());
     let asked = Asked {
         what,
@@ -152,7 +152,7 @@ fn phase(
     because
 }
 
-/// Acceptors that have promised a higher ballot take no part in this one.
+/// Names the acceptors that will refuse this ballot, because they have promised a higher one.
 fn outbid(view: &View, ballot: Ballot) -> Option<Reason> {
     let higher = running(view).filter(|(_, server)| server.promised > ballot);
     let (others, promised): (Vec<NodeId>, Vec<Ballot>) =

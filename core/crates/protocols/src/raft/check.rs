@@ -1,9 +1,10 @@
-//! What must hold of a Raft cluster, checked after every handler for the server that it
-//! touched: the five properties of figure 3, "committed is on a quorum of synced logs", and
-//! monotonic state. Logs are compared by chained hashes, so each check is O(log n) in the
-//! length of the run. But a snapshot costs what was applied since the one before, and the whole
-//! history where it is older than that or a server starts from it.
-//! Never looks at messages: only at what servers hold and have on disk.
+//! Raft's safety checks: the five properties of figure 3, durability of committed entries, and
+//! monotonic state. They run after every handler, on the server that ran it, and look only at
+//! servers' memory and disks, never at messages.
+//!
+//! Logs are compared by chained hashes, so each check is O(log n) in the length of the run.
+//! Checking a snapshot replays the entries since the previous one. It replays the whole log if the
+//! snapshot is older than that, or if a server boots from it.
 
 use super::committed::{Committed, Replay};
 use super::configuration::{Configuration, majority};
@@ -27,7 +28,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-/// What is known of one server.
+/// The checker's model of one server.
 #[derive(Clone, Debug, Default, Hash)]
 struct Known<M: Replicated> {
     term: u64,
@@ -36,24 +37,25 @@ struct Known<M: Replicated> {
     leading: bool,
     /// Chained hash of the log in memory up to each index.
     log: Chunked<u64>,
-    /// The same when its process stopped, so that a restart need not hash its snapshot again.
+    /// `log` as it was when the process stopped, kept so that a restart need not rebuild the hashes
+    /// that its snapshot covers.
     former_log: Chunked<u64>,
-    /// The log as its disk holds it, synced or not: chained hash, and the record's position.
+    /// The log on disk, synced or not. Each index has its chained hash and its record's position.
     disk: Chunked<(u64, u64)>,
-    /// Records of the disk that `disk` covers.
+    /// The number of disk records reflected in `disk`.
     records: usize,
-    /// So many of them hold every record that removes entries.
+    /// The position of the last record that removed entries. If it is lost, `disk` is rebuilt.
     settled: usize,
-    /// The configuration that it used last.
+    /// The configuration that the server used most recently.
     configuration: Option<Configuration>,
-    /// It has just read its state from disk.
+    /// Whether the server has booted since it was last checked.
     booted: bool,
-    /// What its last snapshot had to be.
+    /// The expected state at the server's last snapshot.
     replay: Option<Box<Replay<M>>>,
 }
 
 impl<M: Replicated> Known<M> {
-    /// The process is gone; only its disk is left.
+    /// Forgets the server's volatile state when its process stops or boots.
     fn reset(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         let (disk, replay) = (core::mem::take(&mut self.disk), self.replay.take());
         let former_log =
@@ -66,10 +68,10 @@ impl<M: Replicated> Known<M> {
             settled: self.settled,
             ..Known::default()
         };
-        self.follow(records, committed);
+        self.replay_records(records, committed);
     }
 
-    /// The log in memory begins with a snapshot: it is the committed history up to there.
+    /// Resets the in-memory log to the committed log up to `index`, where a snapshot ends.
     fn begin_at(&mut self, index: u64, committed: &Committed<M>) {
         // The hashes are chained, so the last one says whether the earlier log can be reused.
         let mut log =
@@ -78,71 +80,77 @@ impl<M: Replicated> Known<M> {
         if log.last().is_some_and(|last| *last != committed.hash_at(log.len() - 1)) {
             log.truncate(0);
         }
-        (log.len()..index as usize).for_each(|place| log.push(committed.hash_at(place)));
+        (log.len()..index as usize).for_each(|position| log.push(committed.hash_at(position)));
         self.log = log;
     }
 
-    /// A snapshot, and the entries behind it, take the place of the log in memory.
-    fn take_over(&mut self, snapshot: &Snapshot<M>, behind: &Entries<M>, committed: &Committed<M>) {
+    /// Replaces the in-memory log with a snapshot and the entries after it.
+    fn apply_snapshot_in_memory(
+        &mut self,
+        snapshot: &Snapshot<M>,
+        suffix: &Entries<M>,
+        committed: &Committed<M>,
+    ) {
         let index = snapshot.last_index as usize;
-        // What it commits in this very step is not history yet, and is its own.
-        let known = index.checked_sub(1).and_then(|place| committed.entries.get(place));
+        // Entries committed in this same step are not in `committed` yet, so trust the server's
+        // log.
+        let known = index.checked_sub(1).and_then(|position| committed.entries.get(position));
         let same = known.is_none_or(|(hash, _)| self.log.get(index - 1) == Some(hash));
-        if same && self.log.len() == index + behind.len() {
+        if same && self.log.len() == index + suffix.len() {
             return;
         }
         self.begin_at(snapshot.last_index, committed);
-        for entry in behind.iter() {
+        for entry in suffix.iter() {
             self.log.push(chain(self.log.last(), entry));
         }
     }
 
-    /// The same for the log on disk: what it held already it goes on holding, the rest stands
-    /// in the snapshot's record.
-    fn keep_on_disk(
+    /// Replaces the log on disk with a snapshot and the entries after it. If the log is unchanged,
+    /// its entries keep their original writes. Otherwise they all depend on the snapshot's record.
+    fn apply_snapshot_on_disk(
         &mut self,
         snapshot: &Snapshot<M>,
-        behind: &Entries<M>,
+        suffix: &Entries<M>,
         write: u64,
         committed: &Committed<M>,
     ) {
         let index = snapshot.last_index as usize;
-        let last = index.checked_sub(1).map_or(0, |place| committed.hash_at(place));
+        let last = index.checked_sub(1).map_or(0, |position| committed.hash_at(position));
         let same = index == 0 || self.disk.get(index - 1).is_some_and(|(hash, _)| *hash == last);
-        if same && self.disk.len() == index + behind.len() {
+        if same && self.disk.len() == index + suffix.len() {
             return;
         }
-        self.disk = (0..index).map(|place| (committed.hash_at(place), write)).collect();
-        for entry in behind.iter() {
+        self.disk = (0..index).map(|position| (committed.hash_at(position), write)).collect();
+        for entry in suffix.iter() {
             let hash = chain(self.disk.last().map(|(hash, _)| hash), entry);
             self.disk.push((hash, write));
         }
         self.settled = write as usize;
     }
 
-    /// Brings `disk` to these records: more of them than it covers, or the first of those.
-    fn follow(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
+    /// Updates `disk` to match `records`, which may have grown or lost their tail.
+    fn replay_records(&mut self, records: &Chunked<Record<M>>, committed: &Committed<M>) {
         if records.len() < self.settled {
-            // What a lost record had removed is back: read everything again.
+            // A record that removed entries was lost, so those entries are back. Start again.
             (self.disk, self.records, self.settled) = (Chunked::default(), 0, 0);
         } else if records.len() < self.records {
             let kept = self.disk.partition_point(|(_, write)| *write <= records.len() as u64);
             self.disk.truncate(kept);
             self.records = records.len();
         }
-        for (place, record) in (self.records..).zip(records.iter_from(self.records)) {
+        for (position, record) in (self.records..).zip(records.iter_from(self.records)) {
             match record {
                 Record::Entry(entry) => {
                     let hash = chain(self.disk.last().map(|(hash, _)| hash), entry);
-                    self.disk.push((hash, place as u64 + 1));
+                    self.disk.push((hash, position as u64 + 1));
                 }
                 Record::Truncate(index) => {
                     self.disk.truncate((*index as usize).max(1) - 1);
-                    self.settled = place + 1;
+                    self.settled = position + 1;
                 }
                 Record::Snapshot(log) => {
-                    let Compacted { snapshot, behind } = &**log;
-                    self.keep_on_disk(snapshot, behind, place as u64 + 1, committed);
+                    let Compacted { snapshot, behind: suffix } = &**log;
+                    self.apply_snapshot_on_disk(snapshot, suffix, position as u64 + 1, committed);
                 }
                 Record::Term(_) | Record::Vote(_) => {}
             }
@@ -151,29 +159,30 @@ impl<M: Replicated> Known<M> {
     }
 }
 
-/// Of one index: for each term in which it had an entry the hash of the log up to that, and who
-/// had it first.
+/// The entries seen at one index. For each term, this holds the hash of the log up to that entry
+/// and the first server that had it.
 #[derive(Clone, Debug, Default, Hash)]
 struct Firsts {
-    /// Nearly always the only one: it needs no place on the heap.
+    /// The first term is stored inline, because most indexes only ever have one.
     one: Option<First>,
     more: Vec<First>,
 }
 
 type First = (u64, u64, Beside<NodeId>);
 
-/// The checks' state, whatever machine is replicated.
+/// The state of Raft's safety checks, for any replicated state machine.
 #[derive(Clone, Debug, Hash)]
 pub struct Invariants<M: Replicated = KeyValue> {
-    /// All of it follows from the servers' processes and disks.
+    /// Derived entirely from the servers' memory and disks.
     servers: Beside<Vec<Known<M>>>,
-    /// Who led each term, by term.
+    /// The leader of each term, sorted by term.
     leaders: Chunked<(u64, NodeId)>,
-    /// By index.
+    /// The entries seen at each index, for the Log Matching check.
     entries: Chunked<Firsts>,
-    /// The one committed history.
+    /// The cluster's committed log.
     committed: Committed<M>,
-    /// Only the cases whose number does not follow from the fields above.
+    /// Counts of examined cases, for the checks whose counts cannot be derived from the fields
+    /// above.
     examined: Examined,
 }
 
@@ -226,8 +235,8 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
         let before = &self.servers[node.index()];
         let was_leading = before.leading && before.term == server.current_term;
         let old_commit = before.commit;
-        // The configuration written in this step, and the one in use when entries were committed
-        // if that is not the latest.
+        // Track the configuration appended in this step. If entries were committed under an earlier
+        // configuration than the latest, `deciding` holds that one.
         let (mut written, mut deciding) = (None, None);
         self.check_monotonic(node, server, found);
         for effect in fresh {
@@ -237,8 +246,12 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
                     written = entry.configuration().or(written);
                 }
                 Effect::Write(Record::Snapshot(log)) => {
-                    let Compacted { snapshot, behind } = &**log;
-                    self.servers[node.index()].take_over(snapshot, behind, &self.committed);
+                    let Compacted { snapshot, behind: suffix } = &**log;
+                    self.servers[node.index()].apply_snapshot_in_memory(
+                        snapshot,
+                        suffix,
+                        &self.committed,
+                    );
                     let left = self.servers[node.index()].log.len() as u64;
                     if left < old_commit {
                         found.push(removes_committed(node, left + 1));
@@ -304,7 +317,7 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
         if let Some(known) = self.servers.get_mut(node.index())
             && known.records != records.len()
         {
-            known.follow(records, &self.committed);
+            known.replay_records(records, &self.committed);
         }
     }
 
@@ -322,8 +335,8 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
     }
 
     fn heap_size(&self, later: Option<&Self>) -> usize {
-        let servers = self.servers.iter().enumerate().map(|(place, known)| {
-            let later = later.and_then(|later| later.servers.get(place));
+        let servers = self.servers.iter().enumerate().map(|(position, known)| {
+            let later = later.and_then(|later| later.servers.get(position));
             known.log.weight(later.map(|later| &later.log), |_| 0)
                 + known.disk.weight(later.map(|later| &later.disk), |_| 0)
                 + known.replay.as_deref().map_or(0, Replay::weight)
@@ -343,8 +356,9 @@ impl<M: Replicated> Checker<Node<M>> for Invariants<M> {
 }
 
 impl<M: Replicated> Invariants<M> {
-    /// What the check at this place of Raft's declaration has examined. A protocol that runs Raft
-    /// with its own machine returns this from [`Protocol::judgement`](crate::world::Protocol).
+    /// Reports how many cases a check has examined, given its position in Raft's declaration. A
+    /// protocol that runs Raft with its own machine returns this from
+    /// [`Protocol::judgement`](crate::world::Protocol).
     pub fn judgement(&self, check: u8) -> Judgement {
         let (leaders, committed) = (self.leaders.len() as u64, self.committed());
         let examined = self.examined.count(check);
@@ -378,7 +392,8 @@ impl<M: Replicated> Invariants<M> {
         }
     }
 
-    /// Term, vote and commit index never go back while a server runs; a vote is given once.
+    /// While a server runs, its term and commit index never decrease, and its vote does not change
+    /// within a term.
     fn check_monotonic(&self, node: NodeId, server: &super::Server<M>, found: &mut Findings) {
         let known = &self.servers[node.index()];
         let vote_changed = server.current_term == known.term
@@ -401,19 +416,20 @@ impl<M: Replicated> Invariants<M> {
         );
     }
 
-    /// The log up to the entry of this index and term as the first server had it, and which.
+    /// The log hash and the server with which this index and term were first seen. Records the
+    /// arguments if they have not been seen before.
     fn first_with(&mut self, index: u64, term: u64, hash: u64, node: NodeId) -> (u64, NodeId) {
-        let place = index as usize - 1;
-        while self.entries.len() <= place {
+        let position = index as usize - 1;
+        while self.entries.len() <= position {
             self.entries.push(Firsts::default());
         }
-        let Some(terms) = self.entries.get(place) else { return (hash, node) };
+        let Some(terms) = self.entries.get(position) else { return (hash, node) };
         let mut known = terms.one.iter().chain(&terms.more);
-        if let Some(&(_, first, who)) = known.find(|(known, ..)| *known == term) {
+        if let Some(&(_, first, first_holder)) = known.find(|(known, ..)| *known == term) {
             self.examined.note(Invariant::LogMatching.index());
-            return (first, *who);
+            return (first, *first_holder);
         }
-        if let Some(terms) = self.entries.get_mut(place) {
+        if let Some(terms) = self.entries.get_mut(position) {
             let new = (term, hash, Beside(node));
             if terms.one.is_none() { terms.one = Some(new) } else { terms.more.push(new) }
         }
@@ -422,13 +438,13 @@ impl<M: Replicated> Invariants<M> {
 
     /// The first leader of a term, which is `node` if none is known.
     fn first_leader(&mut self, term: u64, node: NodeId) -> NodeId {
-        let place = self.leaders.partition_point(|(known, _)| *known < term);
-        match self.leaders.get(place) {
+        let position = self.leaders.partition_point(|(known, _)| *known < term);
+        match self.leaders.get(position) {
             Some(&(known, first)) if known == term => first,
             _ => {
-                // Nearly always at the end: terms only rise.
-                let later: Vec<_> = self.leaders.iter_from(place).copied().collect();
-                self.leaders.truncate(place);
+                // This is nearly always an append, because terms increase.
+                let later: Vec<_> = self.leaders.iter_from(position).copied().collect();
+                self.leaders.truncate(position);
                 self.leaders.push((term, node));
                 later.into_iter().for_each(|leader| self.leaders.push(leader));
                 node
@@ -443,22 +459,22 @@ impl<M: Replicated> Invariants<M> {
         let hash = chain(known.log.last(), entry);
         known.log.push(hash);
         let index = known.log.len() as u64;
-        let (first, who) = self.first_with(index, entry.term, hash, node);
+        let (first, first_holder) = self.first_with(index, entry.term, hash, node);
         if first == hash {
             return;
         }
         let term = entry.term;
-        let statement = if who == node {
+        let statement = if first_holder == node {
             format!("{} has held two different logs up to index {index}, term {term}.", name(node))
         } else {
             format!(
                 "{} and {} both have term {term} at index {index}, but their logs differ up to \
                  there.",
-                name(who),
+                name(first_holder),
                 name(node)
             )
         };
-        let mut nodes = alloc::vec![who, node];
+        let mut nodes = alloc::vec![first_holder, node];
         nodes.dedup();
         found.push(
             Invariant::LogMatching
@@ -502,7 +518,7 @@ impl<M: Replicated> Invariants<M> {
         if log.get(index as usize - 1) == Some(&hash) {
             return;
         }
-        // The first committed entry that it lacks.
+        // Report the first committed entry that the leader lacks.
         let lacks = (0..index as usize)
             .find(|&k| log.get(k) != self.committed.entries.get(k).map(|(hash, _)| hash));
         let index = lacks.map_or(index, |k| k as u64 + 1);
@@ -523,8 +539,9 @@ impl<M: Replicated> Invariants<M> {
         );
     }
 
-    /// A server takes an entry for committed: it must be the one history's entry, and if it is
-    /// the first to do so, on a majority of synced logs, and with every leader of a later term.
+    /// Checks an entry that a server has just committed. It must match the cluster's committed log.
+    /// If no server has committed it before, it must be synced on a majority and present on every
+    /// leader of a later term.
     fn check_commit(
         &mut self,
         node: NodeId,
@@ -534,9 +551,9 @@ impl<M: Replicated> Invariants<M> {
         kernel: &Kernel,
         found: &mut Findings,
     ) {
-        let (place, term) = (index as usize - 1, server.current_term);
-        let Some(&hash) = self.servers[node.index()].log.get(place) else { return };
-        match self.committed.entries.get(place) {
+        let (position, term) = (index as usize - 1, server.current_term);
+        let Some(&hash) = self.servers[node.index()].log.get(position) else { return };
+        match self.committed.entries.get(position) {
             Some((known, _)) if *known == hash => {
                 self.examined.note(Invariant::StateMachineSafety.index());
             }
@@ -547,7 +564,7 @@ impl<M: Replicated> Invariants<M> {
                         name(node)
                     ),
                 ).cite(Event::Commit.cited().index(index)).cells([(node, index)]).index(index)),
-            None if place == self.committed.entries.len() => {
+            None if position == self.committed.entries.len() => {
                 self.committed.push(hash, term, &server.log);
                 self.check_durable(node, index, hash, deciding, kernel, found);
                 for later in 0..self.servers.len() as u16 {
@@ -599,13 +616,14 @@ impl<M: Replicated> Invariants<M> {
 }
 
 impl Invariants {
-    /// A committed entry must still be on some server, even if no leader is elected again.
+    /// Finds a committed entry that no server has any more. This needs no election, unlike the
+    /// Leader Completeness check.
     pub(super) fn find_loss(&self) -> Option<Finding> {
-        let index = first_lost(self.committed.entries.len(), |place| {
-            let hash = self.committed.hash_at(place);
+        let index = first_lost(self.committed.entries.len(), |position| {
+            let hash = self.committed.hash_at(position);
             self.servers.iter().any(|known| {
-                known.log.get(place) == Some(&hash)
-                    || known.disk.get(place).is_some_and(|(stored, _)| *stored == hash)
+                known.log.get(position) == Some(&hash)
+                    || known.disk.get(position).is_some_and(|(stored, _)| *stored == hash)
             })
         })?;
         let statement = format!("No server has the committed entry at index {index} any more.");
@@ -618,8 +636,8 @@ impl Invariants {
     }
 }
 
-/// A snapshot stands for the log that it replaces: the state after its last entry, and the
-/// configuration as of it (dissertation §5.1).
+/// A snapshot must have the same state and configuration as the committed log at its last index
+/// (dissertation §5.1).
 impl<M: Replicated> Invariants<M> {
     fn check_snapshot(&mut self, node: NodeId, snapshot: &Snapshot<M>, found: &mut Findings) {
         let index = snapshot.last_index;
@@ -628,7 +646,7 @@ impl<M: Replicated> Invariants<M> {
             return;
         } else if index > self.committed.entries.len() as u64 {
             "includes uncommitted entries"
-        } else if !replay.comes_to(snapshot, &self.committed) {
+        } else if !replay.matches_snapshot(snapshot, &self.committed) {
             "does not match the committed log"
         } else if self.committed.configuration_at(index) != Some(&snapshot.configuration) {
             "has the wrong cluster membership"
@@ -667,7 +685,8 @@ fn removes_committed(node: NodeId, index: u64) -> Finding {
         .cells([(node, index)])
 }
 
-/// Whoever has the last committed entry has all of them, and it is safe on a quorum of intact disks.
+/// Reports what is left of the committed log. A server that has the last committed entry has all of
+/// them, so the log is safe if that entry is on a quorum of undamaged disks.
 pub(super) fn examine_loss(view: &WorldView<super::Raft>, check: u8) -> Remains {
     let checker = view.checker();
     let (index, last) = (checker.committed(), checker.committed.entries.last());
@@ -684,8 +703,8 @@ pub(super) fn examine_loss(view: &WorldView<super::Raft>, check: u8) -> Remains 
     if configuration.is_some_and(|it| it.has_quorum(majority, has_it)) {
         // Once logs have diverged, the last entry says nothing about the earlier ones.
         let has_diverged = |it: &Violation| it.check == Invariant::StateMachineSafety.index();
-        let is_blind = view.violations().iter().any(has_diverged);
-        return if is_blind { Remains::NotExamined } else { Remains::Intact };
+        let cannot_tell = view.violations().iter().any(has_diverged);
+        return if cannot_tell { Remains::NotExamined } else { Remains::Intact };
     }
     let copies = view.servers().filter(|it| has_it(*it)).count();
     lost(view, check, checker.find_loss())

@@ -1,5 +1,4 @@
-//! The one committed history as the checks keep it: the log up to each index, the state it
-//! comes to, the configurations in it. Knows no server.
+//! The checker's record of the cluster's committed log, independent of any one server.
 
 use super::configuration::Configuration;
 use super::log::Log;
@@ -15,38 +14,38 @@ use alloc::vec::Vec;
 /// What the cluster as a whole has committed.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Committed<M: Replicated> {
-    /// Hash of the log up to each index, and the term of its commit.
+    /// For each index, the hash of the log up to it and the term in which it was committed.
     pub entries: Chunked<(u64, u64)>,
-    /// The entries themselves, also those that all servers have replaced by snapshots.
+    /// The entries themselves, including those that every server has compacted.
     log: Beside<Log<M>>,
     /// The configurations by index, the initial one at 0.
     configurations: Vec<(u64, Configuration)>,
 }
 
 impl<M: Replicated> Committed<M> {
-    /// A server starts: the first one brings the initial configuration.
+    /// Records the initial configuration when the first server boots.
     pub fn begin(&mut self, configuration: &Configuration) {
         if self.configurations.is_empty() {
             self.configurations.push((0, configuration.clone()));
         }
     }
 
-    /// Hash of the log up to the entry at a place, 0 if it is not committed.
-    pub fn hash_at(&self, place: usize) -> u64 {
-        self.entries.get(place).map_or(0, |(hash, _)| *hash)
+    /// The hash of the log up to this zero-based position, or 0 if it is not committed.
+    pub fn hash_at(&self, position: usize) -> u64 {
+        self.entries.get(position).map_or(0, |(hash, _)| *hash)
     }
 
-    /// The latest configuration as of an entry.
+    /// The configuration in effect at `index`.
     pub fn configuration_at(&self, index: u64) -> Option<&Configuration> {
         let as_of = self.configurations.iter().rev().find(|(known, _)| *known <= index);
         as_of.map(|(_, configuration)| configuration)
     }
 
-    /// The next entry of the history, from the log of the server that is the first to commit it.
+    /// Records the next committed entry, taken from the first server to commit it.
     pub fn push(&mut self, hash: u64, term: u64, from: &Log<M>) {
         self.entries.push((hash, term));
         let index = self.entries.len() as u64;
-        // It lacks the entry only if it has taken a snapshot of what was never committed.
+        // The entry is missing only if the server has a snapshot of uncommitted entries.
         let entry = from.shared(index).unwrap_or_else(|| Shared::from(Entry::empty(term)));
         self.log.push(&entry, WriteId(index));
         if let Some(configuration) = entry.configuration() {
@@ -54,7 +53,7 @@ impl<M: Replicated> Committed<M> {
         }
     }
 
-    /// About how many bytes it owns that a `later` one does not share.
+    /// Approximate heap usage in bytes, excluding what is shared with `later`.
     pub fn weight(&self, later: Option<&Self>) -> usize {
         self.entries.weight(later.map(|later| &later.entries), |_| 0)
             + self.log.weight()
@@ -62,8 +61,8 @@ impl<M: Replicated> Committed<M> {
     }
 }
 
-/// What the committed history comes to up to an index. It is applied only when there is a snapshot to
-/// be compared, from where the last one was: a run without snapshots applies nothing.
+/// The state that results from applying the committed log up to an index. Entries are applied
+/// lazily, when a snapshot has to be checked, so a run without snapshots pays nothing.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Replay<M: Replicated> {
     index: u64,
@@ -72,8 +71,8 @@ pub struct Replay<M: Replicated> {
 }
 
 impl<M: Replicated> Replay<M> {
-    /// Whether who starts from this snapshot has the state after its last entry.
-    pub fn comes_to(&mut self, snapshot: &Snapshot<M>, committed: &Committed<M>) -> bool {
+    /// Whether the snapshot restores the same state as applying the committed log up to its index.
+    pub fn matches_snapshot(&mut self, snapshot: &Snapshot<M>, committed: &Committed<M>) -> bool {
         if snapshot.last_index < self.index {
             *self = Replay::default();
         }
@@ -86,12 +85,12 @@ impl<M: Replicated> Replay<M> {
             }
         }
         let (machine, sessions) = snapshot.state();
-        // Counted, for a chunk that was taken in twice restores the same state.
+        // Count the items too, because a duplicated chunk would restore the same state.
         let each_once = snapshot.items.len() == machine.pieces().count() + sessions.len();
         each_once && machine == self.machine && sessions == self.sessions
     }
 
-    /// About how many bytes it takes.
+    /// Approximate memory usage in bytes.
     pub fn weight(&self) -> usize {
         size_of::<Self>()
             + self.machine.weight()
@@ -105,7 +104,7 @@ mod tests {
     use crate::machine::Machine;
     use crate::raft::{Content, Item};
 
-    /// A sum, of which a snapshot keeps only the lowest byte.
+    /// A state machine that keeps a sum, but wrongly saves only its lowest byte in a snapshot.
     #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
     struct Sum(u64);
 
@@ -132,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_must_restore_what_the_history_came_to() {
+    fn a_snapshot_must_match_the_replayed_committed_log() {
         let client = NodeId(3);
         let (mut log, mut committed) = (Log::<Sum>::default(), Committed::default());
         for number in [1, 2, 2, 3] {
@@ -146,7 +145,7 @@ mod tests {
             let items = Sum(sum).pieces().map(Item::Piece).chain(sessions).collect();
             let configuration = Configuration::first(0, 3);
             let snapshot = Snapshot { last_index, last_term: 1, configuration, items };
-            replay.comes_to(&snapshot, &committed)
+            replay.matches_snapshot(&snapshot, &committed)
         };
         assert!(holds(3, 200, &[2]), "a repeated command counts once");
         assert!(holds(1, 100, &[1]), "an older one may come later");

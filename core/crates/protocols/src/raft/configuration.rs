@@ -1,5 +1,4 @@
-//! Who belongs to the cluster: a configuration as an entry of the log carries it (dissertation
-//! ch. 4), and what a majority of it is. Knows no server's state.
+//! Cluster configurations (dissertation ch. 4) and their quorums.
 
 use crate::process::NodeId;
 use crate::renaming::{Beside, hash_set};
@@ -8,22 +7,22 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-/// More servers than these are told by the first and the last, where none is left out.
+/// A consecutive range of more servers than this is printed as "first … last".
 const LISTED: usize = 9;
 
-/// Servers, each once, in order.
+/// A sorted list of distinct servers.
 pub type Servers = Rc<[NodeId]>;
 
 /// "The set of servers participating in the consensus algorithm" (dissertation §4.1).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Configuration {
-    /// Who votes: C_old while two configurations are joint.
+    /// The voting members. In a joint configuration, this is C_old.
     pub voters: Servers,
-    /// C_new, while the two are joint: C_old,new (§4.3).
+    /// C_new, if this is the joint configuration C_old,new (§4.3).
     pub joint: Option<Servers>,
     /// "A new server joins the cluster as a non-voting member" (§4.2.1).
     pub learners: Servers,
-    /// All of these.
+    /// The union of the three sets above.
     everyone: Servers,
 }
 
@@ -37,7 +36,7 @@ impl Hash for Configuration {
 }
 
 impl Configuration {
-    /// A configuration of these voters and learners, joint with `joint` if there is one.
+    /// Creates a configuration. If `joint` is given, it is C_new and `voters` is C_old.
     pub fn new(
         voters: impl IntoIterator<Item = NodeId>,
         joint: Option<Servers>,
@@ -59,12 +58,12 @@ impl Configuration {
         Configuration::new((0..members).map(NodeId), None, [])
     }
 
-    /// Voters and learners, of both configurations while they are joint.
+    /// All voters and learners, including both halves of a joint configuration.
     pub fn everyone(&self) -> Servers {
         self.everyone.clone()
     }
 
-    /// Whether a server belongs to it, with or without a vote.
+    /// Whether `server` is a member, with or without a vote.
     pub fn has(&self, server: NodeId) -> bool {
         is_among(server, &self.everyone)
     }
@@ -75,20 +74,19 @@ impl Configuration {
         of(&self.voters) || self.joint.as_ref().is_some_and(of)
     }
 
-    /// Whether it is the very same, not only one that says the same.
+    /// Whether the two are clones of one configuration. This compares pointers, not contents.
     pub fn is(&self, other: &Configuration) -> bool {
         Rc::ptr_eq(&self.everyone, &other.everyone)
     }
 
-    /// How many voters it has; of both configurations while they are joint.
+    /// The number of voters, including both halves of a joint configuration.
     pub fn voting(&self) -> usize {
         self.everyone.len() - self.learners.len()
     }
 
-    /// Whether those of which this holds are enough: `need` of so many voters, and while two
-    /// configurations are joint, of each: "agreement (for elections and entry commitment)
-    /// requires
-    /// separate majorities from both the old and new configurations" (§4.3).
+    /// Whether the servers that satisfy `holds` form a quorum, where `need` maps a number of voters
+    /// to a quorum size. In a joint configuration, "agreement (for elections and entry commitment)
+    /// requires separate majorities from both the old and new configurations" (§4.3).
     pub fn has_quorum(
         &self,
         need: impl Fn(usize) -> usize,
@@ -100,7 +98,8 @@ impl Configuration {
         of(&self.voters) && self.joint.as_ref().is_none_or(of)
     }
 
-    /// "n1 n2 n3", "n1 n2 n3 and n1 n4 n5", "n1 n2 n3 + n4", "n1 … n100": as people read it.
+    /// Formats the configuration for display: "n1 n2 n3", "n1 n2 n3 and n1 n4 n5" (joint), "n1 n2
+    /// n3 + n4" (with a learner) or "n1 … n100".
     pub fn short(&self) -> String {
         let names = |servers: &Servers| {
             if let [first, .., last] = &**servers
@@ -126,18 +125,19 @@ impl Configuration {
     }
 }
 
-/// At most so many servers have more than a majority had when all were counted last. An answer
-/// speaks for one server, so that a leader of a thousand need not count them after each.
+/// An upper bound on the number of servers that are ahead of the quorum. Each response can add at
+/// most one, so the leader of a large cluster can skip the full count until the bound reaches a
+/// quorum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ahead(Beside<usize>);
 
 impl Ahead {
-    /// All are counted.
+    /// Resets the bound to an exact count.
     pub fn counted(servers: usize) -> Ahead {
         Ahead(Beside(servers))
     }
 
-    /// One server has answered: whether they may now be as many as are needed.
+    /// Records one response, and returns whether `need` servers could now be ahead.
     pub fn may_suffice(&mut self, need: usize) -> bool {
         *self.0 += 1;
         *self.0 >= need
@@ -145,7 +145,7 @@ impl Ahead {
 }
 
 fn is_among(server: NodeId, servers: &[NodeId]) -> bool {
-    // Mostly none before it is left out.
+    // Fast path: the servers are usually numbered consecutively from 0.
     servers.get(server.index()) == Some(&server) || servers.binary_search(&server).is_ok()
 }
 
@@ -154,16 +154,16 @@ pub fn majority(of: usize) -> usize {
     of / 2 + 1
 }
 
-/// Each once, in order.
+/// Sorts the servers and removes duplicates.
 pub fn sorted(servers: impl IntoIterator<Item = NodeId>) -> Servers {
-    // They are few: a sort of the library's would be larger than what is sorted.
+    // Insertion sort is enough for these lists, and avoids the code size of the library's sort.
     let mut list: Vec<NodeId> = Vec::new();
     for server in servers {
-        // Mostly they come in order.
+        // Fast path: the input is usually sorted already.
         let found =
             if list.last() < Some(&server) { Err(list.len()) } else { list.binary_search(&server) };
-        if let Err(place) = found {
-            list.insert(place, server);
+        if let Err(position) = found {
+            list.insert(position, server);
         }
     }
     list.into()

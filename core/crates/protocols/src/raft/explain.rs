@@ -1,4 +1,4 @@
-//! Why a violation of Raft came about, in one sentence with times, read off the trace.
+//! Explains the cause of a Raft violation in one sentence, from the trace.
 
 use super::declare::{Event, Invariant};
 use crate::check::Violation;
@@ -8,7 +8,6 @@ use crate::world::{Cause, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 
-/// The cause of a violation.
 pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Cause {
     let before = events_before(violation, trace);
     let cause = match Invariant::at(violation.check) {
@@ -19,15 +18,15 @@ pub fn explain(violation: &Violation, trace: &[TraceEvent], names: &[String]) ->
     cause.or_else(|| history_of_entry(violation, before, names)).unwrap_or_default()
 }
 
-/// A voter that gave its vote to two leaders of one term.
+/// Finds a server that voted for two candidates in the same term.
 fn double_vote(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> Option<Cause> {
     let of_term = |event: &&TraceEvent| {
         Event::of(event) == Some(Event::Vote) && u64::from(event.a) == violation.epoch
     };
     let votes: alloc::vec::Vec<&TraceEvent> = trace.iter().filter(of_term).collect();
-    for (place, second) in votes.iter().enumerate() {
+    for (position, second) in votes.iter().enumerate() {
         let twice = |first: &&&TraceEvent| first.node == second.node && first.peer != second.peer;
-        let Some(first) = votes[..place].iter().find(twice) else { continue };
+        let Some(first) = votes[..position].iter().find(twice) else { continue };
         let lost = trace.iter().find(|event| {
             event.node == second.node
                 && matches!(event.what, TraceEventKind::Crash | TraceEventKind::Kill)
@@ -75,7 +74,7 @@ fn stale_read(violation: &Violation, trace: &[TraceEvent], names: &[String]) -> 
     })
 }
 
-/// Who committed the entry, and who was elected since.
+/// Describes who committed the entry and who was elected afterwards, or else the last fault.
 fn history_of_entry(
     violation: &Violation,
     trace: &[TraceEvent],

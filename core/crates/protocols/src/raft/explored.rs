@@ -1,4 +1,5 @@
-//! What exhaustive exploration may take for one, and what it may forget. Changes nothing.
+//! State-space reductions for exhaustive exploration: which states are equivalent, and which
+//! messages can be dropped.
 
 use super::message::{Message, Record};
 use super::snapshot::Snapshot;
@@ -10,14 +11,14 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 impl Explored for Raft {
-    /// Votes and acknowledgements are counted, never compared by name. Only the first
-    /// configuration may go by names: the first so many servers.
+    /// Servers are interchangeable, because votes and acknowledgements are only counted. The
+    /// exception is an initial configuration that has just the first `members` servers.
     fn alike(config: &Config, servers: u16) -> Vec<u16> {
         if config.members == 0 { (0..servers).collect() } else { Vec::new() }
     }
 
-    /// `Server::boot` folds the records into a term, a vote, a snapshot and the log behind it;
-    /// what it does after that looks at nothing else.
+    /// Hashes only what `Server::boot` recovers from the records: the term, the vote, the snapshot
+    /// and the entries after it.
     fn disk<H: Hasher>(records: &mut dyn Iterator<Item = &Record>, state: &mut H) {
         let (mut term, mut vote, mut snapshot, mut log) = (0, None, None, Vec::new());
         for record in records {
@@ -47,35 +48,38 @@ impl Explored for Raft {
         matches!(message, Message::TimeoutNow(_))
     }
 
-    /// A term only rises, a server is a candidate or a leader of a term at most once, and a
-    /// vote is kept, unless it can be forgotten. So an answer means nothing any more to whom it
-    /// does not find in the role that asked. A request means nothing to a receiver that has
-    /// gone on or has voted; but its answer carries the receiver's term and could depose the
-    /// sender: only a follower that is in the last term already does not care.
+    /// Whether delivering the message can no longer have any effect. Terms only increase, and a
+    /// server is a candidate or leader at most once per term, so a response is inert once its
+    /// receiver has left the role that sent the request.
+    ///
+    /// A request cannot change a receiver that is in a later term or has already voted. But the
+    /// reply carries the receiver's term and could depose the sender, so the sender must already be
+    /// a follower in the last term explored.
     fn is_inert(message: &Message, ends: &Ends<Raft>) -> bool {
         let Some(Node::Server(to)) = ends.to else { return false };
-        if !keeps(to, ends.may_crash) || message.epoch() > to.current_term {
+        if !state_is_stable(to, ends.may_crash) || message.epoch() > to.current_term {
             return false;
         }
-        let gone_on = message.epoch() < to.current_term;
+        let is_stale = message.epoch() < to.current_term;
         match message {
-            Message::Vote(vote) => gone_on || !counts(to, ends, vote.granted),
-            Message::Appended(_) => gone_on || !matches!(to.role, Role::Leader(_)),
+            Message::Vote(vote) => is_stale || !vote_changes_tally(to, ends, vote.granted),
+            Message::Appended(_) => is_stale || !matches!(to.role, Role::Leader(_)),
             Message::RequestVote(_) => {
-                (gone_on || to.voted_for.is_some()) && cares_for_no_answer(ends)
+                (is_stale || to.voted_for.is_some()) && sender_ignores_reply(ends)
             }
-            Message::AppendEntries(_) => gone_on && cares_for_no_answer(ends),
+            Message::AppendEntries(_) => is_stale && sender_ignores_reply(ends),
             _ => false,
         }
     }
 }
 
-/// Its term and its vote are there to stay, and answers of earlier terms are passed over. What
-/// the dissertation adds to figure 2 may see in an answer what that does not: then nothing is.
-fn keeps(server: &Server, may_crash: bool) -> bool {
+/// Whether the server will keep its term and vote, and ignores responses from earlier terms. This
+/// is false with any of the dissertation's extensions, which may act on a response that figure 2
+/// ignores.
+fn state_is_stable(server: &Server, may_crash: bool) -> bool {
     let (config, rules) = (&server.config, server.config.rules);
     let plain = config.snapshot_every == 0 && config.reads == ReadMode::Log;
-    // A change of the members can end a leader's role without a term.
+    // A membership change can make a leader step down without a new term.
     let settled = config.members == 0 && server.configurations.len() == 1;
     if config.pre_vote || config.check_quorum || !plain || !settled {
         return false;
@@ -86,12 +90,12 @@ fn keeps(server: &Server, may_crash: bool) -> bool {
     rules.is_on(Rule::KeepVote) && rules.is_on(Rule::OwnTermAcks) && (on_disk || !may_crash)
 }
 
-/// A vote of its own term makes a difference: it is a candidate that has not heard this of that
-/// voter. (A grant after a refusal would count.)
-fn counts(candidate: &Server, ends: &Ends<Raft>, granted: bool) -> bool {
-    let Role::Candidate { said, .. } = &candidate.role else { return false };
+/// Whether a vote in the current term would change the candidate's tally. A grant that follows a
+/// refusal from the same voter does.
+fn vote_changes_tally(candidate: &Server, ends: &Ends<Raft>, granted: bool) -> bool {
+    let Role::Candidate { said: responses, .. } = &candidate.role else { return false };
     let as_set = candidate.config.rules.is_on(Rule::VotesAreASet);
-    match said.get(ends.sender.index()) {
+    match responses.get(ends.sender.index()) {
         Some(None) => true,
         Some(Some(false)) => granted,
         Some(Some(true)) => granted && !as_set,
@@ -99,10 +103,10 @@ fn counts(candidate: &Server, ends: &Ends<Raft>, granted: bool) -> bool {
     }
 }
 
-/// Whatever the answer says, of a term up to the last: the sender is a follower in that.
-fn cares_for_no_answer(ends: &Ends<Raft>) -> bool {
+/// Whether no reply can affect the sender, because it is a follower in the last term explored.
+fn sender_ignores_reply(ends: &Ends<Raft>) -> bool {
     let Some(Node::Server(from)) = ends.from else { return false };
     from.current_term == ends.epochs_end
         && from.role == Role::Follower
-        && keeps(from, ends.may_crash)
+        && state_is_stable(from, ends.may_crash)
 }

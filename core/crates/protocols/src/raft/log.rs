@@ -1,6 +1,5 @@
-//! The log of one server in memory: entries from index 1, each with the write that puts it
-//! on disk; those up to a snapshot's last are gone (dissertation §5.1). Knows nothing of
-//! leaders or terms' meaning.
+//! A server's in-memory log. Entries are numbered from 1, and each is paired with the write that
+//! persists it. Entries that a snapshot covers are discarded (dissertation §5.1).
 
 use super::message::{Entries, Entry};
 use crate::machine::{KeyValue, Replicated};
@@ -11,22 +10,23 @@ use alloc::vec::Vec;
 use core::fmt::{self, Debug};
 use core::hash::{Hash, Hasher};
 
-/// Entries of one term that are neighbours in memory and on disk.
+/// A run of entries from one term that are contiguous both in memory and on disk.
 #[derive(Clone)]
 struct Extent<M: Replicated> {
-    /// Index and write of the first.
+    /// The index and the write of the first entry.
     index: u64,
     write: WriteId,
     term: u64,
     entries: Stretch<Entry<M>>,
 }
 
-/// Entries by index: from 1, or from the first behind a snapshot.
+/// A log of entries, starting at index 1 or just after a snapshot.
 #[derive(Clone)]
 pub struct Log<M: Replicated = KeyValue> {
-    /// Index, term and write of the last entry that a snapshot has replaced, 0 if none has.
+    /// The index, term and write of the last compacted entry, or zeros if there is none.
     base: (u64, u64, WriteId),
     last_index: u64,
+    /// Invariant: the extents cover `base() + 1..=last_index` in order, with no gaps.
     extents: Vec<Extent<M>>,
 }
 
@@ -37,12 +37,12 @@ impl<M: Replicated> Default for Log<M> {
 }
 
 impl<M: Replicated> Log<M> {
-    /// Index of the last entry that a snapshot has replaced, 0 if none has.
+    /// The index of the last compacted entry, or 0 if there is none.
     pub fn base(&self) -> u64 {
         self.base.0
     }
 
-    /// The extent of an entry that is there, and its place in that.
+    /// The extent that holds the entry at `index`, and the entry's offset in it.
     fn find(&self, index: u64) -> Option<(&Extent<M>, usize)> {
         if index > self.last_index {
             return None;
@@ -53,21 +53,21 @@ impl<M: Replicated> Log<M> {
     }
 
     fn find_earlier(&self, index: u64) -> Option<&Extent<M>> {
-        let behind = border(self.extents.len(), &|place| self.extents[place].index <= index);
-        self.extents.get(behind.checked_sub(1)?)
+        let end = border(self.extents.len(), &|offset| self.extents[offset].index <= index);
+        self.extents.get(end.checked_sub(1)?)
     }
 
-    /// Index of the last entry, 0 when there was none yet.
+    /// The index of the last entry, or 0 if there has never been one.
     pub fn last_index(&self) -> u64 {
         self.last_index
     }
 
-    /// Term of the last entry, 0 when there was none yet.
+    /// The term of the last entry, or 0 if there has never been one.
     pub fn last_term(&self) -> u64 {
         self.term_at(self.last_index).unwrap_or(0)
     }
 
-    /// Term of an entry, if it is known; index 0 has term 0.
+    /// The term of the entry at `index`, if it is known. Index 0 has term 0.
     pub fn term_at(&self, index: u64) -> Option<u64> {
         match self.find(index) {
             Some((extent, _)) => Some(extent.term),
@@ -76,28 +76,29 @@ impl<M: Replicated> Log<M> {
         }
     }
 
-    /// An entry.
+    /// The entry at `index`, unless it is compacted or past the end.
     pub fn get(&self, index: u64) -> Option<&Entry<M>> {
-        let (extent, place) = self.find(index)?;
-        extent.entries.get(place)
+        let (extent, offset) = self.find(index)?;
+        extent.entries.get(offset)
     }
 
-    /// An entry, to be kept.
+    /// A shared handle to the entry at `index`, which can outlive the log.
     pub fn shared(&self, index: u64) -> Option<Shared<Entry<M>>> {
         self.stretch(index, 1)?.shared().next()
     }
 
-    /// The write that puts an entry on disk; for those that a snapshot has replaced, the one
-    /// that makes sure of them all.
+    /// The write that persists the entry at `index`. All compacted entries share one write, which
+    /// covers them all.
     pub fn write_of(&self, index: u64) -> WriteId {
         match self.find(index) {
-            Some((extent, place)) => WriteId(extent.write.0 + place as u64),
+            Some((extent, offset)) => WriteId(extent.write.0 + offset as u64),
             None if 0 < index && index <= self.base.0 => self.base.2,
             None => WriteId::NONE,
         }
     }
 
-    /// Gives a new entry the place in memory from which it is cheapest to `push`.
+    /// Allocates a new entry next to the last one if possible, so that `push` can extend the last
+    /// extent.
     pub fn allot(&self, entry: Entry<M>) -> Shared<Entry<M>> {
         Shared::behind(self.extents.last().map(|last| &last.entries), entry)
     }
@@ -107,7 +108,7 @@ impl<M: Replicated> Log<M> {
         self.extend(&entry.stretch(), entry.term, write);
     }
 
-    /// Adds entries of one term at the end; their writes follow each other from this one on.
+    /// Appends entries from one term. Their writes are numbered consecutively from `write`.
     pub fn extend(&mut self, entries: &Stretch<Entry<M>>, term: u64, write: WriteId) {
         let index = self.last_index + 1;
         self.last_index += entries.count() as u64;
@@ -121,7 +122,7 @@ impl<M: Replicated> Log<M> {
         }
     }
 
-    /// Removes all from `index` on.
+    /// Removes the entries from `index` on.
     pub fn truncate_from(&mut self, index: u64) {
         self.last_index = self.last_index.min(index.saturating_sub(1)).max(self.base.0);
         while let Some(mut last) = self.extents.pop() {
@@ -133,7 +134,7 @@ impl<M: Replicated> Log<M> {
         }
     }
 
-    /// A snapshot replaces all up to this index; what is behind it stays.
+    /// Discards the entries up to and including `index`, and keeps those after it.
     pub fn compact(&mut self, index: u64, term: u64, write: WriteId) {
         let whole = core::mem::take(self);
         self.reset(index, term, write);
@@ -142,7 +143,7 @@ impl<M: Replicated> Log<M> {
         }
     }
 
-    /// A snapshot up to this index replaces everything.
+    /// Discards all entries, so that the log continues after a snapshot at `index`.
     pub fn reset(&mut self, index: u64, term: u64, write: WriteId) {
         *self = Log { base: (index, term, write), last_index: index, extents: Vec::new() };
     }
@@ -154,10 +155,15 @@ impl<M: Replicated> Log<M> {
         if first.count() == most {
             return Entries::new(first, Vec::new());
         }
-        self.slice_behind(first, index, most)
+        self.slice_across_extents(first, index, most)
     }
 
-    fn slice_behind(&self, first: Stretch<Entry<M>>, index: u64, most: usize) -> Entries<M> {
+    fn slice_across_extents(
+        &self,
+        first: Stretch<Entry<M>>,
+        index: u64,
+        most: usize,
+    ) -> Entries<M> {
         let (mut taken, mut more) = (first.count(), Vec::new());
         while let Some(next) = self.stretch(index + taken as u64, most - taken) {
             taken += next.count();
@@ -166,21 +172,22 @@ impl<M: Replicated> Log<M> {
         Entries::new(first, more)
     }
 
-    /// As `slice`, as far as they are neighbours.
+    /// Like `slice`, but stops where the entries are no longer contiguous in memory.
     pub fn stretch(&self, index: u64, most: usize) -> Option<Stretch<Entry<M>>> {
         if most == 0 {
             return None;
         }
-        self.find(index).map(|(extent, place)| extent.entries.part(place, most))
+        self.find(index).map(|(extent, offset)| extent.entries.part(offset, most))
     }
 
-    /// The last index of which this holds, when it holds of all entries before.
+    /// Finds by binary search the last index that satisfies `holds`, which must be true for a
+    /// prefix of the log.
     fn last_where(&self, holds: impl Fn(u64) -> bool) -> u64 {
         let len = (self.last_index - self.base.0) as usize;
-        self.base.0 + border(len, &|place| holds(self.base.0 + 1 + place as u64)) as u64
+        self.base.0 + border(len, &|offset| holds(self.base.0 + 1 + offset as u64)) as u64
     }
 
-    /// The last index whose write, and all before it, are on disk.
+    /// The highest index up to which the log is synced.
     pub fn durable_index(&self, durable: WriteId) -> u64 {
         if self.base.2 > durable {
             return 0;
@@ -191,14 +198,14 @@ impl<M: Replicated> Log<M> {
         self.last_where(|index| self.write_of(index) <= durable)
     }
 
-    /// First and last index of the entries of a term, of those that are there.
+    /// The first and last index of the uncompacted entries from `term`.
     pub fn range_of(&self, term: u64) -> Option<(u64, u64)> {
         let last_before = |term| self.last_where(|index| self.term_at(index) < Some(term));
         let (first, last) = (last_before(term) + 1, last_before(term + 1));
         (first <= last).then_some((first, last))
     }
 
-    /// Index of the first of the last `most` entries.
+    /// The index at which the last `most` entries begin.
     pub fn first_of_last(&self, most: usize) -> u64 {
         self.last_index.saturating_sub(most as u64).max(self.base.0) + 1
     }
@@ -208,18 +215,19 @@ impl<M: Replicated> Log<M> {
         (index.max(self.base.0 + 1)..).map_while(|index| self.get(index))
     }
 
-    /// About how many bytes it owns: not its entries, which the disk has as well.
+    /// Approximate heap usage in bytes. Entries are shared with the disk, and are not counted.
     pub fn weight(&self) -> usize {
         size_of_val(&*self.extents)
     }
 
-    /// All entries that are there.
+    /// All uncompacted entries.
     pub fn iter(&self) -> impl Iterator<Item = &Entry<M>> {
         self.iter_from(0)
     }
 }
 
-/// By content: how it falls into extents depends on what other copies of the world have done.
+/// Hashes the contents only, because the division into extents depends on what other copies of the
+/// world have appended to shared memory.
 impl<M: Replicated> Hash for Log<M> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.base, self.last_index - self.base.0).hash(state);
@@ -249,11 +257,11 @@ mod tests {
         Entry { term: number / 50, content: Content::Command(NodeId(9), number, command) }
     }
 
-    /// A log, and beside it each entry with its write from index 1.
+    /// A log, paired with a plain vector of its entries and writes as a reference model.
     #[derive(Clone, Default)]
-    struct Twin(Log, Vec<(Entry, WriteId)>);
+    struct LogWithModel(Log, Vec<(Entry, WriteId)>);
 
-    impl Twin {
+    impl LogWithModel {
         fn push(&mut self, entry: &Shared<Entry>, gap: u64) {
             let write = WriteId(self.1.last().map_or(0, |(_, write)| write.0) + gap);
             self.0.push(entry, write);
@@ -261,11 +269,11 @@ mod tests {
         }
 
         fn agrees(&self) -> bool {
-            let Twin(log, plain) = self;
-            let there = (log.base() + 1..).zip(log.iter());
-            let there = there.map(|(index, entry)| (entry.clone(), log.write_of(index)));
+            let LogWithModel(log, plain) = self;
+            let retained = (log.base() + 1..).zip(log.iter());
+            let retained = retained.map(|(index, entry)| (entry.clone(), log.write_of(index)));
             log.last_index() == plain.len() as u64
-                && there.eq(plain[log.base() as usize..].iter().cloned())
+                && retained.eq(plain[log.base() as usize..].iter().cloned())
                 && (log.base() + 1..)
                     .zip(log.iter())
                     .all(|(index, it)| log.term_at(index) == Some(it.term))
@@ -273,22 +281,22 @@ mod tests {
     }
 
     #[test]
-    fn logs_that_share_segments_do_not_see_each_other() {
+    fn logs_that_share_segments_stay_independent() {
         for seed in random_seeds(0..100) {
-            let mut twins = alloc::vec![Twin::default(); 3];
+            let mut logs = alloc::vec![LogWithModel::default(); 3];
             for step in 0..300 {
                 let pick = |k, bound| below(draw(seed, Purpose::Generate, &[step, k]), bound);
                 let within = |log: &Log| log.base() + pick(3, log.last_index() - log.base() + 1);
-                let other = twins[pick(0, 3) as usize].clone();
-                let twin = &mut twins[pick(1, 3) as usize];
-                let index = within(&twin.0);
+                let other = logs[pick(0, 3) as usize].clone();
+                let pair = &mut logs[pick(1, 3) as usize];
+                let index = within(&pair.0);
                 match pick(2, 20) {
-                    0 | 1 => *twin = other,
+                    0 | 1 => *pair = other,
                     2 => {
-                        twin.0.truncate_from(index + 1);
-                        twin.1.truncate(index as usize);
+                        pair.0.truncate_from(index + 1);
+                        pair.1.truncate(index as usize);
                     }
-                    3 => twin.0.compact(index, 0, twin.0.write_of(index)),
+                    3 => pair.0.compact(index, 0, pair.0.write_of(index)),
                     4..8 => {
                         let (before, most) = (within(&other.0), pick(4, 12) as usize);
                         let batch = other.0.slice(before + 1, most);
@@ -296,19 +304,19 @@ mod tests {
                         assert_eq!(batch.len(), plain.len(), "seed {seed}, step {step}");
                         let plain: Entries = plain.map(|(entry, _)| entry.clone()).collect();
                         assert_eq!(batch, plain, "seed {seed}, step {step}");
-                        batch.shared().for_each(|entry| twin.push(&entry, 1));
+                        batch.shared().for_each(|entry| pair.push(&entry, 1));
                     }
-                    8 => twin.push(&twin.0.allot(entry(step)), pick(4, 3)),
-                    _ => twin.push(&twin.0.allot(entry(step)), 1),
+                    8 => pair.push(&pair.0.allot(entry(step)), pick(4, 3)),
+                    _ => pair.push(&pair.0.allot(entry(step)), 1),
                 }
-                assert!(twins.iter().all(Twin::agrees), "seed {seed}, step {step}");
+                assert!(logs.iter().all(LogWithModel::agrees), "seed {seed}, step {step}");
             }
         }
     }
 
     #[test]
-    fn a_long_log_is_few_extents_at_leader_and_follower() {
-        let (mut leader, mut follower) = (Twin::default(), Twin::default());
+    fn a_long_log_needs_few_extents_on_leader_and_follower() {
+        let (mut leader, mut follower) = (LogWithModel::default(), LogWithModel::default());
         for index in 1..=10_000 {
             leader.push(&leader.0.allot(Entry::empty(1)), 1);
             leader.0.slice(index, 1).shared().for_each(|entry| follower.push(&entry, 1));

@@ -1,5 +1,4 @@
-//! What Raft's nodes send each other and what they write to disk: two types that never mix
-//! with volatile state.
+//! Raft's messages and disk records.
 
 use super::configuration::Configuration;
 use super::declare::Kind;
@@ -13,8 +12,8 @@ use alloc::rc::Rc;
 use core::borrow::Borrow;
 use core::hash::{Hash, Hasher};
 
-/// A field that came later than the first runs: at its default it leaves no trace in a digest,
-/// so that what does not use it is to the bit what it was.
+/// Wraps a field that is left out of the hash while it has its default value. This lets a struct
+/// gain a field without changing the digests of runs that do not use it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Later<T>(pub T);
 
@@ -26,37 +25,38 @@ impl<T: Default + PartialEq + Hash> Hash for Later<T> {
     }
 }
 
-/// An entry of the log. It never changes: logs, disks and messages share it.
+/// A log entry. It is immutable, so logs, disks and messages can share one copy.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry<M: Replicated = KeyValue> {
     /// Term of the leader that created it.
     pub term: u64,
-    /// What it is for.
+    /// The entry's payload.
     pub content: Content<M>,
 }
 
-/// Entries that follow each other in a log.
+/// Consecutive log entries.
 pub type Entries<M = KeyValue> = Batch<Entry<M>>;
 
-/// What an entry is for.
+/// The payload of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Content<M: Replicated = KeyValue> {
-    /// Nothing: an entry of a starting log, or a leader's no-op (§8, dissertation §6.4).
+    /// No payload: a leader's no-op (§8, dissertation §6.4), or an entry of a scenario's initial
+    /// log.
     Nothing,
-    /// A client, the number in its session (dissertation §6.3) and its command. As a `RequestId` the two
-    /// would make each entry a word longer.
+    /// A client's ID, request number (dissertation §6.3) and command. Storing the first two as a
+    /// `RequestId` would make every entry one word larger.
     Command(NodeId, u64, M::Logged),
-    /// Who belongs to the cluster from here on (dissertation §4.1).
+    /// A new cluster configuration (dissertation §4.1).
     Configuration(Box<Configuration>),
 }
 
 impl<M: Replicated> Entry<M> {
-    /// An entry without content.
+    /// An entry with no payload.
     pub fn empty(term: u64) -> Entry<M> {
         Entry { term, content: Content::Nothing }
     }
 
-    /// Its client's command.
+    /// The request ID and command, if this entry holds a client's command.
     pub fn command(&self) -> Option<(RequestId, &M::Command)> {
         match &self.content {
             &Content::Command(client, number, ref command) => {
@@ -66,7 +66,7 @@ impl<M: Replicated> Entry<M> {
         }
     }
 
-    /// The configuration that it holds.
+    /// The configuration, if this entry holds one.
     pub fn configuration(&self) -> Option<&Configuration> {
         match &self.content {
             Content::Configuration(configuration) => Some(configuration),
@@ -80,12 +80,12 @@ impl<M: Replicated> Entry<M> {
 pub struct RequestVote {
     /// Candidate's term.
     pub term: u64,
-    /// Index of its last entry.
+    /// Index of the candidate's last log entry.
     pub last_index: u64,
-    /// Term of its last entry.
+    /// Term of the candidate's last log entry.
     pub last_term: u64,
-    /// Its leader told it to: "I have permission to disrupt the leader—it told me to!" (§4.2.3
-    /// of the dissertation).
+    /// The election is part of a leadership transfer: "I have permission to disrupt the leader—it
+    /// told me to!" (dissertation §4.2.3).
     pub transfer: Later<bool>,
 }
 
@@ -94,24 +94,24 @@ pub struct RequestVote {
 pub struct Vote {
     /// Voter's term.
     pub term: u64,
-    /// It votes for the candidate.
+    /// Whether the vote was granted.
     pub granted: bool,
 }
 
-/// AppendEntries (figure 2); without entries a heartbeat.
+/// AppendEntries (figure 2). With no entries, it is a heartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct AppendEntries<M: Replicated = KeyValue> {
     /// Leader's term.
     pub term: u64,
     /// Index of the entry before the new ones.
     pub prev_index: u64,
-    /// Its term.
+    /// Term of the entry at `prev_index`.
     pub prev_term: u64,
     /// New entries.
     pub entries: Entries<M>,
     /// Leader's commit index.
     pub commit: u64,
-    /// Last round of heartbeats that the leader has begun (dissertation §6.4).
+    /// The leader's latest heartbeat round (dissertation §6.4).
     pub round: Later<u64>,
 }
 
@@ -120,18 +120,18 @@ pub struct AppendEntries<M: Replicated = KeyValue> {
 pub struct Appended {
     /// Follower's term.
     pub term: u64,
-    /// What became of it.
+    /// Whether the entries were stored.
     pub outcome: Outcome,
-    /// It answers a heartbeat.
+    /// Whether this responds to a heartbeat.
     pub heartbeat: bool,
-    /// The round of the message that it answers (dissertation §6.4).
+    /// The heartbeat round of the request (dissertation §6.4).
     pub round: Later<u64>,
 }
 
-/// What became of an AppendEntries.
+/// Whether a follower accepted an AppendEntries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// The follower's log equals the leader's up to this index, on disk.
+    /// The follower's log matches the leader's up to this index, and is synced that far.
     Stored(u64),
     /// The consistency check failed (§5.3).
     Refused {
@@ -139,7 +139,7 @@ pub enum Outcome {
         prev_index: u64,
         /// Term of the conflicting entry, or 0 if there is none.
         conflict_term: u64,
-        /// The first index it stores for that term, or the first it lacks.
+        /// The follower's first index in that term, or the first index past the end of its log.
         conflict_index: u64,
     },
 }
@@ -151,62 +151,63 @@ pub struct InstallSnapshot<M: Replicated = KeyValue> {
     pub term: u64,
     /// "The snapshot replaces all entries up through and including this index".
     pub last_index: u64,
-    /// Its term.
+    /// Term of the entry at `last_index`.
     pub last_term: u64,
     /// Latest configuration as of that entry.
     pub configuration: Configuration,
-    /// Where this chunk stands among the snapshot's items.
+    /// The position of this chunk's first item in the snapshot.
     pub offset: u64,
     /// The chunk.
     pub data: Rc<[Item<M>]>,
-    /// It is the last one.
+    /// Whether this is the last chunk.
     pub done: bool,
 }
 
-/// The result of InstallSnapshot. The figure answers only the term; how far the follower is
-/// lets a leader go on after a restart of either.
+/// The result of InstallSnapshot. The paper's response has only the term. Ours also reports
+/// progress, so that a transfer can resume after either side restarts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Installed {
     /// Follower's term.
     pub term: u64,
-    /// Which snapshot.
+    /// The last index of the snapshot that this responds to.
     pub last_index: u64,
-    /// So many of its items have arrived.
+    /// The number of items received so far.
     pub received: u64,
-    /// The follower's log equals the leader's up to that entry, on disk.
+    /// Whether the follower's log now matches the leader's up to `last_index`, and is synced.
     pub done: bool,
 }
 
-/// Everything that travels.
+/// A message between Raft's servers and clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Message<M: Replicated = KeyValue> {
-    /// §5.2
+    /// A candidate asks for a vote (§5.2).
     RequestVote(RequestVote),
-    /// §5.2
+    /// The response to `RequestVote` (§5.2).
     Vote(Vote),
-    /// §5.3
+    /// The leader replicates entries or sends a heartbeat (§5.3).
     AppendEntries(AppendEntries<M>),
-    /// §5.3
+    /// The response to `AppendEntries` (§5.3).
     Appended(Appended),
-    /// A client asks (§8).
+    /// A client's request (§8).
     Request(RequestId, M::Command),
     /// A server answers a client.
     Reply(RequestId, ClientReply<M::Answer>),
-    /// Would you vote for me in this term? (dissertation §9.6)
+    /// A server asks whether it would get a vote in this term (dissertation §9.6).
     PreVote(RequestVote),
-    /// Whether it would.
+    /// The response to `PreVote`.
     PreVoted(Vote),
-    /// "Start an election now", from the leader of this term (dissertation §3.10).
+    /// The leader of this term tells its successor to start an election now (dissertation §3.10).
     TimeoutNow(u64),
-    /// §7, dissertation §5.1
+    /// The leader sends a chunk of a snapshot (§7, dissertation §5.1).
     InstallSnapshot(Box<InstallSnapshot<M>>),
-    /// §7, dissertation §5.1
+    /// The response to `InstallSnapshot` (§7, dissertation §5.1).
     Installed(Installed),
 }
 
 impl<M: Replicated> Message<M> {
-    /// A pre-vote and its grant speak of a term that nobody is in yet (dissertation §9.6).
+    /// Whether the message carries a proposed term, which must not raise the receiver's term. That
+    /// is true of pre-vote requests and granted pre-votes (dissertation §9.6).
     pub fn is_of_a_term_to_come(&self) -> bool {
         matches!(self, Message::PreVote(_) | Message::PreVoted(Vote { granted: true, .. }))
     }
@@ -263,7 +264,7 @@ impl<M: Replicated> Wire for Message<M> {
         }
     }
 
-    /// Eight bytes for each number and for all flags together.
+    /// Estimates the size on the wire, at eight bytes for each number and eight for all flags.
     fn bytes(&self) -> u32 {
         const HEADER: usize = 64;
         let entry = |entry: &Entry<M>| match &entry.content {
@@ -291,29 +292,29 @@ impl<M: Replicated> Wire for Message<M> {
     }
 }
 
-/// What is on disk: figure 2's persistent state as a log of records.
+/// A disk record. Replaying the records in order recovers the persistent state of figure 2.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record<M: Replicated = KeyValue> {
-    /// currentTerm; ends the vote of the term before.
+    /// Sets currentTerm. A new term clears votedFor.
     Term(u64),
-    /// votedFor in that term.
+    /// Sets votedFor in the current term.
     Vote(NodeId),
-    /// An entry at the end of the log.
+    /// Appends an entry to the log.
     Entry(Shared<Entry<M>>),
-    /// The log ends before this index.
+    /// Removes the entries from this index on.
     Truncate(u64),
-    /// Replaces all records before (§7).
+    /// Replaces all earlier records (§7).
     Snapshot(Box<Compacted<M>>),
 }
 
-/// A log whose beginning a snapshot has replaced (§7).
+/// A compacted log: a snapshot and the entries after it (§7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Compacted<M: Replicated = KeyValue> {
-    /// What the beginning came to.
+    /// The snapshot that replaces the start of the log.
     pub snapshot: Rc<Snapshot<M>>,
-    /// The entries behind it.
+    /// The entries after the snapshot.
     pub behind: Entries<M>,
 }
 
-// A disk is mostly entries: a larger variant would cost each of them.
+// Most records are entries, and a larger variant would make every one of them larger.
 const _: () = assert!(size_of::<Record>() <= 16);

@@ -1,6 +1,5 @@
-//! Raft as a protocol of this crate: its servers and clients behind one process, its
-//! parameters, its operations. The rules of the paper stand in `server`, the checks of
-//! figure 3 in `check`.
+//! The Raft protocol: its servers, clients, parameters and operations. `server` implements the
+//! paper's rules, and `check` verifies the safety properties of figure 3.
 
 mod check;
 mod committed;
@@ -41,10 +40,10 @@ use configuration::Servers;
 use core::borrow::Borrow;
 use declare::Admin;
 
-/// The field `log` names the terms of so many last entries.
+/// The inspector's `log` field shows the terms of at most this many trailing entries.
 const TERMS_SHOWN: usize = 200;
 
-/// The protocol.
+/// The Raft consensus protocol, replicating a key-value store.
 pub struct Raft;
 
 /// Raft's timers.
@@ -56,7 +55,7 @@ pub enum Timer {
     Heartbeat,
     /// A client's retry timeout.
     Retry,
-    /// When a leader must have heard a majority again (dissertation §6.2).
+    /// The deadline by which a leader must hear from a majority again (dissertation §6.2).
     Quorum,
     /// The timeout of a leadership transfer (dissertation §3.10).
     Transfer,
@@ -201,23 +200,23 @@ impl<M: Replicated> Server<M> {
     #[inline]
     fn state(&self) -> State {
         match self.role {
-            Role::Follower => self.standing(),
+            Role::Follower => self.passive_state(),
             Role::Candidate { .. } => State::Candidate,
             Role::Leader(_) => State::Leader,
             Role::PreCandidate { .. } => State::PreCandidate,
         }
     }
 
-    /// What a candidate has of what it needs. While two configurations are joint it needs a majority
-    /// of each (dissertation §4.3): then of the one where it lacks more.
+    /// The votes that a candidate has and needs. A joint configuration needs a majority of both
+    /// halves (dissertation §4.3), so this reports the half that is further from one.
     fn votes(&self) -> Option<Votes> {
-        let (said, counted) = match &self.role {
-            Role::Candidate { said, votes } => (said, *votes),
-            Role::PreCandidate { said } => (said, 0),
+        let (responses, counted) = match &self.role {
+            Role::Candidate { said: responses, votes } => (responses, *votes),
+            Role::PreCandidate { said: responses } => (responses, 0),
             _ => return None,
         };
         let of = |servers: &Servers| {
-            let granted = servers.iter().filter(|server| said[server.index()] == Some(true));
+            let granted = servers.iter().filter(|server| responses[server.index()] == Some(true));
             let need = self.quorum(servers.len()) as u16;
             Votes { have: granted.count() as u16, need, of: servers.len() as u16 }
         };
@@ -225,9 +224,9 @@ impl<M: Replicated> Server<M> {
         let mut votes = match &configuration.joint {
             Some(_) if !self.config.rules.is_on(Rule::JointBoth) => of(&configuration.everyone()),
             Some(joint) => {
-                let lacks = |votes: &Votes| votes.need.saturating_sub(votes.have);
+                let shortfall = |votes: &Votes| votes.need.saturating_sub(votes.have);
                 let (old, new) = (of(&configuration.voters), of(joint));
-                if lacks(&new) > lacks(&old) { new } else { old }
+                if shortfall(&new) > shortfall(&old) { new } else { old }
             }
             None => of(&configuration.voters),
         };
@@ -271,7 +270,7 @@ impl Protocol for Raft {
     fn config(setup: &Setup) -> Config {
         let mut config = Config::new(setup);
         config.snapshot_chunk = config.snapshot_chunk.max(1);
-        // Leases rely on servers that ignore candidates while they hear a leader.
+        // Leases are safe only if servers ignore candidates while they have a live leader.
         config.check_quorum |= config.reads == ReadMode::Lease;
         config
     }
@@ -284,7 +283,7 @@ impl Protocol for Raft {
 
     fn ignores_command(node: &Node, order: u8, arguments: &[u64]) -> Option<&'static str> {
         let Node::Server(server) = node else { return None };
-        server.ignores_order(Admin::at(order)?, arguments)
+        server.why_command_is_ignored(Admin::at(order)?, arguments)
     }
 
     fn overrules(config: &Config, servers: u16, parameter: &str) -> Option<(u64, &'static str)> {
@@ -301,12 +300,12 @@ impl Protocol for Raft {
         Some(Timer::Election)
     }
 
-    /// A leader counts by the latest configuration in its log (dissertation §4.1).
+    /// A leader takes its quorum from the latest configuration in its log (dissertation §4.1).
     fn can_commit(node: &Node, _: u16, reached: &[(NodeId, &Node)]) -> bool {
         let Node::Server(leader) = node else { return true };
         leader.has_quorum(|member| {
             let other = reached.iter().find(|(id, _)| *id == member);
-            matches!(other, Some((_, Node::Server(it))) if !leader.is_forgotten_by(member, it))
+            matches!(other, Some((_, Node::Server(it))) if !leader.has_lost_acked_entries(member, it))
         })
     }
 }

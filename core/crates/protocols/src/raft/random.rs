@@ -30,7 +30,7 @@ pub(super) const RANDOM_RUNS: RandomRuns = RandomRuns {
 fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     kinds.push(set("heartbeat", exactly(pace.heartbeat_us)));
     kinds.push(set("election-timeout", pace.election));
-    // A third of the runs compact their logs: now after every other entry, now rarely.
+    // About a third of the runs compact their logs, at intervals from 1 to 60 entries.
     let mut rng = Rng::new(seed, Purpose::Generate, 21);
     if rng.percent(35) {
         let every = *rng.pick(&[1, 2, 5, 10, 20, 60]);
@@ -43,7 +43,7 @@ fn parameters(pace: &Pace, seed: u64, kinds: &mut Vec<Kind>) {
     }
 }
 
-/// The dissertation's features, each on in about half of the runs that have any.
+/// Enables each of the dissertation's extensions in about half of the runs that use any.
 fn features(pace: &Pace, rng: &mut Rng, kinds: &mut Vec<Kind>) {
     for name in ["no-op", "pre-vote", "check-quorum"] {
         if rng.percent(50) {
@@ -53,7 +53,7 @@ fn features(pace: &Pace, rng: &mut Rng, kinds: &mut Vec<Kind>) {
     match rng.between(0, 9) {
         0..=3 => kinds.push(word("reads", "index")),
         4 | 5 => {
-            // A lease relies on the clocks: nobody is suspended, none drifts.
+            // Leases rely on clocks, so these runs have no suspensions or drift.
             kinds.push(word("reads", "lease"));
             let bound_us = 2 * pace.latency.high;
             kinds.push(Kind::Timing(Timing::Synchronous { bound_us }));
@@ -69,7 +69,7 @@ fn features(pace: &Pace, rng: &mut Rng, kinds: &mut Vec<Kind>) {
     }
 }
 
-/// What an operator tells Raft's leader, or whoever is asked by mistake.
+/// A random operator command. It usually goes to the leader, and sometimes to any server.
 fn command(rng: &mut Rng, nodes: u64) -> Option<(Selector, CommandCall)> {
     let whom = if rng.percent(80) {
         Selector::Leader

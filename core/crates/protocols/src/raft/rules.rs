@@ -1,4 +1,5 @@
-//! The safety rules that can be switched off one by one, and who really made that mistake.
+//! Raft's safety rules. Each can be switched off to plant a bug, and cites its source or a real
+//! system that had that bug.
 
 use crate::kit::{self, bug, rules};
 
@@ -22,14 +23,14 @@ rules! {
             "A server restarts in an older term, so it can vote twice in the term that it forgot.",
             "Raft figure 2",
         ),
-        /// No vote for a candidate whose log is behind (§5.4.1).
+        /// A server does not vote for a candidate whose log is behind its own (§5.4.1).
         UpToDate = bug(
             "vote-for-anyone",
             "Vote only for up-to-date logs",
             "Voters do not compare logs, so a candidate that lacks committed entries can win.",
             "Raft §5.4.1",
         ),
-        /// Only entries of the leader's own term are committed by counting (§5.4.2).
+        /// Only entries from the leader's own term are committed by counting replicas (§5.4.2).
         CommitOwnTerm = bug(
             "commit-earlier-term",
             "Commit only current-term entries",
@@ -68,7 +69,7 @@ rules! {
             "A retried command is applied again.",
             "Raft §8; dissertation §6.3",
         ),
-        /// A voter counts once (§5.2).
+        /// Each voter is counted once (§5.2).
         VotesAreASet = bug(
             "count-votes-twice",
             "Count each voter once",
@@ -97,7 +98,7 @@ rules! {
             "A new leader discards the entries that it does not know to be committed.",
             "Raft figure 3",
         ),
-        /// "Up-to-date" looks at the last term before the length (§5.4.1).
+        /// The up-to-date check compares the last terms before the lengths (§5.4.1).
         LastTermFirst = bug(
             "longest-log-wins",
             "Compare the last term before the length",
@@ -129,7 +130,7 @@ rules! {
              lost.",
             "PostgreSQL's fsync failure of 2018; Rebello et al. 2020",
         ),
-        /// A record that does not match its checksum is not taken for a torn end of the log
+        /// A record with a bad checksum is not mistaken for a torn write at the end of the log
         /// (Alagappan et al. 2018).
         RotIsNotATornEnd = bug(
             "rot-is-torn",
@@ -163,7 +164,7 @@ rules! {
             "A leader lets a delayed reply to an earlier heartbeat confirm a later read.",
             "etcd #20418, fixed by #21399",
         ),
-        /// A lease is as much shorter than an election timeout as clocks may differ (dissertation
+        /// A lease is shorter than the election timeout by the clock drift bound (dissertation
         /// §6.4.1: "election timeout / clock drift bound").
         LeaseDriftBound = bug(
             "lease-without-bound",
@@ -181,14 +182,14 @@ rules! {
              far.",
             "Dissertation §6.4.1, figure 6.3",
         ),
-        /// A leader that hands over has no lease any more (dissertation §6.4.1).
+        /// A leader gives up its lease when it transfers leadership (dissertation §6.4.1).
         TransferEndsLease = bug(
             "lease-after-transfer",
             "End the lease on a leadership transfer",
             "A leader keeps answering reads under its lease after it has transferred leadership.",
             "Dissertation §6.4.1; raft-rs #234, etcd-io/raft #99",
         ),
-        /// A server that restarts may have promised not to vote yet, and waits.
+        /// A restarted server waits before it votes, because a leader's lease may depend on it.
         RestartKeepsPromise = bug(
             "forget-promise",
             "Wait before voting after a restart",
@@ -212,7 +213,7 @@ rules! {
              the original members.",
             "Raft §7",
         ),
-        /// Entries behind a snapshot that the log agrees with are kept (figure 13, rule 6).
+        /// If the log matches a snapshot's last entry, later entries are kept (figure 13, rule 6).
         KeepMatching = bug(
             "snapshot-drops-log",
             "Keep the entries after a matching snapshot",
@@ -220,14 +221,14 @@ rules! {
              that it has acknowledged.",
             "Raft figure 13, rule 6; etcd #1837, #1763",
         ),
-        /// A snapshot older than what is committed changes nothing (OpenRaft PR 543).
+        /// A snapshot that is behind the commit index is ignored (OpenRaft PR 543).
         SnapshotForward = bug(
             "snapshot-goes-back",
             "Ignore outdated snapshots",
             "A follower installs a delayed snapshot that is older than its own state.",
             "OpenRaft PR 543; hashicorp/raft #248",
         ),
-        /// A snapshot's index and its state are of the same moment (dissertation §5.1).
+        /// A snapshot's state reflects exactly the entries up to its index (dissertation §5.1).
         SnapshotAtomic = bug(
             "index-before-state",
             "Store the index and the state together",
@@ -235,7 +236,7 @@ rules! {
              restart skips that entry.",
             "etcd #13766 and its postmortem",
         ),
-        /// While two configurations are joint, each of them must agree (§6, dissertation §4.3).
+        /// A joint configuration needs a majority of both halves (§6, dissertation §4.3).
         JointBoth = bug(
             "joint-by-one-majority",
             "Require a majority of each configuration",
@@ -243,7 +244,7 @@ rules! {
              majority of each configuration.",
             "Raft §6; dissertation §4.3",
         ),
-        /// One change of the configuration at a time (dissertation §4.1).
+        /// Only one membership change is in progress at a time (dissertation §4.1).
         OneChange = bug(
             "two-changes-at-once",
             "Finish one change before the next",

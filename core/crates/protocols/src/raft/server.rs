@@ -1,8 +1,14 @@
-//! A Raft server: sections 5.1 to 5.4 of the extended paper (Ongaro and Ousterhout 2014),
-//! figure 2 rule by rule, with client sessions (dissertation §6.3). Here: its state and the
-//! rules for all servers. RequestVote stands in `election`, AppendEntries in `replication`; of
-//! the dissertation reads (§6.4) in `read` and leadership transfer (§3.10) in `transfer`.
-//! Each rule of safety is a named bit of `Rules`. Never panics under any subset of them.
+//! A Raft server, following figure 2 and sections 5.1 to 5.4 of the extended paper (Ongaro and
+//! Ousterhout 2014), with client sessions (dissertation §6.3).
+//!
+//! This file has the server's state and the rules for all servers. RequestVote is in `election` and
+//! AppendEntries in `replication`. The dissertation's extensions are in `read` (§6.4), `transfer`
+//! (§3.10), `membership` (ch. 4) and `snapshot` (ch. 5).
+//!
+//! Each safety rule is a flag in `Rules` that a scenario can switch off, and the server must not
+//! panic whichever are off. For the same reason, `cx.ensure` asserts the invariants that hold
+//! regardless of bugs and disk faults. The rest are left to `check`, which can explain a violation.
+//! The one exception is a leader that hears from another leader of its own term.
 
 mod election;
 mod membership;
@@ -35,95 +41,111 @@ use transfer::Transfer;
 
 type Context<'a, M> = crate::process::Context<'a, Node<M>>;
 
-/// What a server is at the moment (figure 4).
+/// A server's current role (figure 4).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
 pub enum Role<M: Replicated = KeyValue> {
-    /// Passive.
+    /// Responds to leaders and candidates, and sends no requests of its own.
     Follower,
-    /// Looking for votes.
+    /// Is running for election.
     Candidate {
-        /// What each server said, itself included: whether it grants its vote.
+        /// Each server's response, including its own: whether it granted its vote.
         said: PerNode<Option<bool>>,
-        /// Votes counted.
+        /// The number of votes granted. With the `count-votes-twice` bug, duplicates count too.
         votes: u16,
     },
-    /// Handles client requests.
+    /// Handles client requests, and tracks each server's replication progress.
     Leader(PerNode<Progress<M>>),
-    /// Asking whether it could win (dissertation §9.6).
+    /// Is asking whether it could win an election, before raising its term (dissertation §9.6).
     PreCandidate {
-        /// What each server said, itself included.
+        /// Each server's response, including its own: whether it would grant its vote.
         said: PerNode<Option<bool>>,
     },
 }
 
-/// What a leader knows of one server.
+/// The leader's view of one server's replication progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Progress<M: Replicated = KeyValue> {
-    /// nextIndex: the next entry to send it.
+    /// nextIndex: the index of the next entry to send. Invariant: `matched < next` for every
+    /// follower.
     pub next: u64,
-    /// matchIndex: known to be on its disk up to here.
+    /// matchIndex: the highest index known to be on the server's disk.
     pub matched: u64,
-    /// Where its log agrees is not known yet: one message at a time until it says so.
+    /// The leader is still looking for the last index at which the two logs match, so it does not
+    /// pipeline entries.
     pub probing: bool,
-    /// Local time of the last entries sent, µs.
+    /// When the leader last sent it entries or a snapshot chunk, in local µs.
     pub sent_us: u64,
-    /// Local time of its last answer, µs (dissertation §6.2).
+    /// When the leader last heard from it, in local µs (dissertation §6.2).
     pub heard_us: u64,
-    /// The last round of heartbeats that it answered (dissertation §6.4).
+    /// The latest heartbeat round that it has acknowledged (dissertation §6.4).
     pub round: u64,
-    /// The snapshot that it is being sent instead (dissertation §5.1).
+    /// The snapshot being sent, if it needs entries that were compacted (dissertation §5.1).
     pub snapshot: Option<Sending<M>>,
 }
 
-/// Figure 2's state.
+/// A Raft server, with the state listed in figure 2.
 #[derive(Clone, Debug, Hash)]
 pub struct Server<M: Replicated = KeyValue> {
     me: NodeId,
     pub(super) config: Rc<Config>,
-    // Persistent on all servers.
+    // Persistent state on all servers.
+    /// currentTerm. Invariant: it never decreases, and no log entry has a higher term.
     pub(super) current_term: u64,
+    /// votedFor. Invariant: once set, it does not change until the term does. A candidate or leader
+    /// has voted for itself.
     pub(super) voted_for: Option<NodeId>,
+    /// Invariant: only a leader creates entries, and a committed entry is never overwritten.
     pub(super) log: Log<M>,
-    /// The configurations in the log, the last one in use: "the latest configuration in its
-    /// log, regardless of whether the entry is committed" (dissertation §4.1).
+    /// The configurations in the log, with their indexes. A server uses "the latest configuration
+    /// in its log, regardless of whether the entry is committed" (dissertation §4.1). Invariant:
+    /// never empty. The first is the snapshot's configuration, or the initial one.
     pub(super) configurations: Vec<(u64, Configuration)>,
-    /// For each client the highest number of a command that it has appended as leader: what is above
-    /// that need not be looked for in the log.
+    /// For each client, the highest request number that this server has appended as leader. A
+    /// request with a higher number is new, so the log need not be searched for it.
     newest: Beside<LiteMap<u16, u64>>,
-    // Volatile on all servers.
+    // Volatile state on all servers.
+    /// commitIndex. Invariant: it never decreases while the server runs, and is at most the log's
+    /// last index.
     pub(super) commit_index: u64,
+    /// lastApplied. Invariant: `log.base() <= last_applied <= commit_index`, so only committed
+    /// entries are applied, and only applied entries are compacted.
     pub(super) last_applied: u64,
-    /// As leader: whose matchIndex is above commitIndex.
+    /// On a leader, an upper bound on the number of servers with matchIndex above commitIndex.
     ahead: Ahead,
+    /// Invariant: only a candidate becomes leader, and a leader steps down before it campaigns.
     pub(super) role: Role<M>,
+    /// The current leader, if known. Invariant: on a leader, this is the server itself.
     pub(super) leader: Option<NodeId>,
     pub(super) machine: M,
-    /// Last command applied for each client, and its answer (dissertation §6.3).
+    /// For each client, the number and result of its last applied command (dissertation §6.3).
     pub(super) sessions: Sessions<M>,
-    /// The latest snapshot: what the log before its first entry came to.
+    /// The latest snapshot, which replaces the start of the log.
     pub(super) snapshot: Option<Rc<Snapshot<M>>>,
-    /// The write that makes the log before it needless, until it is on disk; else none.
+    /// The write that must be synced before the log can be compacted, or `NONE` if no compaction is
+    /// pending.
     compaction: WriteId,
-    /// The chunks of a leader's snapshot that have arrived.
+    /// The chunks received so far of a snapshot from the leader.
     partial: Option<Box<Partial<M>>>,
     /// The write that holds the current term and vote.
     pub(super) state_write: WriteId,
+    /// The last write known to be synced.
     pub(super) durable: WriteId,
-    /// Local time at which it last heard a current leader, µs (dissertation §4.2.3).
+    /// When this server last heard from a current leader, in local µs (dissertation §4.2.3).
     heard_us: Option<u64>,
-    /// What a leader knows of reads (dissertation §6.4).
+    /// Pending reads and the lease (dissertation §6.4). Invariant: only a leader has pending reads.
     pub(super) reads: Box<Reads<M>>,
-    /// Leadership that it hands over (dissertation §3.10).
+    /// The leadership transfer in progress (dissertation §3.10). Invariant: only a leader has one.
     transfer: Option<Transfer>,
-    /// A change of the configuration that a leader is about to make (dissertation ch. 4).
+    /// A membership change that is not in the log yet (dissertation ch. 4). Invariant: only a
+    /// leader has one.
     change: Option<Box<Change>>,
-    /// It is a traitor until its process ends.
+    /// Whether the server lies to clients. A restart clears this.
     pub(super) lies: Later<bool>,
 }
 
 impl<M: Replicated> Server<M> {
-    /// Starts from what the disk holds.
+    /// Recovers the persistent state by replaying the records on disk.
     pub fn boot(
         config: &Rc<Config>,
         disk: &mut dyn Iterator<Item = Stored<'_, Record<M>>>,
@@ -157,7 +179,7 @@ impl<M: Replicated> Server<M> {
         };
         for (write, stored) in (cx.first_record().0..).map(WriteId).zip(disk) {
             match stored {
-                // Written again behind a snapshot, it does not end the vote.
+                // The term is written again after a snapshot, which must not clear the vote.
                 Stored::Record(Record::Term(term)) if *term == server.current_term => {}
                 Stored::Record(Record::Term(term)) => {
                     (server.current_term, server.voted_for) = (*term, None);
@@ -166,52 +188,54 @@ impl<M: Replicated> Server<M> {
                 Stored::Record(Record::Entry(entry)) => {
                     server.push(entry, write);
                 }
-                Stored::Record(Record::Truncate(index)) => server.cut(*index),
+                Stored::Record(Record::Truncate(index)) => server.truncate_log(*index),
                 Stored::Record(Record::Snapshot(log)) => {
                     server.read_snapshot(&log.snapshot, &log.behind, write);
                 }
-                // A record cut short was never acknowledged: nothing depends on it.
+                // A torn record was never acknowledged, so it is safe to drop.
                 Stored::Torn => {}
-                // Not torn but rotten: what stood there may have been acknowledged, and so may
-                // what stands behind it (Alagappan et al., "Protocol-Aware Recovery", 2018).
+                // Unlike a torn record, a corrupt one may have been acknowledged, and so may those
+                // after it (Alagappan et al., "Protocol-Aware Recovery", 2018).
                 Stored::Corrupt if config.rules.is_on(Rule::RotIsNotATornEnd) => {
                     return Err(crate::process::BootError("a record is corrupt"));
                 }
                 Stored::Corrupt => break,
             }
         }
-        // A log can't be ahead of its term, unless the rule that stores it is off.
+        // With the `forget-term` bug, the log can have a later term than the one recovered.
         server.current_term = server.current_term.max(server.log.last_term());
-        server.recall_promise(cx);
+        server.honour_lease_after_restart(cx);
         server.reset_election_timer(cx);
         Ok(server)
     }
 
-    /// Whether it acts as leader.
+    /// Whether this server believes that it is the leader.
     pub fn leads(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// The leader that it knows of.
+    /// The current leader, if this server knows it.
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
-    /// Its current term.
+    /// The server's current term.
     pub fn term(&self) -> u64 {
         self.current_term
     }
 
-    /// Its state machine, as far as it has applied its log.
+    /// The state machine, with every entry up to lastApplied applied.
     pub fn machine(&self) -> &M {
         &self.machine
     }
 
-    /// About how many bytes it owns on the heap.
+    /// Approximate heap usage in bytes.
     pub(super) fn weight(&self) -> usize {
         let role = match &self.role {
             Role::Follower => 0,
-            Role::Candidate { said, .. } | Role::PreCandidate { said } => size_of_val(&**said),
+            Role::Candidate { said: responses, .. } | Role::PreCandidate { said: responses } => {
+                size_of_val(&**responses)
+            }
             Role::Leader(progress) => size_of_val(&**progress),
         };
         let sessions = self.sessions.len() * size_of::<(NodeId, (u64, M::Answer))>();
@@ -221,7 +245,7 @@ impl<M: Replicated> Server<M> {
 
     // ---- Rules for all servers (figure 2, §5.1, §5.3) ----
 
-    /// Everything that arrives.
+    /// Handles an incoming message.
     pub fn on_message(&mut self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) {
         let term = crate::process::Wire::epoch(message);
         if self.ignores(from, message, cx) {
@@ -249,7 +273,7 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// A timer runs out.
+    /// Handles an expired timer.
     pub fn on_timer(&mut self, timer: Timer, cx: &mut Context<M>) {
         match (timer, &self.role) {
             // "If election timeout elapses without receiving AppendEntries RPC from current
@@ -267,7 +291,7 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// An operator's order.
+    /// Handles an operator's command.
     pub fn on_order(&mut self, order: u8, arguments: &[u64], cx: &mut Context<M>) {
         let Some(command) = Admin::at(order) else { return };
         match (command, arguments) {
@@ -276,13 +300,17 @@ impl<M: Replicated> Server<M> {
             (Admin::Snapshot, _) => self.take_snapshot(cx),
             (Admin::Lies, _) => self.lies = Later(true),
             (Admin::Add | Admin::Remove | Admin::Learner | Admin::Members, servers) => {
-                self.on_members_order(command, servers, cx);
+                self.on_membership_command(command, servers, cx);
             }
         }
     }
 
-    /// Why [`on_order`](Self::on_order) would do nothing now, if that is so.
-    pub(super) fn ignores_order(&self, order: Admin, arguments: &[u64]) -> Option<&'static str> {
+    /// The reason why [`on_order`](Self::on_order) would ignore this command, if it would.
+    pub(super) fn why_command_is_ignored(
+        &self,
+        order: Admin,
+        arguments: &[u64],
+    ) -> Option<&'static str> {
         match (order, arguments) {
             (Admin::Snapshot, _) => (self.last_applied <= self.snapshot_index())
                 .then_some("has applied no entry that is not in a snapshot"),
@@ -302,6 +330,8 @@ impl<M: Replicated> Server<M> {
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]" (§5.3).
     fn apply_committed(&mut self, cx: &mut Context<M>) {
+        cx.ensure(self.log.base() <= self.last_applied, "raft.compacted_entries_are_applied");
+        cx.ensure(self.last_applied <= self.commit_index, "raft.applied_entries_are_committed");
         while self.last_applied < self.commit_index {
             let due = (self.commit_index - self.last_applied) as usize;
             let Some(entries) = self.log.stretch(self.last_applied + 1, due) else { break };
@@ -320,7 +350,7 @@ impl<M: Replicated> Server<M> {
 
     fn apply_entry(&mut self, entry: &Entry<M>, cx: &mut Context<M>) {
         if !self.config.rules.is_on(Rule::SnapshotAtomic) && self.snapshot_is_due() {
-            self.take_snapshot(cx); // its index says applied, its state does not
+            self.take_snapshot(cx); // bug: the entry counts as applied but has not run yet
         }
         cx.applied(self.last_applied, entry.command().map(|(id, _)| id));
         let Some((id, command)) = entry.command() else { return };
@@ -331,7 +361,8 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Applies a client's command once, however often the log holds it (§8, dissertation §6.3).
+    /// Applies a client's command at most once, even if the log has duplicates of it (§8,
+    /// dissertation §6.3).
     fn apply(&mut self, id: RequestId, command: &M::Command) -> Option<M::Answer> {
         let session = self.sessions.get_mut(&id.client);
         if self.config.rules.is_on(Rule::Deduplicate)
@@ -349,9 +380,10 @@ impl<M: Replicated> Server<M> {
         Some(answer)
     }
 
-    // ---- Disk: term and vote, and what waits for them ----
+    // ---- Persisting the term and vote ----
 
     fn advance_term(&mut self, term: u64, cx: &mut Context<M>) {
+        cx.ensure(term > self.current_term, "raft.term_increases");
         self.current_term = term;
         self.voted_for = None;
         if self.config.rules.is_on(Rule::PersistTerm) {
@@ -366,21 +398,23 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// What an answer waits for: the write it depends on, or nothing with that rule off.
+    /// The write that must be synced before a message is sent: `write` or the current term and
+    /// vote, whichever is later. With the `ack-before-sync` bug, messages do not wait.
     fn after(&self, write: WriteId) -> WriteId {
         let sync = self.config.rules.is_on(Rule::SyncBeforeAck);
         if sync { write.max(self.state_write) } else { WriteId::NONE }
     }
 
-    /// A sync has failed: nobody knows what is on disk, and a later sync would not say. The
-    /// process ends and reads its disk again (Rebello et al. 2020).
+    /// Exits after a failed sync. The disk's contents are now unknown, and a successful retry would
+    /// prove nothing, so the server must restart and read them again (Rebello et al. 2020).
     pub fn on_failed(&mut self, cx: &mut Context<M>) {
         if self.config.rules.is_on(Rule::FailedSyncEnds) {
             cx.exit("a sync has failed");
         }
     }
 
-    /// Records are synced: own vote and own entries may count now.
+    /// Handles a completed sync. A candidate's own vote and a leader's own entries count towards a
+    /// quorum only once they are on disk.
     pub fn on_durable(&mut self, upto: WriteId, cx: &mut Context<M>) {
         self.durable = upto;
         if self.snapshot.is_some() {
@@ -388,10 +422,12 @@ impl<M: Replicated> Server<M> {
         }
         let voted_for_self = self.voted_for == Some(cx.id()) && self.state_write <= upto;
         match &self.role {
-            Role::Candidate { said, .. } if voted_for_self && said[cx.id().index()].is_none() => {
+            Role::Candidate { said: responses, .. }
+                if voted_for_self && responses[cx.id().index()].is_none() =>
+            {
                 self.count_vote(cx.id(), cx);
             }
-            Role::Leader(_) => self.count_own_disk(cx),
+            Role::Leader(_) => self.update_own_match_index(cx),
             _ => {}
         }
     }

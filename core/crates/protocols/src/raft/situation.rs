@@ -1,4 +1,4 @@
-//! How things stand: who leads, how much is committed, and whether a quorum is left.
+//! Summarises the run: who leads, how much is committed, and whether a quorum is reachable.
 
 use super::{Node, Raft};
 use crate::common::explain::situation::{are, leaders, no_majority, processes, replicated_log};
@@ -6,7 +6,7 @@ use crate::kit::*;
 use alloc::format;
 
 pub(super) fn of(view: &WorldView<Raft>) -> Situation {
-    // Each server goes by the latest configuration in its own log.
+    // Each server uses the latest configuration in its own log.
     let running = || {
         processes(view).filter_map(|(id, node)| match node {
             Node::Server(server) if view.is_running(id) => Some((id, server)),

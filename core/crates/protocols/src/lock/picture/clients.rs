@@ -9,7 +9,7 @@ use crate::kit::figure::{Direction, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// The clients that hold the same lock, in violation of the check.
+/// The clients that hold the same lock, which violates mutual exclusion.
 pub(super) fn rivals<'a>(view: &'a View) -> &'a [NodeId] {
     let holds = |id| client(view, id).is_some_and(|client| !client.relies_on().is_empty());
     files::rivals(view, Invariant::OneHolder.index(), holds)
@@ -51,7 +51,7 @@ fn claim(view: &View, id: NodeId) -> Option<Part> {
     Some(Part::cell(chip).subtitle(format!("claim {rest}")))
 }
 
-/// `names_locks` puts the lock in each cell instead of the token.
+/// Draws a client and its locks. With `names_locks`, each cell shows the lock instead of the token.
 pub(super) fn part(view: &View, id: NodeId, names_locks: bool) -> Part {
     let own = client(view, id);
     let cell = |held: &Held| {

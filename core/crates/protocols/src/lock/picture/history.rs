@@ -1,5 +1,5 @@
-//! What the picture remembers, and the lanes that show it: the leases that the service has granted,
-//! what each client believes, and what the storage has seen.
+//! The timeline and the history that it is drawn from: the leases that the service has granted,
+//! what each client believes, and what storage has seen.
 
 use super::super::declare::{Event, Invariant, Kind};
 use super::super::{Client, Held, Phase};
@@ -82,7 +82,7 @@ fn list(held: &[Held], word: impl Fn(&Held) -> String) -> String {
     held.iter().map(word).collect::<Vec<_>>().join(" and ")
 }
 
-/// A client's interval in its lane.
+/// The label for a client's current state in its lane.
 fn belief(client: &Client) -> Option<Chip> {
     let held = client.relies_on();
     Some(match (held, client.phase()?) {

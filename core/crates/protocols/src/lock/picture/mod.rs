@@ -1,5 +1,5 @@
-//! The picture: the lock service, what each client believes, and what the storage has seen. Colour
-//! is the fencing token.
+//! The diagrams of the lock service, of what each client believes, and of what storage has seen.
+//! Each fencing token has its own colour.
 
 mod clients;
 mod history;
@@ -57,13 +57,13 @@ fn leaders<'a>(view: &'a View) -> Vec<(NodeId, &'a Server)> {
     leaders
 }
 
-/// What is left of a lease by a leader's clock.
+/// The time left on a lease, by a leader's clock.
 fn lease_left_us(view: &View, id: NodeId, lock: &str) -> Option<u64> {
     let (until_us, is_monotonic) = server(view, id)?.lease_until(&lock.into())?;
     Some(files::left_us(view, id, until_us, is_monotonic))
 }
 
-/// Whom a name is registered to.
+/// The registered owner of a name.
 fn owner<'a>(server: &'a Server, name: &str) -> Option<&'a str> {
     let value = server.server()?.machine().get(&format!("@{name}"))?;
     value.split(' ').next().filter(|owner| !owner.is_empty())

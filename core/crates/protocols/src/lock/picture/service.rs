@@ -11,11 +11,12 @@ use crate::kit::figure::{Direction, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// The box shows this many locks or names, of this many leaders.
+/// The most locks or names, and the most leaders, that the box shows.
 const SUBJECTS_MAX: usize = 3;
 const LEADERS_MAX: usize = 2;
 
-/// The holder and the last token. In the first row they are named `holder` and `last-token`.
+/// A lock's holder and last token. In the first row, these cells are named `holder` and
+/// `last-token`.
 fn lock_row(view: &View, (id, server): (NodeId, &Server), lock: &str, is_first: bool) -> Part {
     let holding = server.holding(lock);
     let token =
@@ -61,7 +62,7 @@ fn state(view: &View, subjects: &Subjects) -> Part {
         .with_all(leaders.iter().take(LEADERS_MAX).enumerate().map(of_leader))
 }
 
-/// The servers, of which a leader is tinted.
+/// The servers, with any leader highlighted.
 pub(super) fn servers(view: &View, direction: Direction) -> Part {
     let node = |id| {
         let leads = server(view, id).is_some_and(|server| server.term() > 0);

@@ -10,7 +10,7 @@ use crate::kit::figure::{Connector, Direction, Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// A client that waits, the client that it waits for, and a label.
+/// An edge of the wait-for graph: the waiting client, the holder and a label.
 type Edge = (NodeId, NodeId, Chip);
 
 /// The newest leader's wait-for graph, with the edge of a request that it has just refused.

@@ -1,6 +1,6 @@
-//! Names: "a username must be unique" (DDIA, chapter 9, "Linearizable storage"). By
-//! compare-and-set one of all that try wins; who looks first and writes then may not be alone.
-//! A name is a key of Raft's machine, too: "@ann".
+//! Registers unique names, such as usernames (DDIA, chapter 9, "Linearizable storage"). With
+//! compare-and-set, exactly one claimant wins. With check-then-put, several may think they have.
+//! Each name is a key in Raft's machine, such as "@ann".
 
 use super::{Answers, Context, Server, Text, Turn, tell};
 use crate::kit::Emit;
@@ -10,20 +10,20 @@ use crate::lock::message::{Ask, Told};
 use crate::machine::{Answer, Command};
 use crate::process::NodeId;
 
-/// A claim on its way through Raft.
+/// A claim that is waiting for Raft's reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Claiming {
     client: NodeId,
     turn: Turn,
     key: Text,
-    /// What stands there when it is the claimer's.
+    /// The value that the key has if this claim wins.
     mine: Text,
-    /// It only looks.
+    /// Whether the request only checks if the name is taken.
     looks: bool,
 }
 
 impl Server {
-    /// A client claims a name, looks for one, or writes one.
+    /// Handles a request to claim, check or write a name.
     pub(super) fn on_claim(&mut self, from: NodeId, ask: &Ask, cx: &mut Context) -> Answers {
         let (Ask::Claim { name, who, turn }
         | Ask::Look { name, who, turn }
@@ -32,16 +32,16 @@ impl Server {
             return Answers::new();
         };
         let key: Text = alloc::format!("@{name}").into();
-        // With whose claim it is: one that is asked again has not lost against itself.
+        // The value identifies the request, so that a retry can tell that it has already won.
         let mine: Text = alloc::format!("{who} {}.{}", from.0, turn.operation).into();
         let looks = matches!(ask, Ask::Look { .. });
         let (mut answers, command) = match ask {
             Ask::Look { .. } => (Answers::new(), Command::Get(key.clone())),
             Ask::Put { .. } => (Answers::new(), Command::Put(key.clone(), mine.clone())),
             _ => {
-                let made = self.propose(Command::Append(key.clone(), "".into()), cx).1;
+                let created = self.propose(Command::Append(key.clone(), "".into()), cx).1;
                 let (from, to) = ("".into(), mine.clone());
-                (made, Command::Cas { key: key.clone(), from, to })
+                (created, Command::Cas { key: key.clone(), from, to })
             }
         };
         let (number, more) = self.propose(command, cx);
@@ -54,20 +54,20 @@ impl Server {
     pub(super) fn on_claim_answer(
         &mut self,
         claiming: Claiming,
-        said: &ClientReply<Answer>,
+        reply: &ClientReply<Answer>,
         cx: &mut Context,
     ) {
         let Claiming { client, turn, key, mine, looks } = claiming;
-        let told = match said {
+        let told = match reply {
             ClientReply::Elsewhere(hint) => Told::Elsewhere(turn, *hint),
             ClientReply::Result(Answer::Value(value)) if looks => {
                 let free = value.as_ref().is_none_or(|value| value.is_empty() || *value == mine);
                 Told::Looked(turn, !free)
             }
             ClientReply::Result(answer) => {
-                let stands = self.server().and_then(|raft| raft.machine().get(&key));
+                let current = self.server().and_then(|raft| raft.machine().get(&key));
                 let won = match answer {
-                    Answer::Swapped(won) => *won || stands == Some(&mine),
+                    Answer::Swapped(won) => *won || current == Some(&mine),
                     _ => true,
                 };
                 if won {

@@ -1,13 +1,13 @@
-//! The wait-for graph, kept by the leader for all locks: an edge from who waits to who holds.
-//! A cycle is a deadlock: nobody in it will ever give back what the others wait for (Coffman
-//! et al. 1971). Whoever would close one is refused, and has to give back what it holds.
+//! The leader's wait-for graph, with an edge from each waiting client to the lock's holder. A cycle
+//! is a deadlock (Coffman et al. 1971). A request that would close a cycle is refused, and its
+//! client must release its locks and start over.
 
 use super::{Rule, Server, Text};
 use crate::process::NodeId;
 use alloc::vec::Vec;
 
 impl Server {
-    /// Whom this client waits for.
+    /// The holders that this client is waiting for.
     fn waits_for(&self, client: NodeId) -> Vec<NodeId> {
         let waits = self
             .locks
@@ -19,8 +19,8 @@ impl Server {
         waits.chain(kept).filter(|holder| *holder != client).collect()
     }
 
-    /// Keeps an edge that nobody will ever remove.
-    pub(super) fn note_edges(&mut self, client: NodeId, name: &Text) {
+    /// With the `stale-edges` bug, records an edge that is never removed.
+    pub(super) fn record_stale_edge(&mut self, client: NodeId, name: &Text) {
         if self.config.rules.is_on(Rule::FreshEdges) {
             return;
         }
@@ -29,7 +29,7 @@ impl Server {
         }
     }
 
-    /// Whether who holds this lock waits, through however many others, for `client`.
+    /// Whether the lock's holder is waiting for `client`, directly or through other clients.
     pub(super) fn would_deadlock(&self, client: NodeId, name: &Text) -> bool {
         let mut reached: Vec<NodeId> = Vec::new();
         let holder = self.holding(name).owner.map(|(holder, _)| holder);
@@ -46,7 +46,8 @@ impl Server {
         false
     }
 
-    /// The same by what really is: nothing of what a leader remembers of earlier waits.
+    /// Whether `client` is really deadlocked, for the checker. `waiting` gives the lock that each
+    /// client is actually waiting for, and the leader's own graph is not used.
     pub fn is_in_a_cycle(&self, client: NodeId, waiting: impl Fn(NodeId) -> Option<Text>) -> bool {
         let holder = |name: &Text| self.holding(name).owner.map(|(holder, _)| holder);
         let mut node = client;

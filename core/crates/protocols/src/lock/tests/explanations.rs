@@ -1,4 +1,4 @@
-//! What "Why?" says about the violations of the lock service.
+//! Tests of the explanations that are given for the lock service's violations.
 
 use super::catalogue;
 use crate::testing::explanations;

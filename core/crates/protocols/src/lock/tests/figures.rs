@@ -1,16 +1,17 @@
 //! DDIA's figures 8-4 and 8-5, event for event.
 
-use super::{catalogue, play, told, violated};
+use super::{catalogue, event_lines, play, violated};
 use crate::testing::play_unjudged;
 
 const EVENTS: &[&str] = &["grant", "expire", "write", "fence"];
 
-/// Figure 8-4: get lease, ok; pause; lease expired; get lease, ok; write, ok; write, ok: corrupt.
+/// Figure 8-4: client 1 is paused until its lease expires, and client 2 gets the lock and writes.
+/// Client 1 then writes too, and corrupts the file.
 #[test]
 fn figure_8_4() {
     let run = play(catalogue("two-holders"));
     assert_eq!(
-        told(&run, EVENTS),
+        event_lines(&run, EVENTS),
         [
             "grant c1 33",
             "pause c1",
@@ -26,13 +27,13 @@ fn figure_8_4() {
     assert_eq!(violated(&run), ["Fenced", "No lost update", "Linearizable"]);
 }
 
-/// Figure 8-5: token 33; pause; lease expired; token 34; write with 34, ok; write with 33,
-/// rejected. What follows is not in the figure: client 1 starts over.
+/// Figure 8-5: the same pause, but storage has seen token 34 and rejects the write with token 33.
+/// Client 1 then starts over, which the figure does not show.
 #[test]
 fn figure_8_5() {
     let run = play(catalogue("fencing-tokens"));
     assert_eq!(
-        told(&run, EVENTS),
+        event_lines(&run, EVENTS),
         [
             "grant c1 33",
             "pause c1",
@@ -53,12 +54,12 @@ fn figure_8_5() {
 /// The two figures differ by one rule.
 #[test]
 fn figure_8_4_with_tokens_is_figure_8_5() {
-    let mended = catalogue("two-holders").replace(" with bug ignore-tokens", "");
+    let fixed = catalogue("two-holders").replace(" with bug ignore-tokens", "");
     let until_the_late_write = |text: &str| {
-        let mut told = told(&play_unjudged(text), EVENTS);
-        told.truncate(8);
-        told
+        let mut events = event_lines(&play_unjudged(text), EVENTS);
+        events.truncate(8);
+        events
     };
     let figure = until_the_late_write(catalogue("fencing-tokens"));
-    assert_eq!(until_the_late_write(&mended), figure);
+    assert_eq!(until_the_late_write(&fixed), figure);
 }

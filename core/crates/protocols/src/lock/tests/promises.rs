@@ -1,4 +1,4 @@
-//! What is promised, under faults.
+//! The lock service's guarantees under faults.
 
 use super::{catalogue, play};
 use crate::common::testing::locks::{assert_every_check_fails_in_a_scenario, tries};
@@ -15,7 +15,7 @@ fn leases_and_tokens_hold_within_the_fault_model() {
 
 #[test]
 #[ignore = "long"]
-fn tokens_keep_files_whole_whatever_happens() {
+fn tokens_protect_files_without_timing_assumptions() {
     let answers = tries("lock", "timing asynchronous", System::Wild, 12);
     assert!(answers > 200, "{answers}");
 }
@@ -33,19 +33,18 @@ fn every_check_can_fail() {
     assert_every_check_fails_in_a_scenario("lock");
 }
 
-/// The lock of a dead client is free again by itself where there are leases, and never else.
 #[test]
-fn a_lease_outlives_nobody() {
+fn a_dead_clients_lock_is_freed_only_with_leases() {
     let without = catalogue("lock-of-the-dead");
     assert_eq!(play(without).world().members.history_status().answers, 0);
     let with = without.replace("set leases off\n", "");
     assert_eq!(play(&with).world().members.history_status().answers, 1);
 }
 
-/// Two clients that take locks in one order never deadlock; in two orders without detection they
-/// wait until the leases end, and for ever without leases.
+/// Two clients that take locks in opposite orders wait forever if there are no leases and no
+/// deadlock detection. If they take them in the same order, they never deadlock.
 #[test]
-fn a_cycle_is_broken_or_stays() {
+fn a_deadlock_persists_without_detection_or_leases() {
     let text = catalogue("deadlock");
     assert_eq!(play(text).world().members.history_status().answers, 2);
     let ignored = text.replace("set lease 10s", "set leases off\nset deadlocks ignore");

@@ -1,5 +1,5 @@
-//! The figure `leases`: how long a leader counts on its lease and how long the acceptors grant it,
-//! in true time, above the clients' operations.
+//! The figure `leases`: how long a leader relies on its lease and how long the acceptors grant it,
+//! drawn in true time above the clients' operations.
 
 use super::super::declare::Invariant;
 use super::super::{Ballot, Role, Server};
@@ -18,7 +18,7 @@ const HELD: &str = "lease held";
 /// The ballot of a leader's lease, and when it ends by the leader's own clock.
 fn held_lease(view: &View, server: &Server) -> Option<(u64, u64)> {
     let Role::Leader(leading) = &server.role else { return None };
-    // It lasts while every phase-1 quorum has a member whose grant has not run out.
+    // The lease lasts while every phase-1 quorum includes an acceptor whose grant is still valid.
     let promises = view.config().quorums(view.kernel().servers).0;
     let mut ends_us = leading.leases_us.clone();
     ends_us.order();
@@ -70,7 +70,7 @@ fn lease_lane(view: &View, past: &Past, id: NodeId) -> Lane {
     Lane::of(view, id).spans(bars)
 }
 
-/// Points at a leader that still counts on its lease although another has taken over.
+/// Points at a leader that still relies on its lease although another has taken over.
 fn note(view: &View) -> Option<Note> {
     let leases =
         || view.servers().filter_map(|id| Some((id, held_lease(view, server(view, id)?)?)));

@@ -1,5 +1,5 @@
-//! The picture: each server's slots, the sizes of the quorums, or the leases over time. Colour is the
-//! ballot.
+//! The diagrams of Multi-Paxos: each server's slots, the quorum sizes, and the leases over time.
+//! Each ballot has its own colour.
 
 mod leases;
 mod quorums;
@@ -10,7 +10,7 @@ use crate::common::pictures::log_strips::{self, Tail};
 use crate::kit::*;
 use alloc::format;
 
-/// What is written in an empty slot that has later ones after it.
+/// The label of an empty slot that has later slots after it.
 const GAP: &str = "gap";
 
 type View<'a> = WorldView<'a, MultiPaxos>;

@@ -9,7 +9,7 @@ use crate::kit::figure::{Figure, Note, Part};
 use crate::kit::*;
 use alloc::format;
 
-/// With more servers than this, the slots have no room to be large.
+/// With more servers than this, the slots are drawn small so that they fit.
 const LARGE_SERVERS_MAX: u16 = 3;
 
 fn ballot(role: &Role) -> Option<Ballot> {
@@ -20,7 +20,7 @@ fn ballot(role: &Role) -> Option<Ballot> {
     }
 }
 
-/// The server that tries or leads the highest ballot.
+/// The proposer or leader with the highest ballot.
 fn newest<'a>(view: &'a View) -> Option<(NodeId, &'a Role)> {
     let roles = view.servers().filter_map(|id| Some((id, &server(view, id)?.role)));
     roles.filter(|(_, role)| ballot(role).is_some()).max_by_key(|(_, role)| ballot(role))
@@ -48,7 +48,7 @@ fn server_part(view: &View, logs: &Logs, id: NodeId) -> Part {
     .subtitle(subtitle)
 }
 
-/// How far the server with the highest ballot is in its phase, with a dot for each acceptor.
+/// The quorum tally of the server with the highest ballot, with a dot for each acceptor.
 fn quorum(view: &View) -> Part {
     let servers = view.kernel().servers;
     let (promises, acceptances) = view.config().quorums(servers);

@@ -1,5 +1,5 @@
-//! An acceptor: one promise for all slots (phase 1 b), a vote in each (phase 2 b), and the
-//! leases that it grants (Chandra et al. 2007, §5.2).
+//! The acceptor: one promise for all slots (phase 1 b), a vote in each slot (phase 2 b), and leases
+//! for the leader (Chandra et al. 2007, §5.2).
 
 use super::{Context, Role, Server};
 use crate::kit::*;
@@ -8,9 +8,9 @@ use crate::multipaxos::declare::Event;
 use crate::multipaxos::message::{Accept, Ballot, Message, Record, Vote};
 
 impl Server {
-    /// Phase 1 (b): "it responds to the request with a promise not to accept any more
-    /// proposals numbered less than n and with the highest-numbered proposal (if any) that it
-    /// has accepted" (§2.2), here for each slot from `first` on: "a newly chosen leader
+    /// Phase 1 (b): "it responds to the request with a promise not to accept any more proposals
+    /// numbered less than n and with the highest-numbered proposal (if any) that it has accepted"
+    /// (§2.2). The promise covers every slot from `first` on, because "a newly chosen leader
     /// executes phase 1 for infinitely many instances" (§3).
     pub(super) fn on_prepare(
         &mut self,
@@ -23,12 +23,12 @@ impl Server {
             self.refuse(from, ballot, cx);
             return;
         }
-        if self.is_bound(from, cx) {
+        if self.is_leased_to_another(from, cx) {
             cx.event(Event::LeaseHeld).peer(from).epoch(ballot.0).emit();
             return;
         }
         if ballot > self.promised {
-            self.advance(ballot, cx);
+            self.raise_promise(ballot, cx);
             if self.config.rules.is_on(Rule::PersistPromise) {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
@@ -43,12 +43,12 @@ impl Server {
         self.send(from, Message::Promise(ballot, votes), after, cx);
     }
 
-    /// Whether it has granted a lease to somebody else: as long as that lasts an acceptor handles
-    /// nobody else's messages (Chandra et al. 2007, §5.2).
-    pub(super) fn is_bound(&self, from: NodeId, cx: &Context) -> bool {
+    /// Whether a server other than `from` holds an unexpired lease from this acceptor. If so, a
+    /// Prepare from `from` is ignored (Chandra et al. 2007, §5.2).
+    pub(super) fn is_leased_to_another(&self, from: NodeId, cx: &Context) -> bool {
         let (until_us, of) = self.lease;
-        let others = of.owner(cx.servers()) != Some(from);
-        others && cx.now_us() < until_us && self.config.rules.is_on(Rule::KeepLease)
+        let is_other_server = of.owner(cx.servers()) != Some(from);
+        is_other_server && cx.now_us() < until_us && self.config.rules.is_on(Rule::KeepLease)
     }
 
     /// Phase 2 (b): "it accepts the proposal unless it has already responded to a prepare
@@ -69,7 +69,7 @@ impl Server {
                 known.accepted.as_ref().is_some_and(|(b, v)| *b == ballot && v == value)
             });
             if let Some(known) = same {
-                after = after.max(known.write); // the network doubles messages
+                after = after.max(known.write); // a duplicate, so reuse the first write
                 continue;
             }
             let vote = Vote { slot, ballot, value: value.clone() };
@@ -85,8 +85,8 @@ impl Server {
         self.send(from, Message::Accepted(ballot, accept.first, count), after, cx);
     }
 
-    /// The leader lives. Who answers grants it a lease: for so long by its own clock it
-    /// promises nothing to others.
+    /// Handles a leader's heartbeat. With lease reads, responding grants a lease: the acceptor
+    /// promises nothing to other servers until it expires on the acceptor's clock.
     pub(super) fn on_heartbeat(
         &mut self,
         from: NodeId,
@@ -103,17 +103,18 @@ impl Server {
         if self.config.by_lease {
             self.lease = (cx.now_us() + self.config.lease_us, ballot);
         }
-        // The lease is a word to the leader of this ballot: the promise must outlast a crash.
+        // The leader relies on this response, so the promise of its ballot must be synced first.
         let beat = Message::Beat(ballot, self.log.prefix(), sent_us);
         self.send(from, beat, self.promise_write, cx);
         self.learn_from_leader(from, ballot, chosen, cx);
     }
 
-    /// Whoever acts in a ballot that it has not refused is its leader.
+    /// Recognises the sender of an Accept or heartbeat as leader, unless its ballot is outdated.
     fn follow(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
         if ballot > self.promised {
-            self.advance(ballot, cx);
-            // Accepting is a promise, and its record says so; a heartbeat leaves no other.
+            self.raise_promise(ballot, cx);
+            // An Accepted record implies the promise, but a heartbeat writes none, so persist it
+            // here.
             if self.config.rules.is_on(Rule::PersistPromise) {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
@@ -126,7 +127,8 @@ impl Server {
         }
     }
 
-    /// "It should probably inform the proposer" (§2.5).
+    /// Refuses an outdated ballot, because an acceptor "should probably inform the proposer"
+    /// (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
         cx.event(Event::Refuse).peer(from).epoch(ballot.0).emit();
         self.send(from, Message::Nack(ballot, self.promised), self.promise_write, cx);

@@ -1,4 +1,4 @@
-//! Connects a server to the simulator, and says how it is shown.
+//! Connects a server to the simulator, and reports its state for display.
 
 use super::{Proposal, Role, Server};
 use crate::kit::*;
@@ -64,7 +64,7 @@ impl Actor<Node> for Server {
         Inspection { arc, votes: self.promises(), ..shown }
     }
 
-    /// An empty slot has ballot 0 and no label: a gap.
+    /// A gap is shown as a cell with ballot 0 and no label.
     fn cells(&self, most: usize) -> Cells {
         let first = self.log.first_of_last(most);
         let cell = |slot: &Slot| {

@@ -1,5 +1,5 @@
-//! A leader: phase 1 once for all slots, what it takes over and where it fills gaps (§3),
-//! phase 2 for each command, and the lease by which it reads.
+//! The leader: phase 1 once for all slots, recovery of earlier proposals and gaps (§3), phase 2 for
+//! each command, and the lease for local reads.
 
 use super::{Context, Leading, Preparing, Proposal, Role, Server};
 use crate::kit::*;
@@ -8,27 +8,31 @@ use crate::multipaxos::message::{Accept, Ballot, Message, Value, Vote};
 use crate::multipaxos::{Rule, Timer};
 use litemap::LiteMap;
 
-/// At most so many slots in one message.
+/// The most slots that one message carries.
 pub(super) const SLOTS_MAX: usize = 64;
 
 impl Server {
     // ---- Phase 1 (§2.2, §3) ----
 
-    /// After an election timeout it begins a ballot of its own, above all that it knows of.
+    /// Phase 1 (a): after an election timeout, starts a ballot higher than any this server has
+    /// seen.
     pub(super) fn prepare(&mut self, cx: &mut Context) {
-        if self.is_bound(cx.id(), cx) {
-            // Its own acceptor would not promise, and nothing would keep the number.
+        if self.is_leased_to_another(cx.id(), cx) {
+            // The local acceptor would not promise, so the ballot would not be persisted.
             self.reset_election_timer(cx);
             return;
         }
         let ballot = self.promised.max(self.heard).above(cx.id(), cx.servers());
+        cx.ensure(!matches!(self.role, Role::Leader(_)), "multipaxos.leader_does_not_prepare");
+        cx.ensure(ballot > self.promised, "multipaxos.new_ballot_is_above_promise");
         let first = self.log.prefix() + 1;
-        let said = alloc::vec![None; usize::from(cx.servers())];
-        self.role = Role::Preparing(Preparing { ballot, first, said });
+        let promises = alloc::vec![None; usize::from(cx.servers())];
+        self.role = Role::Preparing(Preparing { ballot, first, said: promises });
         self.heard = self.heard.max(ballot);
         self.reset_election_timer(cx);
         cx.event(Event::Prepare).epoch(ballot.0).index(first).emit();
-        // Its own acceptor first: that promise on disk keeps the number from being used again.
+        // The local acceptor promises first. Once that is synced, a restart cannot reuse the
+        // ballot.
         self.handle(cx.id(), &Message::Prepare(ballot, first), cx);
         let after = self.promise_write;
         for peer in cx.peers() {
@@ -48,19 +52,24 @@ impl Server {
         if ballot != preparing.ballot {
             return;
         }
-        let Some(said) = preparing.said.get_mut(from.index()) else { return };
-        *said = Some(votes.clone());
+        let Some(promise) = preparing.said.get_mut(from.index()) else { return };
+        *promise = Some(votes.clone());
         if preparing.said.iter().flatten().count() >= need {
             let preparing = preparing.clone();
             self.lead(&preparing, cx);
         }
     }
 
-    /// A phase-1 quorum has promised. The leader proposes for each slot the value of the
-    /// highest-numbered proposal that was reported, and a no-op in the gaps between (§3).
+    /// Becomes leader once a phase-1 quorum has promised. Re-proposes the highest-numbered value
+    /// reported for each slot, and fills the gaps with no-ops (§3).
     fn lead(&mut self, preparing: &Preparing, cx: &mut Context) {
         let (ballot, first) = (preparing.ballot, preparing.first);
         let rules = self.config.rules;
+        cx.ensure(ballot.owner(cx.servers()) == Some(cx.id()), "multipaxos.leader_owns_ballot");
+        if rules.is_on(Rule::QuorumsMeet) {
+            let (phase_1, phase_2) = self.config.quorums(cx.servers());
+            cx.ensure(phase_1 + phase_2 > cx.servers(), "multipaxos.quorums_intersect");
+        }
         let reports: Vec<&Vote> = preparing.said.iter().flatten().flat_map(|v| v.iter()).collect();
         let mut last = reports.iter().map(|vote| vote.slot).max().unwrap_or(0).max(first - 1);
         if !rules.is_on(Rule::TakeOver) {
@@ -85,8 +94,8 @@ impl Server {
                 value.unwrap_or(Value::NoOp)
             })
             .collect();
-        for (place, values) in values.chunks(SLOTS_MAX).enumerate() {
-            self.propose(first + (place * SLOTS_MAX) as u64, values, cx);
+        for (batch, values) in values.chunks(SLOTS_MAX).enumerate() {
+            self.propose(first + (batch * SLOTS_MAX) as u64, values, cx);
         }
         self.send_heartbeats(cx);
     }
@@ -105,11 +114,15 @@ impl Server {
 
     // ---- Phase 2 (§2.2, §3) ----
 
-    /// Phase 2 (a) for these values, in slots from `first` on.
+    /// Phase 2 (a): proposes `values` for consecutive slots, starting at `first`.
     pub(super) fn propose(&mut self, first: u64, values: &[Value], cx: &mut Context) {
         let (now_us, chosen) = (cx.now_us(), self.log.prefix());
         let Role::Leader(leading) = &mut self.role else { return };
         let ballot = leading.ballot;
+        cx.ensure(
+            first + values.len() as u64 <= leading.next,
+            "multipaxos.proposed_slots_are_used",
+        );
         for (slot, value) in (first..).zip(values) {
             let accepted = alloc::vec![false; usize::from(cx.servers())];
             let proposal = Proposal { value: value.clone(), accepted, sent_us: now_us };
@@ -122,7 +135,7 @@ impl Server {
         self.send(cx.id(), Message::Accept(accept), WriteId::NONE, cx);
     }
 
-    /// A phase-2 quorum has accepted a slot in this ballot: its value is chosen (§2.2).
+    /// Counts acceptances. A slot is chosen once a phase-2 quorum accepts it in this ballot (§2.2).
     pub(super) fn on_accepted(
         &mut self,
         from: NodeId,
@@ -158,29 +171,30 @@ impl Server {
         }
     }
 
-    /// It lives. What may have got lost is proposed again, to those that have not accepted.
+    /// Sends heartbeats, and resends overdue proposals to the acceptors that have not accepted
+    /// them.
     pub(super) fn send_heartbeats(&mut self, cx: &mut Context) {
         cx.set_timer(Timer::Heartbeat, self.config.heartbeat_us);
         let (now_us, chosen) = (cx.now_us(), self.log.prefix());
         let resend_us = 2 * self.config.heartbeat_us;
         let (lease_us, me) = (self.config.lease_us, cx.id());
-        let own_lease_us = self.lease_by(now_us);
+        let own_lease_us = self.lease_end_us(now_us);
         let Role::Leader(leading) = &mut self.role else { return };
         let ballot = leading.ballot;
-        // Its own acceptor grants it a lease like any other.
+        // The local acceptor grants a lease too.
         leading.leases_us[me.index()] = own_lease_us;
-        let mut again = Vec::new();
+        let mut resends = Vec::new();
         for (slot, proposal) in leading.open.iter_mut() {
-            if now_us - proposal.sent_us >= resend_us && again.len() < SLOTS_MAX {
+            if now_us - proposal.sent_us >= resend_us && resends.len() < SLOTS_MAX {
                 proposal.sent_us = now_us;
-                again.push((*slot, proposal.value.clone(), proposal.accepted.clone()));
+                resends.push((*slot, proposal.value.clone(), proposal.accepted.clone()));
             }
         }
         if self.config.by_lease {
             self.lease = (now_us + lease_us, ballot);
         }
         for node in (0..cx.servers()).map(NodeId) {
-            for (slot, value, accepted) in &again {
+            for (slot, value, accepted) in &resends {
                 if !accepted[node.index()] {
                     let values = Rc::new([value.clone()]);
                     let accept = Accept { ballot, first: *slot, values, chosen };
@@ -193,10 +207,10 @@ impl Server {
         }
     }
 
-    /// An acceptor answers a heartbeat, and has granted a lease with it.
+    /// Handles a heartbeat response, which renews that acceptor's lease.
     pub(super) fn on_beat(&mut self, from: NodeId, ballot: Ballot, sent_us: u64, cx: &mut Context) {
-        let sending = self.config.rules.is_on(Rule::LeaseFromSending);
-        let until_us = self.lease_by(if sending { sent_us } else { cx.now_us() });
+        let from_send_time = self.config.rules.is_on(Rule::LeaseFromSending);
+        let until_us = self.lease_end_us(if from_send_time { sent_us } else { cx.now_us() });
         let Role::Leader(leading) = &mut self.role else { return };
         if ballot == leading.ballot
             && let Some(lease_us) = leading.leases_us.get_mut(from.index())
@@ -205,28 +219,29 @@ impl Server {
         }
     }
 
-    /// When a lease that began at this local time ends for the leader: earlier than for who
-    /// granted it, by as much as its own clock may be the slower one.
-    fn lease_by(&self, from_us: u64) -> u64 {
-        let bound = self.config.rules.is_on(Rule::ClockBound);
-        let drift_ppm = if bound { self.config.drift_ppm } else { 0 };
+    /// When the leader must stop relying on a lease that began at local time `from_us`. Its clock
+    /// may be slower than the acceptor's, so the lease is shortened by the drift bound.
+    fn lease_end_us(&self, from_us: u64) -> u64 {
+        let allows_for_drift = self.config.rules.is_on(Rule::ClockBound);
+        let drift_ppm = if allows_for_drift { self.config.drift_ppm } else { 0 };
         from_us + self.config.lease_us * 1_000_000 / (1_000_000 + drift_ppm)
     }
 
-    /// Whether nobody else can have become leader: any phase-1 quorum has a member whose lease
-    /// still lasts.
+    /// Whether the leader may serve a read locally. Every phase-1 quorum must include an acceptor
+    /// whose lease is still valid, so that no other server can have become leader. The leader must
+    /// also have executed the slots that it recovered.
     pub(super) fn holds_lease(&self, cx: &Context) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
         let need = cx.servers() + 1 - self.config.quorums(cx.servers()).0.min(cx.servers());
         let now_us = cx.now_us();
-        let lasting = leading.leases_us.iter().filter(|&&until_us| now_us < until_us).count();
+        let unexpired = leading.leases_us.iter().filter(|&&until_us| now_us < until_us).count();
         let has_executed = self.applied >= leading.taken_over;
         self.config.by_lease
-            && lasting >= usize::from(need)
+            && unexpired >= usize::from(need)
             && (has_executed || !self.config.rules.is_on(Rule::ReadAfterTakingOver))
     }
 
-    // ---- giving up ----
+    // ---- Stepping down ----
 
     pub(super) fn on_nack(&mut self, ballot: Ballot, promised: Ballot, cx: &mut Context) {
         self.heard = self.heard.max(promised);

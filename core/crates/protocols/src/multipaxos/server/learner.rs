@@ -1,5 +1,5 @@
-//! A learner: how it hears what is chosen, how it catches up (Chandra et al. 2007, §3), in
-//! which order it executes (§3), and what it tells clients.
+//! The learner: finding out what is chosen, catching up (Chandra et al. 2007, §3), executing slots
+//! in order (§3) and replying to clients.
 
 use super::leader::SLOTS_MAX;
 use super::{Context, Role, Server};
@@ -10,9 +10,10 @@ use crate::multipaxos::declare::Event;
 use crate::multipaxos::message::{Ballot, Message, Record, Value, Vote};
 
 impl Server {
-    /// The leader of this ballot knows what is chosen up to a slot. What was accepted in its
-    /// ballot is that: it proposes one value for a slot, and above a chosen one the same (P2b).
-    /// What was accepted in another ballot need not be.
+    /// Learns from a leader that all slots up to `chosen` are chosen. A value accepted in that
+    /// leader's ballot is the chosen one, because a ballot proposes only one value per slot and
+    /// never contradicts a lower ballot's choice (P2b). A value accepted in another ballot might
+    /// not be, so it has to be fetched.
     pub(super) fn learn_from_leader(
         &mut self,
         from: NodeId,
@@ -21,7 +22,7 @@ impl Server {
         cx: &mut Context,
     ) {
         if from == cx.id() {
-            return; // a leader counts
+            return; // the leader learns by counting acceptances
         }
         let any_ballot = !self.config.rules.is_on(Rule::SameBallot);
         let mut slot = self.log.prefix() + 1;
@@ -37,19 +38,19 @@ impl Server {
         let first = self.log.prefix() + 1;
         self.execute(cx);
         if first <= chosen && cx.now_us() >= self.ask_again_us {
-            self.ask_for(from, cx);
+            self.request_missing(from, cx);
         }
     }
 
-    /// Asks for what it lacks, and then not for a while.
-    fn ask_for(&mut self, from: NodeId, cx: &mut Context) {
+    /// Asks for the missing chosen values, and holds off further requests for one heartbeat period.
+    fn request_missing(&mut self, from: NodeId, cx: &mut Context) {
         let first = self.log.prefix() + 1;
         self.ask_again_us = cx.now_us() + self.config.heartbeat_us;
         cx.event(Event::Missing).peer(from).index(first).emit();
         self.send(from, Message::Missing(first), WriteId::NONE, cx);
     }
 
-    /// A learner lacks slots: as many as fit into a message.
+    /// Sends a learner the chosen values from `first` on, as many as fit in one message.
     pub(super) fn on_missing(&mut self, from: NodeId, first: u64, cx: &mut Context) {
         let last = self.log.prefix().min(first.saturating_add(SLOTS_MAX as u64 - 1));
         let values: Rc<[(Ballot, Value)]> =
@@ -59,9 +60,9 @@ impl Server {
         }
     }
 
-    /// What is chosen, told by another learner. A leader, or who is about to be one, does not
-    /// listen: it speaks of all that it knows as chosen as of its own ballot, and what was
-    /// chosen in a later one may differ from what it proposes.
+    /// Handles chosen values fetched from another server. A proposer or leader ignores them. They
+    /// may have been chosen in a later ballot, and its followers would then take its own, different
+    /// proposals for those slots as chosen.
     pub(super) fn on_chosen(
         &mut self,
         from: NodeId,
@@ -77,37 +78,38 @@ impl Server {
                 continue;
             }
             self.log.choose(slot, *ballot, value);
-            // Not a vote; kept so that a restart need not ask again.
+            // This is not a vote. It is persisted only so that a restart need not fetch it again.
             if self.config.rules.is_on(Rule::PersistAccepted) {
                 cx.write(Record::Chosen(Vote { slot, ballot: *ballot, value: value.clone() }));
             }
         }
         self.execute(cx);
         if values.len() == SLOTS_MAX {
-            self.ask_for(from, cx); // there is more
+            self.request_missing(from, cx); // a full message, so there may be more
         }
     }
 
-    // ---- execution (§3) ----
+    // ---- Execution (§3) ----
 
-    /// "The state machine can execute a command when it knows those of all lower slots" (after
-    /// §3).
+    /// Executes chosen slots in order, and stops at the first gap (§3).
     pub(super) fn execute(&mut self, cx: &mut Context) {
         while let Some((_, value)) = self.log.chosen(self.applied + 1).cloned() {
             self.execute_slot(self.applied + 1, &value, cx);
         }
+        cx.ensure(self.applied >= self.log.prefix(), "multipaxos.chosen_prefix_is_executed");
     }
 
-    /// This slot has become known.
+    /// Executes what it can now that `slot` is chosen. The `skip-gap` bug jumps straight to it.
     pub(super) fn execute_from(&mut self, slot: u64, cx: &mut Context) {
-        let jumps = slot > self.applied + 1 && !self.config.rules.is_on(Rule::InOrder);
-        if jumps && let Some((_, value)) = self.log.chosen(slot).cloned() {
+        let skips_gap = slot > self.applied + 1 && !self.config.rules.is_on(Rule::InOrder);
+        if skips_gap && let Some((_, value)) = self.log.chosen(slot).cloned() {
             self.execute_slot(slot, &value, cx);
         }
         self.execute(cx);
     }
 
     fn execute_slot(&mut self, slot: u64, value: &Value, cx: &mut Context) {
+        cx.ensure(slot > self.applied, "multipaxos.slot_is_executed_once");
         self.applied = slot;
         cx.applied(slot, value.request());
         let Value::Command(id, command) = value else { return };
@@ -132,9 +134,10 @@ impl Server {
         Some(answer)
     }
 
-    // ---- clients ----
+    // ---- Clients ----
 
-    /// A client asks: the leader gives its command the next slot (§3), or reads by its lease.
+    /// Handles a client's request. The leader gives it the next slot (§3), or serves a read locally
+    /// under its lease. Any other server redirects the client.
     pub(super) fn on_client(&mut self, id: RequestId, command: &Command, cx: &mut Context) {
         let Role::Leader(leading) = &self.role else {
             let leader = match &self.role {
@@ -146,8 +149,8 @@ impl Server {
             return;
         };
         let (ballot, next) = (leading.ballot, leading.next);
-        let once = self.config.rules.is_on(Rule::Deduplicate);
-        if once
+        let deduplicates = self.config.rules.is_on(Rule::Deduplicate);
+        if deduplicates
             && let Some((last, answer)) = self.sessions.get(&id.client)
             && id.number <= *last
         {
@@ -164,8 +167,8 @@ impl Server {
             cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
             return;
         }
-        if once && self.is_pending(id) {
-            return; // it will be answered when it is executed
+        if deduplicates && self.is_pending(id) {
+            return; // a retry, which is answered when the original is executed
         }
         if let Role::Leader(leading) = &mut self.role {
             leading.next += 1;
@@ -175,12 +178,13 @@ impl Server {
         self.propose(next, &values, cx);
     }
 
-    /// Whether it has proposed this command, or knows it as chosen, and has not executed it.
+    /// Whether the request is already proposed or chosen, but not yet executed.
     fn is_pending(&self, id: RequestId) -> bool {
         let Role::Leader(leading) = &self.role else { return false };
-        let is_it = |value: &Value| value.request() == Some(id);
-        let waits = self.log.iter_from(self.applied + 1).filter_map(|slot| slot.chosen.as_ref());
-        leading.open.iter().any(|(_, proposal)| is_it(&proposal.value))
-            || waits.map(|(_, value)| value).any(is_it)
+        let is_this_request = |value: &Value| value.request() == Some(id);
+        let unexecuted =
+            self.log.iter_from(self.applied + 1).filter_map(|slot| slot.chosen.as_ref());
+        leading.open.iter().any(|(_, proposal)| is_this_request(&proposal.value))
+            || unexecuted.map(|(_, value)| value).any(is_this_request)
     }
 }

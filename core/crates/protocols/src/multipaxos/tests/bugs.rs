@@ -23,7 +23,7 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
 }
 
 #[test]
-fn a_ballot_led_twice_is_seen() {
+fn leading_a_ballot_twice_violates_election_safety() {
     let story = "nodes 3
 at 10ms timeout n1
 at 100ms kill n1 n2 n3
@@ -34,7 +34,7 @@ at 110ms timeout n1";
 }
 
 #[test]
-fn a_ballot_with_two_values_for_a_slot_is_seen() {
+fn two_values_in_one_ballot_and_slot_are_a_violation() {
     let world = testing::world::<MultiPaxos>("protocol multipaxos\nnodes 3");
     let mut witness = Witness::<MultiPaxos>::new(&world);
     let (n1, to) = (NodeId(0), NodeId(1));

@@ -8,7 +8,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// Lines that a story need not repeat: nobody acts unless a line says so.
+/// Default settings. The timeouts are so long that nothing happens unless the scenario says so.
 const HEADER: &[&str] = &[
     "latency 10ms",
     "disk 1ms",
@@ -17,7 +17,7 @@ const HEADER: &[&str] = &[
     "set client-timeout 60s",
 ];
 
-/// Plays a story; what it sets itself stands before the header's.
+/// Plays a scenario. Its own settings override those in `HEADER`.
 fn play(protocol: &str, story: &str) -> Run {
     let is_set = |line: &&&str| {
         let mut words = line.split(' ');

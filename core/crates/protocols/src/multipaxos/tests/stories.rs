@@ -1,12 +1,12 @@
-//! What the papers say of a stable leader, gaps, catching up, quorums and leases, as stories.
+//! Scenarios for the papers' claims about stable leaders, gaps, catching up, quorums and leases.
 
 use super::{play, violated};
 use crate::multipaxos::message::Kind;
 use crate::testing::field;
 use alloc::string::ToString;
 
-/// §3: slot 2 is chosen, slot 1 is not known to be: nothing is executed; the new leader finds
-/// slot 2 reported and nothing for slot 1, which gets a no-op.
+/// §3: slot 2 is chosen but slot 1 is not, so nothing is executed. The new leader's promises report
+/// a value for slot 2 and none for slot 1, which gets a no-op.
 #[test]
 fn a_gap_is_filled_with_a_no_op() {
     let run = play(
@@ -58,7 +58,7 @@ end 400ms",
     assert_eq!(run.stage().committed, 3);
 }
 
-/// A learner that was cut off catches up, also over more slots than fit into one message.
+/// A learner that was cut off catches up, even on more slots than fit in one message.
 #[test]
 fn a_learner_catches_up() {
     let run = play(
@@ -79,12 +79,12 @@ end 9s",
     assert!(chosen > 150 && behind <= 3, "{chosen}, {behind} behind");
     let kinds =
         run.events().iter().filter(|event| event.what == crate::world::TraceEventKind::Send);
-    let told = kinds.filter(|event| event.sub == Kind::Chosen.index()).count();
-    assert!((3..20).contains(&told), "{told} messages");
+    let catch_up_messages = kinds.filter(|event| event.sub == Kind::Chosen.index()).count();
+    assert!((3..20).contains(&catch_up_messages), "{catch_up_messages} messages");
 }
 
-/// Flexible Paxos: with phase-2 quorums of 2 of 5 commands need one follower, and a new leader
-/// needs four.
+/// Flexible Paxos: with a phase-2 quorum of 2 out of 5, a command needs only one follower, but a
+/// new leader needs four promises.
 #[test]
 fn small_phase_2_quorums_need_large_phase_1_quorums() {
     let story = |quorum: u64, dead: &str| {
@@ -99,7 +99,7 @@ at 300ms kill n1
 at 310ms timeout n2"
         )
     };
-    // Three of five are dead: two still choose, but nobody can take over.
+    // With three of five servers down, two can still choose a value but cannot elect a leader.
     let run = play("", &story(2, "n3 n4 n5"));
     assert_eq!((run.stage().committed, field(&run, "n2", "state")), (1, "preparing".to_string()));
     let run = play("", &story(0, "n3 n4 n5"));
@@ -111,9 +111,9 @@ at 310ms timeout n2"
     assert!(violated(&run).is_empty());
 }
 
-/// A leader reads by its lease: no messages but the client's, and the right answer.
+/// A leader with a lease answers a read correctly without contacting any other server.
 #[test]
-fn a_leased_leader_answers_reads_alone() {
+fn a_leader_with_a_lease_answers_reads_locally() {
     let run = play(
         "",
         "nodes 3
@@ -132,9 +132,9 @@ end 1200ms",
     assert_eq!(answers, ["ok", "1", "1"]);
 }
 
-/// After a restart everything known as chosen is executed again from the own disk.
+/// After a restart, a server re-executes the slots that its own disk records as chosen.
 #[test]
-fn a_restart_recalls_what_was_chosen() {
+fn a_restart_recovers_the_chosen_prefix() {
     let run = play(
         "",
         "nodes 3

@@ -28,7 +28,7 @@ pub(super) fn has_adversary(view: &View) -> bool {
     view.kernel().adversary != Adversary::Off
 }
 
-/// A lane for each server that has proposed, and for each of the others what it has promised.
+/// One lane per server, showing its phases if it has proposed, and otherwise its promises.
 pub(super) fn lanes(view: &View, past: &Past) -> Lanes {
     let lane = |id| {
         let phases = past.spans(PHASE, id);
@@ -40,7 +40,7 @@ pub(super) fn lanes(view: &View, past: &Past) -> Lanes {
     Lanes::new("Ballots", "phase 1, then phase 2").lanes(view.servers().map(lane)).lanes(held)
 }
 
-/// Says what the scheduler holds back now or, until a value is chosen, what it held back last.
+/// A note on the message being held back now or, until a value is chosen, the last one held.
 fn held_note(view: &View, past: &Past) -> Option<Note> {
     let Span { from_us, to_us, chip, .. } = past.spans(HELD.0, HELD.1).pop()?;
     let Some(to_us) = to_us else {
@@ -52,7 +52,7 @@ fn held_note(view: &View, past: &Past) -> Option<Note> {
     view.checker().chosen().is_none().then_some(note)
 }
 
-/// Says that the proposers keep outbidding each other, while no value is chosen.
+/// A note that the proposers keep outbidding each other, shown until a value is chosen.
 fn refusal_note(view: &View, past: &Past) -> Option<Note> {
     let latest = past.state(LATEST.0, LATEST.1).filter(|_| view.checker().chosen().is_none())?;
     let phase = |id| past.state(PHASE, id).filter(|phase| phase.colour == latest.colour);
@@ -67,7 +67,7 @@ fn refusal_note(view: &View, past: &Past) -> Option<Note> {
 pub(super) fn figure(view: &View, past: &Past) -> Figure {
     let clients =
         Part::row().with_all(view.clients().map(|id| operations::client(view, id).small()));
-    // Under an adversary, the refusals would bury the lane of the messages that it holds back.
+    // With an adversary, arrows for refusals would hide the lane of held-back messages.
     let lanes = lanes(view, past).messages((!has_adversary(view)).then_some(Kind::Nack.index()));
     let lead = Part::column().with(clients).with(Part::from(lanes).grow());
     Figure::new("ballots", lead)

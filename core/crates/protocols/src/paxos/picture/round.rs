@@ -41,7 +41,7 @@ fn acceptor(view: &View, id: NodeId) -> Part {
         .with(Part::cell(accepted).subtitle("accepted").named(accepted_name(view, id)))
 }
 
-/// The first server above the others, so that most messages have a straight way.
+/// Puts the first server above the others, so that most messages travel in a straight line.
 fn servers(view: &View) -> Part {
     let others = view.servers().skip(1).map(|id| acceptor(view, id));
     Part::column()
@@ -55,7 +55,7 @@ fn value_of(label: &Chip) -> Option<&str> {
     label.text.split_once(", ")?.1.strip_suffix(')')
 }
 
-/// The latest ballot as its proposer sees it, and the arrow from the reply that binds it.
+/// The proposer's view of the latest ballot, with an arrow from the reply that sets its value.
 fn proposer(view: &View, past: &Past) -> (Part, Option<Connector>) {
     let frame = Part::area("Proposer").named("proposer");
     let Some(latest) = past.state(LATEST.0, LATEST.1) else {

@@ -1,4 +1,4 @@
-//! An acceptor: what it promises (phase 1 b) and what it accepts (phase 2 b), §2.2.
+//! The acceptor's side of phase 1 (b) and phase 2 (b), §2.2.
 
 use super::{Context, Server};
 use crate::kit::*;
@@ -16,12 +16,16 @@ impl Server {
             self.refuse(from, ballot, cx);
             return;
         }
-        // The same request twice gets the same promise: the network may double messages.
+        // A duplicated Prepare gets a promise again, without another write.
         if ballot > self.promised {
             self.promised = ballot;
             if self.config.rules.is_on(Rule::PersistPromise) {
                 self.promise_write = cx.write(Record::Promised(ballot));
             }
+        }
+        if self.config.rules.is_on(Rule::AcceptIsAPromise) {
+            let is_covered = self.accepted.as_ref().is_none_or(|(at, _)| *at <= self.promised);
+            cx.ensure(is_covered, "paxos.accepted_ballot_is_promised");
         }
         cx.event(Event::Promise).peer(from).epoch(ballot.0).emit();
         let promise = Message::Promise(ballot, self.accepted.clone());
@@ -49,8 +53,8 @@ impl Server {
                 self.accept_write = cx.write(Record::Accepted(ballot, value.clone()));
             }
         }
-        // Having accepted n it must not accept less: what it reports is the highest it has
-        // ever accepted. The record of one says both.
+        // Accepting ballot n also promises n. Otherwise a delayed Accept from a lower ballot could
+        // overwrite it. Recovery infers this promise from the Accepted record.
         if rules.is_on(Rule::AcceptIsAPromise) && ballot > self.promised {
             self.promised = ballot;
         }
@@ -63,7 +67,7 @@ impl Server {
     /// (§2.5).
     fn refuse(&mut self, from: NodeId, ballot: Ballot, cx: &mut Context) {
         cx.event(Event::Refuse).peer(from).epoch(ballot.0).emit();
-        // It promises nothing: it need not wait for the disk.
+        // A refusal promises nothing, so it need not wait for the disk.
         self.send(from, Message::Nack(ballot, self.promised), WriteId::NONE, cx);
     }
 }

@@ -1,4 +1,4 @@
-//! Connects a server to the simulator, and says how it is shown.
+//! Connects a server to the simulator, and reports its state for display.
 
 use super::{Attempt, Server};
 use crate::kit::*;
@@ -54,8 +54,8 @@ impl Actor<Node> for Server {
         if let Some(ballot) = ballot {
             shown = shown.field("ballot", ballot.0);
         }
-        if let Attempt::Preparing(_, said, have) = &self.attempt {
-            let of = said.len() as u16;
+        if let Attempt::Preparing(_, promises, have) = &self.attempt {
+            let of = promises.len() as u16;
             shown.votes = Some(Votes { have: *have, need: self.config.quorum(of), of });
         }
         Inspection { arc: (!self.waiting.is_empty()).then_some(Timer::Round), ..shown }
@@ -74,12 +74,12 @@ impl Actor<Node> for Server {
 
     fn heap_size(&self, _later: Option<&Self>) -> usize {
         let votes = self.votes.iter().map(|vote| size_of_val(&*vote.from)).sum::<usize>();
-        let said = match &self.attempt {
-            Attempt::Preparing(_, said, _) => size_of_val(&**said),
+        let promises = match &self.attempt {
+            Attempt::Preparing(_, promises, _) => size_of_val(&**promises),
             _ => 0,
         };
         votes
-            + said
+            + promises
             + size_of_val(&*self.votes)
             + size_of_val(&*self.waiting)
             + self.loopback.heap_size()

@@ -1,5 +1,5 @@
-//! A proposer: phase 1 (a), what it makes of the promises (phase 2 a, P2c), and when it gives
-//! up for another (§2.4).
+//! The proposer's side of phase 1 (a) and phase 2 (a), including the choice of value (P2c) and
+//! backing off for a higher ballot (§2.4).
 
 use super::{Attempt, Context, Server};
 use crate::common::parts::traitor::altered_value;
@@ -9,18 +9,20 @@ use crate::paxos::message::{Ballot, Message, Proposal, Record, Value};
 use crate::paxos::{Rule, Timer};
 
 impl Server {
-    /// Phase 1 (a): "A proposer selects a proposal number n and sends a prepare request with
-    /// number n to a majority of acceptors" (§2.2); here to all.
+    /// Phase 1 (a): "A proposer selects a proposal number n and sends a prepare request with number
+    /// n to a majority of acceptors" (§2.2). We send it to all of them.
     pub(super) fn prepare(&mut self, cx: &mut Context) {
         let ballot = self.next_ballot(cx);
+        cx.ensure(self.chosen.is_none(), "paxos.no_ballot_after_learning");
+        cx.ensure(ballot > self.tried, "paxos.ballot_increases");
         self.tried = ballot;
         // "Each proposer remembers (in stable storage) the highest-numbered proposal it has
         // tried to issue, and begins phase 1 with a higher proposal number" (§2.5).
         if self.config.rules.is_on(Rule::PersistTried) {
             self.tried_write = cx.write(Record::Tried(ballot));
         }
-        let said = alloc::vec![None; usize::from(cx.servers())];
-        self.attempt = Attempt::Preparing(ballot, said, 0);
+        let promises = alloc::vec![None; usize::from(cx.servers())];
+        self.attempt = Attempt::Preparing(ballot, promises, 0);
         cx.set_timer(Timer::Round, self.config.round_us);
         cx.event(Event::Prepare).epoch(ballot.0).emit();
         for node in (0..cx.servers()).map(NodeId) {
@@ -30,7 +32,8 @@ impl Server {
 
     fn next_ballot(&self, cx: &Context) -> Ballot {
         let rules = self.config.rules;
-        // Its own acceptor's promise is no reason to forget what it has tried.
+        // With the `reuse-ballot` bug, also ignore the local acceptor's promise. It is persisted,
+        // so it would hide the bug.
         let known = if rules.is_on(Rule::PersistTried) {
             self.tried.max(self.heard).max(self.promised)
         } else {
@@ -43,9 +46,9 @@ impl Server {
         }
     }
 
-    /// Phase 2 (a): "If the proposer receives a response to its prepare requests (numbered n)
-    /// from a majority of acceptors, then it sends an accept request to each of those
-    /// acceptors for a proposal numbered n with a value v" (§2.2); here to all.
+    /// Phase 2 (a): "If the proposer receives a response to its prepare requests (numbered n) from
+    /// a majority of acceptors, then it sends an accept request to each of those acceptors for a
+    /// proposal numbered n with a value v" (§2.2). We send it to all acceptors.
     pub(super) fn on_promise(
         &mut self,
         from: NodeId,
@@ -55,12 +58,12 @@ impl Server {
     ) {
         let quorum = self.quorum(cx);
         let rules = self.config.rules;
-        let Attempt::Preparing(own, said, count) = &mut self.attempt else { return };
+        let Attempt::Preparing(own, promises, count) = &mut self.attempt else { return };
         let own = *own;
         if ballot != own && rules.is_on(Rule::OwnBallotPromises) {
             return;
         }
-        let Some(answer) = said.get_mut(from.index()) else { return };
+        let Some(answer) = promises.get_mut(from.index()) else { return };
         if answer.is_none() || !rules.is_on(Rule::ASet) {
             *count += 1;
         }
@@ -68,16 +71,18 @@ impl Server {
         if *count < quorum {
             return;
         }
-        let reported: Vec<Proposal> = said.iter().flatten().flatten().cloned().collect();
+        let reported: Vec<Proposal> = promises.iter().flatten().flatten().cloned().collect();
+        cx.ensure(own == self.tried, "paxos.attempt_has_latest_ballot");
+        cx.ensure(!self.waiting.is_empty(), "paxos.attempt_has_a_client");
         let Some(mine) = self.waiting.first().cloned() else { return };
-        let (mut value, bound) = match self.reported_value(&reported) {
+        let (mut value, is_adopted) = match self.reported_value(&reported) {
             Some(value) => (value, true),
             None => (mine, false),
         };
         if self.is_traitor {
             value.text = altered_value(&value.text);
         }
-        let event = if bound { Event::TakeOver } else { Event::Propose };
+        let event = if is_adopted { Event::TakeOver } else { Event::Propose };
         cx.event(event).epoch(own.0).index(1).emit();
         self.attempt = Attempt::Proposing(own, value.clone());
         for node in (0..cx.servers()).map(NodeId) {
@@ -96,14 +101,15 @@ impl Server {
             return highest.map(|(_, value)| value.clone());
         }
         let times = |value: &Value| reported.iter().filter(|(_, other)| other == value).count();
-        // Of equals the lowest ballot: the first that anyone accepted.
-        let often = |(ballot, value): &&Proposal| (times(value), core::cmp::Reverse(*ballot));
-        reported.iter().max_by_key(often).map(|(_, value)| value.clone())
+        // The `most-frequent` bug. Ties go to the lowest ballot.
+        let by_frequency =
+            |(ballot, value): &&Proposal| (times(value), core::cmp::Reverse(*ballot));
+        reported.iter().max_by_key(by_frequency).map(|(_, value)| value.clone())
     }
 
-    /// A refusal: "a proposer should abandon a proposal if some proposer has begun trying to
-    /// issue a higher-numbered one" (§2.5), and, so that two of them do not outbid each other
-    /// for ever, wait a random while (§2.4: progress needs a distinguished proposer).
+    /// Handles a refusal: "a proposer should abandon a proposal if some proposer has begun trying
+    /// to issue a higher-numbered one" (§2.5). It then backs off for a random time, so that two
+    /// proposers do not outbid each other forever (§2.4: progress needs a distinguished proposer).
     pub(super) fn on_nack(&mut self, ballot: Ballot, promised: Ballot, cx: &mut Context) {
         self.heard = self.heard.max(promised);
         let own = match &self.attempt {

@@ -19,7 +19,7 @@ fn each_bug_violates_the_expected_checks_and_its_fix_does_not() {
 }
 
 #[test]
-fn a_value_that_nobody_asked_for_is_seen() {
+fn proposing_an_unrequested_value_violates_validity() {
     let mut world =
         testing::world::<Paxos>("protocol paxos\nnodes 3\nclient c1\nat 10ms c1 propose x");
     let proposes = |node: &Node| match node {
@@ -27,15 +27,15 @@ fn a_value_that_nobody_asked_for_is_seen() {
         Node::Client(_) => false,
     };
     let servers = || (0..3).map(NodeId);
-    let who = loop {
+    let proposer = loop {
         assert!(world.step(), "somebody proposes");
         let found = servers().find(|&id| proposes(testing::process::<Paxos>(&world, id)));
         if let Some(id) = found {
             break id;
         }
     };
-    // The witness has not heard the client.
+    // The witness's checker starts fresh, so it has not seen the client's request.
     let mut witness = Witness::<Paxos>::new(&world);
-    witness.sees(&world, who, who, &[]);
+    witness.sees(&world, proposer, proposer, &[]);
     assert!(witness.objects("Validity"));
 }

@@ -1,5 +1,5 @@
-//! One server as a sans-I/O process: the test is its disk, its timers and all other nodes. The
-//! cases are the paper's, with its numbers.
+//! Tests of a single server without I/O. The test plays its disk, its timers and all other nodes,
+//! and follows the rules in the paper.
 
 use crate::kit::client::RetryPolicy;
 use crate::paxos::{
@@ -19,11 +19,11 @@ fn value(text: &str) -> Value {
     Value { request, text: text.into() }
 }
 
-fn wish(text: &str) -> Message {
+fn request(text: &str) -> Message {
     Message::Request(value(text).request, Propose(text.into()))
 }
 
-/// A server, its disk and its timers; the test is the rest of the world.
+/// One server, with a fake disk and timer.
 struct Bench {
     id: NodeId,
     server: Server,
@@ -60,7 +60,7 @@ impl Bench {
         }
     }
 
-    /// A power cut that so many unsynced records survive, and a restart.
+    /// Cuts the power and restarts the server. The first `survivors` unsynced records survive.
     fn crash(&mut self, survivors: usize) {
         self.records.truncate(self.durable + survivors);
         self.durable = self.records.len();
@@ -99,13 +99,13 @@ impl Bench {
         }
     }
 
-    /// A message arrives; what leaves without waiting for the disk.
-    fn tell(&mut self, from: NodeId, message: Message) -> Vec<(NodeId, Message)> {
+    /// Delivers a message, and returns the messages sent without waiting for the disk.
+    fn deliver(&mut self, from: NodeId, message: Message) -> Vec<(NodeId, Message)> {
         self.handle(|server, cx| server.on_message(from, &message, cx));
         core::mem::take(&mut self.sent)
     }
 
-    /// The disk keeps up with all that is written.
+    /// Syncs all writes, and returns the messages that this releases.
     fn sync(&mut self) -> Vec<(NodeId, Message)> {
         while self.durable < self.records.len() {
             self.durable = self.records.len();
@@ -116,9 +116,9 @@ impl Bench {
         core::mem::take(&mut self.sent)
     }
 
-    /// A message arrives and the disk keeps up; the only answer.
+    /// Delivers a message, syncs, and returns the single response.
     fn ask(&mut self, from: NodeId, message: Message) -> Message {
-        let mut sent = self.tell(from, message);
+        let mut sent = self.deliver(from, message);
         sent.extend(self.sync());
         assert_eq!(sent.len(), 1, "{sent:?}");
         sent.remove(0).1
@@ -145,7 +145,7 @@ fn run(
 }
 
 #[test]
-fn ballots_are_disjoint_and_rise() {
+fn ballots_are_disjoint_and_increasing() {
     for servers in 1..=7u16 {
         for node in 0..servers {
             let of = |ballot: Ballot| (ballot.0 - 1) % u64::from(servers) == u64::from(node);
@@ -158,32 +158,32 @@ fn ballots_are_disjoint_and_rise() {
     }
 }
 
-/// P1: acceptor 1 has accepted (1, X); proposer 2 heard acceptors 2 and 3, who had nothing,
-/// and Y is accepted there; proposer 3 hears 1 and 2 and must propose Y.
+/// P2c: acceptor 1 has accepted (1, X). Proposer 2 hears from acceptors 2 and 3, which have
+/// accepted nothing, so it proposes Y. Proposer 3 hears from 1 and 2, and must propose Y.
 #[test]
-fn a_proposer_takes_the_value_of_the_highest_ballot() {
+fn a_proposer_adopts_the_value_of_the_highest_ballot() {
     let (one, two) = (Ballot(1), Ballot(2));
     let mut second = Bench::new(N2);
-    second.tell(NodeId(90), wish("Y"));
+    second.deliver(NodeId(90), request("Y"));
     second.sync();
-    second.tell(N3, Message::Promise(two, None));
+    second.deliver(N3, Message::Promise(two, None));
     assert_eq!(second.ballot(), Some((two, Some(value("Y")))), "it is free");
 
     let mut third = Bench::new(N3);
-    third.tell(NodeId(90), wish("Z"));
+    third.deliver(NodeId(90), request("Z"));
     third.sync();
     assert_eq!(third.ballot(), Some((Ballot(3), None)), "its own promise is one of three");
-    // Its own acceptor has nothing; to hear 1 and 2 alone it must not count.
-    let Attempt::Preparing(_, said, count) = &mut third.server.attempt else { panic!() };
-    (said[2], *count) = (None, 0);
-    third.tell(N1, Message::Promise(Ballot(3), Some((one, value("X")))));
-    third.tell(N2, Message::Promise(Ballot(3), Some((two, value("Y")))));
+    // Discard its own promise, so that its majority consists of acceptors 1 and 2.
+    let Attempt::Preparing(_, promises, count) = &mut third.server.attempt else { panic!() };
+    (promises[2], *count) = (None, 0);
+    third.deliver(N1, Message::Promise(Ballot(3), Some((one, value("X")))));
+    third.deliver(N2, Message::Promise(Ballot(3), Some((two, value("Y")))));
     assert_eq!(third.ballot(), Some((Ballot(3), Some(value("Y")))));
 }
 
-/// P1: a promise refuses prepare and accept below it, and survives a restart.
+/// P1a: after a promise, lower Prepares and Accepts are refused, even after a restart.
 #[test]
-fn a_promise_refuses_what_is_below_it_and_survives_a_restart() {
+fn a_promise_rejects_lower_ballots_and_survives_a_restart() {
     let mut bench = Bench::new(N1);
     let promise = |ballot, accepted| Message::Promise(Ballot(ballot), accepted);
     assert_eq!(bench.ask(N2, Message::Prepare(Ballot(5))), promise(5, None));
@@ -200,50 +200,53 @@ fn a_promise_refuses_what_is_below_it_and_survives_a_restart() {
     assert_eq!(low, Message::Nack(Ballot(5), Ballot(6)), "having accepted 6 it accepts no less");
     let known = Some((Ballot(6), value("Y")));
     assert_eq!(bench.ask(N2, Message::Prepare(Ballot(8))), promise(8, known));
-    // The network doubles a request: the same answer.
+    // A duplicated request gets the same response.
     let known = Some((Ballot(6), value("Y")));
     assert_eq!(bench.ask(N2, Message::Prepare(Ballot(8))), promise(8, known));
 }
 
-/// §2.5: nothing leaves before what it depends on is on disk; a power cut takes back only what
-/// was never said.
+/// §2.5: no message is sent before the state it depends on is synced, so a power failure can only
+/// undo what was never announced.
 #[test]
 fn answers_wait_for_the_disk() {
     let mut bench = Bench::new(N1);
-    assert!(bench.tell(N2, Message::Prepare(Ballot(2))).is_empty());
+    assert!(bench.deliver(N2, Message::Prepare(Ballot(2))).is_empty());
     bench.crash(0);
     assert_eq!(bench.server.promised, Ballot::NONE);
-    assert!(bench.tell(N2, Message::Prepare(Ballot(2))).is_empty());
+    assert!(bench.deliver(N2, Message::Prepare(Ballot(2))).is_empty());
     bench.crash(1);
     assert_eq!(bench.server.promised, Ballot(2));
-    assert!(bench.tell(N2, Message::Accept(Ballot(2), value("X"))).is_empty());
+    assert!(bench.deliver(N2, Message::Accept(Ballot(2), value("X"))).is_empty());
     bench.crash(0);
     assert_eq!(bench.server.accepted, None);
 
-    assert!(bench.tell(NodeId(90), wish("Y")).is_empty(), "no prepare before its number is kept");
+    assert!(
+        bench.deliver(NodeId(90), request("Y")).is_empty(),
+        "no prepare before its number is kept"
+    );
     assert_eq!(bench.sync().len(), 2);
     bench.crash(0);
-    bench.tell(NodeId(90), wish("Y"));
+    bench.deliver(NodeId(90), request("Y"));
     assert_eq!(bench.ballot(), Some((Ballot(7), None)), "4 is used, and never again");
 }
 
-/// P2, seen by n1: prepare 1, (prepare 2), accept 1 refused, prepare 4, ... and with a back-off
-/// it waits.
+/// Duelling proposers, as n1 sees them: it prepares ballot 1, is outbid by ballot 2, backs off,
+/// prepares ballot 4, and so on.
 #[test]
 fn a_refused_proposer_backs_off_and_then_outbids() {
     let mut bench = Bench::new(N1);
-    bench.tell(NodeId(90), wish("X"));
+    bench.deliver(NodeId(90), request("X"));
     bench.sync();
     let mut ballot = Ballot(1);
     for _ in 0..5 {
         assert_eq!(bench.ballot(), Some((ballot, None)));
-        bench.tell(N3, Message::Promise(ballot, None));
+        bench.deliver(N3, Message::Promise(ballot, None));
         bench.sync();
         assert!(matches!(bench.ballot(), Some((_, Some(_)))));
-        // n2 was faster with the next ballot, at n3 and here.
+        // n2's higher ballot reaches n3 and n1 before n1's Accept succeeds.
         let higher = Ballot(ballot.0 + 1);
-        bench.tell(N2, Message::Prepare(higher));
-        bench.tell(N3, Message::Nack(ballot, higher));
+        bench.deliver(N2, Message::Prepare(higher));
+        bench.deliver(N3, Message::Nack(ballot, higher));
         bench.sync();
         assert_eq!(bench.ballot(), None);
         assert!((10..=20).contains(&bench.back_off_us.expect("it waits")));
@@ -252,23 +255,24 @@ fn a_refused_proposer_backs_off_and_then_outbids() {
         ballot = Ballot(ballot.0 + 3);
     }
     assert_eq!(bench.server.chosen, None, "never unsafe, never done");
-    // An old refusal is no reason to give up.
-    bench.tell(N3, Message::Nack(Ballot(1), Ballot(2)));
+    // A refusal of an old ballot does not end the current one.
+    bench.deliver(N3, Message::Nack(Ballot(1), Ballot(2)));
     assert_eq!(bench.ballot(), Some((ballot, None)));
 }
 
-/// §2.3: a majority of acceptances in one ballot is a choice, and everyone is told.
+/// §2.3: a value is chosen when a majority accepts it in one ballot, and every server is told.
 #[test]
-fn a_majority_in_one_ballot_is_chosen() {
+fn a_value_accepted_by_a_majority_in_one_ballot_is_chosen() {
     let mut bench = Bench::new(N1);
-    bench.tell(NodeId(90), wish("X"));
+    bench.deliver(NodeId(90), request("X"));
     bench.sync();
-    bench.tell(N2, Message::Promise(Ballot(1), None));
-    bench.tell(N2, Message::Accepted(Ballot(1), value("X")));
+    bench.deliver(N2, Message::Promise(Ballot(1), None));
+    bench.deliver(N2, Message::Accepted(Ballot(1), value("X")));
     assert_eq!(bench.server.chosen, None, "its own acceptance is not on disk");
     let sent = bench.sync();
     assert_eq!(bench.server.chosen, Some((Ballot(1), value("X"))));
-    let told = |(_, message): &&(NodeId, Message)| matches!(message, Message::Chosen(..));
-    assert_eq!(sent.iter().filter(told).count(), 2);
+    let is_chosen_message =
+        |(_, message): &&(NodeId, Message)| matches!(message, Message::Chosen(..));
+    assert_eq!(sent.iter().filter(is_chosen_message).count(), 2);
     assert!(sent.iter().any(|(to, message)| to.0 == 90 && matches!(message, Message::Reply(..))));
 }

@@ -1,6 +1,5 @@
-//! Elections: a follower's timeout, a candidate's campaign, a voter's answer (§5.2), and
-//! whom it may vote for (§5.4.1). Of the dissertation: asking first whether one could win
-//! (§9.6), leaving a leader in peace (§4.2.3), and a leader that nobody answers (§6.2).
+//! Leader election (§5.2) and the election restriction (§5.4.1), with three extensions from the
+//! dissertation: pre-vote (§9.6), leader stickiness (§4.2.3) and check-quorum (§6.2).
 
 use super::{Context, Role, Server};
 use crate::kit::Emit;
@@ -14,7 +13,7 @@ use crate::renaming::PerNode;
 impl<M: Replicated> Server<M> {
     // ---- Followers (§5.2) ----
 
-    /// Of this leader, if it is known yet.
+    /// Converts to follower. `leader` is the current leader, if it is known.
     pub(super) fn become_follower(&mut self, leader: Option<NodeId>, cx: &mut Context<M>) {
         self.leader = leader;
         match self.role {
@@ -25,7 +24,7 @@ impl<M: Replicated> Server<M> {
         self.role = Role::Follower;
     }
 
-    /// All ends that only a leader does.
+    /// Stops all leader-only activity, and restarts the election timer.
     fn step_down(&mut self, cx: &mut Context<M>) {
         cx.event(Event::StepDown).epoch(self.current_term).emit();
         cx.cancel_timer(Timer::Heartbeat);
@@ -40,20 +39,22 @@ impl<M: Replicated> Server<M> {
         self.refuse_reads(cx);
     }
 
-    /// "Election timeouts are chosen randomly from a fixed interval" (§5.2), afresh each time.
+    /// "Election timeouts are chosen randomly from a fixed interval" (§5.2). Each reset draws a new
+    /// one, so that a split vote is unlikely to repeat.
     pub(super) fn reset_election_timer(&mut self, cx: &mut Context<M>) {
         let (low_us, high_us) = self.config.election_us;
         let delay_us = cx.random(low_us, high_us);
         cx.set_timer(Timer::Election, delay_us);
     }
 
-    /// The election timeout elapses.
+    /// Starts an election or a pre-vote, if this server is allowed to.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Context<M>) {
         if !self.may_campaign(cx) {
             self.become_follower(None, cx);
             self.reset_election_timer(cx);
-        } else if self.config.reads == ReadMode::Lease && self.heard_lately(cx) {
-            // Its timer ran out early. By its clock the leader may still rely on it (§6.4.1).
+        } else if self.config.reads == ReadMode::Lease && self.leader_contact_is_recent(cx) {
+            // The timer fired before the minimum election timeout had passed on the local clock, so
+            // the leader's lease may still depend on this server (§6.4.1).
             self.reset_election_timer(cx);
         } else if self.config.pre_vote {
             self.pre_campaign(cx);
@@ -64,48 +65,48 @@ impl<M: Replicated> Server<M> {
 
     // ---- Leader stickiness (dissertation §4.2.3) ----
 
-    /// "If a server receives a RequestVote request within the minimum election timeout of
-    /// hearing from a current leader, it does not update its term or grant its vote." But "those
-    /// RequestVote requests can include a special flag", when the leader hands over.
+    /// "If a server receives a RequestVote request within the minimum election timeout of hearing
+    /// from a current leader, it does not update its term or grant its vote." A leadership transfer
+    /// is exempt: "those RequestVote requests can include a special flag".
     pub(super) fn ignores(&self, from: NodeId, message: &Message<M>, cx: &mut Context<M>) -> bool {
         let Message::RequestVote(request) = message else { return false };
-        let ignores = request.term > self.current_term && self.keeps_its_vote(request, cx);
+        let ignores = request.term > self.current_term && self.withholds_vote(request, cx);
         if ignores {
             cx.event(Event::Ignore).peer(from).epoch(self.current_term).emit();
         }
         ignores
     }
 
-    fn keeps_its_vote(&self, request: &RequestVote, cx: &Context<M>) -> bool {
-        // Who has given up on its leader may vote, unless that one's lease relies on it.
-        let bound = self.hears_a_leader(cx)
-            || self.config.reads == ReadMode::Lease && self.heard_lately(cx);
-        self.config.check_quorum && bound && !request.transfer.0
+    fn withholds_vote(&self, request: &RequestVote, cx: &Context<M>) -> bool {
+        // A follower that has timed out may vote, unless the leader's lease depends on it.
+        let in_lease = self.has_live_leader(cx)
+            || self.config.reads == ReadMode::Lease && self.leader_contact_is_recent(cx);
+        self.config.check_quorum && in_lease && !request.transfer.0
     }
 
-    /// It leads, or follows a leader that it has heard lately.
-    fn hears_a_leader(&self, cx: &Context<M>) -> bool {
-        let follows = self.leader.is_some() && self.heard_lately(cx);
+    /// Whether this server is the leader, or follows one that it has heard from recently.
+    fn has_live_leader(&self, cx: &Context<M>) -> bool {
+        let follows = self.leader.is_some() && self.leader_contact_is_recent(cx);
         matches!(self.role, Role::Leader(_)) || follows
     }
 
-    /// Within the minimum election timeout.
-    fn heard_lately(&self, cx: &Context<M>) -> bool {
+    /// Whether this server has heard from a leader within the minimum election timeout.
+    fn leader_contact_is_recent(&self, cx: &Context<M>) -> bool {
         let minimum_us = self.config.election_us.0;
         self.heard_us.is_some_and(|heard_us| cx.now_us() < heard_us + minimum_us)
     }
 
-    /// A current leader speaks.
-    pub(super) fn hear_leader(&mut self, cx: &Context<M>) {
+    pub(super) fn record_leader_contact(&mut self, cx: &Context<M>) {
         self.heard_us = Some(cx.now_us());
     }
 
-    /// A leader's lease relies on servers that heard it. One that restarts does not know when
-    /// that was: as if it were now. One that never was in a term has heard nobody.
-    pub(super) fn recall_promise(&mut self, cx: &Context<M>) {
+    /// A leader's lease assumes that a follower does not vote soon after acknowledging a heartbeat.
+    /// A restarted server has forgotten when it last did so, and must assume that it was just now.
+    /// A server that is still in term 0 has never heard from a leader.
+    pub(super) fn honour_lease_after_restart(&mut self, cx: &Context<M>) {
         let keeps = self.config.rules.is_on(Rule::RestartKeepsPromise);
         if keeps && self.config.reads == ReadMode::Lease && self.current_term > 0 {
-            self.hear_leader(cx);
+            self.record_leader_contact(cx);
         }
     }
 
@@ -116,9 +117,9 @@ impl<M: Replicated> Server<M> {
     fn pre_campaign(&mut self, cx: &mut Context<M>) {
         self.become_follower(None, cx);
         self.reset_election_timer(cx);
-        let mut said = alloc::vec![None; usize::from(cx.servers())];
-        said[cx.id().index()] = Some(true);
-        self.role = Role::PreCandidate { said: PerNode(said) };
+        let mut responses = alloc::vec![None; usize::from(cx.servers())];
+        responses[cx.id().index()] = Some(true);
+        self.role = Role::PreCandidate { said: PerNode(responses) };
         cx.event(Event::PreVote).epoch(self.current_term).emit();
         let request = RequestVote { term: self.current_term + 1, ..self.request_vote(false) };
         let after = self.after(self.state_write);
@@ -128,14 +129,14 @@ impl<M: Replicated> Server<M> {
         self.count_pre_votes(cx);
     }
 
-    /// "... (if the candidate's log is sufficiently up-to-date, and the voters have not received
-    /// heartbeats from a valid leader for at least a baseline election timeout)." Nothing
-    /// changes at the voter.
+    /// Grants a pre-vote "if the candidate's log is sufficiently up-to-date, and the voters have
+    /// not received heartbeats from a valid leader for at least a baseline election timeout". The
+    /// voter's own state does not change.
     pub(super) fn on_pre_vote(&mut self, from: NodeId, request: &RequestVote, cx: &mut Context<M>) {
-        let free = request.term > self.current_term
+        let can_vote = request.term > self.current_term
             || request.term == self.current_term
                 && self.voted_for.is_none_or(|voted| voted == from);
-        let granted = free && self.is_up_to_date(request) && !self.hears_a_leader(cx);
+        let granted = can_vote && self.is_up_to_date(request) && !self.has_live_leader(cx);
         let term = if granted { request.term } else { self.current_term };
         let after = self.after(self.state_write);
         cx.send(from, Message::PreVoted(Vote { term, granted }), after);
@@ -144,19 +145,19 @@ impl<M: Replicated> Server<M> {
     pub(super) fn on_pre_voted(&mut self, from: NodeId, vote: &Vote, cx: &mut Context<M>) {
         // A grant carries the proposed term, a refusal the voter's own. Like any other response,
         // one from an earlier term is stale (§5.1); etcd ignores it too.
-        let asked = vote.term == self.current_term + u64::from(vote.granted);
-        let Role::PreCandidate { said } = &mut self.role else { return };
-        if let Some(answer) = said.get_mut(from.index()).filter(|_| asked) {
+        let is_current = vote.term == self.current_term + u64::from(vote.granted);
+        let Role::PreCandidate { said: responses } = &mut self.role else { return };
+        if let Some(answer) = responses.get_mut(from.index()).filter(|_| is_current) {
             *answer = Some(vote.granted);
             self.count_pre_votes(cx);
         }
     }
 
     fn count_pre_votes(&mut self, cx: &mut Context<M>) {
-        let Role::PreCandidate { said } = &self.role else { return };
-        if self.has_quorum(|server| said[server.index()] == Some(true)) {
+        let Role::PreCandidate { said: responses } = &self.role else { return };
+        if self.has_quorum(|server| responses[server.index()] == Some(true)) {
             self.campaign(false, cx);
-        } else if !self.has_quorum(|server| said[server.index()] != Some(false)) {
+        } else if !self.has_quorum(|server| responses[server.index()] != Some(false)) {
             self.become_follower(None, cx);
         }
     }
@@ -164,7 +165,8 @@ impl<M: Replicated> Server<M> {
     // ---- Check-quorum (dissertation §6.2) ----
 
     /// "A leader in Raft steps down if an election timeout elapses without a successful round of
-    /// heartbeats to a majority of its cluster." Looks again when that can be at the earliest.
+    /// heartbeats to a majority of its cluster." If that deadline has not passed, sets a timer for
+    /// it.
     pub(super) fn check_quorum(&mut self, cx: &mut Context<M>) {
         let (me, now_us) = (cx.id(), cx.now_us());
         let Role::Leader(all) = &self.role else { return };
@@ -184,19 +186,22 @@ impl<M: Replicated> Server<M> {
     /// "On conversion to candidate, start election: increment currentTerm, vote for self,
     /// reset election timer, send RequestVote RPCs to all other servers" (§5.2).
     pub(super) fn campaign(&mut self, transfer: bool, cx: &mut Context<M>) {
+        cx.ensure(!self.leads(), "raft.leader_does_not_campaign");
+        let is_idle = self.transfer.is_none() && self.change.is_none() && self.reads.waiting() == 0;
+        cx.ensure(is_idle, "raft.only_leader_has_pending_work");
         self.advance_term(self.current_term + 1, cx);
         self.vote_for(cx.id(), cx);
         self.reset_election_timer(cx);
         self.leader = None;
-        let said = PerNode(alloc::vec![None; usize::from(cx.servers())]);
-        self.role = Role::Candidate { said, votes: 0 };
+        let responses = PerNode(alloc::vec![None; usize::from(cx.servers())]);
+        self.role = Role::Candidate { said: responses, votes: 0 };
         cx.event(Event::Election).epoch(self.current_term).emit();
         let request = self.request_vote(transfer);
         let after = self.after(self.state_write);
         for peer in self.peers(cx) {
             cx.send(peer, Message::RequestVote(request.clone()), after);
         }
-        // Its own vote counts like any other: once it is on disk.
+        // The candidate's own vote, like any other, counts only once it is on disk.
         if after <= self.durable {
             self.count_vote(cx.id(), cx);
         }
@@ -223,10 +228,12 @@ impl<M: Replicated> Server<M> {
         // 1. "Reply false if term < currentTerm" (§5.1).
         // 2. "If votedFor is null or candidateId, and candidate's log is at least as
         //    up-to-date as receiver's log, grant vote" (§5.2, §5.4).
+        // Membership is not checked, because a learner may have been promoted by an entry that it
+        // has not received yet, and its vote may be needed.
         let granted = request.term == self.current_term
             && self.voted_for.is_none_or(|voted| voted == from)
             && self.is_up_to_date(request)
-            && !self.keeps_its_vote(request, cx);
+            && !self.withholds_vote(request, cx);
         if granted {
             if self.voted_for != Some(from) {
                 self.vote_for(from, cx);
@@ -262,34 +269,34 @@ impl<M: Replicated> Server<M> {
     /// "If votes received from majority of servers: become leader" (§5.2).
     pub(super) fn count_vote(&mut self, from: NodeId, cx: &mut Context<M>) {
         let as_set = self.config.rules.is_on(Rule::VotesAreASet);
-        let Role::Candidate { said, votes } = &mut self.role else { return };
-        let Some(answer) = said.get_mut(from.index()) else { return };
+        let Role::Candidate { said: responses, votes } = &mut self.role else { return };
+        let Some(answer) = responses.get_mut(from.index()) else { return };
         if *answer != Some(true) || !as_set {
             *answer = Some(true);
             *votes += 1;
         }
-        let Role::Candidate { said, votes } = &self.role else { return };
-        let elected = self.has_quorum(|server| said[server.index()] == Some(true));
+        let Role::Candidate { said: responses, votes } = &self.role else { return };
+        let elected = self.has_quorum(|server| responses[server.index()] == Some(true));
         let counted = !as_set && usize::from(*votes) >= self.quorum(self.configuration().voting());
         if elected || counted {
             self.become_leader(cx);
         }
     }
 
-    /// So many refuse that the rest is no majority: it has lost this election and waits for
-    /// its own timeout like any follower. Not in the paper; etcd does the same.
+    /// Records a refusal. Once a majority is out of reach, the candidate has lost, and waits for
+    /// its next timeout as a follower. The paper does not require this, but etcd does it too.
     fn count_refusal(&mut self, from: NodeId, cx: &mut Context<M>) {
-        let Role::Candidate { said, .. } = &mut self.role else { return };
-        let Some(answer) = said.get_mut(from.index()) else { return };
+        let Role::Candidate { said: responses, .. } = &mut self.role else { return };
+        let Some(answer) = responses.get_mut(from.index()) else { return };
         answer.get_or_insert(false);
-        let Role::Candidate { said, .. } = &self.role else { return };
-        if !self.has_quorum(|server| said[server.index()] != Some(false)) {
+        let Role::Candidate { said: responses, .. } = &self.role else { return };
+        if !self.has_quorum(|server| responses[server.index()] != Some(false)) {
             self.become_follower(None, cx);
         }
     }
 
-    /// Whether those servers of which this holds are a quorum of the configuration: "a majority"
-    /// wherever the figures say so.
+    /// Whether the servers that satisfy `holds` form a quorum of the current configuration. This is
+    /// what the paper's figures call "a majority".
     pub(in crate::raft) fn has_quorum(&self, holds: impl Fn(NodeId) -> bool) -> bool {
         let configuration = self.configuration();
         if configuration.joint.is_some() && !self.config.rules.is_on(Rule::JointBoth) {
@@ -300,31 +307,31 @@ impl<M: Replicated> Server<M> {
         configuration.has_quorum(|of| self.quorum(of), holds)
     }
 
-    /// Fewer are no quorum, whoever they are.
-    pub(super) fn least_quorum(&self) -> usize {
+    /// A lower bound on the size of any quorum.
+    pub(super) fn min_quorum_size(&self) -> usize {
         self.quorum(self.configuration().voters.len())
     }
 
-    /// The highest of these values, one for each server, that a quorum has reached; `floor` if none
-    /// above that.
+    /// The highest value that a quorum of servers has reached, or `floor` if that is higher.
     pub(super) fn reached_by_quorum(
         &self,
         floor: u64,
         servers: usize,
         value: impl Fn(NodeId) -> u64,
     ) -> u64 {
-        // The highest that a quorum has, and the lowest tried that it has not.
-        let (mut reached, mut beyond) = (floor, u64::MAX);
+        // Narrow the range between the highest value known to have a quorum and the lowest known
+        // not to have one.
+        let (mut reached, mut unreached) = (floor, u64::MAX);
         for candidate in (0..servers as u16).map(|server| value(NodeId(server))) {
-            if reached < candidate && candidate < beyond {
+            if reached < candidate && candidate < unreached {
                 let has = self.has_quorum(|server| value(server) >= candidate);
-                *(if has { &mut reached } else { &mut beyond }) = candidate;
+                *(if has { &mut reached } else { &mut unreached }) = candidate;
             }
         }
         reached
     }
 
-    /// So many of so many are a quorum (§5.2).
+    /// The quorum size for `of` voters (§5.2).
     pub(in crate::raft) fn quorum(&self, of: usize) -> usize {
         if self.config.rules.is_on(Rule::Majority) { majority(of) } else { of.div_ceil(2) }
     }

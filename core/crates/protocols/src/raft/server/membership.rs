@@ -18,24 +18,24 @@ use core::hash::{Hash, Hasher};
 /// "The algorithm waits a fixed number of rounds (such as 10)" (§4.2.1).
 const ROUNDS_MAX: u32 = 10;
 
-/// A change of the configuration that a leader was told to bring about, until it is in its log.
+/// A membership change that the leader has accepted but not yet appended to its log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// What the next configuration entry says.
+    /// The configuration to append.
     to: Configuration,
-    /// Servers that catch up before they are added (§4.2.1).
+    /// Servers that must catch up before they become voters (§4.2.1).
     joining: Servers,
-    /// The round lasts until they have the log up to here.
+    /// The current catch-up round ends when the joining servers have this index.
     round_end: u64,
-    /// Local time at which it began, µs.
+    /// When the current round began, in local µs.
     round_us: u64,
-    /// Rounds begun.
+    /// The number of rounds started.
     rounds: u32,
 }
 
 impl Change {
-    /// These members, and behind them the others that catch up.
-    fn behind(&self, members: &[NodeId]) -> Servers {
+    /// `members`, followed by the joining servers that are not among them.
+    fn with_joining(&self, members: &[NodeId]) -> Servers {
         let new = self.joining.iter().filter(|server| !members.contains(server));
         members.iter().chain(new).copied().collect()
     }
@@ -59,34 +59,33 @@ impl<M: Replicated> Server<M> {
         latest
     }
 
-    /// The other servers that a server asks for votes, or a leader sends entries to: those of
-    /// its configuration, and those that catch up to be added to it.
+    /// The other servers in the configuration, and any that are catching up to join it. They
+    /// receive this server's vote requests and entries.
     pub(super) fn peers(&self, cx: &Context<M>) -> impl Iterator<Item = NodeId> + use<M> {
         let (me, mut all) = (cx.id(), self.configuration().everyone());
         if let Some(change) = &self.change {
-            all = change.behind(&all);
+            all = change.with_joining(&all);
         }
-        (0..all.len()).map(move |place| all[place]).filter(move |&server| server != me)
+        (0..all.len()).map(move |i| all[i]).filter(move |&server| server != me)
     }
 
-    /// Whether a leader sends entries to a server.
+    /// Whether the leader replicates to `server`.
     pub(super) fn is_peer(&self, server: NodeId) -> bool {
         let joins = |change: &Change| change.joining.contains(&server);
         self.configuration().has(server) || self.change.as_deref().is_some_and(joins)
     }
 
-    /// Whether a server whose election timeout elapses asks for votes: a voter does, a learner
-    /// does not, and neither does one outside. One that the latest configuration leaves out
-    /// does until that is committed: "it might still be needed until the C_new entry is
-    /// committed" (§4.2.2).
+    /// Whether this server may start an election. Voters may, but learners and non-members may not.
+    /// A server that the latest configuration removes may until that entry commits, because "it
+    /// might still be needed until the C_new entry is committed" (§4.2.2).
     pub(super) fn may_campaign(&self, cx: &Context<M>) -> bool {
         let latest_index = self.configuration_index();
         let before = || self.configuration_at(latest_index.saturating_sub(1)).votes(cx.id());
         self.configuration().votes(cx.id()) || (latest_index > self.commit_index && before())
     }
 
-    /// Its state by the declaration, when it neither leads nor seeks votes: a voter follows.
-    pub(in crate::raft) fn standing(&self) -> State {
+    /// The state shown for a server in the follower role: follower, learner or non-member.
+    pub(in crate::raft) fn passive_state(&self) -> State {
         let now = self.configuration();
         match (now.votes(self.me), now.has(self.me)) {
             (true, _) => State::Follower,
@@ -95,21 +94,23 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Index of the configuration in use; of the snapshot, or 0, when it stands in no entry.
+    /// The log index of the current configuration. That is the snapshot's last index if it came
+    /// from a snapshot, and 0 for the initial one.
     fn configuration_index(&self) -> u64 {
         self.configurations.last().map_or(0, |(index, _)| *index)
     }
 
-    /// An entry at the end of the log: a configuration counts from here on.
+    /// Appends an entry to the in-memory log. A configuration takes effect immediately.
     pub(super) fn push(&mut self, entry: &Shared<Entry<M>>, write: WriteId) {
         let is_command = entry.command().is_some();
         self.log.push(entry, write);
         if !is_command {
-            self.adopt(entry);
+            self.adopt_configuration(entry);
         }
     }
 
-    /// As `push` for each, with writes from this one on. Commands of the current term go in at once.
+    /// Appends entries whose writes are numbered consecutively from `write`. A run of commands from
+    /// the current term is appended in one step.
     pub(super) fn push_all(&mut self, entries: &Stretch<Entry<M>>, write: WriteId) {
         if entries.iter().all(|entry| entry.command().is_some() && entry.term == self.current_term)
         {
@@ -125,47 +126,52 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// The configuration of the last entry, if it has one.
-    fn adopt(&mut self, entry: &Entry<M>) {
+    /// Switches to the configuration in the entry just appended, if it has one.
+    fn adopt_configuration(&mut self, entry: &Entry<M>) {
         if let Some(configuration) = entry.configuration() {
             self.configurations.push((self.log.last_index(), configuration.clone()));
         }
     }
 
-    /// The log ends before `index`: "in this case, a server must be prepared to fall back to
-    /// the previous configuration in its log" (§4.1).
-    pub(super) fn cut(&mut self, index: u64) {
+    /// Removes the entries from `index` on. If that removes a configuration, "a server must be
+    /// prepared to fall back to the previous configuration in its log" (§4.1).
+    pub(super) fn truncate_log(&mut self, index: u64) {
         self.log.truncate_from(index);
-        // The first one stands for the snapshot, or for the start.
+        // Always keep the first configuration, which is the snapshot's or the initial one.
         let kept = self.configurations.iter().skip(1).filter(|(known, _)| *known < index).count();
         self.configurations.truncate(1 + kept);
     }
 
-    /// The latest configuration as of an entry.
+    /// The configuration in effect at `index`.
     pub(super) fn configuration_at(&self, index: u64) -> &Configuration {
-        let behind = self.configurations.iter().skip(1);
-        let known = behind.take_while(|(known, _)| *known <= index).count();
+        let later = self.configurations.iter().skip(1);
+        let known = later.take_while(|(known, _)| *known <= index).count();
         &self.configurations[known].1
     }
 
-    /// A snapshot up to `index` replaces the configurations up to there.
+    /// Replaces the configurations up to `index` with that of a snapshot.
     pub(super) fn forget_configurations(&mut self, index: u64, latest: Configuration) {
         self.configurations.retain(|(known, _)| *known > index);
         self.configurations.insert(0, (index, latest));
     }
 
-    // ---- What an operator wants ----
+    // ---- Operator commands ----
 
-    /// An order to change the members: one server (§4.1), or any number of them by joint
-    /// consensus (§4.3).
-    pub(super) fn on_members_order(&mut self, order: Admin, servers: &[u64], cx: &mut Context<M>) {
+    /// Handles a command to add or remove one server (§4.1), or to replace any number of them by
+    /// joint consensus (§4.3).
+    pub(super) fn on_membership_command(
+        &mut self,
+        order: Admin,
+        servers: &[u64],
+        cx: &mut Context<M>,
+    ) {
         if let Some(to) = self.configuration_after(order, servers).filter(|_| self.leads()) {
             self.begin_change(to, cx);
         }
     }
 
-    /// The configuration that a membership command asks for; none if it would change nothing or
-    /// leave no voter.
+    /// The configuration that a membership command asks for, or `None` if it would change nothing
+    /// or leave no voter.
     pub(super) fn configuration_after(
         &self,
         order: Admin,
@@ -186,24 +192,25 @@ impl<M: Replicated> Server<M> {
                 Configuration::new(voters, Some(named.clone()), without(&now.learners))
             }
         };
-        let nothing = to == *now || to.joint.as_ref() == Some(&now.voters) || to.voters.is_empty();
-        (!nothing).then_some(to)
+        let is_invalid =
+            to == *now || to.joint.as_ref() == Some(&now.voters) || to.voters.is_empty();
+        (!is_invalid).then_some(to)
     }
 
     // ---- The leader changes the configuration (§4.2, §4.3) ----
 
     /// Whether the leader has to refuse a new membership change for now.
     pub(super) fn is_busy(&self) -> bool {
-        // One at a time: the next change begins when the one before is committed (§4.1).
+        // Only one change may be in progress: the previous one must be committed first (§4.1).
         let busy = self.change.is_some()
             || self.configuration().joint.is_some()
             || self.configuration_index() > self.commit_index;
-        // An entry that the target of a transfer lacks would take its votes from it.
-        let hands_over = self.transfer_target().is_some();
-        hands_over || (busy && self.config.rules.is_on(Rule::OneChange))
+        // A new entry would put the transfer target's log behind, and could cost it the election.
+        let is_transferring = self.transfer_target().is_some();
+        is_transferring || (busy && self.config.rules.is_on(Rule::OneChange))
     }
 
-    /// Catches up who is new, then appends the configuration.
+    /// Starts a membership change. New voters catch up before the configuration is appended.
     fn begin_change(&mut self, to: Configuration, cx: &mut Context<M>) {
         if self.is_busy() {
             cx.event(Event::Busy).epoch(self.current_term).index(self.configuration_index()).emit();
@@ -217,25 +224,25 @@ impl<M: Replicated> Server<M> {
         self.change = Some(Box::new(Change { to, joining, round_end, round_us, rounds: 1 }));
         for server in fresh {
             cx.event(Event::CatchUp).peer(server).epoch(self.current_term).index(round_end).emit();
-            self.begin_with(server, cx);
+            self.start_replicating_to(server, cx);
         }
         self.advance_change(cx);
     }
 
-    /// Nothing is known of a server that the leader sends entries to from here on.
-    fn begin_with(&mut self, server: NodeId, cx: &mut Context<M>) {
-        let unknown = self.unknown_progress(cx);
+    /// Resets the progress of a newly added server, and starts probing its log.
+    fn start_replicating_to(&mut self, server: NodeId, cx: &mut Context<M>) {
+        let initial = self.initial_progress(cx);
         if let Role::Leader(all) = &mut self.role
             && server != cx.id()
             && let Some(progress) = all.get_mut(server.index())
         {
-            *progress = unknown;
+            *progress = initial;
             self.send_entries(server, cx);
         }
     }
 
-    /// Goes on with a change, as far as it can go now: asked whenever a follower has stored
-    /// something or something is committed.
+    /// Advances a membership change if it can. Called whenever a follower acknowledges entries or
+    /// the commit index moves.
     pub(super) fn advance_change(&mut self, cx: &mut Context<M>) {
         let now = self.configuration();
         if self.change.is_some() || now.joint.is_some() || !now.votes(cx.id()) {
@@ -248,9 +255,9 @@ impl<M: Replicated> Server<M> {
             return;
         }
         let committed = self.configuration_index() <= self.commit_index;
-        let hands_over = self.transfer_target().is_some();
+        let is_transferring = self.transfer_target().is_some();
         if committed
-            && !hands_over
+            && !is_transferring
             && let Some(new) = self.configuration().joint.clone()
         {
             // "Once C_old,new has been committed ... it is now safe for the leader to create a
@@ -267,7 +274,7 @@ impl<M: Replicated> Server<M> {
                 .emit();
             self.become_follower(None, cx);
         } else if self.change.is_some()
-            && !hands_over
+            && !is_transferring
             && self.has_own_commit(cx)
             && self.has_caught_up(cx)
             && let Some(change) = self.change.take()
@@ -276,9 +283,10 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// "A leader may not append a new configuration entry until it has committed an entry from
-    /// its current term" (Ongaro on raft-dev, 2015): else two configurations that differ from
-    /// the one before by one server each need have no server in common that knows of both.
+    /// "A leader may not append a new configuration entry until it has committed an entry from its
+    /// current term" (Ongaro on raft-dev, 2015). Otherwise two leaders could each make a different
+    /// single-server change to the same configuration, and their majorities might not overlap.
+    /// Appends a no-op if the log has no entry from this term.
     fn has_own_commit(&mut self, cx: &mut Context<M>) -> bool {
         let own = |term: Option<u64>| term == Some(self.current_term);
         if !self.config.rules.is_on(Rule::OwnTermChange) || own(self.log.term_at(self.commit_index))
@@ -288,7 +296,7 @@ impl<M: Replicated> Server<M> {
         if !own(Some(self.log.last_term())) {
             self.append_entry(Content::Nothing, cx);
             self.send_new_entries(cx);
-            self.count_own_disk(cx);
+            self.update_own_match_index(cx);
         }
         false
     }
@@ -302,9 +310,9 @@ impl<M: Replicated> Server<M> {
         let (Some(change), Role::Leader(all)) = (&mut self.change, &self.role) else {
             return false;
         };
-        // Having the entries is not enough: a dead server has all of an empty log, and a learner
-        // may have died since it caught up. The server must also have answered recently.
-        let has = |server: &NodeId| {
+        // Having the entries is not enough. A dead server trivially matches an empty log, and a
+        // learner may have died since it caught up. The server must also have responded recently.
+        let is_caught_up = |server: &NodeId| {
             let progress = &all[server.index()];
             let answered = progress.matched > 0 || !progress.probing;
             let silent_us = cx.now_us() - progress.heard_us;
@@ -312,7 +320,7 @@ impl<M: Replicated> Server<M> {
                 && answered
                 && silent_us < self.config.election_us.0
         };
-        if !change.joining.iter().all(has) {
+        if !change.joining.iter().all(is_caught_up) {
             return false;
         }
         if cx.now_us() - change.round_us < self.config.election_us.0 {
@@ -323,8 +331,8 @@ impl<M: Replicated> Server<M> {
         false
     }
 
-    /// "Otherwise, the leader aborts the configuration change with an error": when the new
-    /// server is too slow, or does not answer at all (§4.2.1). Asked with every heartbeat.
+    /// "Otherwise, the leader aborts the configuration change with an error" (§4.2.1). This happens
+    /// if a new server is too slow or does not respond. Checked on every heartbeat.
     pub(super) fn give_up_change(&mut self, cx: &mut Context<M>) {
         let Some(change) = &self.change else { return };
         let timeout_us = u64::from(ROUNDS_MAX) * self.config.election_us.1;
@@ -345,19 +353,18 @@ impl<M: Replicated> Server<M> {
         self.append_entry(Content::Configuration(Box::new(to.clone())), cx);
         cx.event(event).epoch(self.current_term).index(self.log.last_index()).emit();
         self.send_new_entries(cx);
-        // Learners are added without a round before.
+        // Learners skip the catch-up rounds, so replication to them starts here.
         for &server in to.learners.iter().filter(|&&server| !before.has(server)) {
-            self.begin_with(server, cx);
+            self.start_replicating_to(server, cx);
         }
-        self.count_own_disk(cx);
+        self.update_own_match_index(cx);
     }
 
     // ---- A leader's first entry ----
 
-    /// Whether a leader begins its term with an entry without content: only an entry of its
-    /// own term tells it what is committed (§5.4.2), and until then it may neither answer
-    /// reads (dissertation §6.4) nor change the configuration (Ongaro 2015), nor can it finish a
-    /// change that its predecessor has begun.
+    /// Whether a new leader must append a no-op. It learns what is committed only by committing an
+    /// entry from its own term (§5.4.2). Until then it cannot serve reads (dissertation §6.4),
+    /// change the configuration (Ongaro 2015) or finish a change that its predecessor began.
     pub(super) fn needs_no_op(&self) -> bool {
         let unsettled =
             self.configuration_index() > self.commit_index || self.configuration().joint.is_some();

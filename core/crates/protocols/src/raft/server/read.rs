@@ -1,5 +1,5 @@
-//! Reads without a place in the log (dissertation §6.4): by a read index that a round of
-//! heartbeats confirms, or by a lease (§6.4.1). Where both fail, there is always the log.
+//! Reads that bypass the log (dissertation §6.4). The leader proves that it still leads either with
+//! a round of heartbeats (a read index) or with a lease (§6.4.1).
 
 use super::{Context, Role, Server};
 use crate::kit::client::ClientReply;
@@ -24,84 +24,85 @@ choices! {
 }
 
 impl ReadMode {
-    /// By its place among the words of the parameter `reads`.
-    pub fn of(place: u64) -> ReadMode {
-        u8::try_from(place).ok().and_then(ReadMode::at).unwrap_or(ReadMode::Log)
+    /// The mode at this position among the choices of the `reads` parameter.
+    pub fn of(position: u64) -> ReadMode {
+        u8::try_from(position).ok().and_then(ReadMode::at).unwrap_or(ReadMode::Log)
     }
 }
 
-/// A read that waits for its answer.
+/// A read that has not been answered yet.
 #[derive(Clone, Debug, Hash)]
 struct Waiting<M: Replicated> {
     id: RequestId,
     command: M::Command,
-    /// "readIndex": the state machine must have got so far.
+    /// readIndex: the state machine must have applied this index before the read is answered.
     index: u64,
-    /// A round of heartbeats begun after it arrived.
+    /// The heartbeat round that must be confirmed first. It began after the read arrived.
     round: u64,
 }
 
-/// What a leader knows of the reads it was asked for; all of it ends with its term.
+/// A leader's pending reads, heartbeat rounds and lease. Discarded when it steps down.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Reads<M: Replicated = KeyValue> {
-    /// The last round of heartbeats begun, and the last one that a majority has answered.
+    /// The latest heartbeat round started.
     round: u64,
+    /// The latest round that a majority has acknowledged. Invariant: `confirmed <= round`.
     confirmed: u64,
-    /// Who has answered a later one than that.
+    /// An upper bound on the number of servers that have acknowledged a round after `confirmed`.
     ahead: Ahead,
-    /// Rounds not confirmed, and when they were sent by the own clock, µs.
+    /// The unconfirmed rounds in ascending order, each with its send time in local µs.
     sent: Vec<(u64, u64)>,
     waiting: Vec<Waiting<M>>,
-    /// The lease ends at this time of the own clock, µs.
+    /// When the lease expires, in local µs.
     lease_end_us: u64,
-    /// It has told another server to take over: nobody keeps the promise behind the lease.
+    /// The leader has sent TimeoutNow, so followers may vote before the lease expires.
     handed_over: bool,
-    /// Index of the no-op at the start of its term.
+    /// The index of the no-op at the start of the leader's term.
     term_start: u64,
 }
 
 impl<M: Replicated> Reads<M> {
-    /// Of a leader whose term starts with this entry.
+    /// The initial state for a leader whose no-op is at index `term_start`.
     pub(super) fn of_term(term_start: u64) -> Reads<M> {
         Reads { term_start, ..Reads::default() }
     }
 
-    /// The last round of heartbeats begun; 0 before the first.
+    /// The latest heartbeat round started, or 0 before the first.
     pub(super) fn round(&self) -> u64 {
         self.round
     }
 
-    /// So many reads wait.
+    /// The number of pending reads.
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
 
-    /// A read that waits: its read index, and whether a majority has answered its round.
+    /// A pending read's read index, and whether a majority has confirmed its round.
     pub(in crate::raft) fn waits_for(&self, id: RequestId) -> Option<(u64, bool)> {
         let read = self.waiting.iter().find(|read| read.id == id)?;
         Some((read.index, read.round <= self.confirmed))
     }
 
-    /// From here on in this term there is no lease.
+    /// Gives up the lease for the rest of the term.
     pub(super) fn end_lease(&mut self) {
         self.handed_over = true;
     }
 
-    /// About how many bytes it owns on the heap.
+    /// Approximate heap usage in bytes.
     pub(super) fn weight(&self) -> usize {
         size_of::<Reads<M>>() + size_of_val(&*self.sent) + size_of_val(&*self.waiting)
     }
 }
 
 impl<M: Replicated> Server<M> {
-    /// A client asks a leader to read (dissertation §6.4).
+    /// Handles a read-only request on the leader (dissertation §6.4).
     pub(super) fn on_read(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         if !self.config.rules.is_on(Rule::ReadConfirmed) {
             self.answer_read(id, command, cx);
             return;
         }
         if self.reads.waiting.iter().any(|read| read.id == id) {
-            return; // asked again: the answer is on its way
+            return; // a retry of a read that is already pending
         }
         // 1. "If the leader has not yet marked an entry from its current term committed, it
         //    waits until it has done so."
@@ -122,7 +123,7 @@ impl<M: Replicated> Server<M> {
         self.count_rounds(cx);
     }
 
-    /// Heartbeats that leave from now on belong to a new round.
+    /// Starts a new heartbeat round. Every AppendEntries sent from now on carries its number.
     pub(super) fn begin_round(&mut self, cx: &Context<M>) {
         self.reads.round += 1;
         self.reads.sent.push((self.reads.round, cx.now_us()));
@@ -138,19 +139,20 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// A follower has answered something sent in this round.
+    /// Records that a follower has acknowledged a message from `round`.
     pub(super) fn on_round(&mut self, from: NodeId, round: u64, cx: &mut Context<M>) {
-        let told_apart = self.config.rules.is_on(Rule::ReadRounds);
-        let round = if told_apart { round } else { self.reads.round };
+        let checks_round = self.config.rules.is_on(Rule::ReadRounds);
+        let round = if checks_round { round } else { self.reads.round };
         let Role::Leader(all) = &mut self.role else { return };
         let Some(progress) = all.get_mut(from.index()) else { return };
         progress.round = progress.round.max(round);
-        if !self.reads.sent.is_empty() && self.reads.ahead.may_suffice(self.least_quorum()) {
+        if !self.reads.sent.is_empty() && self.reads.ahead.may_suffice(self.min_quorum_size()) {
             self.count_rounds(cx);
         }
     }
 
-    /// The last round that a majority has answered, the leader among them.
+    /// Finds the latest round that a majority has acknowledged, counting the leader. Then extends
+    /// the lease and answers the reads that were waiting for that round.
     pub(super) fn count_rounds(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         let me = cx.id();
@@ -161,6 +163,7 @@ impl<M: Replicated> Server<M> {
         self.reads.ahead = Ahead::counted(1 + all.iter().filter(|it| it.round > round).count());
         let confirmed = self.reads.sent.iter().take_while(|(sent, _)| *sent <= round);
         let Some(&(round, sent_us)) = confirmed.last() else { return };
+        cx.ensure(round <= self.reads.round, "raft.confirmed_round_was_started");
         self.reads.confirmed = round;
         self.reads.sent.retain(|(other, _)| *other > round);
         let from_start = self.config.rules.is_on(Rule::LeaseFromStart);
@@ -193,19 +196,19 @@ impl<M: Replicated> Server<M> {
         cx.send(id.client, Message::Reply(id, ClientReply::Result(answer)), WriteId::NONE);
     }
 
-    /// It leads no more: who waits for a read has to ask another.
+    /// Redirects the clients of all pending reads when the leader steps down.
     pub(super) fn refuse_reads(&mut self, cx: &mut Context<M>) {
         for read in core::mem::take(&mut *self.reads).waiting {
-            let said = ClientReply::Elsewhere(self.leader);
-            cx.send(read.id.client, Message::Reply(read.id, said), WriteId::NONE);
+            let redirect = ClientReply::Elsewhere(self.leader);
+            cx.send(read.id.client, Message::Reply(read.id, redirect), WriteId::NONE);
         }
     }
 
     // ---- Leases (§6.4.1) ----
 
     /// "The leader would extend its lease to start + election timeout / clock drift bound, since
-    /// the followers shouldn't time out before then" (figure 6.3). Clocks show whole
-    /// microseconds, the leader's and the follower's: one is taken off for each.
+    /// the followers shouldn't time out before then" (figure 6.3). Both the leader's and the
+    /// follower's clock round to whole microseconds, so 1 µs is subtracted for each.
     fn lease_us(&self) -> u64 {
         let election_us = self.config.election_us.0;
         if !self.config.rules.is_on(Rule::LeaseDriftBound) {
@@ -216,8 +219,8 @@ impl<M: Replicated> Server<M> {
     }
 
     /// "While the leader's lease is valid, it can serve read-only queries without additional
-    /// communication": no handler ends before it has looked at the clock and at its state
-    /// together, so a pause can delay the answer, but not make it one of another moment.
+    /// communication". Handlers are atomic, so a pause cannot fall between this check and the read.
+    /// It can only delay a reply that was valid when it was computed.
     fn has_lease(&self, cx: &Context<M>) -> bool {
         self.config.reads == ReadMode::Lease
             && !self.reads.handed_over

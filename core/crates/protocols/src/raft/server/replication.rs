@@ -1,5 +1,4 @@
-//! Log replication (§5.3) and what is committed (§5.4.2): the leader's side, a client's
-//! command, the follower's side.
+//! Log replication (§5.3) and commitment (§5.4.2), on both the leader and the follower.
 
 use super::read::Reads;
 use super::{Context, Progress, Role, Server};
@@ -17,17 +16,19 @@ use crate::renaming::PerNode;
 impl<M: Replicated> Server<M> {
     // ---- Leaders (§5.2, §5.3) ----
 
-    /// A majority has voted for it (§5.2).
+    /// Takes over as leader after winning a majority of the votes (§5.2).
     pub(super) fn become_leader(&mut self, cx: &mut Context<M>) {
+        cx.ensure(matches!(self.role, Role::Candidate { .. }), "raft.only_candidate_is_elected");
+        cx.ensure(self.voted_for == Some(cx.id()), "raft.leader_voted_for_itself");
         if !self.config.rules.is_on(Rule::LeaderAppendOnly)
             && self.log.last_index() > self.commit_index
         {
-            self.cut(self.commit_index + 1);
+            self.truncate_log(self.commit_index + 1);
             cx.write(Record::Truncate(self.commit_index + 1));
         }
         // "nextIndex[] initialized to leader last log index + 1, matchIndex[] to 0" (figure 2).
-        let unknown = self.unknown_progress(cx);
-        self.role = Role::Leader(PerNode(alloc::vec![unknown; usize::from(cx.servers())]));
+        let initial = self.initial_progress(cx);
+        self.role = Role::Leader(PerNode(alloc::vec![initial; usize::from(cx.servers())]));
         self.leader = Some(cx.id());
         cx.cancel_timer(Timer::Election);
         cx.event(Event::Leader).epoch(self.current_term).index(self.log.last_index()).emit();
@@ -40,11 +41,11 @@ impl<M: Replicated> Server<M> {
         }
         // "Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server".
         self.send_heartbeats(cx);
-        self.count_own_disk(cx);
+        self.update_own_match_index(cx);
     }
 
-    /// Of a server that has not answered yet: all that is there is sent as soon as it has.
-    pub(super) fn unknown_progress(&self, cx: &Context<M>) -> Progress<M> {
+    /// The progress of a server that has not responded yet. Probing starts at the end of the log.
+    pub(super) fn initial_progress(&self, cx: &Context<M>) -> Progress<M> {
         Progress {
             next: self.log.last_index() + 1,
             matched: 0,
@@ -70,14 +71,16 @@ impl<M: Replicated> Server<M> {
                 self.send_snapshot(peer, cx);
                 continue;
             }
-            let waits = progress.next > progress.matched + 1;
-            if waits && !progress.probing && now_us - progress.sent_us >= resend_us {
-                // Entries or their acknowledgement are lost: "the leader retries
+            let has_unacked = progress.next > progress.matched + 1;
+            if has_unacked && !progress.probing && now_us - progress.sent_us >= resend_us {
+                // The entries or their acknowledgement may have been lost, and "the leader retries
                 // AppendEntries RPCs indefinitely" (§5.3).
                 progress.next = progress.matched + 1;
             }
             let probing = progress.probing && progress.snapshot.is_none();
-            if probing || (waits && progress.next == progress.matched + 1 && !progress.probing) {
+            if probing
+                || (has_unacked && progress.next == progress.matched + 1 && !progress.probing)
+            {
                 self.send_entries(peer, cx);
             } else {
                 let matched = progress.matched;
@@ -88,25 +91,28 @@ impl<M: Replicated> Server<M> {
         self.give_up_change(cx);
     }
 
-    /// An AppendEntries without entries. An entry that a snapshot has replaced can't be named by
-    /// its term.
+    /// Sends an AppendEntries with no entries. If `prev_index` has been compacted, its term is
+    /// unknown, so index 0 is sent instead.
     pub(super) fn send_heartbeat(&mut self, peer: NodeId, prev_index: u64, cx: &mut Context<M>) {
         let known = Some(prev_index).filter(|&index| index >= self.log.base());
         self.send_append(peer, known.unwrap_or(0), Entries::default(), cx);
     }
 
     /// "If last log index >= nextIndex for a follower: send AppendEntries RPC with log entries
-    /// starting at nextIndex" (§5.3). A batch of them, and no more than may be on their way to
-    /// one follower (dissertation §10.2.2).
+    /// starting at nextIndex" (§5.3). Sends one batch, within the follower's in-flight limit
+    /// (dissertation §10.2.2).
     pub(super) fn send_entries(&mut self, peer: NodeId, cx: &mut Context<M>) {
         let Role::Leader(all) = &mut self.role else { return };
         let progress = &mut all[peer.index()];
+        if !cx.ensure(progress.matched < progress.next, "raft.match_index_is_below_next_index") {
+            return;
+        }
         if progress.next <= self.log.base() {
             self.send_snapshot(peer, cx);
             return;
         }
         let prev_index = progress.next - 1;
-        let room = self.config.in_flight.saturating_sub(progress.under_way());
+        let room = self.config.in_flight.saturating_sub(progress.in_flight());
         let room = if progress.probing { u64::MAX } else { room };
         let entries = self.log.slice(progress.next, self.config.batch.min(room) as usize);
         progress.sent_us = cx.now_us();
@@ -116,8 +122,8 @@ impl<M: Replicated> Server<M> {
         self.send_append(peer, prev_index, entries, cx);
     }
 
-    /// Invoked by leader to replicate log entries; also used as heartbeat (figure 2). The
-    /// leader's own disk may still be writing the entries (dissertation §10.2.1).
+    /// Sends an AppendEntries (figure 2). It does not wait for the leader's own copy of the entries
+    /// to be synced (dissertation §10.2.1).
     fn send_append(
         &mut self,
         peer: NodeId,
@@ -140,8 +146,8 @@ impl<M: Replicated> Server<M> {
     /// applied to state machine" (§5.3).
     pub(super) fn on_client(&mut self, id: RequestId, command: &M::Command, cx: &mut Context<M>) {
         if !matches!(self.role, Role::Leader(_)) {
-            let said = ClientReply::Elsewhere(self.leader.filter(|&leader| leader != cx.id()));
-            cx.send(id.client, Message::Reply(id, said), WriteId::NONE);
+            let redirect = ClientReply::Elsewhere(self.leader.filter(|&leader| leader != cx.id()));
+            cx.send(id.client, Message::Reply(id, redirect), WriteId::NONE);
             return;
         }
         if self.config.rules.is_on(Rule::Deduplicate)
@@ -155,12 +161,12 @@ impl<M: Replicated> Server<M> {
             return;
         }
         if self.config.rules.is_on(Rule::Deduplicate) && self.is_pending(id) {
-            return; // on its way to being committed in this term
+            return; // a retry of a command that is already in the log
         }
         let reads = self.machine.only_reads(command);
-        let aside =
+        let bypasses_log =
             self.config.reads != ReadMode::Log || !self.config.rules.is_on(Rule::ReadConfirmed);
-        if reads && aside {
+        if reads && bypasses_log {
             self.on_read(id, command, cx);
             return;
         }
@@ -177,22 +183,24 @@ impl<M: Replicated> Server<M> {
         cx.event(Event::Append).epoch(self.current_term).index(self.log.last_index()).emit();
         self.send_new_entries(cx);
         if !self.config.rules.is_on(Rule::SyncBeforeAck) {
-            self.count_own_disk(cx); // else the disk says when it counts
+            self.update_own_match_index(cx); // normally this waits for the sync, in `on_durable`
         }
     }
 
-    /// A leader's next entry: on its way to its own disk, and it counts from here on.
+    /// Appends a new entry to the leader's log, and starts writing it to disk.
     pub(super) fn append_entry(&mut self, content: Content<M>, cx: &mut Context<M>) {
+        cx.ensure(self.leads() && self.leader == Some(cx.id()), "raft.only_leader_creates_entries");
         let entry = self.log.allot(Entry { term: self.current_term, content });
         self.push(&entry, WriteId(cx.written().0 + 1));
         cx.write(Record::Entry(entry));
     }
 
-    /// To those whose log is known to agree; the others are probed.
+    /// Sends new entries to every follower that is ready for them. Followers that are being probed
+    /// get them later.
     pub(super) fn send_new_entries(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         if !all.iter().any(|progress| progress.may_send(self.log.last_index(), &self.config)) {
-            return; // they gather
+            return; // the entries will go out in a later batch
         }
         for peer in self.peers(cx) {
             let Role::Leader(all) = &self.role else { return };
@@ -202,7 +210,8 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Whether this term's log holds the command and will answer it when it is applied.
+    /// Whether the request is already in an unapplied entry from this term. If so, the client gets
+    /// its reply when that entry is applied.
     fn is_pending(&self, id: RequestId) -> bool {
         if self.newest.get(&id.client.0).is_some_and(|newest| id.number > *newest) {
             return false;
@@ -237,7 +246,7 @@ impl<M: Replicated> Server<M> {
         // "If AppendEntries RPC received from new leader: convert to follower" (§5.2).
         self.become_follower(Some(from), cx);
         self.reset_election_timer(cx);
-        self.hear_leader(cx);
+        self.record_leader_contact(cx);
         if !self.config.rules.is_on(Rule::KeepVote) {
             self.voted_for = None;
         }
@@ -266,11 +275,12 @@ impl<M: Replicated> Server<M> {
         cx.send(from, Message::Appended(appended), self.after(after));
     }
 
-    /// Rule 2: what speaks against the entry before the new ones, if anything does.
+    /// The consistency check (rule 2). Returns a refusal if the log has no entry at prevLogIndex
+    /// with the term prevLogTerm.
     fn conflict_before(&self, append: &AppendEntries<M>) -> Option<Outcome> {
         let prev_index = append.prev_index;
         match self.log.term_at(prev_index) {
-            // A snapshot has replaced it: it is committed, and so in every leader's log.
+            // A compacted entry is committed, so it matches every leader's log.
             None if prev_index < self.log.base() => None,
             None => Some(refusal(prev_index, 0, self.log.last_index() + 1)),
             Some(term)
@@ -285,7 +295,7 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Rules 3 to 5.
+    /// Stores the new entries and advances the commit index (rules 3 to 5).
     fn store(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) {
         let mut index = append.prev_index;
         if !self.config.rules.is_on(Rule::TruncateOnConflict) && !append.entries.is_empty() {
@@ -294,7 +304,7 @@ impl<M: Replicated> Server<M> {
         // 3. "If an existing entry conflicts with a new one (same index but different terms),
         //    delete the existing entry and all that follow it" (§5.3).
         if index < self.log.last_index() {
-            index = self.keep_what_agrees(append, cx);
+            index = self.skip_matching_entries(append, cx);
         }
         // 4. "Append any new entries not already in the log".
         while let Some(new) = append.entries.stretch((index - append.prev_index) as usize) {
@@ -313,11 +323,12 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Rule 3; the index of the last of the message's entries that the log has already.
-    fn keep_what_agrees(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) -> u64 {
+    /// Skips the entries that the log already has, and truncates it at the first conflict (rule 3).
+    /// Returns the last index that matches.
+    fn skip_matching_entries(&mut self, append: &AppendEntries<M>, cx: &mut Context<M>) -> u64 {
         let mut index = append.prev_index;
         for entry in append.entries.iter().take((self.log.last_index() - index) as usize) {
-            // What a snapshot has replaced is committed, and agrees.
+            // A compacted entry is committed, so it cannot conflict.
             if self.log.get(index + 1).is_some_and(|existing| existing.term != entry.term) {
                 self.truncate_from(index + 1, cx);
                 break;
@@ -331,12 +342,12 @@ impl<M: Replicated> Server<M> {
         let index = index.max(self.log.base() + 1);
         if index <= self.log.last_index() {
             cx.event(Event::Truncate).epoch(self.current_term).index(index).emit();
-            self.cut(index);
+            self.truncate_log(index);
             cx.write(Record::Truncate(index));
         }
     }
 
-    /// The leader hears what became of an AppendEntries.
+    /// Handles a follower's response to AppendEntries.
     pub(super) fn on_appended(&mut self, from: NodeId, appended: &Appended, cx: &mut Context<M>) {
         let own_term = appended.term == self.current_term;
         if !own_term && self.config.rules.is_on(Rule::OwnTermAcks) {
@@ -353,11 +364,13 @@ impl<M: Replicated> Server<M> {
         progress.heard_us = cx.now_us();
         match appended.outcome {
             Outcome::Stored(index) => self.on_stored(from, index, cx),
-            // "If AppendEntries fails because of log inconsistency: decrement nextIndex and
-            // retry" (§5.3), a whole term at a time.
+            // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry"
+            // (§5.3). The follower's hint lets the leader skip a whole term at a time. Follower (f)
+            // in figure 7 has the terms 1 1 1 2 2 2 3 3 3 3 3, so the leader probes at indexes 10,
+            // 6 and 3 instead of at all eight from 10 down to 3.
             Outcome::Refused { prev_index, conflict_term, conflict_index } => {
-                // What is known to match stays so for the whole term: a refusal of it is old,
-                // or of one that has forgotten it.
+                // matchIndex never decreases within a term. A refusal at or below it was either
+                // delayed, or comes from a follower that has lost its disk.
                 let stale = progress.snapshot.is_some()
                     || prev_index <= progress.matched
                     || (progress.probing && prev_index != progress.next - 1);
@@ -374,16 +387,16 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// Whether a follower has lost what it acknowledged (a wiped disk, one that lies): that is
-    /// beyond the model, and is not repaired before the next term.
-    pub(in crate::raft) fn is_forgotten_by(&self, id: NodeId, follower: &Server<M>) -> bool {
+    /// Whether a follower has lost entries that it acknowledged to this leader, because its disk
+    /// was wiped or lied. That is outside the fault model, and is not repaired until the next term.
+    pub(in crate::raft) fn has_lost_acked_entries(&self, id: NodeId, follower: &Server<M>) -> bool {
         let Role::Leader(all) = &self.role else { return false };
         let matched = all.get(id.index()).map_or(0, |progress| progress.matched);
         follower.current_term <= self.current_term && follower.log.last_index() < matched
     }
 
-    /// A follower that agrees has all on its way to it that may be ("pipelining", dissertation
-    /// §10.2.2).
+    /// Sends batches to a follower until its in-flight limit is reached or nothing is ready to send
+    /// (pipelining, dissertation §10.2.2).
     fn fill_window(&mut self, peer: NodeId, cx: &mut Context<M>) {
         while let Role::Leader(all) = &self.role
             && all[peer.index()].may_send(self.log.last_index(), &self.config)
@@ -400,7 +413,8 @@ impl<M: Replicated> Server<M> {
         progress.matched = progress.matched.max(index.min(last_index));
         progress.next = progress.next.max(progress.matched + 1);
         if let Some(sending) = &progress.snapshot {
-            // With the snapshot, or by entries that were on their way, it may have enough.
+            // The snapshot is no longer needed once the follower has installed it, or has caught up
+            // through entries that were already in flight.
             if progress.matched < base.min(sending.snapshot.last_index) {
                 return;
             }
@@ -411,7 +425,7 @@ impl<M: Replicated> Server<M> {
         }
         self.fill_window(from, cx);
         self.advance_commit(cx);
-        self.hand_over(cx);
+        self.advance_transfer(cx);
         if self.change.is_some() {
             self.advance_change(cx);
         }
@@ -419,8 +433,8 @@ impl<M: Replicated> Server<M> {
 
     // ---- Commitment (§5.3, §5.4.2) ----
 
-    /// The leader's own disk counts like a follower's: up to what is synced.
-    pub(super) fn count_own_disk(&mut self, cx: &mut Context<M>) {
+    /// Sets the leader's own matchIndex. As on a follower, only synced entries count.
+    pub(super) fn update_own_match_index(&mut self, cx: &mut Context<M>) {
         let sync = self.config.rules.is_on(Rule::SyncBeforeAck);
         let synced = self.log.durable_index(self.durable);
         let matched = if sync { synced } else { self.log.last_index() };
@@ -435,12 +449,14 @@ impl<M: Replicated> Server<M> {
     fn advance_commit(&mut self, cx: &mut Context<M>) {
         let Role::Leader(all) = &self.role else { return };
         if self.commit_index == self.log.last_index()
-            || !self.ahead.may_suffice(self.least_quorum())
+            || !self.ahead.may_suffice(self.min_quorum_size())
         {
             return;
         }
         let matched = |server: NodeId| all[server.index()].matched;
         let index = self.reached_by_quorum(self.commit_index, all.len(), matched);
+        // An entry from an earlier term can still be overwritten after a majority has stored it
+        // (figure 8), so it commits only together with a later entry from this term.
         let own = self.log.term_at(index) == Some(self.current_term);
         let counts = own || !self.config.rules.is_on(Rule::CommitOwnTerm);
         let index = if counts { index } else { self.commit_index };
@@ -455,20 +471,21 @@ impl<M: Replicated> Server<M> {
 }
 
 impl<M: Replicated> Progress<M> {
-    /// Entries sent and not acknowledged.
-    fn under_way(&self) -> u64 {
+    /// The number of entries sent but not acknowledged.
+    fn in_flight(&self) -> u64 {
         self.next - 1 - self.matched
     }
 
-    /// Whether entries that wait may follow those under way: these leave room, and enough have
-    /// gathered to be worth a message (Nagle's algorithm, RFC 896). Nothing waits for nothing.
+    /// Whether to send more entries now. The in-flight limit must leave room, and enough entries
+    /// must be waiting to be worth a message (Nagle's algorithm, RFC 896). If nothing is in flight,
+    /// one entry is enough.
     fn may_send(&self, last_index: u64, config: &Config) -> bool {
         if self.probing {
             return false;
         }
-        let (waiting, under_way) = ((last_index + 1).saturating_sub(self.next), self.under_way());
-        let worth = if under_way == 0 { 1 } else { config.gather };
-        waiting >= worth && under_way < config.in_flight
+        let (waiting, in_flight) = ((last_index + 1).saturating_sub(self.next), self.in_flight());
+        let min_batch = if in_flight == 0 { 1 } else { config.gather };
+        waiting >= min_batch && in_flight < config.in_flight
     }
 }
 

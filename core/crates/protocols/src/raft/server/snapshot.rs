@@ -1,5 +1,5 @@
-//! Log compaction (dissertation ch. 5, extended paper §7): a server's own snapshots, and
-//! InstallSnapshot (figure 5.3; figure 13 of the paper), the leader's side and the follower's.
+//! Log compaction (dissertation ch. 5, extended paper §7): taking snapshots, and both sides of
+//! InstallSnapshot (dissertation figure 5.3, paper figure 13).
 
 use super::{Context, Role, Server};
 use crate::kit::Emit;
@@ -14,28 +14,28 @@ use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
-/// A snapshot on its way to a follower.
+/// A snapshot that the leader is sending to a follower.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sending<M: Replicated = KeyValue> {
-    /// What is sent, even when the leader has a newer one by now.
+    /// The snapshot being sent. It stays the same even if the leader takes a newer one.
     pub snapshot: Rc<Snapshot<M>>,
-    /// So many items have arrived, as far as the leader knows.
+    /// The number of items that the follower has acknowledged.
     pub offset: u64,
 }
 
-/// A snapshot of which a follower has the first chunks: lost when it restarts.
+/// A snapshot that a follower has partly received. It is lost in a restart.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Partial<M: Replicated = KeyValue> {
-    /// Index and term of the last entry it replaces.
+    /// The index and term of the snapshot's last entry.
     last: (u64, u64),
     items: Vec<Item<M>>,
 }
 
 impl<M: Replicated> Server<M> {
-    // ---- Own snapshots (§5.1) ----
+    // ---- Taking snapshots (§5.1) ----
 
-    /// "Each server takes snapshots independently, covering just the committed entries in its
-    /// log" (paper, §7), here when so many have been applied since the last one.
+    /// "Each server takes snapshots independently, covering just the committed entries in its log"
+    /// (paper, §7). Here, one is due after every `snapshot_every` applied entries.
     pub(super) fn snapshot_is_due(&self) -> bool {
         let every = self.config.snapshot_every;
         every > 0 && self.last_applied >= self.snapshot_index() + every
@@ -45,8 +45,7 @@ impl<M: Replicated> Server<M> {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last_index)
     }
 
-    /// The state after the last applied entry replaces the log up to there, as soon as it is on
-    /// disk.
+    /// Takes a snapshot at lastApplied. The log is compacted once the snapshot is on disk.
     pub(in crate::raft) fn take_snapshot(&mut self, cx: &mut Context<M>) {
         let index = self.last_applied;
         let Some(last_term) = self.log.term_at(index).filter(|_| index > self.snapshot_index())
@@ -88,13 +87,16 @@ impl<M: Replicated> Server<M> {
         }
     }
 
-    /// A snapshot goes to disk as one record with the entries behind it, and term and vote
-    /// after that; all that is older goes as soon as these are there. Whenever the power fails,
-    /// the disk holds the old records, or the old and some of the new, or the new: each of them
-    /// says the same.
-    fn save_snapshot(&self, snapshot: &Rc<Snapshot<M>>, behind: Entries<M>, cx: &mut Context<M>) {
+    /// Writes the snapshot and the entries after it as one record, followed by the term and vote.
+    /// Older records are discarded only once these are synced. After a power failure, the disk
+    /// therefore has the old records, the new ones, or the old and some of the new, and each case
+    /// recovers a consistent state.
+    fn save_snapshot(&self, snapshot: &Rc<Snapshot<M>>, suffix: Entries<M>, cx: &mut Context<M>) {
         let before = cx.written();
-        cx.write(Record::Snapshot(Box::new(Compacted { snapshot: snapshot.clone(), behind })));
+        cx.write(Record::Snapshot(Box::new(Compacted {
+            snapshot: snapshot.clone(),
+            behind: suffix,
+        })));
         if self.config.rules.is_on(Rule::PersistTerm) {
             cx.write(Record::Term(self.current_term));
         }
@@ -106,18 +108,17 @@ impl<M: Replicated> Server<M> {
         cx.compact(before, cx.written());
     }
 
-    /// A snapshot is read from disk: it replaces everything before it, the entries that were
-    /// behind it follow.
+    /// Recovers from a snapshot record, which replaces the state machine and the whole log.
     pub(super) fn read_snapshot(
         &mut self,
         snapshot: &Rc<Snapshot<M>>,
-        behind: &Entries<M>,
+        suffix: &Entries<M>,
         at: WriteId,
     ) {
         self.restore(snapshot);
         self.log.reset(snapshot.last_index, snapshot.last_term, at);
         self.configurations = alloc::vec![(snapshot.last_index, snapshot.configuration.clone())];
-        for entry in behind.shared() {
+        for entry in suffix.shared() {
             self.push(&entry, at);
         }
     }
@@ -133,8 +134,8 @@ impl<M: Replicated> Server<M> {
     // ---- InstallSnapshot, the leader (figure 5.3) ----
 
     /// "The leader must occasionally send snapshots to followers that lag behind", when it "has
-    /// already discarded the next log entry that it needs to send" (paper §7): one chunk, the
-    /// next when its answer comes, the same again when none does.
+    /// already discarded the next log entry that it needs to send" (paper §7). Sends one chunk at a
+    /// time. A response triggers the next chunk, and a timeout resends this one.
     pub(super) fn send_snapshot(&mut self, peer: NodeId, cx: &mut Context<M>) {
         let Some(latest) = self.snapshot.clone() else { return };
         let Role::Leader(all) = &mut self.role else { return };
@@ -149,8 +150,8 @@ impl<M: Replicated> Server<M> {
         let sending = progress.snapshot.get_or_insert(Sending { snapshot: latest, offset: 0 });
         let (snapshot, offset) = (sending.snapshot.clone(), sending.offset);
         (progress.probing, progress.sent_us) = (true, cx.now_us());
-        let behind = snapshot.items.iter().skip(offset as usize);
-        let data: Rc<[Item<M>]> = behind.take(self.config.snapshot_chunk).cloned().collect();
+        let remaining = snapshot.items.iter().skip(offset as usize);
+        let data: Rc<[Item<M>]> = remaining.take(self.config.snapshot_chunk).cloned().collect();
         let install = InstallSnapshot {
             term: self.current_term,
             last_index: snapshot.last_index,
@@ -163,7 +164,7 @@ impl<M: Replicated> Server<M> {
         cx.send(peer, Message::InstallSnapshot(Box::new(install)), self.after(self.state_write));
     }
 
-    /// The leader hears how far a follower is.
+    /// Handles a follower's response to InstallSnapshot.
     pub(super) fn on_installed(
         &mut self,
         from: NodeId,
@@ -179,7 +180,7 @@ impl<M: Replicated> Server<M> {
             progress.heard_us = cx.now_us();
         }
         if installed.done {
-            // Its log agrees with the leader's up to the snapshot's last entry.
+            // The follower's log now matches the leader's up to the snapshot's last index.
             self.on_stored(from, installed.last_index, cx);
             return;
         }
@@ -189,10 +190,10 @@ impl<M: Replicated> Server<M> {
         if sending.snapshot.last_index != installed.last_index {
             return;
         }
-        let further = installed.received > sending.offset;
-        // It may have fewer than it had: it was restarted. The next heartbeat sends them again.
+        let has_advanced = installed.received > sending.offset;
+        // The offset goes back if the follower has restarted. A later heartbeat resends from there.
         sending.offset = installed.received;
-        if further {
+        if has_advanced {
             self.send_snapshot(from, cx);
         }
     }
@@ -215,18 +216,18 @@ impl<M: Replicated> Server<M> {
             return;
         }
         self.become_follower(Some(from), cx);
-        self.hear_leader(cx);
+        self.record_leader_contact(cx);
         self.reset_election_timer(cx);
-        // It has all of that already: an older snapshot changes nothing.
+        // Ignore a snapshot that covers only entries that are already committed here.
         let forward = self.config.rules.is_on(Rule::SnapshotForward);
         if install.last_index <= self.commit_index && forward {
             let after = self.log.write_of(install.last_index);
             self.answer_install(from, install, 0, true, after, cx);
             return;
         }
-        // 2. "Create new snapshot file if first chunk (offset is 0)": here by what the snapshot
-        //    covers, because chunks come in any order and twice; any chunk of another one
-        //    begins a new file, and what was lost by that is sent again.
+        // 2. "Create new snapshot file if first chunk (offset is 0)". Chunks can be reordered or
+        //    duplicated, so the file is identified by its last index and term instead. A chunk of a
+        //    different snapshot starts a new file, and the leader resends what that discards.
         let last = (install.last_index, install.last_term);
         let partial = match &mut self.partial {
             Some(partial) if partial.last == last => partial,
@@ -253,13 +254,13 @@ impl<M: Replicated> Server<M> {
         self.answer_install(from, install, received, true, cx.written(), cx);
     }
 
-    /// Rules 5 to 8.
+    /// Installs a complete snapshot (rules 5 to 8).
     fn install(&mut self, snapshot: &Rc<Snapshot<M>>, cx: &mut Context<M>) {
         let (index, term) = (snapshot.last_index, snapshot.last_term);
         cx.event(Event::Install).peer(self.leader).epoch(self.current_term).index(index).emit();
         // 6. "If existing log entry has same index and term as snapshot's last included entry,
-        //    retain log entries following it and reply": here the machine is set as well, which
-        //    says the same, because only a snapshot beyond the commit index gets here.
+        //    retain log entries following it and reply". We also restore the state machine. That is
+        //    safe, because only a snapshot beyond the commit index gets this far.
         let matches = self.log.term_at(index) == Some(term);
         if matches && self.config.rules.is_on(Rule::KeepMatching) {
             // 5. "Save snapshot file, discard any existing or partial snapshot with a smaller

@@ -27,8 +27,7 @@ impl<M: Replicated> Server<M> {
     }
 }
 
-/// Alters a command or an answer of the key-value machine. Those of other machines stay as they
-/// are.
+/// Alters a command or an answer of the key-value machine, and leaves other types unchanged.
 fn altered<T: Any, K: Any>(mut value: T, alter: fn(&K) -> K) -> T {
     if let Some(known) = (&mut value as &mut dyn Any).downcast_mut::<K>() {
         *known = alter(known);

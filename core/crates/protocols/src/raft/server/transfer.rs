@@ -7,23 +7,23 @@ use crate::process::NodeId;
 use crate::raft::message::Message;
 use crate::raft::{Event, Rule, Timer};
 
-/// Leadership that is being handed over.
+/// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transfer {
-    /// To whom.
+    /// The server that is to take over.
     target: NodeId,
-    /// It has been told to start an election.
+    /// Whether TimeoutNow has been sent to the target.
     told: bool,
 }
 
 impl<M: Replicated> Server<M> {
-    /// To whom it hands over.
+    /// The target of the leadership transfer in progress, if there is one.
     pub(crate) fn transfer_target(&self) -> Option<NodeId> {
         self.transfer.map(|transfer| transfer.target)
     }
 
-    /// 1. "The prior leader stops accepting new client requests." Commands, that is: reads add
-    ///    nothing to the log.
+    /// 1. "The prior leader stops accepting new client requests." Reads that bypass the log are
+    ///    still served.
     pub(crate) fn transfer_leadership(&mut self, target: NodeId, cx: &mut Context<M>) {
         let leads = matches!(self.role, Role::Leader(_));
         if !leads || target == cx.id() || !self.configuration().votes(target) {
@@ -32,21 +32,21 @@ impl<M: Replicated> Server<M> {
         self.transfer = Some(Transfer { target, told: false });
         cx.event(Event::Transfer).peer(target).epoch(self.current_term).emit();
         cx.set_timer(Timer::Transfer, self.config.election_us.1);
-        self.hand_over(cx);
+        self.advance_transfer(cx);
     }
 
     /// 2. "The prior leader fully updates the target server's log to match its own log, using
     ///    the normal log replication mechanism".
     /// 3. "The prior leader sends a TimeoutNow request to the target server."
-    pub(super) fn hand_over(&mut self, cx: &mut Context<M>) {
+    pub(super) fn advance_transfer(&mut self, cx: &mut Context<M>) {
         let (Some(transfer), Role::Leader(all)) = (&mut self.transfer, &self.role) else { return };
         let target = transfer.target;
         if transfer.told || all[target.index()].matched < self.log.last_index() {
             return;
         }
         transfer.told = true;
-        // From here on a leader may be elected within the lease (§6.4.1), and even when the
-        // transfer is aborted: who knows when the message arrives (raft-rs #234).
+        // The target can now be elected before the lease expires (§6.4.1). That stays true if the
+        // transfer is aborted, because TimeoutNow may arrive at any later time (raft-rs #234).
         if self.config.rules.is_on(Rule::TransferEndsLease) {
             self.reads.end_lease();
         }
@@ -55,8 +55,8 @@ impl<M: Replicated> Server<M> {
         cx.send(target, Message::TimeoutNow(self.current_term), after);
     }
 
-    /// "This request has the same effect as the target server's election timer firing: the
-    /// target server starts a new election". Without asking first whether it could win.
+    /// "This request has the same effect as the target server's election timer firing: the target
+    /// server starts a new election". The target skips the pre-vote.
     pub(super) fn on_timeout_now(&mut self, term: u64, cx: &mut Context<M>) {
         let votes = self.configuration().votes(cx.id());
         if term == self.current_term && self.role == Role::Follower && votes {
@@ -69,7 +69,7 @@ impl<M: Replicated> Server<M> {
     pub(super) fn abort_transfer(&mut self, cx: &mut Context<M>) {
         if let Some(transfer) = self.transfer.take() {
             cx.event(Event::Abort).peer(transfer.target).epoch(self.current_term).emit();
-            // A change of the configuration may have waited for it.
+            // A membership change may have been waiting for the transfer to end.
             self.advance_change(cx);
         }
     }

@@ -1,6 +1,6 @@
-//! Random runs in which the members change all the time, by one server or by joint consensus,
-//! with snapshots, leadership handed over, crashes, partitions and lost messages. Nothing may be
-//! violated, and the protocol's own order must explain what clients saw.
+//! Random runs with constant membership changes, both single-server and joint, along with
+//! snapshots, leadership transfers, crashes, partitions and message loss. No check may fail, and
+//! the order of the log must explain what the clients saw.
 
 use crate::draw::Purpose;
 use crate::rng::Rng;
@@ -9,7 +9,7 @@ use alloc::format;
 use alloc::string::String;
 use happens_before::explore::{CrossChecks, Tally, judge_run};
 
-/// The text of the random run of this seed.
+/// The random scenario for this seed.
 fn churning_text(seed: u64) -> String {
     let mut rng = Rng::new(seed, Purpose::Generate, 92);
     let nodes = *rng.pick(&[2, 3, 4, 4, 5, 5, 6, 7]);
@@ -87,13 +87,13 @@ fn judge(seeds: core::ops::Range<u64>) {
 }
 
 #[test]
-fn members_come_and_go_and_nothing_is_lost() {
+fn random_membership_changes_violate_nothing() {
     judge(crate::test_seeds::test_seeds(300));
 }
 
 /// Run by hand: `cargo test -p happens-before-protocols churn -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
-fn members_come_and_go_for_long() {
+fn random_membership_changes_violate_nothing_over_many_seeds() {
     judge(random_seeds(1_000..5_000));
 }

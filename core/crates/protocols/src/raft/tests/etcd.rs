@@ -1,5 +1,5 @@
-//! etcd's interaction tests (`testdata` of etcd-io/raft), rebuilt as scenario texts: each says at
-//! its head which file it rebuilds, and what is different here.
+//! etcd's interaction tests (`testdata` in etcd-io/raft), rebuilt as scenarios. Each begins by
+//! naming its original and how it differs.
 
 use super::stories::{passes, violated};
 
@@ -26,7 +26,7 @@ const TEXTS: &[&str] = &[
 ];
 
 #[test]
-fn what_etcd_shows_step_by_step() {
+fn etcds_interaction_tests_pass() {
     for text in TEXTS {
         assert!(text.starts_with("# Rebuilds etcd-io/raft testdata/"), "{text}");
         assert!(text.contains("\nexpect "), "{text}");

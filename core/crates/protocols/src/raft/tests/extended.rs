@@ -1,13 +1,13 @@
-//! What the dissertation adds to figure 2, for one server and as texts: pre-vote (§9.6),
-//! stickiness (§4.2.3), check-quorum (§6.2), leadership transfer (§3.10), reads (§6.4), windows
-//! (§10.2.2). Cases R16, R19 and R22, and how partial connectivity deposes a leader for ever.
+//! Tests of the dissertation's extensions, on a single server and in scenarios: pre-vote (§9.6),
+//! leader stickiness (§4.2.3), check-quorum (§6.2), leadership transfer (§3.10), reads (§6.4),
+//! in-flight limits (§10.2.2), and partial connectivity.
 
 use super::stories::{field, number, passes, violated};
 use super::*;
 use happens_before::run::Run;
 
 impl Bench {
-    /// Another configuration of the same server, freshly booted.
+    /// Like `Bench::new`, but with a configuration that `set` has changed.
     fn of(servers: u16, term: u64, log: &[u64], set: impl FnOnce(&mut Config)) -> Bench {
         let mut bench = Bench::new(servers, term, log);
         let mut config = (*bench.config).clone();
@@ -30,7 +30,7 @@ fn get(number: u64) -> Message {
     Message::Request(RequestId { client: CLIENT, number }, Command::Get("x".into()))
 }
 
-/// An answer to the last thing sent, with its round.
+/// A successful response to a heartbeat from `round`.
 fn beat(term: u64, index: u64, round: u64) -> Message {
     let outcome = Outcome::Stored(index);
     Message::Appended(Appended { term, outcome, heartbeat: true, round: Later(round) })
@@ -39,13 +39,13 @@ fn beat(term: u64, index: u64, round: u64) -> Message {
 // ---- pre-vote (§9.6) ----
 
 #[test]
-fn asking_whether_it_could_win_changes_nothing_anywhere() {
+fn a_pre_vote_does_not_raise_the_term_until_it_succeeds() {
     let mut bench = Bench::of(3, 1, &[1], |config| config.pre_vote = true);
     let asked = bench.fire(Timer::Election);
     assert_eq!(asked, [(N2, pre_vote(2, (1, 1))), (N3, pre_vote(2, (1, 1)))]);
     assert_eq!((bench.role(), bench.term(), bench.records.len()), ("pre-candidate", 1, 2));
 
-    // Refused by both: a follower as before. Refused from a higher term: it learns that.
+    // Two refusals make it a follower again. A refusal from a higher term also raises its term.
     bench.ask(N2, pre_voted(1, false));
     assert_eq!(bench.role(), "pre-candidate");
     bench.ask(N3, pre_voted(1, false));
@@ -54,15 +54,16 @@ fn asking_whether_it_could_win_changes_nothing_anywhere() {
     bench.ask(N2, pre_voted(4, false));
     assert_eq!((bench.role(), bench.term()), ("follower", 4));
 
-    // Granted by one of two: now it begins a term.
+    // One grant makes a majority, so it starts the real election.
     bench.fire(Timer::Election);
-    bench.tell(N3, pre_voted(5, true));
+    bench.deliver(N3, pre_voted(5, true));
     assert_eq!((bench.role(), bench.term()), ("candidate", 5));
 }
 
 #[test]
-fn who_would_vote_says_so_and_stays_as_it_is() {
-    // The voter's log, the asker's term and log, whether a leader was heard, the answer.
+fn answering_a_pre_vote_leaves_the_voter_unchanged() {
+    // The voter's log, the requester's term and last entry, whether the voter has heard from a
+    // leader, and the expected answer.
     type Row = (&'static [u64], u64, (u64, u64), bool, bool);
     let table: &[Row] = &[
         (&[1], 3, (1, 1), false, true),
@@ -76,16 +77,16 @@ fn who_would_vote_says_so_and_stays_as_it_is() {
             bench.ask(N2, append(2, (0, 0), &[], 0));
         }
         let before = (bench.election_due_us(), bench.records.len());
-        let said = if granted { term } else { 2 };
-        let answer = bench.tell(N3, pre_vote(term, last));
-        assert_eq!(answer, [(N3, pre_voted(said, granted))], "{log:?} {term} {heard}");
+        let reply_term = if granted { term } else { 2 };
+        let answer = bench.deliver(N3, pre_vote(term, last));
+        assert_eq!(answer, [(N3, pre_voted(reply_term, granted))], "{log:?} {term} {heard}");
         assert_eq!((bench.election_due_us(), bench.records.len()), before);
         assert_eq!((bench.term(), bench.s().voted_for), (2, None));
     }
 }
 
 #[test]
-fn r16_an_isolated_node_stays_in_its_term_with_pre_vote() {
+fn an_isolated_node_stays_in_its_term_with_pre_vote() {
     let mut run = Run::new(
         "protocol raft
 nodes 3
@@ -113,32 +114,32 @@ end 4s",
 // ---- stickiness (§4.2.3) and check-quorum (§6.2) ----
 
 #[test]
-fn r19_who_hears_a_leader_ignores_a_candidate() {
+fn a_follower_with_a_live_leader_ignores_candidates() {
     let mut bench = Bench::of(3, 1, &[1], |config| config.check_quorum = true);
     bench.now_us = 1_000_000;
     bench.ask(N2, append(1, (1, 1), &[], 0));
     let (due_us, records) = (bench.election_due_us(), bench.records.len());
 
-    // Within the minimum election timeout, from a removed server, say.
+    // A request within the minimum election timeout is ignored. It might be from a removed server.
     bench.now_us += 10 * TICK_US - 1;
     assert!(bench.ask(N3, request_vote(7, (1, 1))).is_empty(), "not even an answer");
     assert_eq!((bench.term(), bench.s().voted_for, bench.s().leader), (1, None, Some(N2)));
     assert_eq!((bench.election_due_us(), bench.records.len()), (due_us, records));
 
-    // Unless the leader told it to.
-    let mut told = Bench::of(3, 1, &[1], |config| config.check_quorum = true);
-    told.ask(N2, append(1, (1, 1), &[], 0));
+    // A request that is part of a leadership transfer is not ignored.
+    let mut during_transfer = Bench::of(3, 1, &[1], |config| config.check_quorum = true);
+    during_transfer.ask(N2, append(1, (1, 1), &[], 0));
     let request = RequestVote { term: 2, last_index: 1, last_term: 1, transfer: Later(true) };
-    assert!(grants(&told.ask(N3, Message::RequestVote(request))));
+    assert!(grants(&during_transfer.ask(N3, Message::RequestVote(request))));
 
-    // And not a moment longer.
+    // As soon as the minimum timeout has passed, the vote is granted.
     bench.now_us += 1;
     assert!(grants(&bench.ask(N3, request_vote(7, (1, 1)))));
     assert_eq!(bench.term(), 7);
 }
 
 #[test]
-fn a_leader_ignores_candidates_and_learns_a_higher_term_all_the_same() {
+fn a_leader_ignores_candidates_but_steps_down_for_a_higher_term_reply() {
     let mut bench = Bench::of(3, 0, &[], |config| config.check_quorum = true);
     bench.lead();
     assert!(bench.ask(N2, request_vote(9, (9, 9))).is_empty());
@@ -148,7 +149,7 @@ fn a_leader_ignores_candidates_and_learns_a_higher_term_all_the_same() {
 }
 
 #[test]
-fn r16_a_leader_without_a_majority_steps_down_within_one_timeout() {
+fn a_leader_without_a_majority_steps_down_within_one_timeout() {
     let run = passes(
         "protocol raft
 nodes 5
@@ -163,7 +164,7 @@ expect leader
 end 2s",
     );
     assert_eq!(violated(&run), [""; 0]);
-    // With a majority it stays, with the slowest answers that are in time.
+    // A leader that has a majority stays, even if the responses only just arrive in time.
     passes(
         "protocol raft
 nodes 5
@@ -182,7 +183,7 @@ end 5s",
 // ---- leadership transfer (§3.10) ----
 
 #[test]
-fn a_leader_hands_over_when_the_other_has_its_whole_log() {
+fn a_transfer_waits_until_the_target_has_the_whole_log() {
     let mut bench = Bench::of(3, 0, &[], |_| {});
     bench.lead();
     bench.ask(N2, stored(1, 0));
@@ -194,55 +195,58 @@ fn a_leader_hands_over_when_the_other_has_its_whole_log() {
     assert!(sent.contains(&(N2, Message::TimeoutNow(1))), "{sent:?}");
     assert!(bench.ask(N2, stored(1, 1)).is_empty(), "told once");
 
-    // Nothing comes of it: it goes on.
+    // The transfer times out, and the leader accepts commands again.
     bench.fire(Timer::Transfer);
     bench.ask(CLIENT, command(2));
     assert_eq!(bench.log(), [1, 1]);
 }
 
 #[test]
-fn who_is_told_campaigns_at_once_and_says_why() {
+fn timeout_now_starts_an_election_with_the_transfer_flag() {
     let set = |config: &mut Config| (config.pre_vote, config.check_quorum) = (true, true);
     let mut bench = Bench::of(3, 1, &[1], set);
     bench.ask(N2, append(1, (1, 1), &[], 0));
-    bench.tell(N2, Message::TimeoutNow(1));
+    bench.deliver(N2, Message::TimeoutNow(1));
     let request = RequestVote { term: 2, last_index: 1, last_term: 1, transfer: Later(true) };
     assert_eq!(bench.sync(), [N2, N3].map(|to| (to, Message::RequestVote(request.clone()))));
 
     let mut late = Bench::of(3, 2, &[1], set);
-    late.tell(N2, Message::TimeoutNow(1));
+    late.deliver(N2, Message::TimeoutNow(1));
     assert_eq!((late.role(), late.term()), ("follower", 2), "from a leader of an earlier term");
 }
 
 // ---- reads (§6.4) ----
 
 #[test]
-fn r22_a_read_waits_for_an_own_entry_and_for_a_round_begun_after_it() {
+fn a_read_waits_for_a_current_term_commit_and_a_new_heartbeat_round() {
     let mut bench = Bench::of(3, 1, &[1], |config| config.reads = ReadMode::Index);
     bench.lead();
     assert_eq!(bench.log(), [1, 2], "a no-op begins its term");
     bench.ask(N2, refused(2, 1, (0, 1)));
-    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [Kind::Heartbeat; 2]);
+    assert_eq!(kinds(&bench.deliver(CLIENT, get(1))), [Kind::Heartbeat; 2]);
 
-    // Confirmed, but nothing of its own term is committed.
+    // The round is confirmed, but no entry from the leader's term is committed yet.
     assert!(!kinds(&bench.ask(N3, beat(2, 0, 1))).contains(&Kind::Reply));
     assert_eq!(bench.s().reads.waiting(), 1);
     assert!(kinds(&bench.ask(N3, stored(2, 2))).contains(&Kind::Reply));
 
-    // The next read: what was sent before it confirms nothing.
-    bench.tell(CLIENT, get(2));
+    // A round that began before the next read does not confirm it.
+    bench.deliver(CLIENT, get(2));
     assert!(!kinds(&bench.ask(N2, beat(2, 2, 1))).contains(&Kind::Reply));
     assert!(kinds(&bench.ask(N2, beat(2, 2, 2))).contains(&Kind::Reply));
-    assert!(bench.tell(CLIENT, get(1)).iter().all(|(to, _)| *to != CLIENT), "a retry starts over");
+    assert!(
+        bench.deliver(CLIENT, get(1)).iter().all(|(to, _)| *to != CLIENT),
+        "a retry starts over"
+    );
 
-    // Deposed: who waits is sent away.
-    bench.tell(CLIENT, get(3));
+    // A deposed leader redirects the clients of its pending reads.
+    bench.deliver(CLIENT, get(3));
     let sent = bench.ask(N2, append(3, (0, 0), &[], 0));
     assert!(kinds(&sent).contains(&Kind::Redirect) && bench.s().reads.waiting() == 0);
 }
 
 #[test]
-fn r22_an_isolated_old_leader_answers_nothing() {
+fn an_isolated_old_leader_answers_no_reads() {
     for reads in ["log", "index", "lease"] {
         let run = passes(&alloc::format!(
             "protocol raft
@@ -268,7 +272,7 @@ end 3s"
 }
 
 #[test]
-fn a_lease_saves_the_round_and_ends_by_the_clock() {
+fn a_lease_read_needs_no_heartbeats_until_the_lease_expires() {
     let mut bench = Bench::of(3, 0, &[], |config| {
         (config.reads, config.check_quorum, config.drift_ppm) = (ReadMode::Lease, true, 250_000);
     });
@@ -279,15 +283,16 @@ fn a_lease_saves_the_round_and_ends_by_the_clock() {
     bench.now_us += 2 * TICK_US;
     bench.ask(N2, beat(1, 1, 2));
 
-    // Ten ticks by a bound of 5/4 are eight, counted from when the round was sent.
+    // With a drift bound of 5/4, a ten-tick timeout gives an eight-tick lease, counted from when
+    // the round was sent.
     bench.now_us = sent_us + 8 * TICK_US - 3;
-    assert_eq!(kinds(&bench.tell(CLIENT, get(1))), [Kind::Reply]);
+    assert_eq!(kinds(&bench.deliver(CLIENT, get(1))), [Kind::Reply]);
     bench.now_us = sent_us + 8 * TICK_US;
-    assert_eq!(kinds(&bench.tell(CLIENT, get(2))), [Kind::Heartbeat; 2]);
+    assert_eq!(kinds(&bench.deliver(CLIENT, get(2))), [Kind::Heartbeat; 2]);
 }
 
 #[test]
-fn who_may_have_promised_waits_after_a_restart() {
+fn with_leases_a_restarted_server_waits_before_voting() {
     let set = |config: &mut Config| (config.reads, config.check_quorum) = (ReadMode::Lease, true);
     let mut bench = Bench::of(3, 1, &[1], set);
     bench.now_us = 10 * TICK_US - 1;
@@ -321,7 +326,8 @@ fn a_full_window_lets_only_heartbeats_through_and_acknowledgements_free_it() {
 
 // ---- partial connectivity ----
 
-/// Leaders elected and operations answered in 4 s while n4 reaches only n2, and n5 only n3.
+/// Counts the leaders elected and the operations answered in 4 s, while n4 can reach only n2, and
+/// n5 only n3.
 fn half_connected(set: &str) -> (usize, u64) {
     let text = happens_before::catalogue::find("deposed").expect("a scenario").text;
     let kept = text.lines().filter(|line| !line.starts_with("when") && !line.starts_with("expect"));
@@ -334,7 +340,7 @@ fn half_connected(set: &str) -> (usize, u64) {
 }
 
 #[test]
-fn r25_partial_connectivity_deposes_a_leader_for_ever_unless_it_is_left_in_peace() {
+fn partial_connectivity_keeps_deposing_leaders_without_pre_vote_or_check_quorum() {
     let (leaders, answered) = half_connected("");
     assert!(leaders >= 5, "{leaders} leaders in 4 s");
     for set in
@@ -346,10 +352,9 @@ fn r25_partial_connectivity_deposes_a_leader_for_ever_unless_it_is_left_in_peace
     }
 }
 
-/// With `gather` 3 entries wait while others are on their way, until three have come or nothing is
-/// on its way any more.
+/// With `gather` set to 3, new entries wait until there are three or nothing is in flight.
 #[test]
-fn entries_gather_while_others_are_under_way() {
+fn entries_are_batched_while_others_are_in_flight() {
     let clients: String = (1..=5).map(|k| alloc::format!("client c{k} at n1\n")).collect();
     let run = passes(&alloc::format!(
         "protocol raft\nnodes 3\nseed 1\nlatency 5ms\ndisk 1ms\nset no-op on\nset gather 3\n\

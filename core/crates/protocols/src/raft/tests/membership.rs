@@ -1,5 +1,5 @@
-//! Membership changes (dissertation ch. 4) in the world: single servers, learners, joint
-//! consensus, leaders that leave. Case R19.
+//! Scenarios for membership changes (dissertation ch. 4): single-server changes, learners, joint
+//! consensus, and leaders that remove themselves.
 
 use super::Event;
 use super::stories::{field, passes};
@@ -12,7 +12,7 @@ use alloc::format;
 use alloc::vec::Vec;
 use happens_before::run::Run;
 
-/// Quiet elections: only `timeout` begins one.
+/// The election timeout is so long that only a `timeout` line starts an election.
 const QUIET: &str = "protocol raft
 latency 5ms
 disk 1ms
@@ -48,7 +48,7 @@ end 1s",
     );
     assert_eq!(marks(&run, Event::CatchUp).len(), 1);
     assert_eq!(marks(&run, Event::Change), [(NodeId(0), 2)]);
-    // Three of four decide from here on.
+    // After the change, a commit needs three of the four servers.
     quiet(
         "nodes 4
 set members 3
@@ -83,7 +83,7 @@ end 3s",
 }
 
 #[test]
-fn who_is_no_member_never_asks_for_votes() {
+fn learners_and_non_members_never_campaign() {
     let run = passes(
         "protocol raft
 nodes 5
@@ -123,9 +123,9 @@ end 1s",
     );
 }
 
-/// R19: "the leader replicates C_new without counting itself, and steps down once it commits".
+/// The leader replicates C_new without counting itself, and steps down once it commits.
 #[test]
-fn r19_a_leader_that_removes_itself_does_not_count_itself() {
+fn a_leader_that_removes_itself_does_not_count_itself() {
     let run = quiet(
         "nodes 3
 at 100ms c1 put x 1
@@ -160,8 +160,8 @@ end 1s",
 }
 
 #[test]
-fn a_change_waits_for_an_entry_of_the_own_term() {
-    // n1 has committed nothing in its term: it appends an entry without content first.
+fn a_change_waits_for_a_current_term_commit() {
+    // n1 has committed nothing in its term, so it appends a no-op first.
     let run = quiet(
         "nodes 3
 at 100ms cut n1->n2
@@ -205,7 +205,7 @@ at 200ms tell n1 members n4 n5 n6
 ";
 
 #[test]
-fn three_for_three() {
+fn joint_consensus_replaces_all_three_servers() {
     let run = quiet(&format!(
         "{THREE_FOR_THREE}expect n4 members n4 n5 n6
 expect n5 members n4 n5 n6
@@ -231,7 +231,7 @@ at 300ms c1 put x 2
 expect n1 commit {committed}
 end 1s"
         ));
-        // Nor does either majority alone elect.
+        // Neither majority can elect a leader on its own, either.
         let text = format!(
             "{QUIET}{THREE_FOR_THREE}when joint: kill {lost}
 at 400ms kill n1
@@ -245,10 +245,9 @@ end 1s"
     }
 }
 
-/// A candidate's votes are shown of the configuration where it lacks more.
 #[test]
-fn a_candidate_between_two_configurations_shows_what_it_lacks() {
-    // All of the new one vote for n4, and of the old one who is left.
+fn a_joint_candidate_shows_the_tally_furthest_from_a_majority() {
+    // All the new servers vote for n4, as does any old server that is still running.
     for (back, of_old) in [("", 0), ("at 450ms restart n3\n", 1)] {
         let mut world = world::<Raft>(&format!(
             "{QUIET}{THREE_FOR_THREE}when joint: kill n2 n3
@@ -263,7 +262,7 @@ at 400ms kill n1
     }
 }
 
-/// A new leader ends what its predecessor has begun, with an entry of its own term first.
+/// A new leader commits an entry from its own term, and then finishes its predecessor's change.
 #[test]
 fn a_new_leader_finishes_a_joint_change() {
     let run = quiet(&format!(
@@ -274,12 +273,12 @@ expect leader n4
 expect n4 members n4 n5 n6
 end 1s"
     ));
-    // Entry 2 is the joint one, 3 has no content.
+    // Entry 2 is the joint configuration, and entry 3 is the no-op.
     assert_eq!(marks(&run, Event::Change), [(NodeId(3), 4)]);
 }
 
 #[test]
-fn members_outlive_a_restart_with_and_without_a_snapshot() {
+fn membership_survives_a_restart_with_and_without_a_snapshot() {
     for snapshot in ["", "at 550ms tell n4 snapshot\nat 551ms tell n1 snapshot\n"] {
         let run = quiet(&format!(
             "nodes 4
@@ -317,10 +316,10 @@ end 1s",
 }
 
 #[test]
-fn a_change_waits_for_a_transfer() {
-    // The new configuration would be in the old leader's log only, and the target's log no
-    // longer up to date: nobody could win for an election timeout.
-    let told = "protocol raft
+fn a_change_is_refused_during_a_transfer() {
+    // Otherwise only the old leader would have the new configuration entry. The target's log would
+    // be behind, and there would be no leader for an election timeout.
+    let scenario = "protocol raft
 nodes 4
 latency 20ms
 set members 3
@@ -335,14 +334,14 @@ expect leader n2 at 650ms
 expect linearizable
 ";
     for seed in random_seeds(0..5) {
-        let run = passes(&format!("seed {seed}\n{told}"));
+        let run = passes(&format!("seed {seed}\n{scenario}"));
         assert_eq!(marks(&run, Event::Busy).len(), 1, "seed {seed}: the change is refused");
     }
 }
 
 /// "Disruptive servers" (dissertation §4.2.3): n4 never hears that it was removed.
 #[test]
-fn a_removed_server_disturbs_those_that_do_not_ignore_it() {
+fn a_removed_server_disrupts_the_cluster_without_check_quorum() {
     let elected = |set: &str| {
         let text = "protocol raft\nnodes 4\nseed 1\nclient c1 every 50ms put x\n\
                     at 1s tell leader remove n4\nend 6s\n";
@@ -354,7 +353,7 @@ fn a_removed_server_disturbs_those_that_do_not_ignore_it() {
     };
     assert_eq!(elected("set check-quorum on\n"), 0);
     assert!(elected("") > 3);
-    // What is promised says so.
+    // The declared liveness condition mentions this case.
     let promised = crate::raft::declare::DECLARATION.faults.live_while;
     assert!(promised.contains("a removed server that keeps asking for votes"), "{promised}");
 }

@@ -1,6 +1,6 @@
-//! Random runs with every feature mixed: how reads are answered, pre-vote, check-quorum,
-//! windows, leadership handed over, clocks that drift within the declared bound, and chaos.
-//! Nothing may be violated, and the protocol's own order must explain what clients saw.
+//! Random runs that mix every feature: read modes, pre-vote, check-quorum, in-flight limits,
+//! leadership transfers, clock drift within the declared bound, and chaos. No check may fail, and
+//! the order of the log must explain what the clients saw.
 
 use crate::draw::Purpose;
 use crate::rng::Rng;
@@ -9,8 +9,8 @@ use alloc::format;
 use alloc::string::String;
 use happens_before::explore::{CrossChecks, judge_run};
 
-/// The text of the random run of this seed, perhaps with a mistake about reads, which are then
-/// answered in one of these ways.
+/// The random scenario for this seed. `bug` optionally names a bug and the read mode to use with
+/// it.
 fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
     let mut rng = Rng::new(seed, Purpose::Generate, 91);
     let nodes = *rng.pick(&[1, 2, 3, 3, 3, 3, 4, 5, 5, 5]);
@@ -38,7 +38,7 @@ fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
     if rng.percent(40) {
         text += &format!("set snapshot-every {}\n", rng.between(2, 30));
     }
-    // No clock is faster than another by more than the bound, whichever two of these they have.
+    // Set the drift bound to cover the fastest and the slowest of these clocks.
     let (slow_ppm, fast_ppm): (u64, u64) =
         *rng.pick(&[(0, 1_000), (100_000, 100_000), (300_000, 300_000), (490_000, 10_000)]);
     let bound_ppm = (1_000_000 + fast_ppm) * 1_000_000 / (1_000_000 - slow_ppm) - 1_000_000 + 1;
@@ -52,7 +52,7 @@ fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
     text += &format!("set clock-drift-bound {bound_ppm}\n");
     for client in 1..=rng.between(2, 4) {
         let every_ms = low_ms * rng.between(2, 12);
-        // One that only reads stays with its leader for as long as that answers.
+        // A read-only client stays with its leader for as long as that leader responds.
         let does = match client {
             1 => "get x",
             2 => *rng.pick(&["put x", "append x 1", "put x or cas x 1 2"]),
@@ -66,15 +66,15 @@ fn mixed_text(seed: u64, bug: Option<(&str, &str)>) -> String {
     let end_ms = election_ms * rng.between(20, 60);
     let mut at_ms = 2 * election_ms;
     while rng.percent(90) && at_ms < end_ms {
-        strike(&mut rng, nodes, at_ms, (low_ms, election_ms), &mut text);
+        add_read_hazard(&mut rng, nodes, at_ms, (low_ms, election_ms), &mut text);
         at_ms += election_ms * rng.between(2, 8);
     }
     text + &format!("end {end_ms}ms\n")
 }
 
-/// What tempts a leader to read by a lease or a confirmation that is worth nothing: it is cut
-/// off, while it hands over, while a voter restarts, while answers are under way to it.
-fn strike(
+/// Adds faults that could make a leader serve a stale read. For example, it is cut off during a
+/// transfer, while a voter restarts, or while responses to it are in flight.
+fn add_read_hazard(
     rng: &mut Rng,
     nodes: u64,
     at_ms: u64,
@@ -138,23 +138,22 @@ fn every_feature_at_once_breaks_nothing() {
 /// Run by hand: `cargo test -p happens-before-protocols mixed -- --ignored`.
 #[test]
 #[ignore = "takes minutes"]
-fn every_feature_at_once_breaks_nothing_for_long() {
+fn every_feature_at_once_breaks_nothing_over_many_seeds() {
     judge(random_seeds(1_000..21_000));
 }
 
-/// Mistakes about reads that chance finds soon. Of the first 600 seeds it finds `read-locally` in
-/// 111, `read-before-commit` in 31, `lease-after-transfer` in 2, `forget-promise` in 1, the other
-/// three in none: those have their scenario in the catalogue.
-const MISTAKES: &[(&str, &str)] = &[("read-locally", "index"), ("read-before-commit", "index")];
+/// The read bugs that random runs find quickly, each with its read mode. The others are too rare
+/// for that, and have scenarios in the catalogue instead.
+const READ_BUGS: &[(&str, &str)] = &[("read-locally", "index"), ("read-before-commit", "index")];
 
 #[test]
-fn chance_finds_the_coarse_mistakes_about_reads() {
-    for &mistake in MISTAKES {
+fn random_runs_find_the_common_read_bugs() {
+    for &bug in READ_BUGS {
         let caught = |seed: u64| {
-            let text = mixed_text(seed, Some(mistake));
+            let text = mixed_text(seed, Some(bug));
             judge_run(&text, CrossChecks::default())
                 .is_ok_and(|report| !report.violations.is_empty())
         };
-        assert!((0..60).any(caught), "{mistake:?}");
+        assert!((0..60).any(caught), "{bug:?}");
     }
 }

@@ -1,5 +1,5 @@
-//! A bench for one server as a sans-I/O process: the test is its disk, its timers and all
-//! other nodes. What it is told, what leaves it, and after which write.
+//! A test bench for a single server without I/O. The test plays its disk, its timers and all other
+//! nodes, and can see which messages wait for which writes.
 
 mod bugs;
 mod churn;
@@ -25,7 +25,7 @@ const CLIENT: NodeId = NodeId(90);
 const TICK_US: u64 = 15_000;
 const HEARTBEAT_US: u64 = 75_000;
 
-/// Server n1, its disk and its timers; the test is the rest of the world.
+/// Server n1, with a fake disk and timers.
 struct Bench {
     server: Option<Server>,
     config: Rc<Config>,
@@ -38,12 +38,13 @@ struct Bench {
     sent: Vec<(NodeId, Message)>,
     timers: Vec<(Timer, u64)>,
     broken: Vec<&'static str>,
-    /// What a compaction would remove, and the record that it waits for.
+    /// The requested compactions: the last record to discard, and the record that must be synced
+    /// first.
     compactions: Vec<(u64, u64)>,
 }
 
 impl Bench {
-    /// Booted from a synced disk with this term and entries of these terms.
+    /// Boots a server from a synced disk that has this current term and entries with these terms.
     fn new(servers: u16, term: u64, log: &[u64]) -> Bench {
         Bench::with(servers, 0, 1, core::iter::once(Record::Term(term)).chain(entries_of(log)))
     }
@@ -103,7 +104,7 @@ impl Bench {
         });
     }
 
-    /// A power cut that this many unsynced records survive, and a restart.
+    /// Cuts the power and restarts the server. The first `survivors` unsynced records survive.
     fn crash(&mut self, survivors: usize) {
         self.records.truncate(self.durable + survivors);
         self.boot(true);
@@ -147,19 +148,19 @@ impl Bench {
         self.with_context(|server, cx| act(server.as_mut().expect("it booted"), cx));
     }
 
-    /// A message arrives; what leaves without waiting for the disk.
-    fn tell(&mut self, from: NodeId, message: Message) -> Vec<(NodeId, Message)> {
+    /// Delivers a message, and returns the messages sent without waiting for the disk.
+    fn deliver(&mut self, from: NodeId, message: Message) -> Vec<(NodeId, Message)> {
         self.handle(|server, cx| server.on_message(from, &message, cx));
         core::mem::take(&mut self.sent)
     }
 
-    /// A message arrives and the disk keeps up; all that leaves.
+    /// Delivers a message, syncs, and returns all the messages sent.
     fn ask(&mut self, from: NodeId, message: Message) -> Vec<(NodeId, Message)> {
         self.handle(|server, cx| server.on_message(from, &message, cx));
         self.sync()
     }
 
-    /// The disk has everything; what leaves because of that (and what left before).
+    /// Syncs all writes, and returns the messages sent since they were last collected.
     fn sync(&mut self) -> Vec<(NodeId, Message)> {
         self.durable = self.records.len();
         self.release();
@@ -174,13 +175,13 @@ impl Bench {
         core::mem::take(&mut self.sent)
     }
 
-    /// Candidate of the next term, its own vote synced.
+    /// Makes the server a candidate in the next term, with its own vote synced.
     fn campaign(&mut self) -> Vec<(NodeId, Message)> {
         self.fire(Timer::Election);
         self.sync()
     }
 
-    /// Leader of the next term.
+    /// Makes the server the leader of the next term.
     fn lead(&mut self) -> Vec<(NodeId, Message)> {
         let mut sent = self.campaign();
         for peer in 1..=self.servers / 2 {
@@ -264,7 +265,7 @@ fn command(number: u64) -> Message {
     Message::Request(id, Command::Append("x".into(), "a".into()))
 }
 
-/// Whether the only answer grants the vote.
+/// Whether the single response grants the vote.
 fn grants(sent: &[(NodeId, Message)]) -> bool {
     match sent {
         [(_, Message::Vote(vote))] => vote.granted,
@@ -272,7 +273,7 @@ fn grants(sent: &[(NodeId, Message)]) -> bool {
     }
 }
 
-/// What the only answer says of an AppendEntries.
+/// The outcome in the single AppendEntries response.
 fn outcome(sent: &[(NodeId, Message)]) -> Outcome {
     match sent {
         [(_, Message::Appended(appended))] => appended.outcome,
@@ -280,7 +281,7 @@ fn outcome(sent: &[(NodeId, Message)]) -> Outcome {
     }
 }
 
-/// Receivers, previous index and number of entries of what a leader sends.
+/// The receiver, previous index and entry count of each AppendEntries sent.
 fn appends(sent: &[(NodeId, Message)]) -> Vec<(NodeId, u64, usize)> {
     let of = |(to, message): &(NodeId, Message)| match message {
         Message::AppendEntries(append) => Some((*to, append.prev_index, append.entries.len())),

@@ -1,4 +1,4 @@
-//! What the paper and etcd's tests of it say of one server, as tables.
+//! Table-driven tests of a single server, based on the paper and on etcd's tests of it.
 
 use super::*;
 use crate::test_seeds::random_seeds;
@@ -6,7 +6,7 @@ use crate::test_seeds::random_seeds;
 // ---- §5.1 terms ----
 
 #[test]
-fn r1_a_higher_term_makes_a_follower_of_everyone() {
+fn a_higher_term_turns_any_role_into_a_follower() {
     for role in ["follower", "candidate", "leader"] {
         let mut bench = Bench::new(3, if role == "follower" { 1 } else { 0 }, &[]);
         match role {
@@ -23,7 +23,7 @@ fn r1_a_higher_term_makes_a_follower_of_everyone() {
 }
 
 #[test]
-fn r2_an_older_leader_is_refused_and_changes_nothing() {
+fn an_older_leader_is_refused_and_changes_nothing() {
     let mut bench = Bench::new(3, 2, &[1, 2]);
     assert!(grants(&bench.ask(N3, request_vote(2, (2, 2)))));
     let (due_us, records) = (bench.election_due_us(), bench.records.len());
@@ -41,7 +41,7 @@ fn r2_an_older_leader_is_refused_and_changes_nothing() {
 // ---- §5.2 elections ----
 
 #[test]
-fn r3_an_election_timeout_is_drawn_from_ten_ticks_to_nineteen() {
+fn an_election_timeout_is_drawn_from_ten_to_nineteen_ticks() {
     let mut hit = [false; 10];
     for seed in random_seeds(0..500) {
         let mut bench =
@@ -63,7 +63,7 @@ fn r3_an_election_timeout_is_drawn_from_ten_ticks_to_nineteen() {
 }
 
 #[test]
-fn r3_of_five_servers_two_rarely_time_out_in_the_same_tick() {
+fn two_of_five_servers_rarely_time_out_in_the_same_tick() {
     let mut ties = 0;
     for round in 0..1_000 {
         let due = |server: u64| {
@@ -78,7 +78,7 @@ fn r3_of_five_servers_two_rarely_time_out_in_the_same_tick() {
 }
 
 #[test]
-fn r4_what_becomes_of_a_candidate() {
+fn a_candidate_wins_loses_or_waits_according_to_its_votes() {
     const Y: bool = true;
     const N: bool = false;
     let table: &[(u16, &[bool], &str)] = &[
@@ -94,8 +94,8 @@ fn r4_what_becomes_of_a_candidate() {
     for &(servers, votes, expected) in table {
         let mut bench = Bench::new(servers, 0, &[]);
         bench.campaign();
-        for (place, &granted) in votes.iter().enumerate() {
-            bench.ask(NodeId(place as u16 + 1), vote(1, granted));
+        for (i, &granted) in votes.iter().enumerate() {
+            bench.ask(NodeId(i as u16 + 1), vote(1, granted));
         }
         assert_eq!((bench.role(), bench.term()), (expected, 1), "{servers} {votes:?}");
         let waits = bench.election_due_us().is_some();
@@ -120,7 +120,7 @@ fn a_voter_counts_once_and_only_in_its_term() {
 }
 
 #[test]
-fn its_own_vote_counts_once_it_is_on_disk() {
+fn a_candidates_own_vote_counts_once_it_is_on_disk() {
     let mut alone = Bench::new(1, 0, &[]);
     alone.fire(Timer::Election);
     assert_eq!(alone.role(), "candidate");
@@ -129,8 +129,8 @@ fn its_own_vote_counts_once_it_is_on_disk() {
 }
 
 #[test]
-fn r5_one_vote_in_a_term_kept_across_a_crash() {
-    // votedFor, then what n2 and n3 get.
+fn a_server_votes_once_per_term_even_across_a_crash() {
+    // votedFor, and whether n2 and n3 are then granted a vote.
     let table = [(None, true, true), (Some(N2), true, false), (Some(N3), false, true)];
     for (voted_for, n2_gets, n3_gets) in table {
         for (candidate, expected) in [(N2, n2_gets), (N3, n3_gets)] {
@@ -147,8 +147,8 @@ fn r5_one_vote_in_a_term_kept_across_a_crash() {
 }
 
 #[test]
-fn r6_a_vote_only_for_a_log_at_least_as_up_to_date() {
-    // The voter's log, the candidate's (last term, last index), its answer.
+fn a_vote_requires_a_log_at_least_as_up_to_date() {
+    // The voter's log, the candidate's (last term, last index), and the expected answer.
     let table: &[(&[u64], (u64, u64), bool)] = &[
         (&[1], (1, 1), true),
         (&[1], (1, 2), true),
@@ -166,7 +166,7 @@ fn r6_a_vote_only_for_a_log_at_least_as_up_to_date() {
 }
 
 #[test]
-fn r7_a_candidate_follows_the_leader_of_its_own_or_a_later_term() {
+fn a_candidate_follows_the_leader_of_its_own_or_a_later_term() {
     for term in [1, 2] {
         let mut bench = Bench::new(3, 0, &[]);
         bench.campaign();
@@ -178,21 +178,21 @@ fn r7_a_candidate_follows_the_leader_of_its_own_or_a_later_term() {
 // ---- §5.3 replication ----
 
 #[test]
-fn r8_the_consistency_check() {
+fn append_entries_requires_a_matching_previous_entry() {
     // (prev index, prev term) against a log of terms 1, 2.
     let table = [((0, 0), true), ((1, 1), true), ((2, 2), true), ((2, 1), false), ((3, 3), false)];
     for (prev, accepted) in table {
         let mut bench = Bench::new(3, 3, &[1, 2]);
         let answer = bench.ask(N2, append(3, prev, &[], 0));
-        let said = matches!(outcome(&answer), Outcome::Stored(_));
-        assert_eq!(said, accepted, "{prev:?}");
+        let is_stored = matches!(outcome(&answer), Outcome::Stored(_));
+        assert_eq!(is_stored, accepted, "{prev:?}");
         assert_eq!(bench.log(), [1, 2]);
     }
 }
 
 #[test]
-fn r9_entries_are_removed_only_where_they_conflict() {
-    type Row = ((u64, u64), &'static [u64], &'static [u64]); // prev, entries, the log then
+fn entries_are_removed_only_where_they_conflict() {
+    type Row = ((u64, u64), &'static [u64], &'static [u64]); // prev, entries, resulting log
     let table: &[Row] = &[
         ((2, 2), &[3], &[1, 2, 3]),
         ((1, 1), &[3, 4], &[1, 3, 4]),
@@ -210,7 +210,7 @@ fn r9_entries_are_removed_only_where_they_conflict() {
 }
 
 #[test]
-fn r12_committed_is_on_a_majority_of_disks() {
+fn an_entry_commits_once_it_is_on_a_majority_of_disks() {
     let table = [(1, 0, true), (3, 0, false), (3, 1, true), (5, 1, false), (5, 2, true)];
     for (servers, acks, committed) in table {
         let mut bench = Bench::new(servers, 0, &[]);
@@ -232,15 +232,15 @@ fn r12_committed_is_on_a_majority_of_disks() {
 fn the_leaders_own_disk_counts_like_any_other() {
     let mut bench = Bench::new(3, 0, &[]);
     bench.lead();
-    bench.tell(CLIENT, command(1));
-    bench.tell(N2, stored(1, 1));
+    bench.deliver(CLIENT, command(1));
+    bench.deliver(N2, stored(1, 1));
     assert_eq!(bench.s().commit_index, 0, "on n2's disk only");
     bench.sync();
     assert_eq!(bench.s().commit_index, 1);
 
-    bench.tell(CLIENT, command(2));
-    bench.tell(N2, stored(1, 2));
-    bench.tell(N3, stored(1, 2));
+    bench.deliver(CLIENT, command(2));
+    bench.deliver(N2, stored(1, 2));
+    bench.deliver(N3, stored(1, 2));
     assert_eq!(bench.s().commit_index, 2, "a majority without the leader");
 }
 
@@ -256,21 +256,21 @@ fn a_follower_commits_no_further_than_what_matches() {
 }
 
 #[test]
-fn a_write_buffer_gets_what_effects_would_have_told() {
+fn a_write_buffer_receives_the_same_records_as_write_effects() {
     let entries = [1, 2, 2].into_iter().map(Entry::empty).collect();
     let append =
         AppendEntries { term: 2, prev_index: 0, prev_term: 0, entries, commit: 1, round: Later(0) };
     let message = Message::AppendEntries(append);
     let bench = Bench::with(3, 0, 1, []);
     let handle = |cx: &mut Context<Node>| bench.s().clone().on_message(N2, &message, cx);
-    let (mut told, mut records, mut rest) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut telling, mut writing) = (bench.host.clone(), bench.host.clone());
-    telling.run(&mut told, handle);
-    writing.run_writing(&mut records, &mut rest, handle);
-    assert_eq!(telling, writing);
+    let (mut effects, mut records, mut rest) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut with_effects, mut with_buffer) = (bench.host.clone(), bench.host.clone());
+    with_effects.run(&mut effects, handle);
+    with_buffer.run_writing(&mut records, &mut rest, handle);
+    assert_eq!(with_effects, with_buffer);
     assert_eq!(rest.last().map(Effect::after), Some(WriteId(4)), "a term and three entries");
     let (writes, others): (Vec<_>, _) =
-        told.into_iter().partition(|it| matches!(it, Effect::Write(_)));
+        effects.into_iter().partition(|it| matches!(it, Effect::Write(_)));
     assert_eq!(writes, records.into_iter().map(Effect::Write).collect::<Vec<_>>());
     assert_eq!(others, rest);
 }

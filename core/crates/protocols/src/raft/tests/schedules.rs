@@ -1,48 +1,48 @@
-//! One server under the schedules that break careless implementations: crashes between write
-//! and sync, late, doubled and lost messages, retried commands.
+//! Tests of a single server under awkward schedules: crashes between write and sync, late,
+//! duplicated and lost messages, and retried commands.
 
 use super::*;
 
-// ---- what waits for the disk ----
+// ---- messages that wait for the disk ----
 
 #[test]
-fn nothing_that_depends_on_a_write_leaves_before_it() {
+fn no_message_is_sent_before_its_write_is_synced() {
     let mut bench = Bench::new(3, 1, &[1]);
 
-    // A vote.
-    assert!(bench.tell(N2, request_vote(2, (1, 1))).is_empty());
+    // A vote waits for the sync.
+    assert!(bench.deliver(N2, request_vote(2, (1, 1))).is_empty());
     assert!(grants(&bench.sync()));
 
-    // An acknowledgement, of new entries and of a removed one.
-    assert!(bench.tell(N2, append(2, (1, 1), &[2, 2], 0)).is_empty());
+    // So does an acknowledgement, whether it only appends entries or also truncates.
+    assert!(bench.deliver(N2, append(2, (1, 1), &[2, 2], 0)).is_empty());
     assert_eq!(outcome(&bench.sync()), Outcome::Stored(3));
-    assert!(bench.tell(N2, append(3, (1, 1), &[3], 0)).is_empty());
+    assert!(bench.deliver(N2, append(3, (1, 1), &[3], 0)).is_empty());
     assert_eq!(outcome(&bench.sync()), Outcome::Stored(2));
 
-    // The same again: it is on disk already.
-    assert_eq!(outcome(&bench.tell(N2, append(3, (1, 1), &[3], 0))), Outcome::Stored(2));
+    // A duplicate is answered at once, because its entries are already on disk.
+    assert_eq!(outcome(&bench.deliver(N2, append(3, (1, 1), &[3], 0))), Outcome::Stored(2));
 
-    // A refusal that tells a new term.
-    assert!(bench.tell(N2, append(4, (7, 4), &[], 0)).is_empty());
+    // A refusal waits if it reveals a new term.
+    assert!(bench.deliver(N2, append(4, (7, 4), &[], 0)).is_empty());
     assert!(matches!(outcome(&bench.sync()), Outcome::Refused { .. }));
 }
 
 #[test]
-fn a_crash_before_the_sync_unsays_only_what_was_never_said() {
+fn a_crash_before_the_sync_loses_only_unacknowledged_state() {
     // Term and vote are two records: none, the first, or both survive a power cut.
     for (survivors, term, voted_for) in [(0, 1, None), (1, 2, None), (2, 2, Some(N2))] {
         let mut bench = Bench::new(3, 1, &[1]);
-        assert!(bench.tell(N2, request_vote(2, (1, 1))).is_empty(), "the vote has not left");
+        assert!(bench.deliver(N2, request_vote(2, (1, 1))).is_empty(), "the vote has not left");
         bench.crash(survivors);
         assert_eq!((bench.term(), bench.s().voted_for), (term, voted_for));
         assert!(bench.sync().is_empty(), "what was held died with the process");
         assert_eq!(grants(&bench.ask(N3, request_vote(2, (1, 1)))), voted_for.is_none());
     }
 
-    // A removal and two entries: any prefix is a log that the leader may build on.
+    // A truncation and two entries: the leader can continue from whichever prefix survives.
     for (survivors, log) in [(0, &[1, 1][..]), (1, &[1]), (2, &[1, 2]), (3, &[1, 2, 2])] {
         let mut bench = Bench::new(3, 2, &[1, 1]);
-        assert!(bench.tell(N2, append(2, (1, 1), &[2, 2], 0)).is_empty());
+        assert!(bench.deliver(N2, append(2, (1, 1), &[2, 2], 0)).is_empty());
         bench.crash(survivors);
         assert_eq!(bench.log(), log);
         let answer = bench.ask(N2, append(2, (1, 1), &[2, 2], 3));
@@ -53,33 +53,33 @@ fn a_crash_before_the_sync_unsays_only_what_was_never_said() {
 #[test]
 fn positions_on_disk_are_used_again_after_a_crash() {
     let mut bench = Bench::new(3, 1, &[1]);
-    bench.tell(N2, append(1, (1, 1), &[1, 1], 0));
+    bench.deliver(N2, append(1, (1, 1), &[1, 1], 0));
     bench.crash(0);
-    assert!(bench.tell(N2, append(2, (1, 1), &[2], 0)).is_empty(), "another entry 2");
+    assert!(bench.deliver(N2, append(2, (1, 1), &[2], 0)).is_empty(), "another entry 2");
     assert_eq!(bench.s().log.durable_index(bench.s().durable), 1);
     assert_eq!(outcome(&bench.sync()), Outcome::Stored(2));
     assert_eq!(bench.s().log.durable_index(bench.s().durable), 2);
 }
 
 #[test]
-fn an_acknowledgement_may_leave_after_the_term_it_was_given_in() {
+fn an_acknowledgement_may_be_sent_after_its_term_has_ended() {
     let mut bench = Bench::new(3, 1, &[]);
-    assert!(bench.tell(N2, append(1, (0, 0), &[1], 0)).is_empty());
-    bench.tell(N3, append(2, (0, 0), &[2], 0));
+    assert!(bench.deliver(N2, append(1, (0, 0), &[1], 0)).is_empty());
+    bench.deliver(N3, append(2, (0, 0), &[2], 0));
     let sent = bench.sync();
-    let said: Vec<_> = sent.iter().map(|(to, message)| (*to, message.epoch())).collect();
-    assert_eq!(said, [(N2, 1), (N3, 2)], "it was true, and n3's entry came after it");
+    let responses: Vec<_> = sent.iter().map(|(to, message)| (*to, message.epoch())).collect();
+    assert_eq!(responses, [(N2, 1), (N3, 2)], "it was true, and n3's entry came after it");
 }
 
 #[test]
 fn without_the_sync_rule_it_answers_at_once() {
     let records = [Record::Term(1)];
     let mut bench = Bench::with(3, 1 << Rule::SyncBeforeAck as u32, 1, records);
-    assert!(grants(&bench.tell(N2, request_vote(1, (0, 0)))));
-    assert_eq!(outcome(&bench.tell(N2, append(1, (0, 0), &[1], 0))), Outcome::Stored(1));
+    assert!(grants(&bench.deliver(N2, request_vote(1, (0, 0)))));
+    assert_eq!(outcome(&bench.deliver(N2, append(1, (0, 0), &[1], 0))), Outcome::Stored(1));
 }
 
-// ---- what a leader knows of a follower ----
+// ---- tracking a follower's progress ----
 
 #[test]
 fn a_new_leader_probes_then_streams() {
@@ -87,10 +87,10 @@ fn a_new_leader_probes_then_streams() {
     let first = bench.lead();
     assert_eq!(appends(&first), [(N2, 3, 0), (N3, 3, 0)], "empty, at the end of its own log");
 
-    // n2 agrees: commands go to it as they come. n3 has not spoken: one message at a time.
+    // n2's log matches, so it gets each command at once. n3 has not responded, and is still probed.
     bench.ask(N2, stored(2, 3));
-    assert_eq!(appends(&bench.tell(CLIENT, command(1))), [(N2, 3, 1)]);
-    assert_eq!(appends(&bench.tell(CLIENT, command(2))), [(N2, 4, 1)]);
+    assert_eq!(appends(&bench.deliver(CLIENT, command(1))), [(N2, 3, 1)]);
+    assert_eq!(appends(&bench.deliver(CLIENT, command(2))), [(N2, 4, 1)]);
     assert_eq!(bench.progress(N3).matched, 0);
 
     // n3 has only entry 1: the leader goes back in one step and sends the rest.
@@ -102,10 +102,10 @@ fn a_new_leader_probes_then_streams() {
 }
 
 #[test]
-fn back_over_a_whole_term_at_a_time() {
-    // Figure 7: the leader's log, the follower's last term and where it begins there.
+fn the_leader_backtracks_a_whole_term_at_a_time() {
+    // The logs of the leader and follower (f) in figure 7.
     let leader = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
-    let follower = [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]; // follower (f)
+    let follower = [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3];
     let mut bench = Bench::new(7, 7, &leader);
     bench.lead();
     let mut other = Bench::new(7, 8, &follower);
@@ -113,12 +113,12 @@ fn back_over_a_whole_term_at_a_time() {
     let mut sent = append(8, (10, 6), &[], 0);
     while let Outcome::Refused { .. } = {
         let answer = other.ask(N2, sent.clone());
-        let said = outcome(&answer);
+        let result = outcome(&answer);
         let next = bench.ask(N3, answer[0].1.clone());
         if let Some((_, message)) = next.into_iter().next() {
             sent = message;
         }
-        said
+        result
     } {
         rounds += 1;
         assert!(rounds <= 3, "one round for each term that differs");
@@ -128,7 +128,7 @@ fn back_over_a_whole_term_at_a_time() {
 }
 
 #[test]
-fn late_and_doubled_answers_move_nothing_back() {
+fn late_and_duplicate_responses_do_not_undo_progress() {
     let mut bench = Bench::new(3, 1, &[1, 1, 1, 1]);
     bench.lead();
     bench.ask(N2, refused(2, 4, (0, 3)));
@@ -139,7 +139,7 @@ fn late_and_doubled_answers_move_nothing_back() {
         assert_eq!(bench.progress(N2), known);
     }
     bench.ask(N3, stored(1, 4));
-    assert!(bench.progress(N3).probing, "said in an earlier term");
+    assert!(bench.progress(N3).probing, "the response is from an earlier term");
 }
 
 #[test]
@@ -149,30 +149,30 @@ fn lost_entries_are_sent_again() {
     bench.ask(N2, stored(1, 0));
     assert_eq!(appends(&bench.ask(CLIENT, command(1))), [(N2, 0, 1)]);
 
-    // The heartbeat after it still waits for the answer, the second one does not.
+    // The first heartbeat still waits for the acknowledgement. The second resends the entry.
     bench.now_us += HEARTBEAT_US;
     assert_eq!(appends(&bench.fire(Timer::Heartbeat)), [(N2, 0, 0), (N3, 0, 1)]);
     bench.now_us += HEARTBEAT_US;
     assert_eq!(appends(&bench.fire(Timer::Heartbeat)), [(N2, 0, 1), (N3, 0, 1)]);
 
-    // A gap shows at once: the follower refuses what comes after it.
+    // A lost entry is noticed at once if the follower refuses a later one.
     bench.ask(CLIENT, command(2));
     let sent = bench.ask(N2, refused(1, 1, (0, 1)));
     assert_eq!(appends(&sent), [(N2, 0, 2)]);
 }
 
 #[test]
-fn a_long_log_travels_in_pieces() {
+fn a_long_log_is_sent_in_batches() {
     let mut bench = Bench::new(3, 1, &[1; 150]);
     bench.lead();
-    // One piece until it is known where the logs agree, then all of it, one behind the other.
+    // One batch is sent until the match point is known. The rest are then pipelined.
     assert_eq!(appends(&bench.ask(N2, refused(2, 150, (0, 1)))), [(N2, 0, 64)]);
     let sent = bench.ask(N2, stored(2, 64));
     assert_eq!(appends(&sent), [(N2, 64, 64), (N2, 128, 22)]);
 }
 
 #[test]
-fn entries_of_an_earlier_term_are_committed_only_with_one_of_its_own() {
+fn earlier_entries_commit_only_with_a_current_term_entry() {
     let mut bench = Bench::new(3, 1, &[1]);
     bench.lead();
     bench.ask(N2, stored(2, 1));
@@ -197,7 +197,7 @@ fn a_deposed_leader_keeps_its_log_and_answers_nobody() {
 }
 
 #[test]
-fn a_second_leader_in_its_term_is_said_and_not_survived() {
+fn a_second_leader_in_the_same_term_fails_an_assertion() {
     let mut bench = Bench::new(3, 0, &[]);
     bench.lead();
     bench.ask(N2, append(1, (0, 0), &[], 0));
@@ -212,18 +212,18 @@ fn a_retried_command_is_logged_once_in_a_term_and_applied_once() {
     bench.lead();
     let x = |bench: &Bench| bench.s().machine.get("x").map(ToString::to_string);
 
-    // On its way: not logged again.
+    // A retry of a pending command is not appended again.
     bench.ask(CLIENT, command(1));
     assert!(bench.ask(CLIENT, command(1)).is_empty());
     assert_eq!(bench.log(), [1]);
 
-    // Applied: the same answer again, without another entry.
+    // A retry of an applied command gets the same reply, with no new entry.
     assert_eq!(kinds(&bench.ask(N2, stored(1, 1))), [Kind::Reply]);
     assert_eq!(kinds(&bench.ask(CLIENT, command(1))), [Kind::Reply]);
     assert_eq!((bench.log(), x(&bench)), (alloc::vec![1], Some("a".into())));
 
-    // Logged in an earlier term and not committed: logged again, since only an entry of the
-    // own term commits it; applied once all the same.
+    // An uncommitted command from an earlier term is appended again, because only a current-term
+    // entry can commit it. It is still applied only once.
     bench.ask(CLIENT, command(2));
     bench.ask(N2, request_vote(2, (0, 0)));
     bench.lead();
@@ -232,7 +232,7 @@ fn a_retried_command_is_logged_once_in_a_term_and_applied_once() {
     bench.ask(N2, stored(3, 3));
     assert_eq!((bench.s().last_applied, x(&bench)), (3, Some("aa".into())));
 
-    // Older than the last one applied: nobody waits for it any more.
+    // A request older than the last one applied is ignored, because its client has moved on.
     assert!(bench.ask(CLIENT, command(1)).is_empty());
 }
 
@@ -246,7 +246,7 @@ fn with_apply_twice_a_retry_is_applied_again() {
 }
 
 #[test]
-fn who_does_not_lead_says_who_does() {
+fn a_non_leader_redirects_clients_to_the_leader() {
     let hint = |sent: &[(NodeId, Message)]| match sent {
         [(_, Message::Reply(_, ClientReply::Elsewhere(hint)))] => *hint,
         _ => panic!("one answer expected, not {sent:?}"),

@@ -1,5 +1,5 @@
-//! Snapshots (dissertation ch. 5; figure 13 of the paper), rule by rule and under the schedules
-//! that break careless ones: case R20, crashes between writes, lost and late chunks.
+//! Tests of snapshots (dissertation ch. 5; figure 13 of the paper), rule by rule and under awkward
+//! schedules: crashes between writes, and lost or late chunks.
 
 use super::stories::violated;
 use super::*;
@@ -19,7 +19,7 @@ fn configuration() -> Configuration {
     Configuration::first(0, 3)
 }
 
-/// InstallSnapshot up to `last` = (index, term), the chunk of these items.
+/// The InstallSnapshot chunk with these items, for a snapshot that ends at `last` = (index, term).
 fn install(term: u64, last: (u64, u64), items: core::ops::Range<usize>) -> Message {
     Message::InstallSnapshot(Box::new(InstallSnapshot {
         term,
@@ -47,10 +47,10 @@ fn state(bench: &Bench) -> String {
 
 const WHOLE: &str = "a = 1, b = 2, c = 3";
 
-// ---- R20: InstallSnapshot, the receiver ----
+// ---- InstallSnapshot, the receiver ----
 
 #[test]
-fn r20_what_is_behind_a_matching_entry_stays() {
+fn entries_after_a_matching_snapshot_are_kept() {
     let mut bench = Bench::new(3, 2, &[1, 1, 1, 2, 2, 2, 2]);
     assert_eq!(installed(&bench.ask(N2, install(2, (5, 2), 0..3))), (5, 3, true));
     assert_eq!((bench.log(), bench.s().log.base()), (alloc::vec![2, 2], 5), "6 and 7");
@@ -62,7 +62,7 @@ fn r20_what_is_behind_a_matching_entry_stays() {
 }
 
 #[test]
-fn r20_a_log_that_differs_or_ends_before_goes() {
+fn a_conflicting_or_shorter_log_is_discarded() {
     for log in [&[1, 1, 1, 1, 1, 1][..], &[1, 1, 1], &[]] {
         let mut bench = Bench::new(3, 2, log);
         assert!(installed(&bench.ask(N2, install(2, (5, 2), 0..3))).2);
@@ -77,7 +77,7 @@ fn r20_a_log_that_differs_or_ends_before_goes() {
 }
 
 #[test]
-fn r20_an_older_term_is_refused_and_an_older_snapshot_changes_nothing() {
+fn an_older_term_is_refused_and_an_older_snapshot_changes_nothing() {
     let mut bench = Bench::new(3, 2, &[]);
     assert_eq!(installed(&bench.ask(N2, install(1, (5, 1), 0..3))), (5, 0, false));
     assert_eq!(bench.s().log.last_index(), 0);
@@ -103,7 +103,7 @@ fn chunks_come_in_order_or_are_asked_for_again() {
     bench.crash(0);
     assert_eq!(installed(&bench.ask(N2, install(2, (5, 2), 2..3))), (5, 0, false), "forgotten");
     bench.ask(N2, install(2, (5, 2), 0..1));
-    // A new leader, and another snapshot: the first one's chunks are gone.
+    // A new leader sends a different snapshot, so the first one's chunks are discarded.
     assert_eq!(installed(&bench.ask(N3, install(3, (6, 2), 0..2))), (6, 2, false));
     assert_eq!(installed(&bench.ask(N3, install(3, (6, 2), 2..3))), (6, 3, true));
     assert_eq!((state(&bench).as_str(), bench.s().last_applied), (WHOLE, 6));
@@ -112,9 +112,9 @@ fn chunks_come_in_order_or_are_asked_for_again() {
 #[test]
 fn a_snapshot_is_acknowledged_when_it_is_on_disk() {
     let mut bench = Bench::new(3, 2, &[1]);
-    assert!(bench.tell(N2, install(2, (5, 2), 0..3)).is_empty());
-    // Nor is what stands on it.
-    assert!(bench.tell(N2, append(2, (5, 2), &[], 5)).is_empty());
+    assert!(bench.deliver(N2, install(2, (5, 2), 0..3)).is_empty());
+    // A response that depends on the snapshot also waits for the sync.
+    assert!(bench.deliver(N2, append(2, (5, 2), &[], 5)).is_empty());
     assert_eq!(bench.sync().len(), 2);
 }
 
@@ -125,12 +125,12 @@ fn before_snapshot() -> Bench {
     let mut bench = Bench::new(3, 2, &[]);
     bench.ask(N3, request_vote(4, (0, 0)));
     bench.ask(N3, append(4, (0, 0), &[4, 4, 4], 2));
-    bench.tell(N3, append(4, (3, 4), &[4], 2));
+    bench.deliver(N3, append(4, (3, 4), &[4], 2));
     bench
 }
 
 #[test]
-fn whatever_survives_a_power_cut_says_the_same() {
+fn a_power_cut_during_a_snapshot_recovers_a_consistent_state() {
     for compacted in [false, true] {
         for survivors in 0..=5 {
             let mut bench = before_snapshot();
@@ -156,7 +156,7 @@ fn whatever_survives_a_power_cut_says_the_same() {
 
 // ---- the leader ----
 
-/// n1 leads term 5 with six entries, of which a snapshot holds the first four (and one key).
+/// n1 leads term 5 with six entries, and a snapshot covers the first four.
 fn leader() -> Bench {
     let snapshot = Snapshot {
         last_index: 4,
@@ -173,7 +173,7 @@ fn leader() -> Bench {
     bench
 }
 
-/// Offsets and sizes of the chunks that leave.
+/// The offset, size and `done` flag of each chunk sent.
 fn chunks(sent: &[(NodeId, Message)]) -> Vec<(u64, usize, bool)> {
     let of = |(_, message): &(NodeId, Message)| match message {
         Message::InstallSnapshot(install) => {
@@ -189,7 +189,7 @@ fn received(term: u64, last_index: u64, received: u64, done: bool) -> Message {
 }
 
 #[test]
-fn who_needs_what_is_gone_gets_the_snapshot_in_chunks() {
+fn a_follower_that_needs_compacted_entries_gets_the_snapshot_in_chunks() {
     let mut bench = leader();
     assert_eq!(chunks(&bench.ask(N3, refused(5, 6, (0, 5)))), [], "entry 5 is there");
     let mut bench = leader();
@@ -201,29 +201,29 @@ fn who_needs_what_is_gone_gets_the_snapshot_in_chunks() {
 }
 
 #[test]
-fn lost_chunks_are_sent_again_and_late_answers_do_not_multiply() {
+fn lost_chunks_are_resent_and_late_responses_are_ignored() {
     let mut bench = leader();
     bench.ask(N3, refused(5, 6, (0, 1)));
     bench.now_us += HEARTBEAT_US;
     assert_eq!(appends(&bench.fire(Timer::Heartbeat)), [(N2, 6, 0), (N3, 0, 0)], "it waits");
-    // The answer to that heartbeat says nothing of the snapshot.
+    // The response to that heartbeat does not advance the snapshot.
     assert!(bench.ask(N3, stored(5, 0)).is_empty());
     bench.now_us += HEARTBEAT_US;
     assert_eq!(chunks(&bench.fire(Timer::Heartbeat)), [(0, 2, false)], "now again");
     assert_eq!(chunks(&bench.ask(N3, received(5, 4, 2, false))), [(2, 1, true)]);
     assert!(bench.ask(N3, received(5, 4, 2, false)).is_empty(), "the same answer again");
     assert!(bench.ask(N3, received(4, 4, 9, false)).is_empty(), "of another term");
-    // It was restarted and has nothing any more: the next heartbeats begin again.
+    // The follower has restarted and lost its chunks, so a later heartbeat starts again.
     assert!(bench.ask(N3, received(5, 4, 0, false)).is_empty());
     bench.now_us += 2 * HEARTBEAT_US;
     assert_eq!(chunks(&bench.fire(Timer::Heartbeat)), [(0, 2, false)]);
-    // New commands wait behind it.
+    // n3 gets no new commands until it has the snapshot.
     assert_eq!(appends(&bench.ask(CLIENT, command(1))), [(N2, 6, 1)]);
 }
 
 /// etcd's snapshot_succeed_via_app_resp.txt.
 #[test]
-fn a_follower_that_got_enough_by_another_way_needs_no_snapshot() {
+fn a_follower_that_catches_up_from_entries_needs_no_snapshot() {
     let mut bench = leader();
     bench.ask(N3, refused(5, 6, (0, 1)));
     assert!(bench.progress(N3).snapshot.is_some());
@@ -232,7 +232,7 @@ fn a_follower_that_got_enough_by_another_way_needs_no_snapshot() {
 }
 
 #[test]
-fn what_a_snapshot_has_replaced_is_neither_refused_nor_stored_again() {
+fn compacted_entries_are_neither_refused_nor_stored_again() {
     let mut bench = Bench::new(3, 2, &[]);
     bench.ask(N2, install(2, (5, 2), 0..3));
     assert_eq!(outcome(&bench.ask(N2, append(2, (3, 1), &[2, 2, 2], 5))), Outcome::Stored(6));
@@ -240,7 +240,7 @@ fn what_a_snapshot_has_replaced_is_neither_refused_nor_stored_again() {
     assert_eq!(outcome(&bench.ask(N2, append(2, (0, 0), &[], 6))), Outcome::Stored(0));
 }
 
-// ---- in the world ----
+// ---- whole clusters ----
 
 const COMPACTED: &str = "protocol raft
 nodes 3
@@ -268,8 +268,8 @@ fn play(text: &str) -> Run {
     run
 }
 
-/// etcd's slow_follower_after_compaction.txt: who was cut off while the log was compacted gets
-/// the snapshot and what is behind it.
+/// etcd's slow_follower_after_compaction.txt: a follower that was cut off while the log was
+/// compacted gets the snapshot and the entries after it.
 #[test]
 fn a_follower_behind_the_compaction_catches_up() {
     play(&alloc::format!(
@@ -285,7 +285,7 @@ end 1s"
 }
 
 #[test]
-fn a_restart_reads_the_snapshot_and_the_log_behind_it() {
+fn a_restart_recovers_the_snapshot_and_the_entries_after_it() {
     for seed in random_seeds(0..20) {
         let run = play(&alloc::format!(
             "seed {seed}\n{COMPACTED}at 200ms heal\nat 210ms crash n3\nat 230ms restart n3
@@ -301,10 +301,10 @@ end 1500ms"
     }
 }
 
-/// R21 through a snapshot: the leader that applied the command is gone, the one that answers the
-/// retry knows the session from a snapshot only.
+/// The leader that applied a command crashes. The next leader answers the retry from a session that
+/// it knows only through a snapshot.
 #[test]
-fn r21_a_session_lives_on_in_a_snapshot() {
+fn a_session_survives_in_a_snapshot() {
     play(
         "protocol raft
 nodes 3
@@ -351,10 +351,10 @@ fn a_disk_without_its_first_records_boots_from_the_snapshot() {
     assert_eq!(bench.s().log.write_of(4), WriteId(snapshot as u64 + 1));
 }
 
-/// Who takes an older snapshot and keeps nothing behind it loses what it knew as committed. Both
-/// means must see that, and not only that the commit index went back.
+/// A follower that installs an older snapshot and drops its log loses committed entries. The
+/// checker and its reference twin must both report that, not just the lower commit index.
 #[test]
-fn an_old_snapshot_that_takes_back_what_was_committed_is_caught() {
+fn an_old_snapshot_that_discards_committed_entries_is_caught() {
     let story =
         happens_before::catalogue::find("snapshot-goes-back").expect("in the catalogue").text;
     let text = story.replace("bug snapshot", "bug snapshot-drops-log, snapshot");

@@ -1,4 +1,4 @@
-//! Raft in the world: cases R13, R15, R16 and R21 as texts that anyone can play.
+//! Whole-cluster scenarios: figure 8, minority partitions, isolated nodes and retried commands.
 
 use super::Event;
 use crate::process::NodeId;
@@ -12,14 +12,14 @@ pub(super) fn number(run: &Run, node: &str, name: &str) -> u64 {
     field(run, node, name).parse().unwrap_or_else(|_| panic!("{node} has no number {name}"))
 }
 
-/// (term, voter, for whom) of all votes given up to the cursor.
+/// The (term, voter, candidate) of every vote granted so far.
 fn votes(run: &Run) -> Vec<(u32, NodeId, NodeId)> {
     let votes = run.events().iter().filter(|event| Event::of(event) == Some(Event::Vote));
     votes.map(|event| (event.a, event.node, event.peer)).collect()
 }
 
-/// Figure 8 (a) and (b) on the disks: entry 2 of term 2 on n1 and n2, of term 3 on n5. Then n1
-/// leads term 4 and brings its entry 2 to n3: (c) without an entry of term 4.
+/// The disks start as after figure 8 (b): index 2 has term 2 on n1 and n2, and term 3 on n5. n1
+/// then wins term 4 and copies its entry to n3. That is step (c), without an entry from term 4.
 const FIGURE_8: &str = "
 nodes 5
 latency 5ms
@@ -41,7 +41,7 @@ expect n1 term 4 at 200ms
 expect n3 log 1 2 at 200ms
 ";
 
-/// (d): the entry of term 4 reaches nobody, n1 dies, n5 wins term 5.
+/// Step (d): the entry from term 4 reaches no other server, n1 crashes, and n5 wins term 5.
 const FIGURE_8_D: &str = "
 at 201ms cut n1--n2
 at 202ms cut n1--n3
@@ -55,7 +55,7 @@ end 1500ms
 ";
 
 #[test]
-fn r13_an_entry_of_an_earlier_term_is_not_committed_by_counting() {
+fn an_entry_of_an_earlier_term_is_not_committed_by_counting() {
     let run = passes(&alloc::format!(
         "protocol raft{FIGURE_8}{FIGURE_8_D}
 expect n1 match 2 2 2 0 0 at 200ms
@@ -78,7 +78,7 @@ expect n2 commit 0"
 }
 
 #[test]
-fn r13_an_entry_of_the_own_term_commits_what_is_before_it() {
+fn a_current_term_entry_commits_the_entries_before_it() {
     // (e): the entry of term 4 reaches n2 and n3 before n1 dies.
     let run = passes(&alloc::format!(
         "protocol raft{FIGURE_8}
@@ -103,7 +103,7 @@ end 1500ms"
 }
 
 #[test]
-fn r15_a_minority_commits_nothing_and_loses_what_it_has() {
+fn a_minority_commits_nothing_and_its_entries_are_overwritten() {
     let mut run = Run::new(
         "protocol raft
 nodes 5
@@ -145,8 +145,8 @@ expect leader",
     assert_eq!(leaders, 1);
     let applied = |name| {
         let commit = number(&run, name, "commit") as usize;
-        let place = names.iter().position(|known| *known == name).expect("a node");
-        let log = run.world().members.cells(NodeId(place as u16), usize::MAX).expect("it is up");
+        let i = names.iter().position(|known| *known == name).expect("a node");
+        let log = run.world().members.cells(NodeId(i as u16), usize::MAX).expect("it is up");
         log.cells[..commit].iter().map(|cell| cell.label.clone()).collect::<Vec<_>>()
     };
     let longest = names.iter().map(|name| applied(name)).max_by_key(Vec::len).expect("five");
@@ -160,8 +160,8 @@ expect leader",
 }
 
 #[test]
-fn r16_an_isolated_node_counts_terms() {
-    // Ten timeouts of 150 to 300 ms.
+fn an_isolated_node_keeps_raising_its_term() {
+    // The partition lasts for about ten election timeouts of 150 to 300 ms.
     let mut run = Run::new(
         "protocol raft
 nodes 3
@@ -183,7 +183,7 @@ end 3250ms",
 }
 
 #[test]
-fn r16_a_node_one_entry_behind_is_refused_by_both() {
+fn a_candidate_one_entry_behind_gets_no_votes() {
     let run = passes(
         "protocol raft
 nodes 3
@@ -203,7 +203,7 @@ end 6s",
     assert!(votes(&run).iter().all(|(_, _, candidate)| *candidate != NodeId(2)));
 }
 
-/// The answer is lost; the client asks again, and is sent back to the same leader.
+/// The reply is lost, so the client retries and is redirected to the same leader.
 const ANSWER_LOST: &str = "protocol raft with bug apply-twice
 nodes 3
 latency 5ms
@@ -218,7 +218,7 @@ expect answered 2
 ";
 
 #[test]
-fn r21_a_retried_command_is_applied_once() {
+fn a_retried_command_is_applied_once() {
     for story in [include_str!("bugs/apply-twice.hb"), ANSWER_LOST] {
         let run = passes(&(super::bugs::without_bug(story) + "expect linearizable"));
         let answers: Vec<_> = run.operations().into_iter().map(|o| o.answer).collect();

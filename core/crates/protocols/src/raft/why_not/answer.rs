@@ -1,7 +1,7 @@
-//! Why an operation has no answer: who has it, on how many disks, and what the leader waits for
-//! before it commits and answers it.
+//! Explains why an operation has no reply: which logs and disks have it, and what the leader is
+//! waiting for.
 
-use super::{View, leader, of_each, running, server};
+use super::{View, joint_requirement, leader, running, server};
 use crate::common::explain::waiting::{self, Asking};
 use crate::process::{NodeId, RequestId};
 use crate::raft::message::{Message, Outcome};
@@ -12,7 +12,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Nothing if it has its answer.
+/// The reasons why the request has no reply, or none if it has one.
 pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
     let client = match view.process(id.client) {
         Some(Node::Client(client)) if view.has_started(id) => client,
@@ -21,7 +21,7 @@ pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
     let Some((leads, of)) = leader(view) else {
         let sentence = "There is no leader that can commit it.".into();
         let mut because = alloc::vec![Reason::new(sentence, "Raft §5.3")];
-        because.extend(kept_by(view, id, None));
+        because.extend(held_by_followers(view, id, None));
         because.extend(super::leader::why_none(view).into_iter().take(1));
         return because;
     };
@@ -34,7 +34,7 @@ pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
     if of.sessions.get(&id.client).is_some_and(|(last, _)| *last >= id.number) {
         return waiting::answer_is_lost(view, client, id, leads, Kind::Reply.index());
     }
-    if let Some(because) = reading(view, leads, of, id) {
+    if let Some(because) = why_read_waits(view, leads, of, id) {
         return because;
     }
     let mut because = Vec::new();
@@ -44,7 +44,7 @@ pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
             format!("{leads} is transferring leadership to {target} and is not taking commands.");
         because.push(Reason::new(sentence, "Raft dissertation §3.10"));
     }
-    because.extend(kept_by(view, id, Some((leads, of))));
+    because.extend(held_by_followers(view, id, Some((leads, of))));
     let asking = Asking {
         id,
         leads,
@@ -56,7 +56,7 @@ pub fn why_none(view: &View, id: RequestId) -> Vec<Reason> {
     because
 }
 
-/// Where a server's log has the command, the last place if there are several.
+/// The highest index at which the server's log has the request.
 fn index_of(server: &Server, id: RequestId) -> Option<u64> {
     let holds = |index: &u64| {
         let entry = server.log.get(*index);
@@ -65,8 +65,12 @@ fn index_of(server: &Server, id: RequestId) -> Option<u64> {
     (server.log.base() + 1..=server.log.last_index()).rev().find(holds)
 }
 
-/// Servers that have it in their logs, though the one that leads does not.
-fn kept_by(view: &View, id: RequestId, leader: Option<(NodeId, &Server)>) -> Option<Reason> {
+/// Names the servers that have the request in their logs, when the leader does not.
+fn held_by_followers(
+    view: &View,
+    id: RequestId,
+    leader: Option<(NodeId, &Server)>,
+) -> Option<Reason> {
     let has = |(_, server): &(NodeId, &Server)| index_of(server, id).is_some();
     let holders: Vec<NodeId> = running(view).filter(has).map(|(id, _)| id).collect();
     if holders.is_empty() {
@@ -89,8 +93,8 @@ fn kept_by(view: &View, id: RequestId, leader: Option<(NodeId, &Server)>) -> Opt
     })
 }
 
-/// A read that its leader has taken, without a place in the log.
-fn reading(view: &View, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Reason>> {
+/// Explains a pending read that bypasses the log.
+fn why_read_waits(view: &View, leads: NodeId, of: &Server, id: RequestId) -> Option<Vec<Reason>> {
     let (index, confirmed) = of.reads.waits_for(id)?;
     let name = view.name(leads);
     Some(alloc::vec![if confirmed {
@@ -121,12 +125,12 @@ impl Entry<'_> {
         self.of.log.term_at(self.index).unwrap_or(0)
     }
 
-    /// Whether a server has it.
+    /// Whether the server's log has this entry.
     fn is_in_log(&self, server: &Server) -> bool {
         server.log.term_at(self.index) == Some(self.term())
     }
 
-    /// Whether a server has it on its disk, as the disk says.
+    /// Whether the server has synced this entry, according to its disk.
     fn is_stored(&self, id: NodeId) -> bool {
         let Some(server) = server(self.view, id) else { return false };
         self.is_in_log(server) && server.log.durable_index(self.view.durable(id)) >= self.index
@@ -141,7 +145,7 @@ impl Entry<'_> {
 
     /// Whether a server has lost what it had acknowledged.
     fn is_forgotten(&self, id: NodeId) -> bool {
-        server(self.view, id).is_some_and(|server| self.of.is_forgotten_by(id, server))
+        server(self.view, id).is_some_and(|server| self.of.has_lost_acked_entries(id, server))
     }
 
     fn why_uncommitted(&self) -> Vec<Reason> {
@@ -152,10 +156,10 @@ impl Entry<'_> {
         let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
         let stored: Vec<NodeId> = voters().filter(|&voter| self.is_stored(voter)).collect();
         let need = of.quorum(configuration.voting());
-        let place = format!("{name}'s entry at index {index}, from term {term}");
+        let subject = format!("{name}'s entry at index {index}, from term {term}");
         if of.has_quorum(|voter| self.is_acknowledged(voter)) {
             let sentence = format!(
-                "{place}, is on a majority of the disks, but it can only commit together with an \
+                "{subject}, is on a majority of the disks, but it can only commit together with an \
                  entry from the current term, {}.",
                 of.current_term
             );
@@ -168,21 +172,23 @@ impl Entry<'_> {
             1 => format!("is only on {}'s disk", view.list(stored.iter().copied())),
             _ => format!("is on the disks of {}", view.list(stored.iter().copied())),
         };
-        let sentence = match (of_each(of), stored.len()) {
-            (Some(each), _) => format!("{place}, {on}. It needs {each}."),
+        let sentence = match (joint_requirement(of), stored.len()) {
+            (Some(each), _) => format!("{subject}, {on}. It needs {each}."),
             (None, few) if few < need => {
-                format!("{place}, {on}. It has {few} of the {need} copies that it needs.")
+                format!("{subject}, {on}. It has {few} of the {need} copies that it needs.")
             }
-            _ => format!("{place}, {on}. {name} needs acknowledgements from {need} servers."),
+            _ => format!("{subject}, {on}. {name} needs acknowledgements from {need} servers."),
         };
         let mut because = alloc::vec![Reason::new(sentence, "Raft §5.3")];
-        let lacks: Vec<(NodeId, Lack)> =
-            voters().filter_map(|voter| Some((voter, self.lack(voter)?))).collect();
-        because.extend(Reason::grouped(&lacks, |lack, voters| self.of_lack(lack, &voters)));
+        let obstacles: Vec<(NodeId, Obstacle)> =
+            voters().filter_map(|voter| Some((voter, self.obstacle(voter)?))).collect();
+        because.extend(Reason::grouped(&obstacles, |obstacle, voters| {
+            self.describe_obstacle(obstacle, &voters)
+        }));
         because
     }
 
-    /// The entry of its own term that a leader waits for.
+    /// Describes the current-term entry that the leader must commit first.
     fn own_entry(&self) -> Reason {
         let Entry { view, leads, of, .. } = self;
         let (name, term) = (view.name(*leads), of.current_term);
@@ -220,7 +226,7 @@ impl Entry<'_> {
         all.get(id.index()).is_some_and(|progress| progress.probing)
     }
 
-    /// How far the entry itself is, if it will come to a voter.
+    /// Where the message that carries this entry to a voter is, if it is still going to arrive.
     fn coming(&self, id: NodeId) -> Option<Transit> {
         let carries = |message: &Message| match message {
             Message::AppendEntries(append) => {
@@ -236,13 +242,13 @@ impl Entry<'_> {
         }
     }
 
-    /// Why the leader does not count a voter; nothing if it does.
-    fn lack(&self, id: NodeId) -> Option<Lack> {
+    /// Why the leader does not count a voter for this entry, or `None` if it does.
+    fn obstacle(&self, id: NodeId) -> Option<Obstacle> {
         let Entry { view, leads, of, index } = self;
         if self.is_acknowledged(id) || id == *leads && self.is_stored(id) {
             return None;
         }
-        let hindrance = view.why_unreachable(*leads, id);
+        let cause = view.why_unreachable(*leads, id);
         if self.is_stored(id) {
             let is = |message: &Message| match message {
                 Message::Appended(it) => {
@@ -252,70 +258,72 @@ impl Entry<'_> {
                 _ => false,
             };
             if let Some(coming) = view.in_transit_if(id, *leads, &is) {
-                return Some(Lack::Answers(coming));
+                return Some(Obstacle::AckInTransit(coming));
             }
-            return Some(match hindrance {
-                Some(hindrance) => Lack::StoredBut(hindrance),
-                // A busy voter has still to hear that its disk is done.
+            return Some(match cause {
+                Some(cause) => Obstacle::StoredButUnreachable(cause),
+                // The voter is busy, and has not yet handled the completion of its sync.
                 None if view.locate(id, *leads, &is) == Some(Location::Disk) => {
-                    Lack::Answers(Transit::Unsent)
+                    Obstacle::AckInTransit(Transit::Unsent)
                 }
-                None if self.is_probing(id) => Lack::Probing,
-                None => Lack::NoWord,
+                None if self.is_probing(id) => Obstacle::Probing,
+                None => Obstacle::AckMissing,
             });
         }
-        if let Some(hindrance) = hindrance {
-            return Some(Lack::Hindered(hindrance));
+        if let Some(cause) = cause {
+            return Some(Obstacle::Unreachable(cause));
         }
         if self.is_forgotten(id) {
-            return Some(Lack::Forgotten);
+            return Some(Obstacle::Forgotten);
         }
         if self.is_in_log(server(view, id)?) {
-            return Some(Lack::Disk);
+            return Some(Obstacle::Disk);
         }
         let Role::Leader(all) = &of.role else { return None };
         let progress = all.get(id.index())?;
         Some(if progress.snapshot.is_some() {
-            Lack::Snapshot
+            Obstacle::Snapshot
         } else if self.is_probing(id) {
-            Lack::Probing
+            Obstacle::Probing
         } else if progress.next <= *index {
-            let under_way = progress.next - 1 - progress.matched;
-            let is_full = under_way >= of.config.in_flight;
-            if is_full { Lack::Window(progress.matched) } else { Lack::Gathers }
+            let in_flight = progress.next - 1 - progress.matched;
+            let is_full = in_flight >= of.config.in_flight;
+            if is_full { Obstacle::Window(progress.matched) } else { Obstacle::Batching }
         } else if let Some(coming) = self.coming(id) {
-            Lack::Comes(coming)
+            Obstacle::EntryInTransit(coming)
         } else if view.in_transit(id, *leads, &[Kind::Refused.index()]).is_some() {
-            Lack::Refused
+            Obstacle::Refused
         } else {
-            Lack::Lost
+            Obstacle::Lost
         })
     }
 
-    fn of_lack(&self, lack: &Lack, voters: &[NodeId]) -> Reason {
+    fn describe_obstacle(&self, obstacle: &Obstacle, voters: &[NodeId]) -> Reason {
         let Entry { view, leads, .. } = self;
         let (names, leads_name) = (view.list(voters.iter().copied()), view.name(*leads));
         let many = voters.len() > 1;
-        let (sentence, source) = match lack {
-            Lack::Answers(Transit::Unsent) if many => {
+        let (sentence, source) = match obstacle {
+            Obstacle::AckInTransit(Transit::Unsent) if many => {
                 (format!("{names} have not sent their acknowledgements yet."), "Raft §5.3")
             }
-            Lack::Answers(Transit::Sent) if many => {
+            Obstacle::AckInTransit(Transit::Sent) if many => {
                 (format!("The acknowledgements from {names} are on their way."), "Raft §5.3")
             }
-            Lack::Answers(coming) => {
+            Obstacle::AckInTransit(coming) => {
                 (format!("The acknowledgement from {names} is {coming}."), "Raft §5.3")
             }
-            Lack::StoredBut(hindrance) => (format!("{names} has stored it, but {hindrance}."), ""),
-            Lack::NoWord => {
+            Obstacle::StoredButUnreachable(cause) => {
+                (format!("{names} has stored it, but {cause}."), "")
+            }
+            Obstacle::AckMissing => {
                 let sentence = format!(
                     "{leads_name} has not heard that {names} stored it, and no acknowledgement is \
                      on its way."
                 );
                 (sentence, "Raft §5.3")
             }
-            Lack::Hindered(hindrance) => return Reason::unreachable(hindrance),
-            Lack::Forgotten => {
+            Obstacle::Unreachable(cause) => return Reason::unreachable(cause),
+            Obstacle::Forgotten => {
                 let have = if many { "have" } else { "has" };
                 let sentence = format!(
                     "{names} {have} lost acknowledged entries, which {leads_name} will not send \
@@ -323,25 +331,27 @@ impl Entry<'_> {
                 );
                 (sentence, "")
             }
-            Lack::Disk if many => {
+            Obstacle::Disk if many => {
                 (format!("{names} have it, but not yet on their disks."), "Raft figure 2")
             }
-            Lack::Disk => (format!("{names} has it, but not yet on its disk."), "Raft figure 2"),
-            Lack::Snapshot => (format!("A snapshot has to reach {names} first."), "Raft §7"),
-            Lack::Probing => {
+            Obstacle::Disk => {
+                (format!("{names} has it, but not yet on its disk."), "Raft figure 2")
+            }
+            Obstacle::Snapshot => (format!("A snapshot has to reach {names} first."), "Raft §7"),
+            Obstacle::Probing => {
                 let sentence = format!(
                     "{leads_name} must first find out how much of its log is already on {names}."
                 );
                 (sentence, "Raft §5.3")
             }
-            Lack::Window(matched) => {
+            Obstacle::Window(matched) => {
                 let sentence = format!(
                     "{names} acknowledged up to index {matched}, and the in-flight limit is \
                      reached."
                 );
                 (sentence, "Raft dissertation §10.2.2")
             }
-            Lack::Gathers => {
+            Obstacle::Batching => {
                 let gather = self.of.config.gather;
                 let sentence = format!(
                     "It will be sent once earlier entries are acknowledged by {names}, or once \
@@ -349,15 +359,15 @@ impl Entry<'_> {
                 );
                 (sentence, "")
             }
-            Lack::Comes(coming) => (format!("It is {coming} to {names}."), ""),
-            Lack::Refused => {
+            Obstacle::EntryInTransit(coming) => (format!("It is {coming} to {names}."), ""),
+            Obstacle::Refused => {
                 let lack = if many { "lack" } else { "lacks" };
                 let sentence = format!(
                     "{names} {lack} an earlier entry, and {leads_name} is about to find that out."
                 );
                 (sentence, "Raft §5.3")
             }
-            Lack::Lost => {
+            Obstacle::Lost => {
                 let again = view.due_in(*leads, Timer::Heartbeat);
                 let sentence = format!(
                     "The message to {names} was lost. {leads_name} checks for missing \
@@ -372,31 +382,31 @@ impl Entry<'_> {
 
 /// Why a leader does not count a voter for an entry.
 #[derive(PartialEq)]
-enum Lack {
-    /// It is stored, and the acknowledgement will arrive.
-    Answers(Transit),
-    /// It is stored, but the two cannot speak to each other.
-    StoredBut(String),
-    /// It is stored, and no acknowledgement is on its way.
-    NoWord,
-    /// The two cannot speak to each other.
-    Hindered(String),
+enum Obstacle {
+    /// The entry is stored, and the acknowledgement is on its way.
+    AckInTransit(Transit),
+    /// The entry is stored, but the voter and the leader cannot reach each other.
+    StoredButUnreachable(String),
+    /// The entry is stored, but no acknowledgement is on its way.
+    AckMissing,
+    /// The voter and the leader cannot reach each other.
+    Unreachable(String),
     /// The voter has lost what it had acknowledged.
     Forgotten,
-    /// The voter's disk is not done.
+    /// The voter has not synced the entry yet.
     Disk,
-    /// A snapshot comes first.
+    /// The voter needs a snapshot first.
     Snapshot,
-    /// Where the logs agree is not known yet.
+    /// The leader is still looking for the last index at which the logs match.
     Probing,
-    /// Enough is on its way to it.
+    /// The in-flight limit is reached. Holds the voter's matchIndex.
     Window(u64),
-    /// Too few have gathered behind what is on its way to it.
-    Gathers,
-    /// It will arrive.
-    Comes(Transit),
-    /// It came before an entry that belongs before it, and was refused.
+    /// The leader is waiting for a full batch, because earlier entries are still in flight.
+    Batching,
+    /// The entry is on its way.
+    EntryInTransit(Transit),
+    /// The entry overtook an earlier one, and was refused.
     Refused,
-    /// It was lost on its way.
+    /// The message with the entry was lost.
     Lost,
 }

@@ -1,7 +1,7 @@
-//! Why there is no leader: no majority is in reach, an election is under way or was lost, or all
-//! still wait for their election timers.
+//! Explains why there is no leader: no majority is reachable, an election is in progress or was
+//! lost, or no election timer has expired yet.
 
-use super::{View, has_majority, leader, of_each, running, server};
+use super::{View, has_majority, joint_requirement, leader, running, server};
 use crate::process::{NodeId, Wire};
 use crate::raft::message::Message;
 use crate::raft::server::Role;
@@ -17,40 +17,42 @@ const PRE_VOTE: &str = "Raft dissertation §9.6";
 const VOTES: [u8; 2] = [Kind::VoteGranted.index(), Kind::VoteRefused.index()];
 const PRE_VOTES: [u8; 2] = [Kind::PreVoteGranted.index(), Kind::PreVoteRefused.index()];
 
-/// Nothing if somebody leads and can commit.
+/// The reasons why there is no leader, or none if a leader can commit.
 pub fn why_none(view: &View) -> Vec<Reason> {
     if leader(view).is_some() {
         return Vec::new();
     }
-    let able = running(view).filter(|(id, server)| {
+    let eligible = running(view).filter(|(id, server)| {
         server.configuration().votes(*id) && has_majority(view, *id, server)
     });
-    let able: Vec<(NodeId, &Server)> = able.collect();
-    let mut because = if able.is_empty() { no_majority(view) } else { elections(view, &able) };
-    because.extend(helpless(view));
+    let eligible: Vec<(NodeId, &Server)> = eligible.collect();
+    let mut because =
+        if eligible.is_empty() { no_majority(view) } else { elections(view, &eligible) };
+    because.extend(stranded_leaders(view));
     because
 }
 
-/// Leaders that can commit nothing.
-fn helpless(view: &View) -> Vec<Reason> {
+/// Describes the leaders that cannot commit, because they are paused or cut off.
+fn stranded_leaders(view: &View) -> Vec<Reason> {
     let leads = |id: &NodeId| server(view, *id).is_some_and(Server::leads);
-    let stands = view.servers().filter(leads).filter_map(|id| {
+    let reasons = view.servers().filter(leads).filter_map(|id| {
         let (name, term) = (view.name(id), server(view, id)?.current_term);
         let why = if view.is_running(id) { "cannot reach a majority" } else { "is paused" };
         let sentence = format!("{name} still leads term {term}, but {why}.");
         Some(Reason::new(sentence, ""))
     });
-    stands.collect()
+    reasons.collect()
 }
 
-/// No server that runs reaches a majority: the largest group, and what keeps the others out.
+/// When no running server can reach a majority, describes the largest connected group and why the
+/// other voters are not in it.
 fn no_majority(view: &View) -> Vec<Reason> {
     let group = |id: NodeId| view.servers().filter(move |&other| view.reaches(id, other));
     let size = |(id, server): &(NodeId, &Server)| {
         group(*id).filter(|&other| server.configuration().votes(other)).count()
     };
-    // Around a server that votes, if one runs: others may reach servers that do not reach each
-    // other. Of groups of one size that of the first server.
+    // Centre the group on a voter if one is running, because a non-voter may reach voters that
+    // cannot reach each other. Ties go to the lowest server.
     let votes = |(id, server): &(NodeId, &Server)| server.configuration().votes(*id);
     let largest =
         running(view).max_by_key(|one| (votes(one), size(one), core::cmp::Reverse(one.0)));
@@ -59,7 +61,7 @@ fn no_majority(view: &View) -> Vec<Reason> {
         return alloc::vec![Reason::new(sentence, "")];
     };
     let configuration = of.configuration();
-    let need = of_each(of).unwrap_or_else(|| {
+    let need = joint_requirement(of).unwrap_or_else(|| {
         let voters = configuration.voting();
         format!("{} of {voters} servers", of.quorum(voters))
     });
@@ -74,44 +76,45 @@ fn no_majority(view: &View) -> Vec<Reason> {
     let everyone = configuration.everyone();
     let lacking = everyone.iter().filter(|&&other| configuration.votes(other));
     because.extend(lacking.filter_map(|&other| {
-        let hindrance = view.why_unreachable(id, other)?;
-        Some(Reason::unreachable(&hindrance))
+        let cause = view.why_unreachable(id, other)?;
+        Some(Reason::unreachable(&cause))
     }));
     because
 }
 
-/// A majority is in reach: how the elections stand.
-fn elections(view: &View, able: &[(NodeId, &Server)]) -> Vec<Reason> {
-    let term = able.iter().map(|(_, server)| server.current_term).max().unwrap_or(0);
+/// Describes the state of the elections when a majority is reachable.
+fn elections(view: &View, eligible: &[(NodeId, &Server)]) -> Vec<Reason> {
+    let term = eligible.iter().map(|(_, server)| server.current_term).max().unwrap_or(0);
     let mut because = Vec::new();
     let mut open = false;
-    for &(id, server) in able.iter().filter(|(_, server)| server.current_term == term) {
+    for &(id, server) in eligible.iter().filter(|(_, server)| server.current_term == term) {
         match &server.role {
-            Role::Candidate { said, .. } => {
-                let asked = Asked { view, id, server, said, pre: false };
+            Role::Candidate { said: responses, .. } => {
+                let asked = Campaign { view, id, server, responses, pre: false };
                 open |= asked.can_win();
-                because.extend(asked.stands());
+                because.extend(asked.describe());
             }
-            Role::PreCandidate { said } => {
-                let asked = Asked { view, id, server, said, pre: true };
+            Role::PreCandidate { said: responses } => {
+                let asked = Campaign { view, id, server, responses, pre: true };
                 open |= asked.can_win();
-                because.extend(asked.stands());
+                because.extend(asked.describe());
             }
             Role::Follower | Role::Leader(_) => {}
         }
     }
     if !open {
-        let lost = if because.is_empty() { lost_election(view, able, term) } else { Vec::new() };
+        let lost =
+            if because.is_empty() { lost_election(view, eligible, term) } else { Vec::new() };
         because.extend(lost);
-        because.extend(waits(view, able, term, because.is_empty()));
+        because.extend(next_timeout(view, eligible, term, because.is_empty()));
     }
     because
 }
 
-/// A candidate of this term that is none any more: who voted for whom.
-fn lost_election(view: &View, able: &[(NodeId, &Server)], term: u64) -> Vec<Reason> {
-    // A term that had a leader was won.
-    if able.iter().any(|(_, server)| server.current_term == term && server.leader.is_some()) {
+/// Describes who voted for whom in an election that no candidate won.
+fn lost_election(view: &View, eligible: &[(NodeId, &Server)], term: u64) -> Vec<Reason> {
+    // If any server knows a leader for this term, the election was won.
+    if eligible.iter().any(|(_, server)| server.current_term == term && server.leader.is_some()) {
         return Vec::new();
     }
     let of_term = || running(view).filter(|(_, server)| server.current_term == term);
@@ -129,19 +132,25 @@ fn lost_election(view: &View, able: &[(NodeId, &Server)], term: u64) -> Vec<Reas
     let mut because = alloc::vec![Reason::new(sentence, "Raft §5.2")];
     if let Some(first) = server(view, first) {
         let none = of_term().filter(|(_, server)| server.voted_for.is_none());
-        because.extend(none.filter_map(|(id, voter)| shorter(view, (id, voter), first)));
+        because
+            .extend(none.filter_map(|(id, voter)| refusal_for_stale_log(view, (id, voter), first)));
     }
     because
 }
 
-/// Nobody asks any more, or yet: whose timer runs out next.
-fn waits(view: &View, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec<Reason> {
+/// When no election can be won at present, says whose election timer expires next.
+fn next_timeout(
+    view: &View,
+    eligible: &[(NodeId, &Server)],
+    term: u64,
+    first: bool,
+) -> Vec<Reason> {
     let mut because = Vec::new();
-    // Heartbeats wind up the timer of who still hears a leader.
+    // Rank servers that can still reach their leader last, because heartbeats reset their timers.
     let hears = |id: NodeId, server: &Server| {
         server.leader.is_some_and(|leader| view.why_unreachable(id, leader).is_none())
     };
-    let next = able
+    let next = eligible
         .iter()
         .filter_map(|(id, server)| {
             Some((hears(*id, server), view.due_us(*id, Timer::Election)?, *id))
@@ -161,21 +170,25 @@ fn waits(view: &View, able: &[(NodeId, &Server)], term: u64, first: bool) -> Vec
         let sentence = format!("{} will time out next, {due}.", view.name(id));
         because.push(Reason::new(sentence, "Raft §5.2"));
     }
-    let follows = able.iter().filter(|(_, server)| server.current_term == term);
+    let follows = eligible.iter().filter(|(_, server)| server.current_term == term);
     let cut_off: Vec<(NodeId, (NodeId, String))> = follows
         .filter_map(|(id, server)| Some((*id, server.leader?)))
         .filter_map(|(id, leader)| Some((id, (leader, view.why_unreachable(id, leader)?))))
         .collect();
-    because.extend(Reason::grouped(&cut_off, |(leader, hindrance), who| {
+    because.extend(Reason::grouped(&cut_off, |(leader, cause), who| {
         let follow = if who.len() == 1 { "follows" } else { "follow" };
         let (who, leader) = (view.list(who), view.name(*leader));
-        Reason::new(format!("{who} still {follow} {leader}, but {hindrance}."), "")
+        Reason::new(format!("{who} still {follow} {leader}, but {cause}."), "")
     }));
     because
 }
 
-/// The voter's log is more up to date than the candidate's.
-fn shorter(view: &View, voter: (NodeId, &Server), candidate: &Server) -> Option<Reason> {
+/// Explains a refusal by a voter whose log is more up to date than the candidate's.
+fn refusal_for_stale_log(
+    view: &View,
+    voter: (NodeId, &Server),
+    candidate: &Server,
+) -> Option<Reason> {
     let (id, voter) = voter;
     let end = |server: &Server| (server.log.last_term(), server.log.last_index());
     let ((own_term, own_index), (term, index)) = (end(voter), end(candidate));
@@ -195,39 +208,38 @@ fn shorter(view: &View, voter: (NodeId, &Server), candidate: &Server) -> Option<
     Some(Reason::new(sentence, "Raft §5.4.1"))
 }
 
-/// A server that asks for votes, or whether it would get them.
-struct Asked<'a> {
+/// A candidate's election or pre-vote.
+struct Campaign<'a> {
     view: &'a View<'a>,
     id: NodeId,
     server: &'a Server,
-    said: &'a [Option<bool>],
+    responses: &'a [Option<bool>],
     pre: bool,
 }
 
-impl Asked<'_> {
-    fn said(&self, voter: NodeId) -> Option<bool> {
-        self.said.get(voter.index()).copied().flatten()
+impl Campaign<'_> {
+    fn response_of(&self, voter: NodeId) -> Option<bool> {
+        self.responses.get(voter.index()).copied().flatten()
     }
 
-    /// Whether those that have not refused and whose answers can come are a majority.
+    /// Whether the votes granted so far and the replies that can still arrive make a majority.
     fn can_win(&self) -> bool {
-        self.server.has_quorum(|voter| match self.said(voter) {
+        self.server.has_quorum(|voter| match self.response_of(voter) {
             Some(answer) => answer,
-            None => self.silence(voter).is_some_and(|silence| silence.ends()),
+            None => self.silence(voter).is_some_and(|silence| silence.is_temporary()),
         })
     }
 
-    /// How it stands, then those that have not said yes, those together that do not for one
-    /// reason.
-    fn stands(&self) -> Vec<Reason> {
-        let Asked { view, id, server, .. } = self;
+    /// Describes the tally, then each refusal, then the silent voters grouped by reason.
+    fn describe(&self) -> Vec<Reason> {
+        let Campaign { view, id, server, .. } = self;
         let configuration = server.configuration();
         let everyone = configuration.everyone();
         let voters = || everyone.iter().copied().filter(|&voter| configuration.votes(voter));
-        let have = voters().filter(|&voter| self.said(voter) == Some(true)).count();
+        let have = voters().filter(|&voter| self.response_of(voter) == Some(true)).count();
         let need = server.quorum(configuration.voting());
         let (name, term) = (view.name(*id), server.current_term);
-        let (have, each) = match of_each(server) {
+        let (have, each) = match joint_requirement(server) {
             None => (format!("{have} of the {need} that it needs"), String::new()),
             Some(each) => (format!("{have}"), format!("; it needs {each}")),
         };
@@ -240,19 +252,20 @@ impl Asked<'_> {
             (format!("{asks} and has {have}{each}."), "Raft §5.2")
         };
         let mut because = alloc::vec![Reason::new(sentence, source)];
-        let refused = voters().filter(|&voter| self.said(voter) == Some(false));
+        let refused = voters().filter(|&voter| self.response_of(voter) == Some(false));
         because.extend(refused.map(|voter| self.refusal(voter)));
         let silent: Vec<(NodeId, Silence)> = voters()
-            .filter(|&voter| self.said(voter).is_none())
+            .filter(|&voter| self.response_of(voter).is_none())
             .filter_map(|voter| Some((voter, self.silence(voter)?)))
             .collect();
-        because
-            .extend(Reason::grouped(&silent, |silence, voters| self.of_silence(silence, voters)));
+        because.extend(Reason::grouped(&silent, |silence, voters| {
+            self.describe_silence(silence, voters)
+        }));
         because
     }
 
-    fn of_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Reason {
-        let Asked { view, id, .. } = self;
+    fn describe_silence(&self, silence: &Silence, voters: Vec<NodeId>) -> Reason {
+        let Campaign { view, id, .. } = self;
         let (me, many) = (view.name(*id), voters.len() > 1);
         let names = view.list(voters);
         let (sentence, source) = match silence {
@@ -260,13 +273,21 @@ impl Asked<'_> {
             Silence::NotSent => {
                 (format!("{names} will be asked when {me}'s own vote is on its disk."), DISK)
             }
-            Silence::Asking => (format!("{me} has not sent its request to {names} yet."), ""),
-            Silence::Answering if many => (format!("{names} have not sent their answers yet."), ""),
-            Silence::Answering => (format!("{names} has not sent its answer yet."), ""),
-            Silence::Asked if many => (format!("The requests to {names} are on their way."), ""),
-            Silence::Asked => (format!("The request to {names} is on its way."), ""),
-            Silence::Answers if many => (format!("The answers from {names} are on their way."), ""),
-            Silence::Answers => (format!("The answer from {names} is on its way."), ""),
+            Silence::RequestUnsent => {
+                (format!("{me} has not sent its request to {names} yet."), "")
+            }
+            Silence::ReplyUnsent if many => {
+                (format!("{names} have not sent their answers yet."), "")
+            }
+            Silence::ReplyUnsent => (format!("{names} has not sent its answer yet."), ""),
+            Silence::RequestInTransit if many => {
+                (format!("The requests to {names} are on their way."), "")
+            }
+            Silence::RequestInTransit => (format!("The request to {names} is on its way."), ""),
+            Silence::ReplyInTransit if many => {
+                (format!("The answers from {names} are on their way."), "")
+            }
+            Silence::ReplyInTransit => (format!("The answer from {names} is on its way."), ""),
             Silence::Disk if many => {
                 (format!("{names} will answer once their disks have synced."), DISK)
             }
@@ -282,7 +303,7 @@ impl Asked<'_> {
                 );
                 (sentence, "Raft dissertation §4.2.3")
             }
-            Silence::Hindered(hindrance) => return Reason::unreachable(hindrance),
+            Silence::Unreachable(cause) => return Reason::unreachable(cause),
             Silence::Lost((_, what)) if many => {
                 (format!("The {what} {names} were lost on their way."), "")
             }
@@ -291,9 +312,10 @@ impl Asked<'_> {
         Reason::new(sentence, source)
     }
 
-    /// Why a voter has said no: what it rests on lasts as long as the term.
+    /// Explains a voter's refusal from its current state, which keeps the reason for the whole
+    /// term.
     fn refusal(&self, id: NodeId) -> Reason {
-        let Asked { view, server: candidate, .. } = self;
+        let Campaign { view, server: candidate, .. } = self;
         let name = view.name(id);
         let refused = |why: String, source| Reason::new(format!("{name} refused: {why}."), source);
         let Some(voter) = server(view, id) else {
@@ -310,7 +332,7 @@ impl Asked<'_> {
             let other = view.name(other);
             return refused(format!("it has voted for {other} in term {term}"), "Raft §5.2");
         }
-        if let Some(behind) = shorter(view, (id, voter), candidate) {
+        if let Some(behind) = refusal_for_stale_log(view, (id, voter), candidate) {
             return behind;
         }
         if self.pre && voter.leads() {
@@ -324,7 +346,7 @@ impl Asked<'_> {
 
     /// Why a voter has not answered.
     fn silence(&self, id: NodeId) -> Option<Silence> {
-        let Asked { view, server: candidate, .. } = self;
+        let Campaign { view, server: candidate, .. } = self;
         let sent = self.pre || candidate.state_write <= view.durable(self.id);
         if id == self.id {
             return Some(Silence::OwnDisk);
@@ -333,25 +355,25 @@ impl Asked<'_> {
             true => (Kind::PreVoteRequest.index(), PRE_VOTES),
             false => (Kind::VoteRequest.index(), VOTES),
         };
-        let is_at = |place, from, to, kinds: &[u8]| {
+        let is_at = |location, from, to, kinds: &[u8]| {
             let is = |message: &Message| kinds.contains(&message.kind());
-            view.locate(from, to, &is) == Some(place)
+            view.locate(from, to, &is) == Some(location)
         };
         if let Some(coming) = view.in_transit(id, self.id, &answers) {
             let busy = coming == Transit::Unsent;
-            return Some(if busy { Silence::Answering } else { Silence::Answers });
+            return Some(if busy { Silence::ReplyUnsent } else { Silence::ReplyInTransit });
         }
-        if let Some(hindrance) = view.why_unreachable(self.id, id) {
-            return Some(Silence::Hindered(hindrance));
+        if let Some(cause) = view.why_unreachable(self.id, id) {
+            return Some(Silence::Unreachable(cause));
         }
-        // What waited for a disk leaves when a busy node comes to hear that it is done.
+        // A busy node sends a message that waited for a sync only when it handles that sync.
         let waits = |from, to, kinds: &[u8]| is_at(Location::Disk, from, to, kinds);
         if !sent || waits(self.id, id, &[ask]) {
             return Some(Silence::NotSent);
         }
         if let Some(coming) = view.in_transit(self.id, id, &[ask]) {
             let busy = coming == Transit::Unsent;
-            return Some(if busy { Silence::Asking } else { Silence::Asked });
+            return Some(if busy { Silence::RequestUnsent } else { Silence::RequestInTransit });
         }
         let voter = server(view, id)?;
         if waits(id, self.id, &answers) {
@@ -382,29 +404,29 @@ impl Asked<'_> {
 enum Silence {
     /// The candidate's own vote is not on its disk.
     OwnDisk,
-    /// Nor is what the question says, so that it has not left.
+    /// The request is held back until the candidate's term and vote are on its disk.
     NotSent,
-    /// The candidate is slow, and the question has not left.
-    Asking,
-    /// The voter is slow, and the answer has not left.
-    Answering,
-    /// The question is on its way.
-    Asked,
-    /// The answer is.
-    Answers,
+    /// The candidate is busy, and has not sent the request yet.
+    RequestUnsent,
+    /// The voter is busy, and has not sent the reply yet.
+    ReplyUnsent,
+    /// The request is on its way.
+    RequestInTransit,
+    /// The reply is on its way.
+    ReplyInTransit,
     /// The voter's term or vote is not on its disk.
     Disk,
-    /// The voter keeps its vote for its leader's sake, and does not answer.
+    /// The voter ignored the request, because it has heard from a leader recently.
     Ignored,
-    /// The two cannot speak to each other.
-    Hindered(String),
-    /// One of the two messages was lost: which, of one voter and of several.
+    /// The voter and the candidate cannot reach each other.
+    Unreachable(String),
+    /// The request or the reply was lost. Holds the singular and plural wording.
     Lost((&'static str, &'static str)),
 }
 
 impl Silence {
-    /// Whether an answer comes if nothing else happens.
-    fn ends(&self) -> bool {
-        !matches!(self, Silence::Ignored | Silence::Hindered(_) | Silence::Lost(_))
+    /// Whether a reply will arrive if no further fault occurs.
+    fn is_temporary(&self) -> bool {
+        !matches!(self, Silence::Ignored | Silence::Unreachable(_) | Silence::Lost(_))
     }
 }

@@ -1,5 +1,5 @@
-//! Why there is no leader, and why an operation has no answer: read from the state of all servers,
-//! rule by rule. Says only what that state shows, and nothing where it does not.
+//! Explains why there is no leader, or why an operation has no reply. Every reason is read from the
+//! servers' current state, and nothing is guessed.
 
 mod answer;
 mod leader;
@@ -28,25 +28,26 @@ fn server<'a>(view: &'a View, id: NodeId) -> Option<&'a Server> {
     }
 }
 
-/// Servers that can act.
+/// The servers that are neither down nor paused.
 fn running<'a>(view: &'a View) -> impl Iterator<Item = (NodeId, &'a Server)> {
     view.servers().filter(|&id| view.is_running(id)).filter_map(|id| Some((id, server(view, id)?)))
 }
 
-/// What two joint configurations ask for; nothing where one majority decides (dissertation §4.3).
-fn of_each(server: &Server) -> Option<String> {
+/// Describes the quorum of a joint configuration (dissertation §4.3). Returns `None` if a single
+/// majority is enough.
+fn joint_requirement(server: &Server) -> Option<String> {
     let Configuration { voters, joint, .. } = server.configuration();
     let both = joint.as_ref().filter(|_| server.config.rules.is_on(Rule::JointBoth))?;
     let both = Configuration::new(voters.iter().copied(), Some(both.clone()), []);
     Some(format!("a majority in each of the configurations {}", both.short()))
 }
 
-/// Whether a server and those that it can speak to are a quorum of its configuration.
+/// Whether a server and those that it can reach form a quorum of its configuration.
 fn has_majority(view: &View, id: NodeId, server: &Server) -> bool {
     server.has_quorum(|other| view.reaches(id, other))
 }
 
-/// The leader that can commit, of the highest term.
+/// The leader with the highest term among those that can reach a quorum.
 fn leader<'a>(view: &'a View) -> Option<(NodeId, &'a Server)> {
     let leads =
         running(view).filter(|(id, server)| server.leads() && has_majority(view, *id, server));
