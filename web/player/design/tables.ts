@@ -62,7 +62,7 @@ export function keySourceRow(
       title=${texts.keyOfRequest(request)}
       @click=${model.menu(texts.keyOfRequest(request), entries)}
     >
-      ${texts.keySource(...(keys[index] ?? []))}
+      ${texts.keySource(keys[index]?.[0], keys[index]?.[1])}
     </button>
   </div>`;
 }
