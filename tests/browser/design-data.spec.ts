@@ -54,14 +54,13 @@ test("a seat is sold twice, and a remedy from Why repairs that", async ({ page }
   expect(await axeViolations(page)).toEqual([]);
   await expect(page.getByText("The design does not promise to avoid that.").first()).toBeVisible();
 
-  await page.keyboard.press("Escape");
   await button(page, "Whole design").click();
   await page.getByRole("checkbox", { name: "Nothing is sold twice" }).click();
   await button(page, "Why?").click();
   const dialog = page.getByRole("dialog", { name: "Answers about this design" });
   await expect(dialog.getByRole("status")).toContainText("has been sold than there was");
   await expect(dialog.getByRole("img").first()).toHaveAccessibleName(
-    /One request reads .* Another request reads /u,
+    /Request A reads .* Request B reads /u,
   );
   await dialog.getByRole("button", { name: /^Apply.*Change seats atomically/u }).click();
   await hasLine(page, "table seats in db keys 10 initially 20 changes atomic");
@@ -79,9 +78,9 @@ test("the steps' menus make a refund, a transaction and an outbox", async ({ pag
   }
   await choose(page, button(steps, "call payments"), "Refund it if the request fails");
   await hasLine(page, "on app write failure: undo payments");
-  await choose(page, button(steps, "publish to queue"), "Publish through the database's outbox");
+  await choose(page, button(steps, "publish to jobs"), "Publish through the database's outbox");
   await hasLine(
     page,
-    "on app write: take stock with insert orders with publish queue, call payments",
+    "on app write: take stock with insert orders with publish jobs, call payments",
   );
 });

@@ -189,7 +189,7 @@ test("users get another mix, a spike, goals and promises", async ({ page }) => {
   expect(await scenario(page)).toMatch(/^set users rate 600\n+at \S+ set users rate 700$/m);
   await button(page, "Whole design").click();
   await button(page, "Add a goal").click();
-  await menuItem(page, "Latency").click();
+  await menuItem(page, "Latency, p99").first().click();
   await menuItem(page, "300ms").click();
   await hasLine(page, "expect p99 < 300ms");
   await page.getByRole("checkbox", { name: "Users read their own writes" }).check();

@@ -120,7 +120,9 @@ test.describe("a node", () => {
     page,
     context,
   }) => {
-    await openAt(page, 660_000);
+    // The first screen's introduction would leave the picture less room than the link does.
+    await openAt(page, 660_000, "./#leader-dies");
+    await showTab(page, "scenario");
     const [before, was, from] = [
       await scenario(page),
       await digest(page),

@@ -135,6 +135,18 @@ export const designStyles = css`
     min-width: 0;
     overflow-wrap: anywhere;
   }
+  .design-key button {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    padding-left: 12px;
+  }
+  .design-table + .design-table {
+    margin-top: 6px;
+  }
+  .design-table .design-name {
+    font-weight: 600;
+  }
   .design-about {
     margin-bottom: 6px;
     color: var(--hb-ink-2);

@@ -4,6 +4,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { PartView, SettingView, TableChange, TableView } from "../../engine/design.js";
+import * as icons from "../../shared/icons.js";
 import type { Entry } from "../dialogs/menus.js";
 import { nameField, removeButton, section, settingRows } from "./fields.js";
 import type { DesignModel } from "./model.js";
@@ -55,14 +56,14 @@ export function keySourceRow(
     ...tables.flatMap(({ name }) => [entry(name), entry(name, true)]),
   ];
   if (tables.length === 0) return nothing;
-  return html`<div class="design-row design-key">
+  return html`<div class="design-key">
     <button
       class="plain"
       aria-haspopup="menu"
       title=${texts.keyOfRequest(request)}
       @click=${model.menu(texts.keyOfRequest(request), entries)}
     >
-      ${texts.keySource(keys[index]?.[0], keys[index]?.[1])}
+      ${texts.keySource(keys[index]?.[0], keys[index]?.[1])}${icons.chevron}
     </button>
   </div>`;
 }

@@ -26,21 +26,23 @@ pub(super) struct Commentary {
     outdated: u32,
     /// How many of the run's data errors have had their turn.
     errors: usize,
-    /// Such an error's caption stays until then.
-    quiet_until_us: u64,
+    /// When the latest of them became a caption.
+    mentioned_us: Option<u64>,
 }
 
 impl Commentary {
     /// The caption that is due at a sample, given the time of the latest caption of any kind.
     pub fn at(&mut self, run: &Run, sample_us: u64, latest_us: u64) -> Option<Sentences> {
         let from_us = sample_us.checked_sub(WINDOW_US).filter(|&it| it > latest_us)?;
-        if sample_us < self.quiet_until_us {
+        if self.mentioned_us == Some(latest_us) && sample_us < latest_us + GAP_US {
             return None;
         }
-        if let Some(said) = self.unpromised_error(run, sample_us) {
+        let found = run.diagnose_design(Period::Between(from_us, sample_us))?;
+        // An error from before the latest caption must not hide what that has led to.
+        let since_us = if found.is_trouble { latest_us } else { 0 };
+        if let Some(said) = self.unpromised_error(run, since_us, sample_us) {
             return Some(said);
         }
-        let found = run.diagnose_design(Period::Between(from_us, sample_us))?;
         if let Some((shown, shown_us)) = self.shown.as_ref().filter(|it| it.1 == latest_us) {
             // Two parts may take turns at being the busiest, which is no news.
             let is_calm = !shown.is_trouble && !found.is_trouble;
@@ -57,13 +59,17 @@ impl Commentary {
     }
 
     /// The next data error that violates a check, but fails no run because that is not promised.
-    fn unpromised_error(&mut self, run: &Run, sample_us: u64) -> Option<Sentences> {
+    fn unpromised_error(&mut self, run: &Run, since_us: u64, sample_us: u64) -> Option<Sentences> {
+        // A broken promise matters more, so its caption stays.
+        if run.violations().first().is_some_and(|it| it.time_us <= sample_us) {
+            return None;
+        }
         let (design, errors) = (run.design()?, run.data_errors());
         let due = errors.iter().skip(self.errors).take_while(|it| it.time_us <= sample_us);
-        let mut due = due.inspect(|_| self.errors += 1);
+        let mut due = due.inspect(|_| self.errors += 1).filter(|it| it.time_us >= since_us);
         let error =
             due.find(|it| it.check.is_some_and(|check| !design.promises.contains(&check)))?;
-        self.quiet_until_us = sample_us + GAP_US;
+        self.mentioned_us = Some(sample_us);
         let time = duration_text(error.time_us / 1_000 * 1_000);
         Some((
             error.statement.clone(),

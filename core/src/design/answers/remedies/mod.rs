@@ -161,7 +161,7 @@ impl Question for Remedies {
                 let harm = if remedy.cures { remedy.drawbacks.len() } else { 0 };
                 if sufficient
                     .iter()
-                    .any(|&(it, harm)| candidate.1.is_needless_beside(it, harm == 0))
+                    .any(|&(it, least)| candidate.1.is_needless_beside(it, !remedy.cures || least <= harm))
                 {
                     continue;
                 }

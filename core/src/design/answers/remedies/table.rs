@@ -26,9 +26,9 @@ impl Proposal {
     }
 
     /// Whether it only adds to a change that already cures the problem.
-    pub fn is_needless_beside(&self, cure: &Change, is_harmless: bool) -> bool {
+    pub fn is_needless_beside(&self, cure: &Change, is_no_worse: bool) -> bool {
         self.smaller.as_ref() == Some(cure)
-            || is_harmless && cure.edits.iter().all(|it| self.change.edits.contains(it))
+            || is_no_worse && cure.edits.iter().all(|it| self.change.edits.contains(it))
     }
 }
 

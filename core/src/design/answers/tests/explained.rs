@@ -21,7 +21,7 @@ fn a_slow_part_is_named_with_both_figures_and_a_harmless_fault_is_not() {
         "set app workers 50\nat 1s pause app for 1ms\nat 2s set app time 400ms\nend 5s\nexpect p99 < 100ms",
     );
     assert_eq!(report.headline, "app slows from 40 ms to 400 ms at 2 s, so p99 is 399.4 ms.");
-    assert_says(&report, "With app back at 40 ms, p99 is 40");
+    assert_says(&report, "With app back at 40 ms, p99 is 41 ms instead of 399.4 ms.");
     let time = report.tables.iter().find(|it| it.title.starts_with("Where")).expect("a table");
     assert_eq!(
         Vec::from_iter(time.rows[0].cells.iter().map(|it| &*it.text)),
@@ -77,7 +77,7 @@ fn a_remedy_keeps_the_comments_and_the_fault_of_one_machine() {
         .find(|it| it.title == "Fail over to a replica of db")
         .expect("a failover");
     assert!(
-        remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4."),
+        remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4, and costs 525 instead of 325."),
         "{remedy:?}"
     );
     assert_eq!(remedy.removed_lines, ["at 2s crash db"]);
@@ -152,10 +152,10 @@ fn remedies_of(name: &str) -> Report {
 fn a_seat_that_is_sold_twice_shows_both_requests() {
     let report = remedies_of("seat-booking");
     let expected = [
-        "One request reads that seats/156 is 1.",
-        "Another request reads that seats/156 is 1.",
-        "The first request changes it to 0.",
-        "The second request changes it to 0.",
+        "Request A reads that seats/156 is 1.",
+        "Request B reads that seats/156 is 1.",
+        "Request A changes it to 0.",
+        "Request B changes it to 0.",
         "Two requests have both been sold seats/156.",
     ];
     assert_eq!(steps(&report), expected);

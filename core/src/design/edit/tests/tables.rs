@@ -75,19 +75,19 @@ fn a_message_joins_the_last_write_and_leaves_with_it() {
         &[step("write", 1, StepChange::Later), step("write", 1, with), step("write", 3, with)],
     );
     assert!(
-        outbox.contains("write: take stock with insert orders with publish queue, call payments\n"),
+        outbox.contains("write: take stock with insert orders with publish jobs, call payments\n"),
         "{outbox}"
     );
     let line = |edits: &[DesignEdit]| written(&outbox, edits).pop().unwrap_or_default();
     assert_eq!(
         line(&[table("stock", TableChange::Remove)]),
-        "on app write: insert orders with publish queue, call payments"
+        "on app write: insert orders with publish jobs, call payments"
     );
     assert_eq!(
-        line(&[remove("queue")]),
+        line(&[remove("jobs")]),
         "on app write: take stock with insert orders, call payments"
     );
-    assert_eq!(line(&[remove("db")]), "on app write: publish queue, call payments");
+    assert_eq!(line(&[remove("db")]), "on app write: publish jobs, call payments");
     assert!(apply(&outbox, &step("write", 3, with)).is_err());
 }
 

@@ -35,7 +35,7 @@ end 9s
 
 # button: "Kill the biller" at 5s kill biller; at 5500ms restart biller
 
-at 1s say "The shop commits the item, the order and its message in one transaction." "The database relays that message from its outbox, and a worker charges the card." # point: db # run: this 51e3d4abde
+at 1s say "A checkout is one transaction." "It takes the item, and stores the order with a message. A worker then charges the card." # point: db # run: this 51e3d4abde
 at 3500ms say "shop-1 has died, but no checkout is half done." "A checkout has either committed, and the workers finish it, or it has changed nothing." # point: shop # run: this 51e3db399c
 
 expect effects happen at most once

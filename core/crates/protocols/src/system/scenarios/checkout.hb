@@ -32,7 +32,7 @@ end 9s
 
 # button: "Undo the steps of a failed checkout" on shop buy failure: undo orders, undo payments, undo stock
 
-at 1s say "A checkout reserves an item, charges the card, stores the order and sends an e-mail." "Each step commits on its own." # point: shop # run: this 836f459ccf
+at 1s say "Each step of a checkout commits on its own." "It reserves an item, charges the card, stores the order and queues an e-mail." # point: shop # run: this 836f459ccf
 at 3500ms say "shop-1 has died in the middle of some checkouts." "Their first steps stand, and nothing remembers that the others are missing." # point: shop # run: this 836f4ae9fa
 
 expect effects happen at most once

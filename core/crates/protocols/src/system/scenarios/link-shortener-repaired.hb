@@ -27,7 +27,7 @@ set db replicas 1
 set cache copies 2
 set app->cache timeout 10ms
 set app->cache attempts 2
-set app->cache backoff off
+set app->cache backoff 0s
 
 at 3s kill cache-1
 end 6s

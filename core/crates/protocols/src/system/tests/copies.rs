@@ -24,7 +24,7 @@ fn a_queue_with_two_copies_delivers_the_messages_of_a_dead_one() {
         passes(
             &base,
             &format!(
-                "at 1500ms {fault}; expect every message is processed; expect availability > 99%"
+                "at 1500ms {fault}; expect every message is processed; expect errors = 0 from 2500ms to 4s"
             ),
         );
     }

@@ -360,9 +360,8 @@ impl Open {
             stamp,
             node,
             earlier: (node, stamp.began_us()),
-            statement: format!("A {name} request took effect at {done}, but not at {missing}"),
-            reason: "Nothing is working on it any more, and nothing has undone its other steps."
-                .into(),
+            statement: format!("A {name} request is only half done"),
+            reason: format!("It took effect at {done}, but not at {missing}, and nothing will finish or undo it."),
         });
         true
     }

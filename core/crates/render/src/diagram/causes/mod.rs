@@ -39,6 +39,9 @@ pub(super) const BADGE_RADIUS: f64 = 10.0;
 const INDENT: f64 = 26.0;
 const PADDING: f64 = 6.0;
 const SPACING_MAX: f64 = 44.0;
+/// The share of the width that lanes take if they run downwards. A key's history has more labels.
+const LANE_SHARE: f64 = 0.4;
+const WIDE_LANE_SHARE: f64 = 0.62;
 
 /// The panel, laid out from the origin.
 pub(crate) struct CausePanel<'a> {
@@ -93,7 +96,8 @@ fn sentence(number: Option<usize>, step: &CauseStep) -> String {
 
 /// Draws "How it happened" by itself, at this width. Each step is a `g.hb-step` with a `data-time`.
 pub fn history(causes: &Causes, width: f64) -> (Group, Size) {
-    let panel = CausePanel::new(causes, width.max(240.0));
+    let (spacing, lane_share) = if width >= 700.0 { (8.0, WIDE_LANE_SHARE) } else { (0.0, LANE_SHARE) };
+    let panel = CausePanel::spaced(causes, width.max(240.0), spacing, lane_share);
     let svg = panel.groups("rack", [0.0, 0.0], None).into_iter().map(|it| it.svg).collect();
     (
         Group { drawing: "rack", key: "panel:causes".into(), svg, label: describe(causes) },
@@ -111,17 +115,17 @@ pub(crate) fn describe(causes: &Causes) -> String {
 impl<'a> CausePanel<'a> {
     /// The panel at its minimum height.
     pub fn new(causes: &'a Causes, width: f64) -> CausePanel<'a> {
-        CausePanel::spaced(causes, width, 0.0)
+        CausePanel::spaced(causes, width, 0.0, LANE_SHARE)
     }
 
     /// Like `new`, but spreads out vertical steps if the room is tall enough.
     pub fn within(causes: &'a Causes, room: Size) -> CausePanel<'a> {
         let least = CausePanel::new(causes, room.width);
         let spare = (room.height - least.size.height) / least.steps.len().max(1) as f64;
-        CausePanel::spaced(causes, room.width, libm::floor(spare).clamp(0.0, SPACING_MAX))
+        CausePanel::spaced(causes, room.width, libm::floor(spare).clamp(0.0, SPACING_MAX), LANE_SHARE)
     }
 
-    fn spaced(causes: &'a Causes, width: f64, spacing: f64) -> CausePanel<'a> {
+    fn spaced(causes: &'a Causes, width: f64, spacing: f64, lane_share: f64) -> CausePanel<'a> {
         let margin = if width >= 700.0 { 24.0 } else { 10.0 };
         let lanes = causes.lanes.len().clamp(1, LANES_MAX) as f64;
         let (inner, count) = (width - 2.0 * margin, numbered(causes).count().max(1) as f64);
@@ -129,7 +133,7 @@ impl<'a> CausePanel<'a> {
         let names = longest.fold(0.0, f64::max).min(120.0) + 14.0;
         let axis = usize::from(width < 700.0 || (inner - names) / count < COLUMN_MIN);
         let remark = Words::default().with(Style::NOTE, &causes.remark, inner);
-        let narrow_pitch = (inner * 0.4 / lanes).min(84.0);
+        let narrow_pitch = (inner * lane_share / lanes).min(210.0 * lane_share);
         let words = causes.lanes.iter().filter_map(|(_, name)| name.rsplit(' ').next());
         let longest = words.map(|it| Style::SMALL_BOLD.width(it) + 4.0).fold(1.0, f64::max);
         let name_lines = libm::ceil(longest / narrow_pitch).min(NAME_LINES_MAX);

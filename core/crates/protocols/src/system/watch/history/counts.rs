@@ -11,32 +11,29 @@ pub(super) fn race(story: &mut Story, anomaly: &Anomaly, key: u32) -> Ending {
     let own = story
         .last_before(story.end(), |it| it.deed == Deed::Counted && it.request == anomaly.stamp);
     let writes = last_clash(story).unwrap_or([None, own]);
-    let mut reads = [None; 2];
-    for (index, (who, write)) in
-        ["One request", "Another request"].into_iter().zip(writes).enumerate()
-    {
-        let Some(write) = write else { continue };
-        let lane = story.request_lane(index as u16, who);
-        let node = story.lane(write.1.node);
-        let subject = ["The first request", "The second request"][index];
-        reads[index] = story
-            .last_before(write.0, |it| it.deed == Deed::CountRead && it.request == write.1.request);
+    let reads = writes.map(|write| {
+        let (moment, write) = write?;
+        story.last_before(moment, |it| it.deed == Deed::CountRead && it.request == write.request)
+    });
+    // The request that comes first in the story is A.
+    let is_swapped = matches!(reads, [Some(first), Some(second)] if second.0 < first.0);
+    let letters = if is_swapped { ['B', 'A'] } else { ['A', 'B'] };
+    let mut lanes = [0; 2];
+    for index in if is_swapped { [1, 0] } else { [0, 1] } {
+        let Some(write @ (_, Entry { node, count, .. })) = writes[index] else { continue };
+        let who = format!("Request {}", letters[index]);
+        let (lane, node) = (story.request_lane(index as u16, &who), story.lane(node));
         if let Some((moment, read)) = reads[index] {
             story.arrows.push(((node, moment), (lane, Some(moment)), format!("{}", read.count)));
             story.step(moment, lane, format!("{who} reads that {name} is {}.", read.count));
         }
-        let subject = if reads[index].is_some() { subject } else { who };
-        story.step_from(
-            lane,
-            write,
-            &format!("{}", write.1.count),
-            format!("{subject} changes it to {}.", write.1.count),
-        );
+        story.step_from(lane, write, &format!("{count}"), format!("{who} changes it to {count}."));
+        lanes[index] = lane;
     }
-    let explanation = explain(story, writes, reads[1]).unwrap_or_else(|| anomaly.reason.clone());
+    let explanation = explain(story, writes, reads[1], letters).unwrap_or_else(|| anomaly.reason.clone());
     let position = writes.iter().position(|it| it.is_some_and(|it| it.1.request == anomaly.stamp));
     let lane = match position.filter(|_| anomaly.check == Some(Invariant::Stock)) {
-        Some(position) => story.request_lane(position as u16, "Another request"),
+        Some(position) => lanes[position],
         None => story.lane(anomaly.node),
     };
     Ending { lane, statement: format!("{}.", anomaly.statement), explanation, write: None }
@@ -59,10 +56,11 @@ fn explain(
     story: &mut Story,
     writes: [Option<(Moment, Entry)>; 2],
     second_read: Option<(Moment, Entry)>,
+    [earlier, later]: [char; 2],
 ) -> Option<String> {
     let (first, second) = (writes[0]?, writes[1]?);
     if second_read.is_some_and(|(moment, _)| moment < first.0) {
-        return Some("The second request read the count before the first had written it.".into());
+        return Some(format!("Request {later} read the count before request {earlier} had written it."));
     }
     let has_changed =
         story.last_before(second.0, |it| it.deed == Deed::Leads && it.node == second.1.node);

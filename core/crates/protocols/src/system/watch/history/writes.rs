@@ -191,7 +191,7 @@ pub(super) fn incomplete(story: &mut Story, anomaly: &Anomaly) -> Ending {
         }
         story.step(moment, request, failure_text(story, &entry));
     }
-    let mut explanation = anomaly.reason.clone();
+    let explanation = anomaly.reason.clone();
     if let Some((moment, entry)) = not_undone {
         let [caller, callee] = [entry.node, entry.peer].map(|it| story.name(it));
         story.step(
@@ -199,7 +199,6 @@ pub(super) fn incomplete(story: &mut Story, anomaly: &Anomaly) -> Ending {
             request,
             format!("{caller} tries to undo its step at {callee}, and that fails too."),
         );
-        explanation = "Nothing is working on it any more, so it stays half done.".into();
     }
     Ending {
         lane: story.lane(anomaly.node),
