@@ -119,7 +119,11 @@ fn draw(seed: u64, rng: &mut Rng) -> Case {
         6 => (
             agree,
             "take stock with insert orders",
-            if share.is_multiple_of(4) { during("kill db".into(), "restart db") } else { errors("db") },
+            if share.is_multiple_of(4) {
+                during("kill db".into(), "restart db")
+            } else {
+                errors("db")
+            },
             "on app buy: take stock, insert orders".into(),
             "db",
             "one by one",

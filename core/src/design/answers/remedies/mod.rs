@@ -159,10 +159,9 @@ impl Question for Remedies {
                     .extend(runs.after[0].cut_short.is_none().then(|| candidate.1.title.clone()));
             } else if let Some(remedy) = self.remedy(&case, number, candidate, &runs) {
                 let harm = if remedy.cures { remedy.drawbacks.len() } else { 0 };
-                if sufficient
-                    .iter()
-                    .any(|&(it, least)| candidate.1.is_needless_beside(it, !remedy.cures || least <= harm))
-                {
+                if sufficient.iter().any(|&(it, least)| {
+                    candidate.1.is_needless_beside(it, !remedy.cures || least <= harm)
+                }) {
                     continue;
                 }
                 sufficient.extend(remedy.cures.then_some((&candidate.1.change, harm)));

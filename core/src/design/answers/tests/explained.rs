@@ -77,7 +77,11 @@ fn a_remedy_keeps_the_comments_and_the_fault_of_one_machine() {
         .find(|it| it.title == "Fail over to a replica of db")
         .expect("a failover");
     assert!(
-        remedy.cures && remedy.drawbacks.iter().any(|it| it == "It takes 5 machines instead of 4, and costs 525 instead of 325."),
+        remedy.cures
+            && remedy
+                .drawbacks
+                .iter()
+                .any(|it| it == "It takes 5 machines instead of 4, and costs 525 instead of 325."),
         "{remedy:?}"
     );
     assert_eq!(remedy.removed_lines, ["at 2s crash db"]);

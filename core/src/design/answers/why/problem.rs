@@ -214,8 +214,9 @@ impl Gauges {
         });
         let mut problems: Vec<Problem> = service.into_iter().chain(data).collect();
         // Without a goal to go by, a lost write or a repeated effect is worse than an outage.
-        let is_grave =
-            |error: &DataError| !is_stale_read(error) && (is_named(error) || !is_disagreement(error));
+        let is_grave = |error: &DataError| {
+            !is_stale_read(error) && (is_named(error) || !is_disagreement(error))
+        };
         problems.sort_by_key(|it| {
             (!it.is_violation, !it.is_violation && !it.error.as_ref().is_some_and(is_grave))
         });

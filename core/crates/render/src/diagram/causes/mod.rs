@@ -96,7 +96,8 @@ fn sentence(number: Option<usize>, step: &CauseStep) -> String {
 
 /// Draws "How it happened" by itself, at this width. Each step is a `g.hb-step` with a `data-time`.
 pub fn history(causes: &Causes, width: f64) -> (Group, Size) {
-    let (spacing, lane_share) = if width >= 700.0 { (8.0, WIDE_LANE_SHARE) } else { (0.0, LANE_SHARE) };
+    let (spacing, lane_share) =
+        if width >= 700.0 { (8.0, WIDE_LANE_SHARE) } else { (0.0, LANE_SHARE) };
     let panel = CausePanel::spaced(causes, width.max(240.0), spacing, lane_share);
     let svg = panel.groups("rack", [0.0, 0.0], None).into_iter().map(|it| it.svg).collect();
     (
@@ -122,7 +123,12 @@ impl<'a> CausePanel<'a> {
     pub fn within(causes: &'a Causes, room: Size) -> CausePanel<'a> {
         let least = CausePanel::new(causes, room.width);
         let spare = (room.height - least.size.height) / least.steps.len().max(1) as f64;
-        CausePanel::spaced(causes, room.width, libm::floor(spare).clamp(0.0, SPACING_MAX), LANE_SHARE)
+        CausePanel::spaced(
+            causes,
+            room.width,
+            libm::floor(spare).clamp(0.0, SPACING_MAX),
+            LANE_SHARE,
+        )
     }
 
     fn spaced(causes: &'a Causes, width: f64, spacing: f64, lane_share: f64) -> CausePanel<'a> {

@@ -30,7 +30,8 @@ pub(super) fn race(story: &mut Story, anomaly: &Anomaly, key: u32) -> Ending {
         story.step_from(lane, write, &format!("{count}"), format!("{who} changes it to {count}."));
         lanes[index] = lane;
     }
-    let explanation = explain(story, writes, reads[1], letters).unwrap_or_else(|| anomaly.reason.clone());
+    let explanation =
+        explain(story, writes, reads[1], letters).unwrap_or_else(|| anomaly.reason.clone());
     let position = writes.iter().position(|it| it.is_some_and(|it| it.1.request == anomaly.stamp));
     let lane = match position.filter(|_| anomaly.check == Some(Invariant::Stock)) {
         Some(position) => lanes[position],
@@ -60,7 +61,9 @@ fn explain(
 ) -> Option<String> {
     let (first, second) = (writes[0]?, writes[1]?);
     if second_read.is_some_and(|(moment, _)| moment < first.0) {
-        return Some(format!("Request {later} read the count before request {earlier} had written it."));
+        return Some(format!(
+            "Request {later} read the count before request {earlier} had written it."
+        ));
     }
     let has_changed =
         story.last_before(second.0, |it| it.deed == Deed::Leads && it.node == second.1.node);
