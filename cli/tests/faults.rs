@@ -50,6 +50,9 @@ const SLOW_FILES: &[&str] = &[
     "crdt-ten-minutes.hb",
     "causal-store-long.hb",
     "wal-long.hb",
+    "design-cache-errors.hb",
+    "design-capacity-cold-cache.hb",
+    "design-rare-payment.hb",
 ];
 
 #[test]

@@ -63,5 +63,5 @@ fn the_single_points_of_failure_are_those_of_the_graph() {
 #[test]
 #[ignore = "long"]
 fn the_single_points_of_failure_are_those_of_many_graphs() {
-    assert!(matches!(measure(random_seeds(10_000..10_100)), [(1..), 0, 0]));
+    assert!(matches!(measure(random_seeds(20_000..20_100)), [(1..), 0, 0]));
 }

@@ -1,7 +1,7 @@
 //! Tries a fault on each type of request, however rare that is.
 //!
 //! In a *probe*, users send every type equally often and at a low rate, for keys that no cache
-//! has. So each type goes all the way to the parts that it depends on.
+//! has and that are never sold out. So each type goes all the way to the parts that it depends on.
 
 use super::faults::{Fault, Schedule};
 use crate::design::answers::SECOND_US;
@@ -73,6 +73,14 @@ impl Probe {
         let text = steady.to_string();
         let lines = text.lines().map(|line| without_share(line).unwrap_or_else(|| line.into()));
         let mut draft = Draft::new(&Vec::from_iter(lines).join("\n"));
+
+        for table in &design.tables {
+            let (name, database, changes) =
+                (&table.name, &design.parts[table.database].name, table.changes.word());
+            draft.put(format!(
+                "table {name} in {database} keys 100000 initially 1000000 changes {changes}"
+            ));
+        }
 
         // Where a part has many machines, each of them meets only some of the requests.
         let spread = design.parts.iter().flat_map(|it| {

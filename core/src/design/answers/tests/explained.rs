@@ -187,3 +187,12 @@ fn failing_sooner_is_no_remedy_for_failures() {
         report.remedies
     );
 }
+
+#[test]
+fn a_part_that_only_a_sale_reaches_is_judged_although_all_is_sold_out() {
+    let text = "protocol system\npart fans users\npart app service\npart db database\npart bank third-party
+        table seats in db keys 1 initially 1 changes atomic\nrequest fans book -> app for seats
+        on app book: take seats, call bank\nset fans rate 20\nend 3s";
+    let report = Inquiry::failures(&Source::new(text).expect("a design"), None).finish();
+    assert!(report.headline.contains("bank"), "{}", report.headline);
+}

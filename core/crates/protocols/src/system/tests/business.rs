@@ -141,6 +141,21 @@ fn with_an_outbox_every_order_has_its_message_under_any_crashes() {
 }
 
 #[test]
+fn a_charge_counts_if_it_reached_the_disk_just_before_a_crash() {
+    for seed in test_seeds(6) {
+        let lines = format!(
+            "seed {seed}; part users users; part app service; part db database; part bank third-party
+            table orders in db keys 1 changes atomic; request users buy -> app for orders; set bank idempotency on
+            on app buy: add orders, call bank; set app attempts 5; set app workers 999; set users timeout 9s
+            at 1ms disk bank slow by 400ms; at 1s crash bank; at 1200ms restart bank; at 1s set users rate 0; end 9s"
+        );
+        let run =
+            passes(&lines, "expect parts agree in the end; expect effects happen at most once");
+        assert_eq!(whole(&run, Metric::Effects), counted(&run, "db"), "seed {seed}");
+    }
+}
+
+#[test]
 fn a_step_for_a_share_and_goals_for_one_type() {
     passes(
         STORE,

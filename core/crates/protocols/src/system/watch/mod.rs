@@ -15,6 +15,7 @@ mod requests;
 mod series;
 mod slowest;
 mod traces;
+mod unsynced;
 
 pub use ledger::share;
 pub use series::{Count, Window};
@@ -30,7 +31,7 @@ use crate::kit::*;
 use alloc::collections::BTreeMap;
 use alloc::format;
 use anomaly::Anomaly;
-use happens_before_sim::design::{DataError, PartId};
+use happens_before_sim::design::{DataError, PartId, PartKind};
 
 #[derive(Clone, Default)]
 pub struct Watch {
@@ -45,6 +46,7 @@ pub struct Watch {
     counts: counts::Counts,
     durability: durability::Durability,
     effects: effects::Effects,
+    unsynced: unsynced::Unsynced,
     processing: processing::Processing,
     examined: Examined,
     /// The first error of each kind.
@@ -129,7 +131,10 @@ impl Checker<Node> for Watch {
         Watch::default()
     }
 
-    fn booted(&mut self, node: NodeId, process: &Node, _: &Chunked<Record>) {
+    fn booted(&mut self, node: NodeId, process: &Node, records: &Chunked<Record>) {
+        if process.config.plan.part_of(node).kind == PartKind::ThirdParty {
+            self.unsynced.note_boot(node, records);
+        }
         if self.ledger.nodes.is_empty() {
             self.ledger = ledger::Ledger::new(&process.config);
         }
@@ -169,7 +174,18 @@ impl Checker<Node> for Watch {
             found: &mut self.found,
             anomalies,
         };
+        while let Some((party, report)) = self.unsynced.survivors.pop() {
+            (case.node, case.part) = (party, plan.part_of(party));
+            self.ledger.record(party, &report, plan, now_us);
+            self.journal.record(&report, case);
+            self.requests.record(&report, case);
+            if let Report::Effect(stamp, effect) = report {
+                self.effects.record(stamp, effect, case);
+            }
+        }
+        (case.node, case.part) = (node, part);
         for report in &process.reports {
+            self.unsynced.record(node, report);
             self.ledger.record(node, report, plan, now_us);
             self.traces.record(report, case);
             self.journal.record(report, case);
@@ -227,6 +243,7 @@ impl Checker<Node> for Watch {
     fn ended(&mut self, node: NodeId, records: &Chunked<Record>) {
         self.stopped.push(node);
         self.requests.note_stop(node);
+        self.unsynced.note_stop(node, records);
         self.durability.note_stop(node, records.is_empty());
         if let Some(&queue) = self.queues.get(&node).filter(|_| records.is_empty()) {
             self.processing.recover(queue, |_, _| false);
