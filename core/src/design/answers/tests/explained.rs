@@ -171,7 +171,8 @@ fn a_seat_that_is_sold_twice_shows_both_requests() {
 #[test]
 fn a_half_done_request_shows_its_charge_and_the_crash() {
     let report = remedies_of("checkout");
-    assert_eq!(steps(&report)[1..3], ["payments carries out the call.", "shop-1 goes down."]);
+    assert_eq!(steps(&report)[1..3], ["shop-1 goes down.", "payments carries out the call."]);
+    assert_says(&report, "It took effect at stock and payments, but not at orders");
     assert!(
         report.ineffective.iter().any(|it| it.starts_with("Refund payments")),
         "an undo dies with its instance"
