@@ -1,4 +1,4 @@
-# A tag such as v0.2.0 builds the command for each platform and the npm, Python and Rust packages,
+# A tag such as v0.2.1 builds the command for each platform and the npm, Python and Rust packages,
 # and attaches them to a GitHub release. Nothing is published to a registry.
 name: Release
 on:
