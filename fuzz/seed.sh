@@ -6,11 +6,14 @@ command="${1:-happens-before}"
 root="$(dirname "$0")/.."
 corpus="$root/fuzz/corpus"
 faults="$root/tests/faults"
-mkdir -p "$corpus"/{scenario,edn,text_log,recording,node_output,module}
+mkdir -p "$corpus"/{scenario,design,edn,text_log,recording,node_output,module}
 
 cp "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
 cp "$root"/core/crates/protocols/src/*/scenarios/*.hb "$corpus/scenario"
-cat "$root"/core/crates/sim/src/scenario/design/tests/{shop,other_lines}.txt > "$corpus/scenario/every-line-of-a-design.hb"
+cat "$root"/core/crates/sim/src/design/syntax/tests/{shop,other_lines}.txt > "$corpus/scenario/every-line-of-a-design.hb"
+for file in "$root"/core/crates/protocols/src/system/scenarios/*.hb "$corpus/scenario/every-line-of-a-design.hb"; do
+  grep -v -e '^#' -e '^$' -e ' say "' "$file" > "$corpus/design/$(basename "$file")"
+done
 cp "$faults"/files/*.edn "$corpus/edn"
 cp "$faults"/files/*.{log,txt,json,jsonl} "$corpus/text_log"
 cp "$root/tests/compat/stored/stored.jsonl" "$corpus/recording"

@@ -19,7 +19,7 @@ jobs:
           - rust long-rust go units command
           - scripts package browser firefox
           - webkit
-          - sweeps
+          - sweeps fuzzers
           - peers
           - libraries
           - docs

@@ -1,20 +1,13 @@
 //! Mutations of JSON lines that keep them valid JSON. Most byte mutations break the syntax, and
 //! then never reach the reader behind the JSON parser.
 
+use crate::mutate_text;
 use fastrand::Rng;
-use libfuzzer_sys::fuzzer_mutate;
 use serde_json::{Value, json};
 
-/// A mutator for libFuzzer. One mutation in three is one of libFuzzer's own.
+/// A mutator for libFuzzer.
 pub fn mutate_input(data: &mut [u8], size: usize, max_size: usize, seed: u32) -> usize {
-    let text = str::from_utf8(&data[..size]).ok().filter(|_| !seed.is_multiple_of(3));
-    match text.and_then(|text| mutate(text, seed)).filter(|text| text.len() <= max_size) {
-        Some(text) => {
-            data[..text.len()].copy_from_slice(text.as_bytes());
-            text.len()
-        }
-        None => fuzzer_mutate(data, size, max_size),
-    }
+    mutate_text(data, size, max_size, seed, mutate)
 }
 
 /// Replaces one value with an extreme one, or with a value from elsewhere in the file.

@@ -26,6 +26,7 @@ const MANUAL = ["docs", "README.md", "SKILL.md"];
 const TSC = "node_modules/typescript/bin/tsc";
 const VITEST = "node_modules/vitest/vitest.mjs";
 const DENY = "-- --deny warnings";
+const FUZZERS = "--manifest-path fuzz/Cargo.toml";
 
 /** Leaves out what needs other projects' implementations, and the further copies of the engine. */
 const WITHOUT_PEERS = ["bench", "guests", "wasm-first", "wasm-nodes"]
@@ -231,6 +232,15 @@ export const LONG_PARTS = [
       { name: "liveness of Raft", run: () => sweep(2000, "--live", "--require-coverage") },
       { name: "chaos over the catalogue", run: () => sweep(20_000, "--catalogue") },
       { name: "chaos under any rules", run: () => sweep(5000, "--catalogue", "--any-rules") },
+    ],
+  },
+  {
+    name: "fuzzers",
+    needs: [TOOLCHAIN, PACKAGES, ...QUICKJS, BUILT_COMMAND],
+    checks: [
+      cargo("format of the fuzz targets", `fmt --check ${FUZZERS}`),
+      cargo("lint of the fuzz targets", `clippy --locked ${FUZZERS} ${DENY}`),
+      { name: "corpus of the fuzz targets", run: () => run("bash", ["fuzz/seed.sh", COMMAND]) },
     ],
   },
   {
