@@ -24,7 +24,7 @@ test("the first page plays a cluster and leads on", async ({ page, baseURL }) =>
   await page.getByRole("link", { name: "Put a run into your docs" }).last().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Put a run into your docs");
   expect(page.url()).toBe(`${baseURL}docs/write.html`);
-  // A deeper page, and back from there: addresses do not depend on where one began.
+  // Links must also work if the visit begins on a page in a subfolder.
   await page.goto("docs/protocols/raft.html");
   await page.getByRole("link", { name: "The scenario language" }).first().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("The scenario language");

@@ -27,7 +27,7 @@ const TEXTS = [...PAGE.matchAll(/^( *)```(?:happens-before|hb).*\n([^]*?)^\1```$
 
 const sites = buildSites(process.argv.slice(2)).set("player", join(ROOT, "dist"));
 
-/** Each site at a path of its own, below its name.
+/** Serves each site under a path that begins with the site's name.
  * @param {import("node:http").IncomingMessage} request @param {import("node:http").ServerResponse} response */
 async function answer(request, response) {
   const path = decodeURIComponent(new URL(request.url ?? "/", "http://localhost").pathname);

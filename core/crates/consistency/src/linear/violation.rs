@@ -19,7 +19,8 @@ pub struct Violation {
     /// Whether this is known to be the earliest unexplained return across all parts. It is false if
     /// the budget ran out before that was decided.
     pub first: bool,
-    /// Some of the longest partial linearizations of its part: each ends before that return.
+    /// Some of the longest partial linearizations of the part that contains `operation`. None of
+    /// them gets past its return.
     pub longest: Vec<Vec<usize>>,
     /// A small counterexample that includes `operation`. It is not linearizable even if every other
     /// operation may take effect at any time with any result, or not at all.

@@ -13,7 +13,7 @@ use core::hash::{Hash, Hasher};
 /// A run of entries from one term that are contiguous both in memory and on disk.
 #[derive(Clone)]
 struct Extent<M: Replicated> {
-    /// The index and the write of the first entry.
+    /// The first entry's index, and the disk write that stores it.
     index: u64,
     write: WriteId,
     term: u64,

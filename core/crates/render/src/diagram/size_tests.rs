@@ -1,4 +1,4 @@
-//! Stages and panels in rooms of many sizes.
+//! Draws stages and panels at many sizes.
 
 use super::ink::Ink;
 use super::{key_ring, table};

@@ -25,7 +25,7 @@ const RECOMMENDER: usize = 2;
 /// The web server that is opened up.
 const SHOWN: NodeId = NodeId(0);
 
-/// By route: its name, its colour, and the tracks of its arrivals and its failures.
+/// Each route's name. The next arrays have its colour, and the names of its tracks in the plot.
 const ROUTES: [&str; 2] = ["pages", "checkouts"];
 const COLOURS: [u64; 2] = [1, 3];
 const FAILED: [&str; 2] = ["failed pages", "failed checkouts"];

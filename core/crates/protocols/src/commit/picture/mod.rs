@@ -175,7 +175,7 @@ fn locks(view: &View, past: &Past) -> Figure {
         .spaced_for("Prepare T1")
         .with(top)
         .with(Part::row().with_all(servers(false)));
-    // The unanswered inquiries stay almost until they are repeated.
+    // While the coordinator is down, each unanswered inquiry is drawn until shortly before the next.
     let is_coordinator_down = config.coordinators() == 1 && view.process(NodeId(0)).is_none();
     let mut figure = Figure::new("locks", lead)
         .notes(note(view, traced))

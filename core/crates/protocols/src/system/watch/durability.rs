@@ -1,11 +1,11 @@
 //! Checks that each shard's newest primary has every write that the database has acknowledged, or a
 //! later value of its key.
 
-use super::Case;
 use super::anomaly::{Anomaly, Kind};
 use super::requests::Proof;
+use super::{Case, instant_text};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{NodeId, String, duration_text};
+use crate::kit::{NodeId, String};
 use crate::system::declare::Invariant;
 use crate::system::message::{Outcome, Request, Stamp};
 use crate::system::node::{Data, Specialty};
@@ -210,7 +210,7 @@ impl Shard {
             statement: format!("An acknowledged write of {} is lost", case.plan.key_name(key)),
             reason: format!(
                 "{by} acknowledged the write at {}, but {fate}.",
-                duration_text(write.time_us)
+                instant_text(write.time_us)
             ),
         });
     }

@@ -1,9 +1,9 @@
 //! Checks that third parties carry out each effect of a user's request at most once.
 
-use super::Case;
 use super::anomaly::{Anomaly, Kind};
+use super::{Case, instant_text};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{NodeId, duration_text};
+use crate::kit::NodeId;
 use crate::system::declare::Invariant;
 use crate::system::message::Stamp;
 use alloc::format;
@@ -24,7 +24,7 @@ impl Effects {
         };
         let (check, kind, node) = (Some(Invariant::EffectsOnce), Kind::RepeatedEffect, case.node);
         let [name, other] = [node, earlier.0].map(|it| case.plan.node_name(it));
-        let [then, now] = [earlier.1, case.now_us].map(duration_text);
+        let [then, now] = [earlier.1, case.now_us].map(instant_text);
         let reason = match name == other {
             true => format!(
                 "{name} carried it out at {then}, and took the repeated call at {now} for a new one."

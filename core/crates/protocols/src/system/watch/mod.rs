@@ -272,7 +272,7 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
         Some(it) if !config.promises(it) => {
             let error = watch.errors.iter().find(|it| it.check == Some(check));
             let broken =
-                error.map(|it| format!(", and does not keep it at {}", duration_text(it.time_us)));
+                error.map(|it| format!(", and does not keep it at {}", instant_text(it.time_us)));
             Judgement::NotJudged(format!(
                 "the design does not promise it{}",
                 broken.unwrap_or_default()
@@ -308,7 +308,7 @@ pub fn judgement(view: &View, check: u8) -> Judgement {
             match watch.requests.overdue_us(&config.plan, view.now_us()) {
                 Some(began_us) => Judgement::TooEarly(format!(
                     "a request from {} has yet to finish all its steps",
-                    duration_text(began_us)
+                    instant_text(began_us)
                 )),
                 None => examined(
                     "request with several lasting steps",
@@ -341,4 +341,16 @@ pub fn data_errors(view: &View, is_over: bool) -> Vec<Rc<DataError>> {
     let told =
         abandoned.map(|it| history::tell(&it, &watch.journal, &view.config().plan, view.now_us()));
     watch.errors.iter().cloned().chain(told.map(Rc::new)).collect()
+}
+
+/// An instant of the run. Seconds are rounded down to whole milliseconds, so that a sentence agrees
+/// with the player's clock and with the steps of "How it happened".
+fn instant_text(time_us: u64) -> String {
+    duration_text(if time_us < 1_000_000 { time_us } else { time_us / 1_000 * 1_000 })
+}
+
+#[cfg(test)]
+#[test]
+fn an_instant_is_rounded_down_like_the_clock() {
+    assert_eq!([9_934_900, 654_900].map(instant_text), ["9.934 s", "654.9 ms"]);
 }

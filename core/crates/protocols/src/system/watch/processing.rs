@@ -1,9 +1,9 @@
 //! Checks that each message that a queue has acknowledged is processed by each of its workers.
 
-use super::Case;
 use super::anomaly::{Anomaly, Kind};
+use super::{Case, instant_text};
 use crate::common::parts::paged_map::{Key, PagedMap};
-use crate::kit::{Judgement, NodeId, Vec, duration_text};
+use crate::kit::{Judgement, NodeId, Vec};
 use crate::system::View;
 use crate::system::declare::Invariant;
 use crate::system::message::{Copies, Message, Outcome, Stamp};
@@ -164,7 +164,7 @@ impl Processing {
         let statement = format!("A message for {} {loss}", plan.part_name(worker));
         let home = key.0 % u64::from(plan.parts[queue].copies());
         let (check, node) = (Some(Invariant::Processing), plan.parts[queue].node(home as u16));
-        let (name, then) = (plan.node_name(node), duration_text(key.0));
+        let (name, then) = (plan.node_name(node), instant_text(key.0));
         let reason =
             format!("{name} accepted the message at {then}, and will not deliver it again.");
         let (stamp, earlier) = (message.stamp, (node, key.0));
@@ -213,7 +213,7 @@ impl Processing {
                 || !runs(queue)
                 || !runs(worker)
             {
-                let (worker, time) = (plan.part_name(worker), duration_text(key.0));
+                let (worker, time) = (plan.part_name(worker), instant_text(key.0));
                 return Judgement::TooEarly(format!(
                     "{worker} has yet to process a message that was published at {time}"
                 ));

@@ -1,7 +1,7 @@
 //! Compares what users read with the writes that users had been told of before the read began.
 
-use super::Case;
 use super::anomaly::{Anomaly, Kind};
+use super::{Case, instant_text};
 use crate::common::parts::paged_map::{Key, PagedMap};
 use crate::kit::{Chunked, NodeId, duration_text};
 use crate::system::declare::Invariant;
@@ -99,9 +99,9 @@ impl Reads {
             statement,
             reason: format!(
                 "The write was acknowledged at {}, but the answer from {} at {} lacked it.",
-                duration_text(write.time_us),
+                instant_text(write.time_us),
                 plan.node_name(source),
-                duration_text(now_us)
+                instant_text(now_us)
             ),
         };
 

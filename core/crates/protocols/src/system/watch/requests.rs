@@ -4,12 +4,12 @@
 //! it may be in a queue, in a cache, or in a call that nobody waits for. And of a request's writes,
 //! effects and messages, either all must stand or none.
 
-use super::Case;
 use super::anomaly::{Anomaly, Kind};
 use super::durability::Durability;
 use super::processing::Turnover;
+use super::{Case, instant_text};
 use crate::common::parts::paged_map::PagedMap;
-use crate::kit::{Kernel, NodeId, String, Vec, duration_text};
+use crate::kit::{Kernel, NodeId, String, Vec};
 use crate::system::declare::Invariant;
 use crate::system::message::{Outcome, Request, Stamp};
 use crate::system::plan::{Deed, Deeds, Plan, deed_of};
@@ -385,7 +385,7 @@ impl Open {
             ),
             reason: format!(
                 "The user was told at {} that it was saved, but {fate}.",
-                duration_text(told_us)
+                instant_text(told_us)
             ),
         }
     }
