@@ -82,3 +82,10 @@ test("a line is displayed without quiz answers, pins and solutions", () => {
   ] as const)
     expect(withoutSpoilers(line)).toBe(shown);
 });
+
+test("a solution replaces a design's table, and keeps a request's steps beside its failure steps", () => {
+  const text = "table seats in db\non app book: take seats\n";
+  expect(withSolution(text, "table seats in db keys 2; on app book failure: undo seats")).toBe(
+    "table seats in db keys 2\non app book: take seats\non app book failure: undo seats\n",
+  );
+});

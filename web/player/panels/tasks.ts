@@ -166,8 +166,8 @@ const SETTINGS = [
   // A node, or a design's part or call, comes before the setting's name.
   /^set \S+ [a-z]\S*(?= [^#/])/,
   /^set \S+/,
-  /^(?:client|log|part) \S+/,
-  /^(?:request|on) \S+ [^\s:]+/,
+  /^(?:client|log|part|table) \S+/,
+  /^(?:request|on) \S+ [^\s:]+(?: failure)?/,
 ];
 
 /** The words that name a setting which a scenario can have only once, such as `set n3 pre-vote`. */
