@@ -99,6 +99,7 @@ const TOOLS = {
       const prebuilt = join(TARGET, "prebuilt");
       rmSync(prebuilt, { recursive: true, force: true });
       cpSync(join(ROOT, "package/dist"), join(prebuilt, "dist"), { recursive: true });
+      cpSync(join(ROOT, "SKILL.md"), join(prebuilt, "SKILL.md"));
       cpSync(join(ROOT, "target/debug/happens-before"), join(prebuilt, "bin/here/happens-before"));
       run(python, [...PIP, "--force-reinstall", "--no-deps", join(ROOT, "python")], {
         HAPPENS_BEFORE_PREBUILT: prebuilt,
