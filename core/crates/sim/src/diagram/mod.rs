@@ -345,6 +345,17 @@ pub fn duration_text(us: u64) -> String {
     alloc::format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
+/// An instant of a run. Seconds are rounded down to whole milliseconds, as on the player's clock.
+///
+/// ```
+/// use happens_before_sim::diagram::instant_text;
+///
+/// assert_eq!([9_934_900, 654_900].map(instant_text), ["9.934 s", "654.9 ms"]);
+/// ```
+pub fn instant_text(time_us: u64) -> String {
+    duration_text(if time_us < 1_000_000 { time_us } else { time_us / 1_000 * 1_000 })
+}
+
 /// A duration with a sign, such as a clock's offset: "+40 ms", "-1.2 s".
 pub fn offset_text(us: i64) -> String {
     let sign = ["-", "", "+"][(us.signum() + 1) as usize];

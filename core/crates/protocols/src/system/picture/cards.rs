@@ -84,7 +84,7 @@ fn fault(survey: &Survey, outage: Option<Outage>, nodes: &[NodeId]) -> String {
 fn replication(survey: &Survey, tier: Tier) -> String {
     match survey.duration(tier, Metric::Lag) {
         _ if survey.setting(tier.part, Setting::Replication) > 0 => "synchronous".into(),
-        Some(lag) => format!("{lag} behind, async"),
+        Some(lag) => format!("{lag} lag, async"),
         None => "asynchronous".into(),
     }
 }

@@ -63,7 +63,7 @@ fn the_map_shows_names_load_and_faults() {
     shows("set app->db breaker on\nat 100ms kill db", &["breaker open"]);
     shows("part eu region\nset cache region eu\nat 1s crash eu", &["eu, down"]);
     let stale = "set db lag 1s\nset shoppers read-back 100ms\nexpect users read their own writes";
-    let texts = ["1 s behind, async", "Users read their own writes: violated", "How it happened"];
+    let texts = ["1 s lag, async", "Users read their own writes: violated", "How it happened"];
     shows_in(Size { height: 860.0, ..BESIDE_PANEL }, stale, &texts);
 }
 

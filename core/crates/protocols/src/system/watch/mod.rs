@@ -32,6 +32,7 @@ use alloc::collections::BTreeMap;
 use alloc::format;
 use anomaly::Anomaly;
 use happens_before_sim::design::{DataError, PartId, PartKind};
+use happens_before_sim::diagram::instant_text;
 
 #[derive(Clone, Default)]
 pub struct Watch {
@@ -341,16 +342,4 @@ pub fn data_errors(view: &View, is_over: bool) -> Vec<Rc<DataError>> {
     let told =
         abandoned.map(|it| history::tell(&it, &watch.journal, &view.config().plan, view.now_us()));
     watch.errors.iter().cloned().chain(told.map(Rc::new)).collect()
-}
-
-/// An instant of the run. Seconds are rounded down to whole milliseconds, so that a sentence agrees
-/// with the player's clock and with the steps of "How it happened".
-fn instant_text(time_us: u64) -> String {
-    duration_text(if time_us < 1_000_000 { time_us } else { time_us / 1_000 * 1_000 })
-}
-
-#[cfg(test)]
-#[test]
-fn an_instant_is_rounded_down_like_the_clock() {
-    assert_eq!([9_934_900, 654_900].map(instant_text), ["9.934 s", "654.9 ms"]);
 }

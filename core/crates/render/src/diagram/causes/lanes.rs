@@ -1,6 +1,6 @@
 //! Draws the lanes of "How it happened", with their spans and messages.
 
-use super::{BADGE_RADIUS, CausePanel, LANES_MAX, NAME_LINE, numbered};
+use super::{BADGE_RADIUS, CausePanel, LANES_MAX, NAME_LINE, last_word, numbered};
 use crate::diagram::figure::geometry::{Path, on_axis};
 use crate::diagram::figure::paint::rect;
 use crate::diagram::figure::{Stroke, draw_path};
@@ -56,8 +56,8 @@ impl CausePanel<'_> {
                 _ => self.pitch * self.name_lines as f64 - 2.0,
             };
             let own = view.and_then(|it| it.nodes.get(usize::from(*node)));
-            let own = own.filter(|_| style.width(name) > room);
-            let name = shorten(style, own.map_or(name, |it| &it.name), room);
+            let short = own.map_or(last_word(name), |it| &it.name);
+            let name = shorten(style, if style.width(name) > room { short } else { name }, room);
             ink.line("hb-link", from, to);
             if axis == 0 {
                 ink.write(style, (self.margin, lane), Anchor::Start, &name);

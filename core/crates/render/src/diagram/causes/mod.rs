@@ -21,7 +21,7 @@ use crate::view::StageView;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-use happens_before_sim::diagram::{CauseStep, Causes, duration_text};
+use happens_before_sim::diagram::{CauseStep, Causes, instant_text};
 
 const TITLE: &str = "How it happened";
 const HINT: &str = "Choose a step to go there.";
@@ -60,16 +60,16 @@ pub(crate) struct CausePanel<'a> {
     steps: Vec<(Area, Words)>,
 }
 
-/// Seconds are rounded down to whole milliseconds, as on the player's clock.
-fn time_text(time_us: u64) -> String {
-    duration_text(if time_us < 1_000_000 { time_us } else { time_us / 1_000 * 1_000 })
+/// The last word of a lane's name. Lanes that run downwards have room for at least this much.
+fn last_word(name: &str) -> &str {
+    name.rsplit(' ').next().unwrap_or(name)
 }
 
 fn words_of(step: &CauseStep, is_violation: bool, width: f64) -> Words {
     let bold = Style::BOLD.coloured(if is_violation { "hb-fb" } else { "hb-fi" });
     let words =
         Words::default().with(bold, &step.text, width).with(Style::NOTE, &step.under, width);
-    words.with(Style::FAINT, &format!("at {}", time_text(step.time_us)), width)
+    words.with(Style::FAINT, &format!("at {}", instant_text(step.time_us)), width)
 }
 
 /// A step's number in a disc. The violation has a cross instead, so that it does not rely on colour.
@@ -91,7 +91,7 @@ pub(super) fn numbered(causes: &Causes) -> impl Iterator<Item = (Option<usize>, 
 fn sentence(number: Option<usize>, step: &CauseStep) -> String {
     let name = number.map_or("The violation".into(), |number| format!("Step {number}"));
     let CauseStep { text, under, time_us, .. } = step;
-    format!("{name}, at {}: {text} {under}", time_text(*time_us)).trim_end().into()
+    format!("{name}, at {}: {text} {under}", instant_text(*time_us)).trim_end().into()
 }
 
 /// Draws "How it happened" by itself, at this width. Each step is a `g.hb-step` with a `data-time`.
@@ -140,7 +140,7 @@ impl<'a> CausePanel<'a> {
         let axis = usize::from(width < 700.0 || (inner - names) / count < COLUMN_MIN);
         let remark = Words::default().with(Style::NOTE, &causes.remark, inner);
         let narrow_pitch = (inner * lane_share / lanes).min(210.0 * lane_share);
-        let words = causes.lanes.iter().filter_map(|(_, name)| name.rsplit(' ').next());
+        let words = causes.lanes.iter().map(|(_, name)| last_word(name));
         let longest = words.map(|it| Style::SMALL_BOLD.width(it) + 4.0).fold(1.0, f64::max);
         let name_lines = libm::ceil(longest / narrow_pitch).min(NAME_LINES_MAX);
         let top =
