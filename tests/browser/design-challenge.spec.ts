@@ -16,11 +16,13 @@ test("a design challenge says what is unmet or forbidden, and accepts a solution
   await press("Cache");
   await playToEnd();
   await expect(objection).toContainText("With seed 1, “Users read their own writes” is violated");
+  await expect(objection).toContainText("a slow reply from the database puts an old price");
 
   await press("Whole design");
   await press("db Database");
   await page.getByRole("button", { name: /^Increase Workers/ }).click();
   await expect(objection).toContainText("does not allow changing “set db workers 1”");
+  await expect(objection).not.toContainText("a slow reply");
   await page.getByRole("button", { name: /^Decrease Workers/ }).click();
 
   // A solution counts without being played.

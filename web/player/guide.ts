@@ -42,6 +42,8 @@ export interface TaskAddition {
   /** The body takes the place of these parts. */
   readonly hasExplanation: boolean;
   readonly hasObjection: boolean;
+  /** What led to the objection. It is shown below it. */
+  readonly cause?: string | undefined;
 }
 
 /** The scenario's goals, for a guide to place. */

@@ -80,7 +80,7 @@ export class TaskList {
       <p class="task-text">
         ${goal}<span class="unseen"> (${isDone ? texts.goalDone : texts.goalOpen})</span>
       </p>
-      ${objects ? this.#objectionTemplate(objection) : nothing}
+      ${objects ? this.#objectionTemplate(objection, addition?.cause) : nothing}
       ${isDone && !addition?.hasExplanation ? explanationTemplate(explanation) : nothing}
       ${addition?.body} ${isDone && !isLab ? this.#doneTemplate(reached, isGiven) : nothing}
       ${isLab ? this.#labTemplate(isDone, isGiven) : nothing}
@@ -88,9 +88,10 @@ export class TaskList {
     </li>`;
   }
 
-  #objectionTemplate(objection: string): TemplateResult {
+  #objectionTemplate(objection: string, cause: string | undefined): TemplateResult {
     return html`<div class="objection">
       <p><b>${texts.doesNotCount}</b> ${objection}</p>
+      ${cause === undefined ? nothing : html`<p>${cause}</p>`}
       <button class="button" @click=${() => this.#goals.startOver()}>
         ${icons.again}${texts.startOver}
       </button>

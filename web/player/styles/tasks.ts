@@ -99,6 +99,9 @@ export const taskStyles = css`
   .objection b {
     font-weight: 640;
   }
+  .objection p + p {
+    margin-top: 6px;
+  }
   .objection .button {
     gap: 6px;
     margin-top: 6px;

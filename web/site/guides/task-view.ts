@@ -38,7 +38,7 @@ export class TaskView {
   /** What is known about the reader's run, once it has missed the current task. */
   get diagnosis(): Exclude<Diagnosis, "solved"> | undefined {
     const task = this.#diagnosable;
-    const known = task && this.#coach.known(this.#attemptAt(task));
+    const known = task && !isChallenge(task) ? this.#coach.known(this.#attemptAt(task)) : undefined;
     return known === "solved" ? undefined : known;
   }
 
@@ -48,7 +48,8 @@ export class TaskView {
     const { view, clock } = this.#lab;
     if (task === undefined || view?.text !== this.#lab.scenario) return;
     const isStopped = view.showsViolation && !clock?.playing && !this.#reading.isGliding;
-    if (!view.ended && !isStopped && this.#objectionTo(task) === "") return;
+    const isOver = (view.ended || isStopped) && !isChallenge(task);
+    if (!isOver && this.#objectionTo(task) === "") return;
     if (this.#coach.known(this.#attemptAt(task)) === undefined) this.#lab.requestUpdate();
     this.#coach.ask(this.#attemptAt(task));
   }
@@ -70,19 +71,24 @@ export class TaskView {
       body,
       hasExplanation: question !== undefined,
       hasObjection: diagnosis !== undefined,
+      cause: this.#sentenceAbout(task),
     });
   }
 
-  /** The current task, if the reader has changed the run for it. A program, a design challenge and a
-   * task for watching have verdicts of their own. */
+  /** The lesson's own sentence about the reader's attempt, if it has one. */
+  #sentenceAbout(task: LessonTask): string | undefined {
+    const known = this.#coach.known(this.#attemptAt(task));
+    return typeof known === "object" ? known.sentence : undefined;
+  }
+
+  /** The current task, if the reader has changed the run for it. A program and a task for watching
+   * have verdicts of their own. So does a design challenge, which takes only the sentence. */
   get #diagnosable(): LessonTask | undefined {
     const reading = this.#reading;
     const { stop } = reading;
     if (stop?.kind !== "task" || !reading.isOpen(stop) || reading.hasProgram) return undefined;
     const { task } = stop;
-    return this.#lab.goals.isEdited && !isChallenge(task) && task.solution !== WATCH
-      ? task
-      : undefined;
+    return this.#lab.goals.isEdited && task.solution !== WATCH ? task : undefined;
   }
 
   #attemptAt({ goal }: LessonTask) {
