@@ -308,6 +308,10 @@ test.describe("on a phone", () => {
     await button(page, "Other faults").tap();
     await menuItem(page, "Crash db-primary").tap();
     await expect(button(pane(page), "Restart")).toBeVisible();
+    await button(pane(page), "Whole design").tap();
+    await button(pane(page), "Add a part").tap();
+    await menuItem(page, "Cache").tap();
+    await hasLine(page, "part cache cache");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width);
   });
 

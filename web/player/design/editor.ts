@@ -15,23 +15,10 @@ import { Boxes } from "./boxes.js";
 import { Library } from "./library.js";
 import { DesignModel } from "./model.js";
 import type { DesignDeps } from "./model.js";
-import { overviewPane } from "./overview-pane.js";
+import { KINDS, overviewPane } from "./overview-pane.js";
 import { partFoot, partPane } from "./part-pane.js";
 import { Selection } from "./selection.js";
 import { designStyles } from "./styles.js";
-
-const KINDS = [
-  "users",
-  "balancer",
-  "service",
-  "cache",
-  "database",
-  "queue",
-  "worker",
-  "cdn",
-  "third-party",
-  "region",
-];
 
 export class DesignEditor {
   readonly selection: Selection;

@@ -12,6 +12,19 @@ import { checkbox, removeButton, section, submenu } from "./fields.js";
 import type { Library } from "./library.js";
 import type { DesignModel } from "./model.js";
 
+export const KINDS = [
+  "users",
+  "balancer",
+  "service",
+  "cache",
+  "database",
+  "queue",
+  "worker",
+  "cdn",
+  "third-party",
+  "region",
+];
+
 /** The goals that the menu offers. The scenario's text can have any other. */
 const USUAL_GOALS = [
   ["p99", "<", ["50ms", "100ms", "300ms", "1s"]],
@@ -45,11 +58,20 @@ export function overviewPane(
   >
     ${texts.resetLayout}
   </button>`;
+  const kinds = (): Entry[] =>
+    KINDS.map((kind) => model.entry(texts.partKind(kind), { add: { kind, near: undefined } }));
+  const add = html`<button
+    class="plain add-part"
+    aria-haspopup="menu"
+    @click=${model.menu(texts.addAPart, kinds)}
+  >
+    ${texts.addAPart}
+  </button>`;
   return html`${library?.head()}${section(
     texts.designParts,
     html`<p class="design-about">${texts.designPartsHelp}</p>
       ${partButtons(model, outline.parts)}`,
-    outline.parts.some((part) => part.is_moved) ? reset : nothing,
+    [outline.parts.some((part) => part.is_moved) ? reset : nothing, add],
   )}
   ${goalsTemplate(model, outline)} ${promisesTemplate(model, outline)} ${library?.list()}
   ${

@@ -361,6 +361,12 @@ export const designStyles = css`
       width: var(--hb-panel);
     }
   }
+  /* This button stands in for the Add row, which only a phone hides while the pane is open. */
+  @container hb (min-width: 700px) {
+    .design .add-part {
+      display: none;
+    }
+  }
   @container hb (max-width: 699px) {
     .design-add {
       flex-wrap: nowrap;
