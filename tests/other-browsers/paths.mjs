@@ -59,6 +59,7 @@ async function lesson(visitor) {
   await visitor.expect("the task is not explained yet", `!${explanation}`);
   await visitor.press("Continue");
   await visitor.expect("a passage moves the picture", `${PLAYER}.time === 170_000`);
+  await visitor.press("Continue");
   await visitor.expect("the finished task is explained", explanation);
 }
 

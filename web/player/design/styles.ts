@@ -361,7 +361,7 @@ export const designStyles = css`
       width: var(--hb-panel);
     }
   }
-  /* This button stands in for the Add row, which only a phone hides while the pane is open. */
+  /* Only a phone needs this button, because it hides the Add row while the pane is open. */
   @container hb (min-width: 700px) {
     .design .add-part {
       display: none;
