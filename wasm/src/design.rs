@@ -26,11 +26,10 @@ impl Engine {
     #[must_use]
     pub fn design_unpromised_errors(&self) -> JsValue {
         if_built(|| {
-            let (design, errors) = (self.run.design()?, self.run.data_errors());
+            let errors = self.run.unpromised_data_errors();
             let unpromised = errors.iter().filter_map(|error| {
-                let check = error.check.filter(|it| !design.promises.contains(it))?;
                 Some((
-                    self.run.declaration().checks[usize::from(check)].plain,
+                    self.run.declaration().checks[usize::from(error.check?)].plain,
                     error.statement.clone(),
                 ))
             });

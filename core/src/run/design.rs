@@ -2,10 +2,11 @@
 
 use super::action_bar::action;
 use super::{ActionView, PLAY_US, Run};
+use crate::design::error_kinds::counts;
 use crate::design::{
     DataError, Design, Diagnosis, Metric, PartKind, Period, Roster, Setting, Subject,
 };
-use crate::language::{Action, Selector};
+use crate::language::{Action, Expectation, Kind, Selector};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::jobs::Designs;
@@ -34,6 +35,26 @@ impl Run {
     pub fn data_errors(&self) -> Vec<Rc<DataError>> {
         let is_over = self.now_us >= self.end_us().unwrap_or(PLAY_US);
         self.world.members.data_errors(&self.world, self.now_us, is_over)
+    }
+
+    /// The [data errors](Run::data_errors) that violate a check which the design does not promise.
+    /// A limit on their number, such as `expect stale-reads = 0`, counts as a promise.
+    pub fn unpromised_data_errors(&self) -> Vec<Rc<DataError>> {
+        let (Some(design), mut errors) = (self.design(), self.data_errors()) else {
+            return Vec::new();
+        };
+        errors.retain(|it| it.check.is_some_and(|check| !design.promises.contains(&check)));
+        let limits = self.parsed().statements.iter().filter_map(|it| match &it.kind {
+            Kind::Expect(Expectation::Finally(it) | Expectation::At(it, _)) | Kind::Always(it) => {
+                it.threshold(&design).filter(|it| !it.is_met_by(u64::MAX))
+            }
+            Kind::Never(it) => it.threshold(&design).filter(|it| it.is_met_by(u64::MAX)),
+            _ => None,
+        });
+        for limit in limits {
+            errors.retain(|it| !counts(limit.metric, it));
+        }
+        errors
     }
 
     /// The buttons for a design: repairs, a crash, and more traffic.

@@ -143,6 +143,8 @@ pub struct Observation {
     /// One for each of the job's gauges.
     values: Vec<Option<u64>>,
     pub(super) errors: Vec<DataError>,
+    /// The checks of those errors that the design promises nothing about.
+    pub(super) unpromised: Vec<u8>,
 }
 
 impl Observation {
@@ -255,6 +257,7 @@ impl Trial {
             },
             values: self.job.gauges.iter().map(|gauge| gauge.read(run)).collect(),
             errors: run.data_errors().iter().map(|it| DataError::clone(it)).collect(),
+            unpromised: run.unpromised_data_errors().iter().filter_map(|it| it.check).collect(),
         }
     }
 }

@@ -64,11 +64,10 @@ impl Commentary {
         if run.violations().first().is_some_and(|it| it.time_us <= sample_us) {
             return None;
         }
-        let (design, errors) = (run.design()?, run.data_errors());
+        let errors = run.unpromised_data_errors();
         let due = errors.iter().skip(self.errors).take_while(|it| it.time_us <= sample_us);
         let mut due = due.inspect(|_| self.errors += 1).filter(|it| it.time_us >= since_us);
-        let error =
-            due.find(|it| it.check.is_some_and(|check| !design.promises.contains(&check)))?;
+        let error = due.next()?;
         self.mentioned_us = Some(sample_us);
         let time = duration_text(error.time_us / 1_000 * 1_000);
         Some((

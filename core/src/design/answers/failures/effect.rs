@@ -1,10 +1,11 @@
 //! What one fault did, judged against the same run without it.
 
 use super::faults::{Fault, Kind, SETTLED_INTERVALS, Schedule};
+use crate::design::Metric;
 use crate::design::answers::RunId;
 use crate::design::answers::trial::{Interval, Observation};
 use crate::design::answers::verdicts::{self, GoalVerdict, Status};
-use crate::design::{CHECKS, Metric};
+use crate::design::error_kinds::check_name;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -84,9 +85,7 @@ impl Effect {
         let already = verdicts::named(&baseline.goals, Status::Violated);
         let violated = verdicts::named(&seen.goals, Status::Violated).into_iter();
         let is_new = |check: &u8| baseline.errors.iter().all(|it| it.check != Some(*check));
-        let checks = seen.errors.iter().filter_map(|it| it.check).filter(is_new);
-        let names = checks.filter_map(|it| CHECKS.get(usize::from(it)).copied());
-        let unpromised = names.filter(|name| seen.goals.iter().all(|it| it.goal != *name));
+        let unpromised = seen.unpromised.iter().copied().filter(is_new).map(check_name);
         Effect {
             run,
             fault: fault.name(),

@@ -5,10 +5,8 @@ use super::table::Proposal;
 use crate::design::answers::SECOND_US;
 use crate::design::answers::change::Change;
 use crate::design::answers::report::{capitalised, list};
-use crate::design::answers::why::problem::{
-    is_disagreement, is_race, is_repeated_effect, is_stale_read,
-};
 use crate::design::answers::why::suspects::reads_replicas;
+use crate::design::error_kinds::{is_disagreement, is_race, is_repeated_effect, is_stale_read};
 use crate::design::{DataError, Design, PartId, PartKind, Setting};
 use alloc::format;
 use alloc::string::String;

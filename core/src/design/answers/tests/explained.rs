@@ -114,6 +114,26 @@ fn refusing_requests_is_no_cure_for_latency() {
 }
 
 #[test]
+fn a_limit_on_stale_reads_counts_as_a_promise() {
+    let lagging = SHOP.replace("view: get db", "view: get db replica");
+    let lagging = format!("{lagging}set db replicas 1\nset shoppers read-back 10ms\nend 10s\n");
+    for (line, is_promised) in [
+        ("expect errors = 0", false),
+        ("expect stale-reads > 0", false),
+        ("expect users read their own writes", true),
+        ("expect stale-reads = 0", true),
+        ("always stale-reads < 1", true),
+        ("never stale-reads > 0", true),
+    ] {
+        let mut run = Run::new(&format!("{lagging}{line}")).expect(line);
+        run.seek(10_000_000);
+        let own_writes = |it: &alloc::rc::Rc<crate::design::DataError>| it.check == Some(1);
+        assert!(run.data_errors().iter().any(own_writes), "{line}");
+        assert_eq!(run.unpromised_data_errors().iter().any(own_writes), !is_promised, "{line}");
+    }
+}
+
+#[test]
 fn a_stale_fill_is_told_as_the_history_of_its_key_although_it_is_not_promised() {
     let cached = SHOP
         .replace("view: get db", "view: get cache, else get db replica, fill cache")

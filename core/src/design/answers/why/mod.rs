@@ -200,8 +200,7 @@ impl Why {
                 continue;
             }
             let is_main = case.main_problem().is_some_and(|it| it.error.as_ref() == Some(error));
-            let is_promised =
-                error.check.is_some_and(|it| self.source.design.promises.contains(&it));
+            let is_promised = error.check.is_some_and(|it| !case.own.unpromised.contains(&it));
             let is_allowed = !is_promised
                 && !case
                     .problems

@@ -1,11 +1,12 @@
 //! Puts the verdict of the experiments into words: the chain in one sentence, and then its proofs.
 
-use super::problem::{Problem, is_stale_read};
+use super::problem::Problem;
 use super::search::{SEED_SHIFT, SEEDS, Set, Verdict, members, run_id};
 use super::suspects::{Role, Suspect};
 use crate::design::Metric;
 use crate::design::answers::report::{Table, capitalised, list};
 use crate::design::answers::{Results, RunId};
+use crate::design::error_kinds::is_stale_read;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

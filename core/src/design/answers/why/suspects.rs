@@ -1,12 +1,13 @@
 //! Proposes causes from a run's measurements. Each comes with the change that would remove it.
 
-use super::problem::{Problem, is_disagreement};
+use super::problem::Problem;
 use super::triggers;
 use crate::design::answers::change::Change;
 use crate::design::answers::measurements::name_of;
 use crate::design::answers::report::{list, value_text};
 use crate::design::answers::source::{Role as LineRole, Source};
 use crate::design::answers::trial::Observation;
+use crate::design::error_kinds::is_disagreement;
 use crate::design::{
     Changes, DataError, Design, Metric, PartId, PartKind, Setting, Stage, Subject, Unit,
 };
