@@ -104,7 +104,7 @@ export function summary({ machine, lines, reports }, template) {
   const scaling = ratios("times the time");
   const inChromium = select("wasm", "", (line) => line.subject === "wasm in Chromium");
   speeds.push(
-    [`The time of a run ten times as long, over ${scaling.length} protocols`, spread(scaling)],
+    ["The time of a run ten times as long, over all protocols", spread(scaling)],
     ...(lines.some(({ unit }) => unit === WITH_CRASHES)
       ? [["The same with a server that keeps crashing", spread(ratios(WITH_CRASHES))]]
       : []),
