@@ -214,6 +214,6 @@ fn overwritten(view: &StageView) -> Option<Note> {
     let first = first_column(view.nodes.iter().map(last).max()?);
     let in_view = |index: u64| index.checked_sub(first).is_some_and(|column| column < COLUMNS);
     let ghost = view.ghosts.iter().find(|it| it.gone == Gone::Overwritten && in_view(it.index))?;
-    let title = format!("A {} was overwritten", number(ghost.epoch, &ghost.label));
+    let title = format!("Entry {} was overwritten", ghost.index);
     Some(Note::new(cell_name(ghost.node, ghost.index), title, ""))
 }

@@ -341,6 +341,17 @@ fn group(view: &StageView, key: &str) -> Group {
 }
 
 #[test]
+fn the_note_on_an_overwritten_entry_names_its_index() {
+    let mut view = stage(3, 0);
+    let label = "x = 3".into();
+    view.ghosts = vec![Ghost { node: 1, index: 2, epoch: 8, label, gone: Gone::Overwritten }];
+    let mut diagram = happens_before_sim::diagram::Diagram::default();
+    draw_logs_as_figure(&view, &declaration(), &mut diagram);
+    let titles: Vec<&str> = diagram.figure.notes.iter().map(|it| &*it.title).collect();
+    assert_eq!(titles, ["Entry 2 was overwritten"]);
+}
+
+#[test]
 fn removed_entries_are_drawn_described_and_in_the_legend() {
     let ghost = |index, gone| Ghost { node: 1, index, epoch: 1, label: "x = 3".into(), gone };
     let cell = |epoch| Cell { epoch, safety: Safety::OnDisk, label: "x = 3".into() };

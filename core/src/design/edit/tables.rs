@@ -105,7 +105,7 @@ impl Draft {
             Some((table, false)) => format!("now draws its key from {table}"),
             None => "now draws its key from the users' own range".into(),
         };
-        format!("A {} request {source}.", self.design.types[route.request_type])
+        format!("Each {} request {source}.", self.design.types[route.request_type])
     }
 
     /// A request that changes a count must say which keys there are, and only a table can.

@@ -42,6 +42,18 @@ fn the_first_step_on_a_count_brings_its_table_and_its_keys() {
 }
 
 #[test]
+fn the_summary_says_where_a_request_gets_its_key() {
+    let text = format!("{SHOP}table products in db\n");
+    let summary = |table: Option<&str>, is_new| {
+        let (users, request, table) = ("users".into(), "edit".into(), table.map(String::from));
+        apply(&text, &KeyFrom { users, request, table, is_new }).expect("a valid edit").summary
+    };
+    let products = Some("products");
+    assert_eq!(summary(products, false), "Each edit request now draws its key from products.");
+    assert_eq!(summary(products, true), "Each edit request now creates a key in products.");
+}
+
+#[test]
 fn a_failure_line_undoes_later_steps_first_and_follows_them() {
     let undone =
         edited(&shop(), &[1, 0, 2].map(|index| step("write", index, StepChange::Undo(true))));

@@ -104,6 +104,16 @@ fn an_undo_returns_the_seat_but_is_lost_with_its_instance() {
     );
 }
 
+#[test]
+fn the_violation_names_the_request_that_is_half_done() {
+    let run = passes(
+        &ORDERS.replace("buy", "order"),
+        "at 1s crash db; end 4s; expect violated parts agree in the end",
+    );
+    let statement = &run.violations()[0].statement;
+    assert!(statement.starts_with("One order request is only half done"), "{statement}");
+}
+
 /// The bank has no idempotency keys, so its effects count the deliveries.
 #[test]
 fn with_an_outbox_every_order_has_its_message_under_any_crashes() {

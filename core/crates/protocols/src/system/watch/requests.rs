@@ -360,7 +360,7 @@ impl Open {
             stamp,
             node,
             earlier: (node, stamp.began_us()),
-            statement: format!("A {name} request is only half done"),
+            statement: format!("One {name} request is only half done"),
             reason: format!("It took effect at {done}, but not at {missing}, and nothing will finish or undo it."),
         });
         true
