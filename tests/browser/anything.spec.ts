@@ -99,18 +99,25 @@ async function act(page: Page, roll: (below: number) => number): Promise<string>
   }
 }
 
+/** Pauses the run and reads it. Runs in the page. */
+function readRun(element: Player) {
+  element.pause();
+  // Seek to a whole µs, because the cursor may be between two events with the same time.
+  element.time = Math.floor(element.time);
+  const { scenario, time, digest } = element;
+  const isLoading = Boolean(element.shadowRoot?.querySelector('.stage[aria-busy="true"]'));
+  return { scenario, time, digest, isLoading };
+}
+
 /** The digest that the page shows, and the digest of a fresh run of its scenario. */
 async function digests(page: Page, Engine: Awaited<ReturnType<typeof loadEngine>>) {
   const player = page.locator("happens-before").first();
-  // Another protocol may need another engine.
-  await expect(page.locator('.stage[aria-busy="true"]')).toHaveCount(0);
-  const shown = await player.evaluate((element: Player) => {
-    element.pause();
-    // Seek to a whole µs, because the cursor may be between two events with the same time.
-    element.time = Math.floor(element.time);
-    const { scenario, time, digest } = element;
-    return { scenario, time, digest };
-  });
+  let shown = await player.evaluate(readRun);
+  // Another protocol may need another engine, and a link can start that load at any moment.
+  while (shown.isLoading) {
+    await expect(page.locator('.stage[aria-busy="true"]')).toHaveCount(0);
+    shown = await player.evaluate(readRun);
+  }
   try {
     const engine = new Engine(shown.scenario);
     engine.seek(shown.time);
