@@ -33,6 +33,7 @@ export default defineConfig({
   plugins: [texts(), wasmFileUrls],
   test: {
     testTimeout: 60_000,
+    hookTimeout: 60_000,
     // Vitest would leave one of two cores idle.
     maxWorkers: "100%",
     projects: [
