@@ -2,13 +2,13 @@
 // commits to it. See tests/compat/README.md.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { allProtocols, PROTOCOLS } from "./lib/protocols.mjs";
 import { output, ROOT, run } from "./lib/stages.mjs";
 import { commandRecords, COMMANDS, newRecords } from "./released-api/commands.mjs";
 import { claimsIn, newAssertions } from "./released-api/new-assertions.mjs";
 import { snapshotOf } from "./released-api/npm.mjs";
 import { changedFiles, COMPAT, filesIn, RELEASES, writeFiles } from "./released-api/releases.mjs";
 import { assertions } from "./released-api/rust.mjs";
+import { recordScenarios, updateCopies } from "./released-api/scenarios.mjs";
 
 /** The published libraries. The first re-exports most of the others. */
 const CRATES = [
@@ -79,24 +79,16 @@ function recordRust(release) {
 /** @param {string[]} lines */
 const asLines = (lines) => lines.map((line) => `${line}\n`).join("");
 
-/** Stores the files that differ from those of the earlier releases.
- * @param {string} release @param {(release: string) => string} folderOf @param {Map<string, string>} files */
-function recordFiles(release, folderOf, files) {
-  const changed = changedFiles(files, filesIn(before(release).map(folderOf)));
-  writeFiles(emptied(folderOf(release)), changed);
-  console.log(`${changed.size} of ${files.size} files are new or have changed.`);
-}
-
-/** @param {string} release @param {string} built The folder of the built package. */
-function recordNpm(release, built) {
-  recordFiles(release, (it) => join(COMPAT, "npm", it), snapshotOf(built));
-}
-
 /** @param {string} release */
-function recordScenarios(release) {
-  const folders = allProtocols().map(({ folder }) => resolve(ROOT, PROTOCOLS, folder, "scenarios"));
-  const files = [...filesIn(folders)].filter(([path]) => path.endsWith(".hb"));
-  recordFiles(release, (it) => join(COMPAT, `scenarios-${it}`), new Map(files));
+const npmOf = (release) => join(COMPAT, "npm", release);
+
+/** Stores the files that differ from those of the earlier releases.
+ * @param {string} release @param {string} built The folder of the built package. */
+function recordNpm(release, built) {
+  const files = snapshotOf(built);
+  const changed = changedFiles(files, filesIn(before(release).map(npmOf)));
+  writeFiles(emptied(npmOf(release)), changed);
+  console.log(`${changed.size} of ${files.size} files are new or have changed.`);
 }
 
 /** @param {string} release */
@@ -136,10 +128,12 @@ function checkedOut(commit) {
 const [what, commit, built] = process.argv.slice(2);
 if (what === "sample") recordSample();
 else if (what === "rust" && commit) recordRust(checkedOut(commit));
-else if (what === "scenarios" && commit) recordScenarios(checkedOut(commit));
+else if (what === "copies") console.log(`Stored ${updateCopies()} more scenarios.`);
+else if (what === "scenarios" && commit)
+  console.log(`${recordScenarios(checkedOut(commit))} scenarios are new or have changed.`);
 else if (what === "npm" && commit) recordNpm(checkedOut(commit), built ?? join(ROOT, "package"));
 else if (what === "command" && commit && built) recordCommand(checkedOut(commit), built);
 else
   refuse(
-    "Usage: node scripts/released-api.mjs rust COMMIT | scenarios COMMIT | npm COMMIT [PACKAGE] | command COMMIT PROGRAM | sample",
+    "Usage: node scripts/released-api.mjs rust COMMIT | scenarios COMMIT | npm COMMIT [PACKAGE] | command COMMIT PROGRAM | copies | sample",
   );

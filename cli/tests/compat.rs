@@ -27,12 +27,9 @@ fn command() -> Command {
     Command::new(env!("CARGO_BIN_EXE_happens-before"))
 }
 
-/// Each stored scenario without its extension, and the seeds of its sweep.
-const STORED: [(&str, &str); 2] = [("stored/stored", "0..20"), ("stored-7387fcc0/design", "0..10")];
-
 #[test]
 fn a_stored_scenario_gives_the_digest_of_its_recording() {
-    for (name, _) in STORED {
+    for name in ["stored/stored", "stored-7387fcc0/design", "stored-23ff923f/design"] {
         let digest = output(command().arg("digest").arg(stored(&format!("{name}.hb"))));
         let pin = format!("\"digest\":\"{}\"", digest.trim());
         assert!(read(&format!("{name}.jsonl")).contains(&pin), "{name}");
@@ -41,7 +38,7 @@ fn a_stored_scenario_gives_the_digest_of_its_recording() {
 
 #[test]
 fn a_stored_sweep_resumes_without_running_its_seeds_again() {
-    for (name, seeds) in STORED {
+    for (name, seeds) in [("stored/stored", "0..20"), ("stored-7387fcc0/design", "0..10")] {
         let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored-sweep.jsonl");
         let before = read(&format!("{name}-sweep.jsonl"));
         fs::write(&file, &before).expect("a copy");
@@ -93,7 +90,7 @@ fn json_gives_the_former_name_of_a_renamed_check() {
 
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
     let figure_8 = folder.join("figure-8.hb");
-    fs::write(&figure_8, read("scenarios/figure-8.hb").replace("expect ", "# ")).expect("a file");
+    fs::write(&figure_8, crate::released_scenarios::text("2084938", "figure-8").replace("expect ", "# ")).expect("a file");
     let sweep = json(command().arg("sweep").arg(figure_8).args(["--seeds", "2..3", "--no-shrink"]));
     assert_eq!(former_name(&sweep["failures"], "check", current), Some(former.into()));
 

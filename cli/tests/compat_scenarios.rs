@@ -1,13 +1,12 @@
-//! The scenario files of every release (`tests/compat/scenarios*/`) still pass with their digests.
+//! The scenario files of every release (`tests/compat/scenarios/`) still pass with their digests.
 
+use crate::released_scenarios::{self, Released};
 use happens_before::catalogue::{self, CATALOGUE, FILES};
 use happens_before::protocols::DECLARATIONS;
 use happens_before::run::Run;
 use happens_before::scenario::{Kind, Scenario, parse};
 use happens_before_test::parallel;
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::{Path, PathBuf};
 
 /// The scenarios whose digest changed because a wrong result was corrected, as (release, name, why).
 const CORRECTED: &[(&str, &str, &str)] = &[(
@@ -15,46 +14,6 @@ const CORRECTED: &[(&str, &str, &str)] = &[(
     "snapshot-without-members",
     "Raft added n2 to an empty log without waiting for an answer from it; now it waits.",
 )];
-
-/// A scenario file as it was released.
-struct Released {
-    release: String,
-    name: String,
-    text: String,
-    digest: String,
-}
-
-fn stored(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/compat").join(path)
-}
-
-fn read(path: &str) -> String {
-    fs::read_to_string(stored(path)).expect(path)
-}
-
-/// The first release lists its digests in a file of their own.
-fn files_of_2084938() -> Vec<Released> {
-    let digests = read("scenarios/digests.txt");
-    let file = |(name, digest): (&str, &str)| Released {
-        release: "2084938".into(),
-        name: name.into(),
-        text: read(&format!("scenarios/{name}.hb")),
-        digest: digest.into(),
-    };
-    digests.lines().skip(1).filter_map(|line| line.split_once(' ')).map(file).collect()
-}
-
-fn files_of(release: &str) -> Vec<Released> {
-    let file = |path: PathBuf| {
-        let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
-        let text = fs::read_to_string(&path).expect(name);
-        let pin = text.lines().find_map(|line| line.strip_prefix("# digest: "));
-        let digest = pin.and_then(|pin| pin.split(' ').next()).expect(name).into();
-        Released { release: release.into(), name: name.into(), text, digest }
-    };
-    let folder = stored(&format!("scenarios-{release}")).read_dir().expect(release);
-    folder.map(|entry| file(entry.expect("a file").path())).collect()
-}
 
 /// A scenario's statements without its comments, which affect neither events nor verdicts.
 fn statements(scenario: &Scenario) -> Vec<Kind> {
@@ -134,17 +93,16 @@ fn problems<'a>(files: &'a [Released], mut played: Played<'a>) -> Vec<String> {
 
 #[test]
 fn the_scenarios_of_every_release_pass_with_their_digests() {
-    let mut releases = vec![files_of_2084938()];
-    releases.extend(read("releases.txt").lines().skip(1).map(files_of));
-    assert_eq!(releases.iter().map(Vec::len).collect::<Vec<_>>(), [184, 457, 565]);
-    let files: Vec<Released> = releases.into_iter().flatten().collect();
+    let files = released_scenarios::all();
+    let releases = files.chunk_by(|a, b| a.release == b.release);
+    assert_eq!(releases.map(<[_]>::len).collect::<Vec<_>>(), [184, 457, 565, 10]);
     let problems = problems(&files, played_in_catalogue());
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn a_scenario_that_no_longer_works_is_reported() {
-    let text = read("scenarios-7387fcc0/tie.hb");
+    let text = released_scenarios::text("7387fcc0", "tie");
     let digest = "96ff7e438b084b69";
     let file = |name: &str, text: &str, digest: &str| Released {
         release: "sample".into(),
@@ -166,5 +124,26 @@ fn a_scenario_that_no_longer_works_is_reported() {
         // The intact file comes first, and must not hide the broken one.
         let problems = problems(&[file("tie", &text, digest), broken], Played::new());
         assert!(matches!(&problems[..], [one] if one.contains(expected)), "{problems:?}");
+    }
+}
+
+#[test]
+fn a_scenario_that_has_changed_in_the_catalogue_needs_a_copy() {
+    let (released, changed) = ("protocol raft\n", "protocol raft\nseed 2\n");
+    let entry = format!("-- tie 0 {} --\n", released_scenarios::hash(released));
+    let read = |copy: &str, today: Option<&str>| {
+        let files =
+            released_scenarios::parse("sample", &format!("{entry}{copy}"), |_| today.map(Into::into));
+        files.map(|files| files[0].text.clone())
+    };
+    assert_eq!(read("", Some(released)).as_deref(), Ok(released));
+    assert_eq!(read(released, Some(changed)).as_deref(), Ok(released));
+    for (copy, today, expected) in [
+        ("", Some(changed), "tie of sample has changed in the catalogue"),
+        ("", None, "tie of sample has changed in the catalogue"),
+        (changed, Some(changed), "tie of sample has a copy that is not the released file"),
+        (released, Some(released), "tie of sample is stored twice"),
+    ] {
+        assert!(read(copy, today).is_err_and(|why| why.contains(expected)), "{expected}");
     }
 }

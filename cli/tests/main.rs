@@ -13,4 +13,6 @@ mod histories;
 mod language;
 mod maelstrom;
 mod open;
+#[path = "../../tests/rust/released_scenarios.rs"]
+mod released_scenarios;
 mod verdicts;

@@ -9,6 +9,14 @@ const player = (page: Page) => page.locator("happens-before");
 const scenarioIn = (page: Page) => player(page).evaluate((element: Player) => element.scenario);
 const openLink = (page: Page, path: string) => openPage(page, `./${stored(path).trim()}`);
 
+/** Fills the browser's storage from stored files. */
+async function restore(page: Page, ...paths: string[]): Promise<void> {
+  const entries = paths.flatMap((path) => Object.entries<string>(JSON.parse(stored(path))));
+  await page.addInitScript((all) => {
+    for (const [key, value] of all) localStorage.setItem(key, value);
+  }, entries);
+}
+
 /** Opens a stored recording, and expects its final state to match its last line. */
 async function playRecording(page: Page, path: string): Promise<void> {
   const recording = stored(path);
@@ -35,6 +43,8 @@ test("a link of 2084938 opens at its instant, and the stored recordings play", a
   for (const [path, panel] of [
     ["stored-5bf15d32/chord-lookup.jsonl", "Finger table of node"],
     ["stored-5bf15d32/write-skew.jsonl", "Write skew (G2-item)"],
+    ["stored-23ff923f/design.jsonl", "fans"],
+    ["stored-23ff923f/violation.jsonl", "m1"],
   ] as const) {
     await playRecording(page, path);
     await expect(page.locator(".stage")).toContainText(panel);
@@ -44,13 +54,7 @@ test("a link of 2084938 opens at its instant, and the stored recordings play", a
 test("the storage of 5bf15d32 keeps its lessons, its playlist and its program", async ({
   page,
 }) => {
-  const entries: Record<string, string> = {
-    ...JSON.parse(stored("stored-5bf15d32/local-storage.json")),
-    ...JSON.parse(stored("stored-5bf15d32/playlist-storage.json")),
-  };
-  await page.addInitScript((all) => {
-    for (const [key, value] of Object.entries(all)) localStorage.setItem(key, value);
-  }, entries);
+  await restore(page, "stored-5bf15d32/local-storage.json", "stored-5bf15d32/playlist-storage.json");
 
   await page.goto("./#course");
   // The course may have gained lessons.
@@ -80,4 +84,16 @@ test("a playlist link of 5bf15d32 opens its first scenario", async ({ page }) =>
   await expect(page.getByRole("heading", { name: "Week 3" })).toBeVisible();
   await expect(page.getByRole("link", { name: "Next: Stored edit" })).toBeVisible();
   expect(await scenarioIn(page)).toContain("crash leader");
+});
+
+test("the storage of 23ff923f keeps its design, and its assignment's link opens", async ({ page }) => {
+  await restore(page, "stored-23ff923f/local-storage.json");
+  await openPage(page, "./#design");
+  await expect(page.locator(".saved-design strong")).toHaveText(["My system"]);
+  expect(await scenarioIn(page)).toContain("on app read: get cache, else get db, fill cache");
+
+  await page.goto(`./${stored("stored-23ff923f/assignment.txt").trim()}`);
+  await expect(page.getByRole("heading", { name: "Week 3" })).toBeVisible();
+  for (const lesson of ["idempotency", "failure-detection", "queues"])
+    await expect(page.locator(`a[href$="/${lesson}"]`).first()).toBeVisible();
 });

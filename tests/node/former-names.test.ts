@@ -1,6 +1,6 @@
 // A program that compares the names of checks can still find a renamed check by its former name.
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { entriesOf } from "../../scripts/released-api/scenarios.mjs";
 import { Run } from "../../web/package/run.js";
 
 test("a verdict has a former name only if its check was renamed", async () => {
@@ -12,7 +12,8 @@ test("a verdict has a former name only if its check was renamed", async () => {
 });
 
 test("a violation has the former name of its check", async () => {
-  const run = await Run.from(readFileSync("tests/compat/scenarios/figure-8.hb", "utf8"));
+  const released = entriesOf("2084938").find(({ name }) => name === "figure-8");
+  const run = await Run.from(released?.copy ?? "");
   expect(run.advance()).toBe("violated");
   expect(run.violation).toMatchObject({
     check: "Committed entries survive",

@@ -164,11 +164,14 @@ test.each(sample(lessons, 8))(
   },
 );
 
-test("all 44 answers in a progress file of 7387fcc0 are verified", async () => {
-  const content = readFileSync("tests/compat/stored-7387fcc0/progress.json", "utf8");
+test.each([
+  [44, "7387fcc0"],
+  [47, "23ff923f"],
+])("all %i answers in a progress file of %s are verified", async (answers, release) => {
+  const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
   const gradebook = new Gradebook(lessons);
   gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
-  expect(await gradeAll(gradebook)).toBe(44);
+  expect(await gradeAll(gradebook)).toBe(answers);
   const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
   const others = entries.filter(({ grade }) => grade.status !== "verified");
   expect(others.map(({ claim, grade }) => [claim.task.goal, grade])).toEqual([]);

@@ -42,13 +42,29 @@ test("the saved program opens", async () => {
   expect(first && savedCode(first.lesson, first.step)).toContain("// my saved program");
 });
 
-test("a progress file of 7387fcc0 is imported with all its tasks and predictions", async () => {
-  const content = readFileSync("tests/compat/stored-7387fcc0/progress.json", "utf8");
+test.each([
+  ["7387fcc0", 44],
+  ["23ff923f", 47],
+])("a progress file of %s is imported with its %i tasks and its predictions", async (release, count) => {
+  const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
   const file = await readProgressFile(new File([content], "progress.json"));
   const { merge, collect } = await openBrowser();
-  expect(merge(file, lessons)).toEqual({ tasks: 44, programs: 0, unknown: 0, conflicts: [] });
+  expect(merge(file, lessons)).toEqual({ tasks: count, programs: 0, unknown: 0, conflicts: [] });
   const { predictions, tasks: proofs } = collect(lessons, "");
-  expect([predictions.size, [...proofs.values()].filter(Boolean).length]).toEqual([10, 44]);
+  expect(Object.fromEntries(predictions)).toEqual(JSON.parse(content).predictions);
+  expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
+});
+
+test("the storage of 23ff923f has the tasks and predictions of its progress file", async () => {
+  const storage = json("tests/compat/stored-23ff923f/local-storage.json");
+  const { collect, progress, stored } = await openBrowser(new Map(Object.entries(storage)));
+  const { predictions, tasks: proofs } = collect(lessons, "");
+  const exported = json("tests/compat/stored-23ff923f/progress.json");
+  expect(Object.fromEntries(predictions)).toEqual(exported.predictions);
+  expect([...proofs.values()].filter(Boolean)).toHaveLength(47);
+  const predicted = lessons.filter(({ name }) => predictions.has(name));
+  expect(predicted.filter((it) => !progress.isDone(it) || progress.answerTo(it) < 0)).toEqual([]);
+  expect(Object.fromEntries(stored)).toEqual(storage);
 });
 
 test("every released address opens the step that has its tasks", () => {

@@ -33,10 +33,12 @@ fn the_catalogue_and_the_stored_files_survive_the_round_trip() {
     for entry in CATALOGUE {
         assert_round_trip(&parse(entry.text, VOCABULARIES).expect(entry.name), entry.name);
     }
-    let stored = files_under(&root().join("tests/compat"), "hb");
-    assert!(stored.len() > 500, "{}", stored.len());
+    for file in crate::released_scenarios::all() {
+        let context = format!("{} of {}", file.name, file.release);
+        assert_round_trip(&parse(&file.text, VOCABULARIES).expect(&context), &context);
+    }
     let mut unread = Vec::new();
-    for path in stored {
+    for path in files_under(&root().join("tests/compat"), "hb") {
         match parse(&fs::read_to_string(&path).unwrap(), VOCABULARIES) {
             Ok(scenario) => assert_round_trip(&scenario, &path.display().to_string()),
             Err(_) => unread.push(path.file_name().unwrap().to_owned()),

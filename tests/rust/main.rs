@@ -30,6 +30,7 @@ mod recorded;
 mod reference;
 mod released_methods;
 mod released_paths;
+mod released_scenarios;
 mod restarts;
 mod seeds;
 mod services;

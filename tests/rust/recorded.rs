@@ -417,10 +417,12 @@ fn strings(value: &serde_json::Value) -> Vec<&str> {
 }
 
 #[test]
-fn the_recordings_of_5bf15d32_open_with_all_their_events_and_diagrams() {
+fn released_recordings_open_with_all_their_events_and_diagrams() {
     for file in [
         include_str!("../compat/stored-5bf15d32/chord-lookup.jsonl"),
         include_str!("../compat/stored-5bf15d32/write-skew.jsonl"),
+        include_str!("../compat/stored-23ff923f/design.jsonl"),
+        include_str!("../compat/stored-23ff923f/violation.jsonl"),
     ] {
         let parse = |line| serde_json::from_str(line).expect("JSON");
         let lines: Vec<serde_json::Value> = file.lines().map(parse).collect();

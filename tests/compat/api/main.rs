@@ -10,3 +10,6 @@ mod release_5bf15d32;
 
 #[rustfmt::skip]
 mod release_7387fcc0;
+
+#[rustfmt::skip]
+mod release_23ff923f;
