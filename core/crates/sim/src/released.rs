@@ -77,6 +77,13 @@ pub(crate) mod declare {
     pub const TAKEN: &str = CUT_RECEIVE;
 }
 
+pub(crate) mod design {
+    pub use crate::language::design_lines::{
+        Assignment, DesignLine, MapFact, MapNote, OnLine, PLACE_MAX, RequestLine, TableLine,
+        Target, Word, WrittenThreshold, check_name,
+    };
+}
+
 pub(crate) mod faults {
     use crate::declare::Declaration;
     use crate::faults::{Fault, why_untolerated};

@@ -5,7 +5,7 @@
 pub use crate::released::view::*;
 
 use crate::declare::{Family, Symbol};
-use crate::world::{TraceEvent, TraceEventKind};
+use crate::trace::{TraceEvent, TraceEventKind};
 use alloc::string::String;
 use alloc::vec::Vec;
 

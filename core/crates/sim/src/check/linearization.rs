@@ -8,7 +8,7 @@
 use crate::chunks::Chunked;
 use crate::draw::StableHasher;
 use crate::machine::{Machine, Text};
-use crate::world::Operation;
+use crate::operation::Operation;
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::rc::Rc;
 use alloc::vec::Vec;

@@ -11,7 +11,7 @@ use super::linear::{
 use crate::chunks::Chunked;
 use crate::draw::StableHasher;
 use crate::machine::{Edit, Machine};
-use crate::world::Operation;
+use crate::operation::Operation;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -5,17 +5,16 @@
 //! without a violation has a [`Judgement`]. The submodules check recorded histories of client
 //! operations, from the simulator or from other systems.
 
-mod evidence;
 mod judgement;
 mod linearization;
 mod live;
 mod tags;
 mod witness;
 
+pub(crate) use crate::evidence::evidence_among;
+pub use crate::evidence::{Citation, Evidence, Finding, Findings, Violation};
 #[doc(hidden)]
 pub use crate::released::check::*;
-pub(crate) use evidence::evidence_among;
-pub use evidence::{Citation, Evidence, Finding, Findings};
 pub use happens_before_consistency::{causal, linear, tallies, transactions};
 pub use judgement::{Examined, Judgement, Remains};
 pub(crate) use linearization::{Linearization, Recorded};
@@ -25,47 +24,10 @@ pub use tags::{Tag, Tags};
 pub use witness::Witness;
 
 use crate::chunks::Chunked;
+use crate::kernel::Kernel;
 use crate::process::{EffectOf, NodeId, Process};
-use crate::world::Kernel;
 use alloc::string::String;
 use alloc::vec::Vec;
-
-/// The failure of a check. A run keeps only the first violation of each check.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Violation {
-    /// An index into [`Declaration::checks`](crate::declare::Declaration::checks).
-    pub check: u8,
-    /// The virtual time of the violation, in microseconds.
-    pub time_us: u64,
-    /// The index of its event in the trace.
-    pub event: u32,
-    /// What is wrong, in one sentence with the values involved.
-    pub statement: String,
-    /// The nodes involved.
-    pub nodes: Vec<NodeId>,
-    /// The log entries involved, each as a node and a log index.
-    pub cells: Vec<(NodeId, u64)>,
-    /// The epoch involved, or 0.
-    pub epoch: u64,
-    /// The log index involved, or 0.
-    pub index: u64,
-}
-
-impl Violation {
-    /// A violation at one node. The simulator fills in the time and the event.
-    pub fn at_node(check: u8, node: NodeId, statement: String) -> Violation {
-        Violation {
-            check,
-            time_us: 0,
-            event: 0,
-            statement,
-            nodes: alloc::vec![node],
-            cells: Vec::new(),
-            epoch: 0,
-            index: 0,
-        }
-    }
-}
 
 /// Checks a protocol's invariants while it runs.
 ///

@@ -3,6 +3,7 @@
 mod appearance;
 mod events;
 mod guarantees;
+pub(crate) mod name;
 mod operations;
 mod parameters;
 mod vocabulary;
@@ -23,7 +24,7 @@ pub use operations::{
 pub use parameters::{Given, OFF_ON, Parameter, Unit, choice, parameter};
 pub use vocabulary::{Mode, Names, Suffix, Vocabulary};
 
-use crate::language::Name;
+use name::Name;
 
 /// A protocol's description of itself: names, limits and sentences, but no behaviour.
 ///

@@ -133,3 +133,33 @@ impl super::Design {
         }
     }
 }
+
+/// What a line such as `expect app p99 < 300ms` asks of a measurement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Threshold {
+    /// What is measured.
+    pub subject: Subject,
+    /// The quantity.
+    pub metric: Metric,
+    /// The time that the measurement covers.
+    pub period: Period,
+    /// `<`, `<=`, `=`, `!=`, `>=` or `>`.
+    pub operator: &'static str,
+    /// The value on the right, in the metric's unit.
+    pub value: u64,
+}
+
+impl Threshold {
+    /// Whether a measured value meets it.
+    pub fn is_met_by(&self, measured: u64) -> bool {
+        match self.operator {
+            "<" => measured < self.value,
+            "<=" => measured <= self.value,
+            "=" => measured == self.value,
+            "!=" => measured != self.value,
+            ">=" => measured >= self.value,
+            _ => measured > self.value,
+        }
+    }
+}

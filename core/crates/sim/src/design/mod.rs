@@ -4,32 +4,30 @@
 //! lines. This module is the result as plain data. The simulator derives the run's nodes from it,
 //! and the protocol gives them their behaviour.
 
+mod change;
 mod findings;
 mod graph;
 mod instances;
-mod map_note;
 mod metrics;
 mod roster;
 mod settings;
 mod steps;
-pub(crate) mod syntax;
-mod tables;
+pub(crate) mod tables;
 mod text;
 
+#[doc(hidden)]
+pub use crate::released::design::*;
+pub(crate) use change::Change;
 pub use findings::{DataError, Diagnosis, TimeSpent};
 pub use graph::Call;
 pub use instances::{Duty, Instance};
-pub use map_note::{MapFact, MapNote, PLACE_MAX};
-pub use metrics::{Metric, Period, Subject};
+pub use metrics::{Metric, Period, Subject, Threshold};
 pub use roster::Roster;
 pub use settings::{Setting, Settings, Unit};
 pub use steps::{Handler, Route, Stage, Step, Verb};
-pub use syntax::{
-    Assignment, DesignLine, OnLine, RequestLine, TableLine, Target, Threshold, Word,
-    WrittenThreshold, check_name,
-};
 pub use tables::{Changes, KeySource, Table};
 
+use crate::declare::{Declaration, NodeKind, same};
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -234,5 +232,18 @@ impl Design {
         own.and_then(|(_, settings)| settings.get(setting))
             .or_else(|| caller.settings.get(setting))
             .unwrap_or_else(|| setting.default_for_call(caller.kind, callee.kind))
+    }
+}
+
+impl NodeKind {
+    /// The first role of the protocol that [runs designs](Declaration::runs_designs).
+    pub const INSTANCE: NodeKind = NodeKind { prefix: 'n', name: "instance" };
+}
+
+impl Declaration {
+    /// Whether its scenarios describe a [`Design`], from which its nodes follow.
+    pub const fn runs_designs(&self) -> bool {
+        same(self.name, PROTOCOL)
+            && matches!(self.roles, [first, ..] if same(first.name, NodeKind::INSTANCE.name))
     }
 }

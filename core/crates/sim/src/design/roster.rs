@@ -1,8 +1,8 @@
 //! The names by which a scenario refers to a design's nodes.
 
 use super::{Design, Duty, Instance, PartId, PartKind, Setting};
-use crate::language::NodeName;
 use crate::process::NodeId;
+use crate::values::NodeName;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;

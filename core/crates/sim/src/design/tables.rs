@@ -72,7 +72,7 @@ impl Table {
     }
 }
 
-pub(super) fn options_text(keys: u64, initially: u64, changes: Changes) -> String {
+pub(crate) fn options_text(keys: u64, initially: u64, changes: Changes) -> String {
     let options = [
         (keys != Table::KEYS).then(|| alloc::format!(" keys {keys}")),
         (initially > 0).then(|| alloc::format!(" initially {initially}")),

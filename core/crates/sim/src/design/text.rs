@@ -1,7 +1,7 @@
 //! Writes a design's values, steps and subjects as a scenario spells them.
 
-use super::{Design, PartId, PartKind, Setting, Stage, Subject, Unit};
-use crate::language::{Percent, Span};
+use super::{Design, PartId, PartKind, Setting, Subject, Unit};
+use crate::values::{Percent, Span};
 use alloc::format;
 use alloc::string::{String, ToString};
 
@@ -54,10 +54,5 @@ impl Design {
             Subject::ReplicaCall(from, to) => format!("{}->{} replica", name(from), name(to)),
             Subject::Requests(request_type) => self.types[request_type].clone(),
         }
-    }
-
-    /// Steps as they follow the colon of an `on` line.
-    pub fn stages_text(&self, stages: &[Stage]) -> String {
-        crate::design::syntax::stages_text(self, stages)
     }
 }

@@ -8,7 +8,7 @@
 mod causes;
 mod chip;
 pub mod figure;
-mod history;
+pub(crate) mod history;
 mod key_ring;
 mod lanes;
 mod load;

@@ -1,15 +1,14 @@
 //! Parses an action: the part of a line after `at TIME` or `when EVENT:`.
 
 use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design_lines::{self as design, Assignment};
 use super::diagnose::{Location, nearest, suggest};
 use super::hints::UNKNOWN_ACTION;
 use super::lex::{Token, TokenKind};
-use super::network;
 use super::parse::operation;
-use super::setting;
 use super::tree::*;
 use super::words::{self, ACTIONS, SELECTORS};
-use crate::design::syntax::{self as design, Assignment};
+use super::{network, setting};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

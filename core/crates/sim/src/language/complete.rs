@@ -4,17 +4,17 @@
 
 use super::comparison::MESSAGES;
 use super::cursor::{Cursor, Dialect, Offer};
+use super::design_lines;
 use super::lex::{Lexed, Token, TokenKind, lex};
 use super::parse::kind;
-use super::print::Span;
 use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve, vocabularies};
 use super::run_note::{RUN_WORDS, word_being_typed};
 use super::tree::{Kind, Name, Range};
 use super::words::{self, ACTIONS, CHAOS, Keyword, LINEARIZABLE, SELECTORS, STATEMENTS};
 use crate::declare::{Declaration, Parameter, Unit, Vocabulary, WORLD_EVENTS};
 use crate::design::Design;
-use crate::design::syntax as design;
 use crate::measure::Measure;
+use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -136,7 +136,7 @@ impl<'a> Context<'a> {
             context.clients.extend(super::program::generated_clients(declaration, nodes, lines));
         }
         context.design =
-            (dialect == Dialect::Design).then(|| design::design_of(context.settings.iter()));
+            (dialect == Dialect::Design).then(|| design_lines::design_of(context.settings.iter()));
         context
     }
 
@@ -166,7 +166,7 @@ impl<'a> Context<'a> {
                 words.push(Completion { word: word.to_string(), about: about.to_string() });
             }
         };
-        if self.design.as_ref().is_some_and(|it| design::complete(it, offer, &mut add)) {
+        if self.design.as_ref().is_some_and(|it| design_lines::complete(it, offer, &mut add)) {
             return;
         }
         let mut keywords = |table: &[Keyword]| table.iter().for_each(|it| add(it.word, it.usage));

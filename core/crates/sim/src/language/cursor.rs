@@ -4,11 +4,11 @@
 //! While a line is parsed, the cursor collects its [`Mention`]s for validation and its [`Offer`]s
 //! for completion.
 
+use super::design_lines::{self as design, WrittenThreshold};
 use super::diagnose::{Diagnostic, Location};
 use super::lex::{Lexed, Token, TokenKind};
 use super::tree::{CommandCall, Link, Name, NodeName, OperationCall};
 use crate::design::Verb;
-use crate::design::syntax::{self as design, WrittenThreshold};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

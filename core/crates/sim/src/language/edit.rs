@@ -4,13 +4,13 @@
 use super::action;
 use super::chaos::expand;
 use super::cursor::{Cursor, Dialect};
+use super::design_lines::Checked;
 use super::diagnose::Diagnostic;
 use super::lex::{Token, lex};
-use super::print::Span;
 use super::tree::*;
 use super::validate::{Context, validate_mention};
 use crate::declare::{Declaration, Vocabulary};
-use crate::design::syntax::Checked;
+use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

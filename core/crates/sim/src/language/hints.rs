@@ -1,11 +1,11 @@
 //! Better hints for syntax errors, once the protocol is known: a parameter without `set`, a command
 //! without `tell`, an operation without a client, or a program whose lines lack their `|`.
 
+use super::design_lines::with_parts;
 use super::diagnose::{Diagnostic, Location, nearest};
 use super::lex::{Token, TokenKind, is_blank, lex};
 use super::words::{self, ACTIONS, SELECTORS, STATEMENTS};
 use crate::declare::{AdminCommand, CommandArgument, Declaration, Family, NodeKind};
-use crate::design::syntax::with_parts;
 use crate::design::{PartKind, Setting};
 use alloc::format;
 use alloc::string::{String, ToString};

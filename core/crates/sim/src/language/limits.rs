@@ -6,8 +6,8 @@ use super::network::BYTES_PER_SECOND_MAX;
 use super::parse::{
     CAPTIONS_MAX, CLIENT_INTERVAL_MIN_US, LOG_ENTRIES_MAX, NODES_MAX, SCENARIO_LINES_MAX,
 };
-use super::print::Span;
 use super::validate::CLIENTS_MAX;
+use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

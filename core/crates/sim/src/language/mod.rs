@@ -51,6 +51,7 @@ mod chaos;
 mod comparison;
 mod complete;
 pub(crate) mod cursor;
+pub mod design_lines;
 pub(crate) mod diagnose;
 mod directive;
 mod draft;
@@ -60,7 +61,6 @@ pub(crate) mod lex;
 mod limits;
 mod model;
 mod module;
-mod name;
 mod network;
 mod parse;
 mod picture_note;
@@ -85,9 +85,10 @@ mod tree;
 mod unicode;
 mod units;
 pub(crate) mod validate;
-mod values;
 pub(crate) mod words;
 
+pub(crate) use crate::values::Percent;
+pub use crate::values::{Shift, Span};
 #[doc(hidden)]
 pub use button::{Button, ButtonEffect, ScenarioChange};
 #[doc(hidden)]
@@ -115,8 +116,7 @@ pub use parse::{CAPTIONS_MAX, SCENARIO_LINES_MAX, TEXT_BYTES_MAX, parse};
 #[doc(hidden)]
 pub(crate) use picture_note::display_name;
 pub use picture_note::{LABEL_CHARS_MAX, PictureNote, set_figure};
-pub(crate) use print::Percent;
-pub use print::{Shift, Span, listed};
+pub use print::listed;
 pub use program::set_program;
 pub(crate) use protocol_line::DEFAULT_NODES;
 pub use protocol_line::{

@@ -4,9 +4,9 @@
 use super::cursor::{Cursor, Offer, ParseResult};
 use super::diagnose::suggest;
 use super::lex::TokenKind;
-use super::print::Span;
 use super::tree::*;
 use super::words::{self, CHAOS};
+use crate::values::Span;
 use alloc::format;
 use alloc::string::ToString;
 use alloc::vec::Vec;

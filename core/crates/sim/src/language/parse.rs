@@ -4,6 +4,7 @@
 
 use super::action::{action, message_fate, message_name};
 use super::cursor::{Cursor, Dialect, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design_lines;
 use super::diagnose::{Diagnostic, Location, nearest, suggest};
 use super::hints::{self, UNKNOWN_KEYWORD};
 use super::lex::{TokenKind, lex};
@@ -18,7 +19,6 @@ use super::unicode::{composed, is_letter_or_digit, point_into_source};
 use super::validate::{self, Line};
 use super::words::{self, ACTIONS, STATEMENTS};
 use crate::declare::Vocabulary;
-use crate::design::syntax as design;
 use alloc::borrow::Cow;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -211,10 +211,10 @@ pub(crate) fn kind(cursor: &mut Cursor) -> ParseResult<Kind> {
     }
     match word {
         "part" | "table" | "request" | "on" if cursor.in_design() => {
-            design::statement(cursor, word)
+            design_lines::statement(cursor, word)
         }
-        "set" if cursor.in_design() && design::is_assignment(cursor) => {
-            design::statement(cursor, word)
+        "set" if cursor.in_design() && design_lines::is_assignment(cursor) => {
+            design_lines::statement(cursor, word)
         }
         "nodes" | "client" | "log" if cursor.in_design() => {
             let message = format!("a design has no {word} line: its nodes follow from its parts.");

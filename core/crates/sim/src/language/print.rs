@@ -1,70 +1,14 @@
 //! Prints a scenario in the canonical form that `fmt` and all edits write. Parsing the output
 //! gives the same tree again.
 
-use super::ProtocolLine;
 use super::action::DEFAULT_SLEW_PPM;
 use super::tree::*;
 use super::words::CHAOS;
+use super::{Percent, ProtocolLine, Span};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::{Display, Formatter, Result, Write};
-
-/// A time or duration in µs, which prints exactly and in a convenient unit: `4s`, `1500ms`,
-/// `1234.568ms` or `250us`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Span(pub u64);
-
-impl Display for Span {
-    fn fmt(&self, f: &mut Formatter) -> Result {
-        let us = self.0;
-        if us.is_multiple_of(1_000_000) {
-            write!(f, "{}s", us / 1_000_000)
-        } else if us < 1_000 {
-            write!(f, "{us}us")
-        } else {
-            decimal(f, us / 1_000, us % 1_000, 3)?;
-            f.write_str("ms")
-        }
-    }
-}
-
-/// A signed duration in µs, which prints as `+250ms`, `-5s` or `0s`.
-pub struct Shift(pub i64);
-
-impl Display for Shift {
-    fn fmt(&self, f: &mut Formatter) -> Result {
-        let sign = match self.0 {
-            0 => "",
-            1.. => "+",
-            _ => "-",
-        };
-        write!(f, "{sign}{}", Span(self.0.unsigned_abs()))
-    }
-}
-
-/// A probability in parts per million, printed as `0.5%`.
-pub(crate) struct Percent(pub u32);
-
-impl Display for Percent {
-    fn fmt(&self, f: &mut Formatter) -> Result {
-        decimal(f, u64::from(self.0 / 10_000), u64::from(self.0 % 10_000), 4)?;
-        f.write_char('%')
-    }
-}
-
-/// Writes `whole.fraction` without trailing zeros. `fraction` has `digits` decimal places.
-fn decimal(f: &mut Formatter, whole: u64, mut fraction: u64, mut digits: usize) -> Result {
-    write!(f, "{whole}")?;
-    if fraction == 0 {
-        return Ok(());
-    }
-    while fraction.is_multiple_of(10) {
-        fraction /= 10;
-        digits -= 1;
-    }
-    write!(f, ".{fraction:0digits$}")
-}
 
 /// A string that prints in quotes and with escapes.
 pub(crate) struct Quoted<'a>(pub &'a str);
@@ -94,7 +38,6 @@ fn words<T: Display>(f: &mut Formatter, items: &[T]) -> Result {
     items.iter().try_for_each(|item| write!(f, " {item}"))
 }
 
-/// Writes the items with a separator between them.
 /// Items in a sentence: "a", "a and b", "a, b and c".
 pub fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     let mut words: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
@@ -104,6 +47,7 @@ pub fn listed<T: Display>(items: impl IntoIterator<Item = T>) -> String {
     }
 }
 
+/// Writes the items with a separator between them.
 fn joined<T: Display>(f: &mut Formatter, items: &[T], separator: &str) -> Result {
     for (k, item) in items.iter().enumerate() {
         if k > 0 {
@@ -539,7 +483,7 @@ impl Display for Property {
             Property::Field { node, field, value } => {
                 let has_operator = field.contains(super::comparison::OPERATOR_CHARS);
                 let is_plain = !matches!(node, NodeName::Part(_))
-                    || crate::design::syntax::is_plain_field(field);
+                    || crate::language::design_lines::is_plain_field(field);
                 match super::lex::is_word(field) && !has_operator && is_plain {
                     true => write!(f, "{node} {field} {value}"),
                     false => write!(f, "{node} {} {value}", Quoted(field)),

@@ -2,12 +2,12 @@
 
 use super::comparison::{self, FieldValue, Literal};
 use super::cursor::{Cursor, Mention, NUMBER_MAX, Offer, ParseResult};
+use super::design_lines;
 use super::lex::TokenKind;
 use super::parse::event_name;
 use super::print::Quoted;
 use super::tree::{Expectation, Goal, Kind, Property, Reached};
 use super::words;
-use crate::design::syntax as design;
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -105,10 +105,10 @@ fn property_length(cursor: &Cursor) -> usize {
 pub(crate) fn property(cursor: &mut Cursor) -> ParseResult<Property> {
     cursor.offer(Offer::Property);
     if cursor.in_design() {
-        if design::is_field(cursor) {
+        if design_lines::is_field(cursor) {
             return field(cursor);
         }
-        if let Some(threshold) = design::threshold(cursor)? {
+        if let Some(threshold) = design_lines::threshold(cursor)? {
             return Ok(threshold);
         }
     }

@@ -4,8 +4,8 @@
 use super::cursor::{Cursor, ParseResult, TIME_MAX_US};
 use super::diagnose::Location;
 use super::lex::{Token, TokenKind};
-use super::print::Span;
 use super::tree::Range;
+use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec;

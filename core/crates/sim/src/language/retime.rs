@@ -2,8 +2,8 @@
 //! All other lines are kept byte for byte. The result is not validated.
 
 use super::edit::{insertion_line, replace, splice};
-use super::print::Span;
 use super::tree::{Kind, Scenario, Statement};
+use crate::values::Span;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 

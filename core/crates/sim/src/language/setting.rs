@@ -3,11 +3,10 @@
 use super::cursor::{Cursor, Mention, Offer, ParseResult};
 use super::diagnose::{Diagnostic, Location, suggest};
 use super::lex::TokenKind;
-use super::print::Span;
 use super::tree::{Name, Value};
 use super::words;
-use crate::declare::Suffix;
-use crate::declare::{Parameter, Unit};
+use crate::declare::{Parameter, Suffix, Unit};
+use crate::values::Span;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

@@ -8,10 +8,12 @@
 //! names of parameters, events, messages and checks are strings, which [`parse`](super::parse())
 //! validates against the protocol's [`Declaration`](crate::declare::Declaration).
 
-pub use super::name::{Name, NodeName};
-pub use super::values::*;
+use super::design_lines::{Assignment, DesignLine, WrittenThreshold};
 use super::{Comparison, FieldValue, ModuleLine, ProtocolLine, Total};
-use crate::design::{Assignment, DesignLine, WrittenThreshold};
+pub use crate::values::{
+    Adversary, Caption, Chaos, ChaosKind, CommandCall, CommandValue, DiskFault, Failures, Fate,
+    LinkSetting, Name, NodeName, OperationCall, Question, Range, Spread, Timing, Value,
+};
 use alloc::string::String;
 use alloc::vec::Vec;
 

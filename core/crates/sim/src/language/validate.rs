@@ -4,12 +4,12 @@
 
 use super::comparison::MESSAGES;
 use super::cursor::Mention;
+use super::design_lines::{self as design, Checked};
 use super::diagnose::{Diagnostic, Location, nearest, suggest};
 use super::protocol_line::{DEFAULT_NODES, default_nodes, resolve, suggest_protocol};
 use super::tree::*;
 use super::words::{self, LINEARIZABLE, TRAITOR};
 use crate::declare::{Argument, CommandArgument, Declaration, NodeKind, Vocabulary, WORLD_EVENTS};
-use crate::design::syntax::{self as design, Checked};
 use crate::measure::Measure;
 use alloc::format;
 use alloc::string::{String, ToString};

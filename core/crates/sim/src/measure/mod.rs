@@ -10,11 +10,11 @@ mod progress;
 mod tests;
 
 use crate::chunks::Chunked;
-use crate::language::Span;
-use crate::process::NodeId;
+use crate::values::Span;
 use alloc::collections::VecDeque;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_primitives::node::NodeId;
 #[doc(hidden)]
 pub use histogram::{Histogram, PackedHistogram};
 use progress::Progress;

@@ -2,7 +2,7 @@
 //! as progress.
 
 use super::Observation;
-use crate::process::NodeId;
+use happens_before_primitives::node::NodeId;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Progress {

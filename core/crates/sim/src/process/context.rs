@@ -1,8 +1,8 @@
 //! A handler's only access to the world outside its process.
 
+use super::host::Host;
 use super::{Effect, EffectOf, Mark, NodeId, Process, RequestId, Role, WriteId};
 use crate::draw::between;
-use crate::host::Host;
 use crate::measure::{Meter, Observation};
 use alloc::vec::Vec;
 

@@ -5,6 +5,7 @@
 
 mod context;
 mod effect;
+pub(crate) mod host;
 mod inspection;
 mod io;
 mod recovery;

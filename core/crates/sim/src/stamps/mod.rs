@@ -29,8 +29,9 @@ pub use crate::released::stamps::*;
 pub use relation::{Hop, Relation};
 
 use crate::clocks::{Hlc, Lamport, VectorClock};
+use crate::kernel::{Clock, WallClock};
 use crate::process::NodeId;
-use crate::world::{Clock, EventId, NO_NODE, NONE, TraceEvent, TraceEventKind, WallClock};
+use crate::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;

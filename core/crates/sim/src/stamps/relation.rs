@@ -3,7 +3,7 @@
 
 use super::{Stamps, Step};
 use crate::process::NodeId;
-use crate::world::{EventId, NONE};
+use crate::trace::{EventId, NONE};
 use alloc::vec::Vec;
 
 /// One message in a causal chain.

@@ -1,7 +1,7 @@
 //! Decides when a node handles its inputs, and when the effects of its handlers are released.
 
-use super::kernel::ANY_GENERATION;
 use super::{INBOX_MAX, Input, Limit, NONE, Pending, TraceEventKind, World};
+use crate::kernel::ANY_GENERATION;
 use crate::process::{NodeId, NodeStatus};
 use crate::view::Status;
 use crate::world::jobs::Stepping;

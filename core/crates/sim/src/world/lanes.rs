@@ -1,128 +1,63 @@
-//! The messages on each link in sending order, so that a message on a FIFO link finds its
-//! neighbours without a scan of all messages in flight. Messages are identified by their slots.
+//! The lanes of a diagram that are read from a world.
 
-use super::trace::EventId;
-use crate::chunks::Chunked;
+use super::{Protocol, WorldView};
+use crate::diagram::{Chip, Fill, Lane, Lanes, Span};
+use crate::operation::Operation;
 use crate::process::NodeId;
+use alloc::format;
 use alloc::vec::Vec;
-use litemap::LiteMap;
 
-/// Marks the end of a list.
-const END: u32 = u32::MAX;
+/// Only this many of the latest operations are shown.
+const OPERATIONS_MAX: usize = 80;
 
-#[derive(Clone, Copy, Debug, Default)]
-struct Entry {
-    send: EventId,
-    earlier: u32,
-    later: u32,
-}
-
-/// A doubly linked list, or lane, for each link. Duplicates of a message are ordered by their
-/// slots.
-#[derive(Clone, Debug, Default)]
-pub struct Lanes {
-    /// Indexed by slot.
-    entries: Chunked<Entry, 1_024>,
-    /// The last slot of each lane, by sender and receiver.
-    tails: Vec<LiteMap<u16, u32>>,
+impl Lane {
+    /// An empty lane for a node, which shows when the node was paused or down.
+    pub fn of<P: Protocol>(view: &WorldView<P>, node: NodeId) -> Lane {
+        Lane::new(view.name(node)).for_nodes([node])
+    }
 }
 
 impl Lanes {
-    /// Inserts a message in sending order, which nearly always means at the end.
-    pub fn enter(&mut self, link: (NodeId, NodeId), send: EventId, slot: u32) {
-        while self.entries.len() <= slot as usize {
-            self.entries.push(Entry::default());
-        }
-        while self.tails.len() <= link.0.index() {
-            self.tails.push(LiteMap::new());
-        }
-        let last = self.tails[link.0.index()].get(&link.1.0);
-        let (mut earlier, mut later) = (last.copied().unwrap_or(END), END);
-        while let Some(entry) = self.entry(earlier)
-            && (entry.send, earlier) > (send, slot)
-        {
-            (earlier, later) = (entry.earlier, earlier);
-        }
-        if let Some(entry) = self.entries.get_mut(slot as usize) {
-            entry.send = send;
-        }
-        self.join(link, earlier, slot);
-        self.join(link, slot, later);
-    }
-
-    /// Removes a message, which must be in its lane.
-    pub fn leave(&mut self, link: (NodeId, NodeId), slot: u32) {
-        if let Some(Entry { earlier, later, .. }) = self.entry(slot) {
-            self.join(link, earlier, later);
-        }
-    }
-
-    fn entry(&self, slot: u32) -> Option<Entry> {
-        self.entries.get(slot as usize).copied()
-    }
-
-    fn join(&mut self, (from, to): (NodeId, NodeId), earlier: u32, later: u32) {
-        if let Some(entry) = self.entries.get_mut(earlier as usize) {
-            entry.later = later;
-        }
-        match self.entries.get_mut(later as usize) {
-            Some(entry) => entry.earlier = earlier,
-            None => _ = self.tails[from.index()].insert(to.0, earlier),
-        }
-    }
-
-    /// The send event of the previous message in the lane, skipping duplicates of this one.
-    pub fn previous_send(&self, slot: u32) -> Option<EventId> {
-        let own = self.entry(slot)?;
-        let mut other = own;
-        while other.send == own.send {
-            other = self.entry(other.earlier)?;
-        }
-        Some(other.send)
-    }
-
-    /// The slot and send event of the next message in the lane, which may be a duplicate of this
-    /// one.
-    pub fn next(&self, slot: u32) -> Option<(u32, EventId)> {
-        let later = self.entry(slot)?.later;
-        Some((later, self.entry(later)?.send))
-    }
-
-    /// Estimates the heap bytes that it owns and does not share with a `later` state.
-    pub fn heap_size(&self, later: Option<&Lanes>) -> usize {
-        let links: usize = self.tails.iter().map(LiteMap::len).sum();
-        self.entries.weight(later.map(|later| &later.entries), |_| 0)
-            + size_of_val(&*self.tails)
-            + links * size_of::<(u16, u32)>()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::draw::{Purpose, below, draw};
-    use alloc::collections::BTreeSet;
-
-    #[test]
-    fn neighbours_match_those_in_a_sorted_set() {
-        let (mut lanes, mut reference) = (Lanes::default(), BTreeSet::<(_, _, u32)>::new());
-        for step in 0..5_000 {
-            let pick = |k, bound| below(draw(1, Purpose::Generate, &[step, k]), bound) as u16;
-            let slot = u32::from(pick(0, 40));
-            if let Some(&(link, send, _)) = reference.iter().find(|(.., taken)| *taken == slot) {
-                lanes.leave(link, slot);
-                reference.remove(&(link, send, slot));
-            } else {
-                let (link, send) = ((NodeId(pick(1, 2)), NodeId(pick(2, 2))), pick(3, 8).into());
-                lanes.enter(link, send, slot);
-                reference.insert((link, send, slot));
+    /// The clients' history: a lane for each client, and a bar from each request to its reply. The
+    /// operation whose reply violated a check is ringed in red.
+    pub fn history<P: Protocol>(view: &WorldView<P>, colour: impl Fn(&Operation) -> u64) -> Lanes {
+        let bar = |operation: &Operation| {
+            let Operation { request, answer, returned_us, .. } = operation;
+            let chip = match returned_us {
+                Some(_) if answer == "ok" => Chip::new(Fill::Settled, request),
+                Some(_) => Chip::settled(format!("{request} → {answer}")),
+                None if operation.given_up => Chip::pending(format!("{request}: no reply")),
+                None => Chip::pending(request),
+            };
+            let is_wrong = view.violations().iter().any(|violation| {
+                Some(violation.time_us) == *returned_us
+                    && violation.nodes.contains(&operation.id.client)
+            });
+            let chip = chip.colour(colour(operation)).wrong_if(is_wrong);
+            Span::new(operation.invoked_us, *returned_us, chip)
+        };
+        let mut latest: Vec<_> = view.operations().iter().rev().take(OPERATIONS_MAX).collect();
+        latest.reverse();
+        let lane = |client| {
+            // An operation that was queued behind another gets its bar when that one has ended.
+            let (mut bars, mut free_us) = (Vec::new(), 0);
+            let mut own = latest.iter().filter(|operation| operation.id.client == client);
+            while let Some(operation) = own.next() {
+                let mut span = bar(operation);
+                span.from_us = span.from_us.max(free_us).min(span.to_us.unwrap_or(u64::MAX));
+                free_us = operation.returned_us.unwrap_or(free_us);
+                let is_open = operation.returned_us.is_none() && !operation.given_up;
+                if is_open && own.clone().all(|later| later.returned_us.is_none()) {
+                    for queued in own.by_ref().take(2) {
+                        span.chip.text += &format!(", then {}", queued.request);
+                    }
+                    bars.push(span);
+                    break;
+                }
+                bars.push(span);
             }
-            for &(link, send, slot) in &reference {
-                let previous = reference.range((link, 0, 0)..(link, send, 0)).next_back();
-                let next = reference.range((link, send, slot + 1)..(link, END, 0)).next();
-                assert_eq!(lanes.previous_send(slot), previous.map(|it| it.1), "step {step}");
-                assert_eq!(lanes.next(slot), next.map(|it| (it.2, it.1)), "step {step}");
-            }
-        }
+            Lane::of(view, client).spans(bars)
+        };
+        Lanes::new("History", "each bar runs from request to reply").lanes(view.clients().map(lane))
     }
 }

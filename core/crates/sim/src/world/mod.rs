@@ -9,69 +9,60 @@
 
 mod actions;
 mod adversary;
-mod clock;
 mod delivery;
-mod designs;
 mod explored;
-mod fault_log;
-mod flights;
 mod guests;
 mod handlers;
 pub mod jobs;
-mod kernel;
 mod lanes;
-mod limit;
 mod location;
 mod losses;
 mod model;
-mod network;
 mod no_reply;
+mod past;
 mod plan;
 mod processes;
 mod protocol;
-mod queue;
 mod random_runs;
 mod reasons;
 mod settings;
 mod situation;
 mod step;
-mod trace;
-mod traffic;
 mod triggers;
 mod untyped_view;
 mod verdicts;
 mod view;
-mod world_events;
 
+pub use crate::evidence::Cause;
+#[doc(hidden)]
+pub use crate::kernel::world_events::*;
+pub use crate::kernel::{
+    Clock, DiskState, FaultState, Flight, Held, INBOX_MAX, Impairment, Input, Kernel, Limit,
+    LinkSettings, Links, MessageHeader, Model, Node, OutgoingHeader, Pending, PlannedFate, Raised,
+    TimerSlot, WALL_START_US, WallClock,
+};
+pub use crate::operation::Operation;
 pub use crate::released::members::Members;
 #[doc(hidden)]
 pub use crate::released::world::*;
 #[doc(hidden)]
 pub use crate::scenario::script::{Script, WhenLine, find};
-pub use clock::{Clock, WALL_START_US, WallClock};
+#[doc(hidden)]
+pub use crate::trace::{DISK_WORDS, LINK_SETTING_WORDS};
+pub use crate::trace::{
+    EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, link_setting_code,
+};
 pub use explored::{CommandOf, ConfigOf, Ends, Explored, MessageOf, ProcessOf, RecordOf, TimerOf};
-pub use fault_log::{FaultState, Impairment};
 pub use jobs::{HistoryStatus, NodeInspection};
-pub use kernel::{DiskState, INBOX_MAX, Input, Kernel, Node, Pending, Raised, TimerSlot};
-pub use limit::Limit;
 pub use location::{Location, Transit};
-pub use model::Model;
-pub use network::{Flight, Held, LinkSettings, Links, MessageHeader, OutgoingHeader, PlannedFate};
 pub use no_reply::NoReply;
 pub use plan::{MessageFault, Plan, TimedAction, Trigger, Workload, raised_by};
-pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Operation, Processes};
-pub use protocol::{Cause, MachineOf, Protocol, Registered, Setup, role_at};
+pub use processes::{ANSWER_BYTES_MAX, Activity, Guard, NodeSnapshot, Processes};
+pub use protocol::{MachineOf, Protocol, Registered, Setup, role_at};
 pub use random_runs::{HangingDisk, Pace, RandomRuns};
 pub use reasons::{Question, Reason, WhyNot};
 pub use situation::Situation;
-#[doc(hidden)]
-pub use trace::{DISK_WORDS, LINK_SETTING_WORDS};
-pub use trace::{
-    EventId, LineClass, Loss, NO_NODE, NONE, Skip, TraceEvent, TraceEventKind, link_setting_code,
-};
 pub use view::{Exchange, WorldView};
-#[doc(hidden)]
-pub use world_events::*;
 
 use crate::check::{Evidence, Violation};
 use crate::process::{NodeId, NodeStatus};

@@ -4,11 +4,10 @@
 //! there. Adding lines of other classes does not change that index. Captions and expectations are
 //! left out, because they do not affect the run.
 
-use super::kernel::{Kernel, Raised};
 use crate::declare::{Declaration, WORLD_EVENTS};
 use crate::draw::{Purpose, below, draw};
-use crate::language::expand;
-use crate::language::{Action, Fate, Kind, MessageName, NodeName, OperationCall, Scenario};
+use crate::kernel::{Kernel, Raised};
+use crate::language::{Action, Fate, Kind, MessageName, NodeName, OperationCall, Scenario, expand};
 use crate::process::NodeId;
 use alloc::string::ToString;
 use alloc::vec::Vec;

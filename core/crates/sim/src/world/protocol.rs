@@ -1,23 +1,21 @@
 //! The [`Protocol`] trait, which describes a protocol to the simulator, and the types in its
 //! methods.
 
-use super::Members;
-use super::kernel::Kernel;
 use super::processes::{Activity, Processes};
 use super::random_runs::{HangingDisk, RandomRuns};
-use super::trace::TraceEvent;
-use super::{Question, Reason, Situation, WhyNot, WorldView};
+use super::{Cause, Members, Question, Reason, Situation, WhyNot, WorldView};
 use crate::check::{Checker, Finding, Judgement, Remains, Violation};
 use crate::declare::{Declaration, Names};
 use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
-use crate::language::Draft;
-use crate::language::OperationCall;
+use crate::kernel::Kernel;
+use crate::language::{Draft, OperationCall};
 use crate::machine::Machine;
 use crate::process::{Cells, NodeId, Process, Role};
 use crate::quorum::majority;
 use crate::rng::Rng;
 use crate::scenario::Scenario;
+use crate::trace::TraceEvent;
 use alloc::boxed::Box;
 use alloc::rc::Rc;
 use alloc::string::String;
@@ -571,17 +569,6 @@ impl Registered {
             cast: |setup| Box::new(Processes::<P>::new(setup)),
         }
     }
-}
-
-/// The cause of a violation, as [`Protocol::explain`] finds it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cause {
-    /// The explanation, in one sentence. It is empty if there is none.
-    pub sentence: String,
-    /// The virtual time at which things began to go wrong, in microseconds.
-    pub time_us: Option<u64>,
-    /// The messages to blame, each as the IDs of its sender and its receiver.
-    pub arrows: Vec<(u16, u16)>,
 }
 
 /// The role of the node with this index. Servers come first, then services, then clients.

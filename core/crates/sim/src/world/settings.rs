@@ -1,13 +1,16 @@
 //! The parameters' values, which a scenario may change during a run.
 
-use super::actions::Skipped;
+use super::actions::{LineId, Skipped};
+use super::jobs::Designs;
 use super::{Input, LineClass, Setup, Skip, World};
 use crate::design::Design;
+use crate::language::design_lines::Assignment;
 use crate::language::{Name, Value};
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::jobs::Configuration;
 use alloc::rc::Rc;
+use alloc::string::ToString;
 use alloc::vec::Vec;
 
 /// The setup that nodes share, and the parameters of those that have their own.
@@ -50,7 +53,27 @@ impl Settings {
     }
 }
 
+/// Among [`Kernel::orders`], a change to the design. No declaration lists it.
+const DESIGN_CHANGE: u8 = u8::MAX;
+
 impl World {
+    /// Executes `set PART SETTING VALUE`. Nodes that are down start with the new value.
+    pub(super) fn change_design(
+        &mut self,
+        assignment: &Assignment,
+        line: LineId,
+    ) -> Result<(), Skipped> {
+        const NOBODY: Skipped = (Skip::Nobody, None);
+        let mut design = self.members.design().ok_or(NOBODY)?;
+        let change = assignment.change_in(&design).ok_or(NOBODY)?;
+        change.apply(Rc::make_mut(&mut design));
+        self.members.set_design(design);
+        self.kernel.design_changes.push((self.kernel.now_us, change));
+        self.kernel.digest(&assignment.to_string());
+        self.reconfigure(None, (DESIGN_CHANGE, Rc::new([])), line);
+        Ok(())
+    }
+
     /// Changes a parameter. Nodes that are down start with the new value.
     pub(super) fn set_parameter(
         &mut self,

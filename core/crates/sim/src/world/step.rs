@@ -1,9 +1,9 @@
 //! The main loop: picks the next line or queue entry, and records violations after each step.
 
 use super::jobs::Explanations;
-use super::kernel::Queued;
 use super::{Input, LineClass, NO_NODE, NONE, Pending, TraceEventKind, World, take_first};
 use crate::check::Finding;
+use crate::kernel::Queued;
 use crate::process::NodeId;
 
 impl World {
@@ -54,7 +54,7 @@ impl World {
         self.fire_triggers();
         self.kernel.steps += 1;
         if self.kernel.has_unlogged_faults {
-            self.log_faults();
+            self.kernel.log_faults();
         }
         if self.kernel.now_us >= self.losses.due_us {
             self.examine_losses();

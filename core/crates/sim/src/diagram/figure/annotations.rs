@@ -1,7 +1,7 @@
 //! What points at the parts of a figure: arrows, notes and brackets.
 
-use crate::check::Violation;
 use crate::diagram::{Chip, duration_text};
+use crate::evidence::Violation;
 use crate::process::NodeId;
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -149,7 +149,7 @@ impl Note {
     }
 
     /// The note for a violation that the figure does not explain itself.
-    pub(in crate::diagram) fn of_violation(violation: &Violation) -> Note {
+    pub(crate) fn of_violation(violation: &Violation) -> Note {
         let node = PartName::from(violation.nodes.first().copied().unwrap_or(NodeId(0)));
         let title = format!("Violation at {}", duration_text(violation.time_us));
         let at = format!("{}{}", PartName::RED_OR, node.0);

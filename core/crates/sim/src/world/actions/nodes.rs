@@ -1,10 +1,10 @@
 //! Faults of a node's process and clocks: crashes, restarts, pauses, slowness, drift and timeouts.
 
 use super::Outcome;
+use crate::kernel::ANY_GENERATION;
 use crate::process::NodeId;
 use crate::view::Status;
 use crate::world::jobs::{Pictures, Stepping};
-use crate::world::kernel::ANY_GENERATION;
 use crate::world::{
     CRASH, DRIFT, EXIT, Input, KILL, PAUSE, Pending, RESTART, RESUME, SLOW, SUSPEND, Skip,
     TraceEvent, TraceEventKind, World,

@@ -4,7 +4,7 @@ use super::Processes;
 use super::runtime::{Failure, Runtime, RuntimeNode, guarded};
 use crate::check::Checker;
 use crate::chunks::Chunked;
-use crate::host::Host;
+use crate::process::host::Host;
 use crate::process::{BootError, Context, NodeId, Process, Stored, WriteId};
 use crate::world::{DiskState, Guard, Kernel, Limit, Protocol, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;

@@ -4,8 +4,8 @@
 use super::Processes;
 use super::runtime::{Failure, guarded};
 use crate::check::Checker;
-use crate::host::Host;
 use crate::measure::Meter;
+use crate::process::host::Host;
 use crate::process::{Context, DiskEvent, Effect, EffectOf, NodeId, Process, Wire, WriteId};
 use crate::released::forward;
 use crate::world::{Input, Kernel, Protocol, Raised};

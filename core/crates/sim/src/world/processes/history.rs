@@ -3,6 +3,7 @@
 use crate::chunks::{Chunked, text_weight};
 use crate::language::OperationCall;
 use crate::language::shorten;
+use crate::operation::Operation;
 use crate::process::{NodeId, RequestId};
 use crate::world::{
     ANSWER, EventId, GIVE_UP, Input, Kernel, Limit, REQUEST, Raised, TraceEvent, TraceEventKind,
@@ -24,23 +25,6 @@ const APPENDED_BYTES_MAX: (u64, u64) = (4_000_000, 64_000_000);
 const SNAPSHOT_BYTES_MAX: u64 = 1_000_000_000;
 /// The most characters of a request or answer that are quoted.
 pub(super) const QUOTED_CHARS_MAX: usize = 60;
-
-/// A client's operation in the history.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Operation {
-    /// Its client and number.
-    pub id: RequestId,
-    /// When it was invoked.
-    pub invoked_us: u64,
-    /// When it was answered. It stays `None` if the client gives up.
-    pub returned_us: Option<u64>,
-    /// The client has stopped waiting.
-    pub given_up: bool,
-    /// The request as text: "put x 3".
-    pub request: String,
-    /// The answer as text.
-    pub answer: String,
-}
 
 #[derive(Clone)]
 pub(in crate::world) struct History {

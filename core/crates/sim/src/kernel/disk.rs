@@ -4,7 +4,7 @@ use super::{Input, Kernel, Pending};
 use crate::draw::{Purpose, below, between, chance, draw};
 use crate::language::DiskFault;
 use crate::process::{NodeId, WriteId};
-use crate::world::EventId;
+use crate::trace::EventId;
 use alloc::vec::Vec;
 
 /// How far a node's disk has got. Records are numbered from 1, and their contents are kept with the
@@ -68,24 +68,24 @@ impl DiskState {
     }
 
     /// The disk starts with this many records, all of them synced.
-    pub(in crate::world) fn preload(&mut self, records: u64) {
+    pub(crate) fn preload(&mut self, records: u64) {
         (self.written, self.durable, self.safe) = (records, records, records);
     }
 
     #[inline]
-    pub(in crate::world) fn append(&mut self, writer: EventId) {
+    pub(crate) fn append(&mut self, writer: EventId) {
         self.written += 1;
         self.writers.0 = Some(writer);
     }
 
     /// Removes the records up to `upto` as soon as record `at` is on the medium.
-    pub(in crate::world) fn compact_when_safe(&mut self, upto: WriteId, at: WriteId) {
+    pub(crate) fn compact_when_safe(&mut self, upto: WriteId, at: WriteId) {
         self.compactions.push((at.0, upto.0));
         self.compact();
     }
 
     /// Reports the records up to `upto` as synced. They really are, unless the disk lies.
-    pub(in crate::world) fn mark_synced(&mut self, upto: u64) {
+    pub(crate) fn mark_synced(&mut self, upto: u64) {
         self.durable = upto;
         if !self.has(DiskFault::Lies) {
             self.safe = upto;
@@ -94,7 +94,7 @@ impl DiskState {
     }
 
     /// Ends the sync in progress, if there is one, and returns what its process is told.
-    pub(in crate::world) fn complete_sync(&mut self) -> Option<Input> {
+    pub(crate) fn complete_sync(&mut self) -> Option<Input> {
         let upto = self.syncing.take()?;
         if !self.has(DiskFault::Fails) && !self.has(DiskFault::Full) {
             self.mark_synced(upto);
@@ -111,14 +111,14 @@ impl DiskState {
         Some(Input::Failed(WriteId(self.durable + 1)))
     }
 
-    pub(in crate::world) fn cancel_sync(&mut self) {
+    pub(crate) fn cancel_sync(&mut self) {
         self.syncing = None;
         self.session += 1;
         self.failed = false;
     }
 
     /// The process stops, and only the first `kept` of the unsynced records survive.
-    pub(in crate::world) fn lose_unsynced(&mut self, kept: u64) {
+    pub(crate) fn lose_unsynced(&mut self, kept: u64) {
         self.written = self.safe + kept;
         // Trailing records that a failed sync lost simply vanish. Earlier ones read as corrupt.
         while self.written > self.safe && self.holes.contains(&self.written) {
@@ -132,7 +132,7 @@ impl DiskState {
     }
 
     /// Drops the first corrupt record and all after it. Returns how many records are left.
-    pub(in crate::world) fn cut_at_corruption(&mut self) -> usize {
+    pub(crate) fn cut_at_corruption(&mut self) -> usize {
         if let Some(first) = self.rotten.drain(..).min() {
             self.written = first - 1;
             self.safe = self.safe.min(self.written);

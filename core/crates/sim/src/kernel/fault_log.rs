@@ -1,7 +1,7 @@
 //! The faults that were in effect at each time, so that a design's past can be diagnosed after its
 //! events have left the trace. Other protocols keep no such log.
 
-use super::{Kernel, Links, Node, World};
+use super::{Kernel, Links, Node};
 use crate::language::DiskFault;
 use crate::process::NodeId;
 use crate::view::Status;
@@ -67,25 +67,22 @@ impl Kernel {
     pub fn fault_log(&self) -> &[Rc<FaultState>] {
         &self.fault_log
     }
-}
 
-impl World {
     /// Notes the faults that are in effect now.
     #[cold]
-    pub(super) fn log_faults(&mut self) {
-        self.kernel.has_unlogged_faults = false;
-        if self.kernel.roster().is_none() {
+    pub(crate) fn log_faults(&mut self) {
+        self.has_unlogged_faults = false;
+        if self.roster().is_none() {
             return;
         }
-        let kernel = &mut self.kernel;
-        let since_us = kernel.now_us;
-        let impaired = kernel.ids().filter_map(|id| {
-            let fault = Impairment::of(kernel.node(id))?;
-            let before = kernel.fault_log.last().and_then(|it| it.of(id));
+        let since_us = self.now_us;
+        let impaired = self.ids().filter_map(|id| {
+            let fault = Impairment::of(self.node(id))?;
+            let before = self.fault_log.last().and_then(|it| it.of(id));
             Some((id, fault, before.filter(|it| it.0 == fault).map_or(since_us, |it| it.1)))
         });
-        let state = FaultState { since_us, nodes: impaired.collect(), links: kernel.links.clone() };
-        kernel.fault_log.pop_if(|last| last.since_us == since_us);
-        kernel.fault_log.push(Rc::new(state));
+        let state = FaultState { since_us, nodes: impaired.collect(), links: self.links.clone() };
+        self.fault_log.pop_if(|last| last.since_us == since_us);
+        self.fault_log.push(Rc::new(state));
     }
 }

@@ -62,7 +62,7 @@ impl Display for Limit {
 impl super::Kernel {
     /// Records a limit if it is exceeded. The first one recorded is the reason why the run stops.
     #[inline]
-    pub(super) fn stop_if(&mut self, is_exceeded: bool, limit: Limit) {
+    pub(crate) fn stop_if(&mut self, is_exceeded: bool, limit: Limit) {
         if is_exceeded {
             self.limit.get_or_insert(limit);
         }

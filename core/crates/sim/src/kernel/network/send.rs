@@ -4,9 +4,10 @@
 
 use super::{Flight, Held, LinkSettings, MessageHeader};
 use crate::draw::{Draws, Purpose, between, mix};
+use crate::kernel::{Kernel, Limit, Node, Pending, guests};
 use crate::language::{Fate, Range, Spread, Timing};
 use crate::process::NodeId;
-use crate::world::{Kernel, Limit, Loss, Node, Pending, TraceEvent, TraceEventKind, guests};
+use crate::trace::{Loss, TraceEvent, TraceEventKind};
 use litemap::LiteMap;
 
 /// A run stops when more messages than this are in flight, so that a storm of messages cannot

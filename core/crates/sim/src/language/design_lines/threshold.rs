@@ -4,48 +4,16 @@
 use super::assignment::quantity;
 use super::names::{Target, is_a};
 use super::{Mistake, Origin};
-use crate::design::{Design, Metric, PartKind, Period, Subject, Unit};
-use crate::language::Property;
-use crate::language::Span;
+use crate::design::{Design, Metric, PartKind, Period, Subject, Threshold, Unit};
 use crate::language::cursor::{Cursor, Mention, Offer, ParseResult};
 use crate::language::diagnose::{Location, suggest};
 use crate::language::lex::{Token, TokenKind};
-use crate::language::{MESSAGES, OPERATOR_CHARS, OPERATORS};
+use crate::language::{MESSAGES, OPERATOR_CHARS, OPERATORS, Property, Span};
 use crate::measure::SAMPLE_US;
 use alloc::string::String;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 use core::fmt::{self, Display};
-
-/// What a line such as `expect app p99 < 300ms` asks of a measurement.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Threshold {
-    /// What is measured.
-    pub subject: Subject,
-    /// The quantity.
-    pub metric: Metric,
-    /// The time that the measurement covers.
-    pub period: Period,
-    /// `<`, `<=`, `=`, `!=`, `>=` or `>`.
-    pub operator: &'static str,
-    /// The value on the right, in the metric's unit.
-    pub value: u64,
-}
-
-impl Threshold {
-    /// Whether a measured value meets it.
-    pub fn is_met_by(&self, measured: u64) -> bool {
-        match self.operator {
-            "<" => measured < self.value,
-            "<=" => measured <= self.value,
-            "=" => measured == self.value,
-            "!=" => measured != self.value,
-            ">=" => measured >= self.value,
-            _ => measured > self.value,
-        }
-    }
-}
 
 impl Property {
     /// The threshold that this property states about a design, if it states one.

@@ -1,18 +1,13 @@
-//! What the world does for a user's [design](crate::design): it knows the author's names, some of
-//! which stand for several nodes, and changes the design's settings during the run.
+//! The names of the nodes. In a user's [design](crate::design) they are the author's, and some stand
+//! for several nodes. The design's settings at each time are here too.
 
-use super::actions::{LineId, Skipped};
-use super::jobs::Designs;
-use super::{Kernel, Skip, World};
-use crate::design::{Assignment, Design, Roster};
+use super::Kernel;
+use crate::design::{Design, Roster};
 use crate::language::{Name, NodeName};
 use crate::process::NodeId;
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-
-/// Among [`Kernel::orders`], a change to the design. No declaration lists it.
-const DESIGN_CHANGE: u8 = u8::MAX;
 
 impl Kernel {
     /// Makes this the kernel of a design. Call it before the first step.
@@ -91,24 +86,5 @@ impl Kernel {
     #[doc(hidden)]
     pub fn is_from(&self, source: Option<NodeId>, node: NodeId) -> bool {
         source.is_none_or(|id| id == node || self.roster().is_some_and(|it| it.covers(id, node)))
-    }
-}
-
-impl World {
-    /// Executes `set PART SETTING VALUE`. Nodes that are down start with the new value.
-    pub(super) fn change_design(
-        &mut self,
-        assignment: &Assignment,
-        line: LineId,
-    ) -> Result<(), Skipped> {
-        const NOBODY: Skipped = (Skip::Nobody, None);
-        let mut design = self.members.design().ok_or(NOBODY)?;
-        let change = assignment.change_in(&design).ok_or(NOBODY)?;
-        change.apply(Rc::make_mut(&mut design));
-        self.members.set_design(design);
-        self.kernel.design_changes.push((self.kernel.now_us, change));
-        self.kernel.digest(&assignment.to_string());
-        self.reconfigure(None, (DESIGN_CHANGE, Rc::new([])), line);
-        Ok(())
     }
 }

@@ -1,10 +1,10 @@
 //! Timers, and the changes to a node's clocks that affect them.
 
-use super::{Kernel, Pending, Raised};
+use super::queue::QueueKey;
+use super::{Kernel, Pending, Raised, SLEW, STEP};
 use crate::process::NodeId;
+use crate::trace::{TraceEvent, TraceEventKind};
 use crate::view::Status;
-use crate::world::queue::QueueKey;
-use crate::world::{SLEW, STEP, TraceEvent, TraceEventKind};
 
 /// The state of one of a node's timers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! The state of the links: their settings, and which of them are cut, clogged or partitioned.
 
+use crate::kernel::guests;
 use crate::language::{LinkSetting, Range, Spread};
 use crate::process::NodeId;
-use crate::world::guests;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 use litemap::LiteMap;
@@ -69,15 +69,15 @@ pub struct Links {
     pub groups: Vec<u16>,
     /// The links of this node and all later ones are direct: they take no time and never fail at
     /// random.
-    pub(in crate::world) direct_from: u16,
-    pub(in crate::world) is_exponential: bool,
+    pub(crate) direct_from: u16,
+    pub(crate) is_exponential: bool,
     /// Whether a message that `hold` has stopped survives a later cut of its link.
-    pub(in crate::world) spares_held: bool,
+    pub(crate) spares_held: bool,
     /// Whether some messages take longer because they cross between a design's regions.
-    pub(in crate::world) has_regions: bool,
+    pub(crate) has_regions: bool,
     /// Whether the cuts and clogs are in ascending order, and not in that of their faults. One fault
     /// of a design can affect thousands of links, which would be too slow to scan for each message.
-    pub(in crate::world) is_sorted: bool,
+    pub(crate) is_sorted: bool,
 }
 
 impl Links {
@@ -191,7 +191,7 @@ impl Links {
     }
 
     /// Whether a message of this kind can get through now.
-    pub(in crate::world) fn carries(&self, from: NodeId, to: NodeId, kind: u8) -> bool {
+    pub(crate) fn carries(&self, from: NodeId, to: NodeId, kind: u8) -> bool {
         self.connected(from, to)
             && self.find(&self.kind_cuts, |it| it.cmp(&(from.0, to.0, kind))).is_err()
     }
@@ -204,7 +204,7 @@ impl Links {
 
     /// Removes the cuts of the directed links that `matches` accepts. Returns whether there were
     /// any.
-    pub(in crate::world) fn uncut(&mut self, matches: impl Fn(u16, u16) -> bool) -> bool {
+    pub(crate) fn uncut(&mut self, matches: impl Fn(u16, u16) -> bool) -> bool {
         let before = self.cuts.len() + self.kind_cuts.len();
         self.cuts.retain(|&(from, to)| !matches(from, to));
         self.kind_cuts.retain(|&(from, to, _)| !matches(from, to));
@@ -217,14 +217,14 @@ impl Links {
     }
 
     /// The same for one kind of message.
-    pub(in crate::world) fn cut_kind(&mut self, from: NodeId, to: NodeId, kind: u8) -> bool {
+    pub(crate) fn cut_kind(&mut self, from: NodeId, to: NodeId, kind: u8) -> bool {
         let cut = (from.0, to.0, kind);
         let found = self.find(&self.kind_cuts, |it| it.cmp(&cut));
         found.map_err(|index| self.kind_cuts.insert(index, cut)).is_err()
     }
 
     /// Clogs one direction of a link, in place of any earlier clog.
-    pub(in crate::world) fn clog(&mut self, from: NodeId, to: NodeId, expiry: u32) {
+    pub(crate) fn clog(&mut self, from: NodeId, to: NodeId, expiry: u32) {
         if let Ok(index) = self.find_clog(from, to) {
             self.clogs.remove(index);
         }

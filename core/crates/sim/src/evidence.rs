@@ -1,15 +1,62 @@
-//! What a checker knows about a violation, as data. Figures, hints and explanations are made from
-//! this, and never from the violation's sentence.
+//! A violation, and what its checker knows about it. Figures, hints and explanations are made from
+//! this data, and never from the violation's sentence.
 
-use super::Violation;
 use crate::process::{NodeId, RequestId};
-use crate::world::{Cause, TraceEvent, TraceEventKind};
+use crate::trace::{TraceEvent, TraceEventKind};
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::Display;
 use core::ops::{Deref, DerefMut};
+
+/// The failure of a check. A run keeps only the first violation of each check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    /// An index into [`Declaration::checks`](crate::declare::Declaration::checks).
+    pub check: u8,
+    /// The virtual time of the violation, in microseconds.
+    pub time_us: u64,
+    /// The index of its event in the trace.
+    pub event: u32,
+    /// What is wrong, in one sentence with the values involved.
+    pub statement: String,
+    /// The nodes involved.
+    pub nodes: Vec<NodeId>,
+    /// The log entries involved, each as a node and a log index.
+    pub cells: Vec<(NodeId, u64)>,
+    /// The epoch involved, or 0.
+    pub epoch: u64,
+    /// The log index involved, or 0.
+    pub index: u64,
+}
+
+impl Violation {
+    /// A violation at one node. The simulator fills in the time and the event.
+    pub fn at_node(check: u8, node: NodeId, statement: String) -> Violation {
+        Violation {
+            check,
+            time_us: 0,
+            event: 0,
+            statement,
+            nodes: alloc::vec![node],
+            cells: Vec::new(),
+            epoch: 0,
+            index: 0,
+        }
+    }
+}
+
+/// The cause of a violation, as [`Protocol::explain`](crate::world::Protocol::explain) finds it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Cause {
+    /// The explanation, in one sentence. It is empty if there is none.
+    pub sentence: String,
+    /// The virtual time at which things began to go wrong, in microseconds.
+    pub time_us: Option<u64>,
+    /// The messages to blame, each as the IDs of its sender and its receiver.
+    pub arrows: Vec<(u16, u16)>,
+}
 
 /// What a violation is about, and what proves it. Its nodes and log entries are in the
 /// [`Violation`].

@@ -9,10 +9,9 @@ mod send;
 pub use links::{LinkSettings, Links};
 pub use send::{OutgoingHeader, PlannedFate};
 
-use super::LOST;
-use super::kernel::{Kernel, Pending, Raised};
-use super::trace::{EventId, Loss, TraceEvent, TraceEventKind};
+use super::{Kernel, LOST, Pending, Raised};
 use crate::process::NodeId;
+use crate::trace::{EventId, Loss, TraceEvent, TraceEventKind};
 use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 

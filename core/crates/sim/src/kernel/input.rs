@@ -1,7 +1,8 @@
 //! The inputs that a node handles.
 
+use super::MessageHeader;
 use crate::process::{NodeId, WriteId};
-use crate::world::{EventId, MessageHeader};
+use crate::trace::EventId;
 
 /// A paused or slow node keeps at most this many inputs. The run stops if it reads a full inbox.
 pub const INBOX_MAX: usize = 65_536;

@@ -1,20 +1,8 @@
 //! The names by which a scenario refers to nodes.
 
-use crate::declare::NodeKind;
+use crate::declare::{NodeKind, name::Name};
 use alloc::sync::Arc;
 use core::fmt::{self, Display};
-
-/// A numbered name, such as `n3` or `c1`.
-///
-/// Every node of a run also has one as its key, even if scenarios call it something else. Convert
-/// such a key to a [`NodeName`] to find out what it stands for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Name {
-    /// The letter for the kind of node, such as `n` for servers and `c` for clients.
-    pub prefix: char,
-    /// The node's number, from 1. Nodes that run a user's program start at `n0`.
-    pub number: u16,
-}
 
 /// A name that stands for one node or for several.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -73,16 +61,10 @@ impl NodeName {
 impl Display for NodeName {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
-            NodeName::Numbered(Name { prefix, number }) => write!(f, "{prefix}{number}"),
+            NodeName::Numbered(name) => name.fmt(f),
             NodeName::Every(prefix) => write!(f, "{prefix}*"),
             NodeName::Service(name) => f.write_str(name),
             NodeName::Part(name) => f.write_str(name),
         }
-    }
-}
-
-impl Display for Name {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        NodeName::from(*self).fmt(f)
     }
 }

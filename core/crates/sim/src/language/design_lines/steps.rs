@@ -291,8 +291,10 @@ pub(super) fn stage_text<T>(
     })
 }
 
-/// See [`Design::stages_text`].
-pub(crate) fn stages_text(design: &Design, stages: &[Stage]) -> String {
-    let step = |step: &Step| (step.is_joined, WrittenStep::of(design, step).to_string());
-    joined(stages, ", ", |stage| stage_text(&stage.alternatives, step))
+impl Design {
+    /// Steps as they follow the colon of an `on` line.
+    pub fn stages_text(&self, stages: &[Stage]) -> String {
+        let step = |step: &Step| (step.is_joined, WrittenStep::of(self, step).to_string());
+        joined(stages, ", ", |stage| stage_text(&stage.alternatives, step))
+    }
 }

@@ -1,34 +1,49 @@
 //! The part of the world that needs no protocol's types: the event queue, clocks, links, disks,
 //! inboxes, the trace and the digest. It knows a message's content only by a handle.
 
+mod clock;
 mod disk;
+mod fault_log;
+mod flights;
+mod guests;
 mod input;
+mod lanes;
+mod limit;
+mod model;
+mod names;
+mod network;
 mod node;
+mod queue;
 mod schedule;
 mod timers;
+mod traffic;
+pub mod world_events;
 
-use super::flights::Flights;
-use super::model::Model;
-use super::network::{Links, PlannedFate};
-use super::queue::Queue;
-use super::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
-use super::traffic::{NODES_MAX, Traffic};
-use crate::check::Finding;
-use crate::design::Roster;
-use crate::design::syntax::Change;
+use crate::design::{Change, Roster};
 use crate::draw::StableHasher;
-use crate::language::{Adversary, Range};
+use crate::evidence::Finding;
+use crate::language::{Action, Adversary, Range};
 use crate::process::NodeId;
+use crate::trace::{EventId, NO_NODE, NONE, TraceEvent, TraceEventKind};
 use alloc::rc::Rc;
 use alloc::vec::Vec;
+pub use clock::{Clock, WALL_START_US, WallClock};
 use core::hash::{Hash, Hasher};
 pub use disk::DiskState;
+pub use fault_log::{FaultState, Impairment};
+use flights::Flights;
 pub use input::{ANY_GENERATION, INBOX_MAX, Input};
+pub use limit::Limit;
 use litemap::LiteMap;
+pub use model::Model;
+pub use network::{Flight, Held, LinkSettings, Links, MessageHeader, OutgoingHeader, PlannedFate};
 pub use node::Node;
+use queue::Queue;
 pub use schedule::Pending;
-pub(super) use schedule::Queued;
+pub(crate) use schedule::Queued;
 pub use timers::TimerSlot;
+use traffic::{NODES_MAX, Traffic};
+use world_events::*;
 
 /// An event that `when` lines can react to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,32 +88,32 @@ pub struct Kernel {
     /// Events of this step that `when` lines have not seen yet.
     pub raised: Vec<(Raised, NodeId)>,
     /// Violations that checks have found in this step.
-    pub(super) found: Vec<Finding>,
+    pub(crate) found: Vec<Finding>,
     /// The first limit that the run has reached.
-    pub(super) limit: Option<super::Limit>,
-    pub(super) guest_work: u64,
+    pub(crate) limit: Option<Limit>,
+    pub(crate) guest_work: u64,
     /// The actions that [`inject`](Kernel::inject) has scheduled.
-    pub(super) injected: Vec<crate::language::Action>,
-    pub(super) fault_log: Vec<Rc<super::FaultState>>,
+    pub(crate) injected: Vec<Action>,
+    pub(crate) fault_log: Vec<Rc<FaultState>>,
     /// One step may have many faults, so they are logged together at its end.
-    pub(super) has_unlogged_faults: bool,
+    pub(crate) has_unlogged_faults: bool,
     /// Every command and parameter change so far: its index in the declaration, and its arguments.
     pub orders: Vec<(u8, Rc<[u64]>)>,
     /// The design, if the run has one.
-    pub(super) roster: Option<Rc<Roster>>,
+    pub(crate) roster: Option<Rc<Roster>>,
     /// Every change to the design so far, with its time.
-    pub(super) design_changes: Vec<(u64, Change)>,
+    pub(crate) design_changes: Vec<(u64, Change)>,
     /// How many expiries have been scheduled.
     expiries: u32,
     digest: StableHasher,
     sequence: u64,
     queue: Queue<Queued>,
-    pub(super) flights: Flights,
-    pub(super) traffic: Traffic,
+    pub(crate) flights: Flights,
+    pub(crate) traffic: Traffic,
     /// The last instant at which a message was sent, and how many were sent then on each link.
-    pub(super) burst: (u64, LiteMap<(u16, u16), u64>),
+    pub(crate) burst: (u64, LiteMap<(u16, u16), u64>),
     /// When each link with limited bandwidth has finished transmitting.
-    pub(super) busy_until: LiteMap<(u16, u16), u64>,
+    pub(crate) busy_until: LiteMap<(u16, u16), u64>,
 }
 
 impl Kernel {

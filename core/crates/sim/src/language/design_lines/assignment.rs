@@ -3,7 +3,7 @@
 use super::names::{Target, Word, is_a};
 use super::{Mistake, Origin};
 use crate::declare::Suffix;
-use crate::design::{Design, Duty, PartId, PartKind, Setting, Settings, Unit};
+use crate::design::{Change, Design, Duty, PartId, PartKind, Setting, Unit};
 use crate::language::cursor::{Cursor, Mention, Offer, ParseResult};
 use crate::language::diagnose::suggest;
 use crate::language::lex::TokenKind;
@@ -127,39 +127,6 @@ impl Assignment {
             return Err(name.mistake(message, "A region has a line such as: part eu region"));
         }
         change(region as u64 + 1)
-    }
-}
-
-/// An [`Assignment`] with its names resolved.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Change {
-    pub part: PartId,
-    /// The other end, if it is about a call.
-    pub callee: Option<PartId>,
-    /// The node's ID, if it slows down only one.
-    node: Option<usize>,
-    pub setting: Setting,
-    pub value: u64,
-}
-
-impl Change {
-    pub(crate) fn apply(self, design: &mut Design) {
-        let Change { part, callee, node, setting, value } = self;
-        if let Some(node) = node {
-            design.slowdowns.insert(node, value);
-            return;
-        }
-        let calls = &mut design.call_settings;
-        let settings = match callee {
-            None => &mut design.parts[part].settings,
-            Some(callee) => {
-                let known = calls.iter().position(|(ends, _)| *ends == (part, callee));
-                let index = known.unwrap_or(calls.len());
-                calls.extend(known.is_none().then(|| ((part, callee), Settings::default())));
-                &mut calls[index].1
-            }
-        };
-        settings.set(setting, value);
     }
 }
 

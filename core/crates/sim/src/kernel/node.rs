@@ -1,10 +1,9 @@
 //! One simulated machine.
 
-use super::{DiskState, Input, TimerSlot};
+use super::{Clock, DiskState, Input, TimerSlot, WallClock};
 use crate::language::Name;
 use crate::process::{NodeStatus, Role};
 use crate::view::Status;
-use crate::world::{Clock, WallClock};
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 

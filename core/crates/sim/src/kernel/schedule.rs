@@ -1,13 +1,13 @@
 //! What the event queue holds, and which of its entries are stale.
 
 use super::Kernel;
+use super::queue::QueueKey;
+use crate::trace::EventId;
 use crate::view::Status;
-use crate::world::EventId;
-use crate::world::queue::QueueKey;
 
 /// An entry of the event queue.
 #[derive(Clone, Copy, Debug, Default)]
-pub(in crate::world) enum Queued {
+pub(crate) enum Queued {
     /// Something that any run can have.
     Pending(Pending),
     /// The network heals, and guest nodes that are down or paused come back.
@@ -81,7 +81,7 @@ impl Kernel {
     }
 
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub(in crate::world) fn enqueue(&mut self, time_us: u64, entry: Queued) {
+    pub(crate) fn enqueue(&mut self, time_us: u64, entry: Queued) {
         self.sequence += 1;
         self.queue.push((time_us, self.sequence), entry);
     }
@@ -94,7 +94,7 @@ impl Kernel {
 
     /// The next entry that is not stale, and its time.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub(in crate::world) fn next(&mut self) -> Option<(u64, Queued)> {
+    pub(crate) fn next(&mut self) -> Option<(u64, Queued)> {
         loop {
             match self.queue.peek()? {
                 (key, Queued::Pending(it)) if !self.is_current(&it, key) => self.queue.take_first(),
@@ -106,7 +106,7 @@ impl Kernel {
     /// Removes the entry that [`next`](Kernel::next) has just returned, and advances the time to
     /// it.
     #[cfg_attr(not(debug_assertions), inline(always))]
-    pub(in crate::world) fn take_next(&mut self, time_us: u64, entry: Queued) {
+    pub(crate) fn take_next(&mut self, time_us: u64, entry: Queued) {
         self.queue.take_first();
         self.now_us = time_us;
         if let Queued::Pending(Pending::Timer { node, slot }) = entry {

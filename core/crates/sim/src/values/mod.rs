@@ -1,7 +1,14 @@
 //! The plain values in a scenario's lines. All times and durations are microseconds of virtual
 //! time.
 
-use super::name::Name;
+mod node_name;
+mod units;
+
+pub use crate::declare::name::Name;
+pub use node_name::NodeName;
+pub(crate) use units::Percent;
+pub use units::{Shift, Span};
+
 use alloc::string::String;
 use alloc::vec::Vec;
 

@@ -1,7 +1,7 @@
 //! The lines of a [design](crate::design): `part`, `table`, `request`, `on`, `set PART` and thresholds.
 //!
-//! Each line is parsed on its own, with names as words. [`build`] then resolves the names, so lines
-//! may come in any order, and [`validate`] checks the result.
+//! Each line is parsed on its own, with names as words. The names are resolved afterwards, so lines
+//! may come in any order, and then the whole design is validated.
 
 mod assignment;
 mod build;
@@ -9,6 +9,7 @@ mod business;
 mod complete;
 mod fan_out;
 mod lines;
+mod map_note;
 mod names;
 mod steps;
 mod tables;
@@ -19,20 +20,20 @@ mod validate;
 mod wiring;
 
 pub use assignment::Assignment;
-pub(crate) use assignment::{Change, is_assignment};
+pub(crate) use assignment::is_assignment;
 pub(crate) use complete::complete;
 pub(crate) use lines::statement;
 pub use lines::{DesignLine, OnLine, RequestLine};
+pub use map_note::{MapFact, MapNote, PLACE_MAX};
 pub use names::{Target, Word, check_name};
 pub(crate) use names::{is_node, node, with_parts};
-pub(crate) use steps::stages_text;
 pub use tables::TableLine;
-pub use threshold::{Threshold, WrittenThreshold};
+pub use threshold::WrittenThreshold;
 pub(crate) use threshold::{is_field, is_plain_field, threshold};
 pub(crate) use validate::{Checked, validate};
 
-use crate::declare::{Declaration, NodeKind, same};
-use crate::design::{CHECKS, Design, PROTOCOL, Roster};
+use crate::declare::Declaration;
+use crate::design::{CHECKS, Change, Design, PROTOCOL, Roster};
 use crate::language::diagnose::{Diagnostic, Location};
 use crate::language::*;
 use alloc::string::String;
@@ -59,19 +60,6 @@ impl Mistake {
 
     fn on(self, line: u32) -> Diagnostic {
         Diagnostic::new(line, self.0, self.1, self.2)
-    }
-}
-
-impl NodeKind {
-    /// The first role of the protocol that [runs designs](Declaration::runs_designs).
-    pub const INSTANCE: NodeKind = NodeKind { prefix: 'n', name: "instance" };
-}
-
-impl Declaration {
-    /// Whether its scenarios describe a [`Design`], from which its nodes follow.
-    pub const fn runs_designs(&self) -> bool {
-        same(self.name, PROTOCOL)
-            && matches!(self.roles, [first, ..] if same(first.name, NodeKind::INSTANCE.name))
     }
 }
 

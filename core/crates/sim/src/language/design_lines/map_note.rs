@@ -1,7 +1,7 @@
 //! The comments with which a design arranges its service map: `# name:` and `# place:`. They are
 //! comments so that they cannot change the run, and so that every release can play the design.
 
-use super::{Design, PartId, Setting};
+use crate::design::{Design, PartId, Setting};
 use crate::language::{Directive, Keyword, display_name};
 use alloc::format;
 use alloc::string::String;
