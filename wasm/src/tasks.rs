@@ -14,6 +14,12 @@ impl Engine {
         Ok(object(&self.run.assess(original).map_err(|wrong| diagnostics(&wrong))?))
     }
 
+    /// The parts of this goal that are not met at the cursor. See `happens_before::run::Shortfall`.
+    #[must_use]
+    pub fn shortfalls(&self, goal: &str) -> JsValue {
+        object(&self.run.shortfalls(goal))
+    }
+
     /// The lines that differ from the original.
     ///
     /// # Errors

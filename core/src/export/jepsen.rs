@@ -3,11 +3,12 @@
 //! recognise them: `:f :get :key "x" :value nil`.
 
 use super::is_fault;
+use crate::machine::{OperationData, OperationKind, OperationOutcome, Text};
 use crate::order::CompactSort;
 use crate::run::{FlagView, Run};
 use crate::world::jobs::Operations;
 use crate::world::{
-    DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, Operation, TraceEvent, TraceEventKind,
+    DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, TraceEvent, TraceEventKind,
 };
 use alloc::format;
 use alloc::string::String;
@@ -20,7 +21,7 @@ use alloc::vec::Vec;
 /// holds the empty string. At equal times, invocations come before completions, so those operations
 /// are concurrent.
 pub fn jepsen(run: &Run) -> String {
-    let history: Vec<&Operation> = run.world().members.history().iter().collect();
+    let members = &run.world().members;
     let is_completion = |kind| matches!(kind, TraceEventKind::Answer | TraceEventKind::GiveUp);
     let is_exported = |event: &TraceEvent| {
         is_completion(event.what) || event.what == TraceEventKind::Request || is_fault(event.what)
@@ -34,13 +35,14 @@ pub fn jepsen(run: &Run) -> String {
     let mut out = String::new();
     for (index, event) in events.iter().enumerate() {
         let number = event.a as usize;
-        let fields = match history.get(number).filter(|_| !is_fault(event.what)) {
+        let operation = members.history().get(number).filter(|_| !is_fault(event.what));
+        let fields = match operation.zip(members.operation_data(number)) {
             None => nemesis(run, &flags, event),
-            Some(operation) => {
+            Some((operation, data)) => {
                 let client = event.node.index().saturating_sub(servers);
                 // A checker must not take an abridged answer for the real one.
                 let kind = match event.what {
-                    TraceEventKind::Answer if run.world().members.is_abridged(number) => {
+                    TraceEventKind::Answer if members.is_abridged(number) => {
                         TraceEventKind::GiveUp
                     }
                     kind => kind,
@@ -49,7 +51,7 @@ pub fn jepsen(run: &Run) -> String {
                     TraceEventKind::Request => processes.begin(client, number),
                     kind => processes.end(client, number, kind == TraceEventKind::Answer),
                 };
-                format!(":process {process}, {}", operation_fields(operation, kind))
+                format!(":process {process}, {}", operation_fields(&data, &operation.answer, kind))
             }
         };
         out += &format!("{{:index {index}, :time {}, {fields}}}\n", event.time_us * 1000);
@@ -101,35 +103,34 @@ impl Processes {
     }
 }
 
-/// The `:type`, `:f`, `:key` and `:value` for an event of this kind in an operation.
-fn operation_fields(operation: &Operation, kind: TraceEventKind) -> String {
-    let (function, rest) = operation.request.split_once(' ').unwrap_or((&operation.request, ""));
-    let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
-    let answer = operation.answer.as_str();
+/// The `:type`, `:f`, `:key` and `:value` for an event of this kind in an operation. `answer` is the
+/// printed answer.
+fn operation_fields(operation: &OperationData, answer: &str, kind: TraceEventKind) -> String {
+    let OperationData { key, values, outcome, .. } = operation;
     let is_answer = kind == TraceEventKind::Answer;
-    let (function, key, value) = match function {
-        "get" if is_answer && answer == "nothing" => ("get", Some(key), quoted("")),
-        "get" if is_answer => ("get", Some(key), quoted(answer)),
-        "get" => ("get", Some(key), String::from("nil")),
-        "put" | "append" => (function, Some(key), quoted(value)),
-        "cas" => {
-            let (from, to) = value.split_once(' ').unwrap_or((value, ""));
-            ("cas", Some(key), format!("[{} {}]", quoted(from), quoted(to)))
-        }
-        function if is_answer => (function, None, quoted(answer)),
-        function => {
-            let arguments: Vec<String> = rest.split_whitespace().map(quoted).collect();
-            (function, None, format!("[{}]", arguments.join(" ")))
-        }
+    let list = |items: &mut dyn Iterator<Item = &Text>| {
+        format!("[{}]", items.map(|it| quoted(it)).collect::<Vec<_>>().join(" "))
     };
+    let (key, value) = match (&operation.kind, outcome, &values[..]) {
+        (OperationKind::Get, Some(OperationOutcome::Found(found)), _) if is_answer => {
+            (key, quoted(found.as_deref().unwrap_or("")))
+        }
+        (OperationKind::Get, ..) => (key, String::from("nil")),
+        (OperationKind::Put | OperationKind::Append, _, [value]) => (key, quoted(value)),
+        (OperationKind::Cas, ..) => (key, list(&mut values.iter())),
+        _ if is_answer => (&None, quoted(answer)),
+        _ => (&None, list(&mut key.iter().chain(values))),
+    };
+    // The answer of any other operation is its value, and says whether it was refused.
+    let has_failed = *outcome == Some(OperationOutcome::Failed) && key.is_some();
     let outcome = match kind {
         TraceEventKind::Request => "invoke",
-        TraceEventKind::Answer if function == "cas" && answer == "not swapped" => "fail",
+        TraceEventKind::Answer if has_failed => "fail",
         TraceEventKind::Answer => "ok",
         _ => "info",
     };
-    let key = key.map_or(String::new(), |key| format!(", :key {}", quoted(key)));
-    format!(":type :{outcome}, :f :{function}{key}, :value {value}")
+    let key = key.as_ref().map_or(String::new(), |key| format!(", :key {}", quoted(key)));
+    format!(":type :{outcome}, :f :{}{key}, :value {value}", operation.kind.name())
 }
 
 /// The fields for a fault. Its value lists the affected nodes.

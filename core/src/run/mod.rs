@@ -113,6 +113,8 @@ mod outlook;
 #[cfg(test)]
 mod paper_cost_tests;
 mod partition_report;
+#[cfg(test)]
+mod partition_tests;
 mod picture_notes;
 #[cfg(test)]
 mod picture_tests;
@@ -155,7 +157,7 @@ pub use describe::{seconds, words, words_of};
 pub use explain_event::{Account, Before, Fired, Handled};
 pub use former_names::former_check_name;
 pub use highlights::CaptionPoint;
-pub use judge::GoalView;
+pub use judge::{GoalView, Shortfall};
 pub use line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
 pub use measurements::Measurements;
 pub use menus::Choice;
@@ -229,7 +231,7 @@ pub const EVENTS_MAX: usize = 2_000_000;
 /// | Measure | [`counts`](Self::counts), [`partition_report`](Self::partition_report), [`Measurements::of`] |
 /// | Examine a design | [`design`](Self::design), [`measure_design`](Self::measure_design), [`diagnose_design`](Self::diagnose_design), [`data_errors`](Self::data_errors) |
 /// | Draw | [`diagram`](Self::diagram), [`stage`](Self::stage), [`outlook`](Self::outlook) |
-/// | Mark an answer | [`assess`](Self::assess), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
+/// | Mark an answer | [`assess`](Self::assess), [`shortfalls`](Self::shortfalls), [`changes`](Self::changes), [`end_needed`](Self::end_needed) |
 /// | Build a player | [`story`](Self::story), [`beats`](Self::beats), [`lines`](Self::lines), [`flags`](Self::flags), [`actions`](Self::actions), [`menu`](Self::menu) |
 ///
 /// # Play and judge

@@ -103,7 +103,7 @@ fn sent(kind: &Option<String>, world: &World) -> u64 {
 }
 
 /// A total, formatted as in a scenario. `None` for a measurement that has no value now.
-fn total(total: Total, now_us: u64, world: &World) -> Option<String> {
+pub(super) fn total(total: Total, now_us: u64, world: &World) -> Option<String> {
     Some(match total {
         Total::Committed => world.members.committed().to_string(),
         Total::Answered => answered(world).to_string(),
@@ -116,37 +116,49 @@ pub(super) fn field_text(node: &NodeName, field: &str, world: &World) -> Option<
     field_of(world.kernel.find(node)?, field, world)
 }
 
+/// The value that a property compares, or why there is none. `None` if it compares no value.
+pub(super) fn found_value(
+    property: &Property,
+    now_us: u64,
+    world: &World,
+) -> Option<Result<String, String>> {
+    if let Some(threshold) = threshold(property, world) {
+        let text = |value| threshold.metric.unit().text(value);
+        return Some(measured(&threshold, now_us, world).map(text));
+    }
+    Some(match property {
+        Property::Total(compared, _) => total(*compared, now_us, world).ok_or_else(|| {
+            match world.members.meter() {
+                Some(_) => "there is nothing to measure at that time".to_string(),
+                None => "this run has not measured any load".to_string(),
+            }
+        }),
+        Property::Messages(kind, _) => Ok(sent(kind, world).to_string()),
+        Property::Field { node, field, .. } => {
+            let id = world.kernel.find(node)?;
+            field_of(id, field, world).ok_or_else(|| match world.kernel.node(id).effective_status() {
+                Status::Down => alloc::format!("{node} is down"),
+                _ => alloc::format!("{node} has no field called {field}"),
+            })
+        }
+        _ => return None,
+    })
+}
+
 /// Describes the actual value, for a failed line about a field, total or message count. It is empty
 /// for other properties.
 pub(super) fn actual_value(property: &Property, now_us: u64, world: &World) -> String {
-    if let Some(threshold) = threshold(property, world) {
-        let text = |value| alloc::format!("the value is {}", threshold.metric.unit().text(value));
-        return measured(&threshold, now_us, world).map_or_else(|why| why, text);
-    }
-    if let Property::Total(compared, _) = property {
-        return match (total(*compared, now_us, world), world.members.meter()) {
-            (Some(value), _) => alloc::format!("the value is {value}"),
-            (None, Some(_)) => "there is nothing to measure at that time".to_string(),
-            (None, None) => "this run has not measured any load".to_string(),
-        };
-    }
-    if let Property::Messages(kind, _) = property {
-        return alloc::format!("the value is {}", sent(kind, world));
-    }
-    let Property::Field { node, field, value } = property else { return String::new() };
-    let Some(id) = world.kernel.find(node) else { return String::new() };
-    match field_of(id, field, world) {
-        Some(text) if value.holds_of(&text).is_none() => {
-            alloc::format!(
-                "the value is {}, which cannot be compared using “{value}”",
-                shorten(&text, 1_000)
-            )
+    let text = match found_value(property, now_us, world) {
+        Some(Ok(text)) => text,
+        Some(Err(why)) => return why,
+        None => return String::new(),
+    };
+    let sentence = alloc::format!("the value is {}", shorten(&text, 1_000));
+    match property {
+        Property::Field { value, .. } if value.holds_of(&text).is_none() => {
+            alloc::format!("{sentence}, which cannot be compared using “{value}”")
         }
-        Some(text) => alloc::format!("the value is {}", shorten(&text, 1_000)),
-        None if world.kernel.node(id).effective_status() == Status::Down => {
-            alloc::format!("{node} is down")
-        }
-        None => alloc::format!("{node} has no field called {field}"),
+        _ => sentence,
     }
 }
 

@@ -1,7 +1,10 @@
 //! Deterministic state machines, and a key-value store for replicated logs. Servers apply commands
 //! with the same code that histories are checked against. Nothing here depends on a protocol.
 
+mod operation;
 mod value;
+
+pub use operation::{OperationData, OperationKind, OperationOutcome};
 
 use crate::chunks::text_weight;
 use crate::draw::HashedOnce;
@@ -32,6 +35,13 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
     /// Describes a command as an operation on a string register, if it is one. `answer` is `None`
     /// if the command never returned. This often lets the linearizability checker avoid a search.
     fn edit<'a>(command: &'a Self::Command, answer: Option<&'a Self::Answer>) -> Option<Edit<'a>> {
+        let _ = (command, answer);
+        None
+    }
+    /// A command and its answer as data, for the report on a partition and the export of a history.
+    /// `answer` is `None` if the command has not returned. Without this method they take the words
+    /// of the printed command, which is wrong if a key or a value can contain a space.
+    fn operation_data(command: &Self::Command, answer: Option<&Self::Answer>) -> Option<OperationData> {
         let _ = (command, answer);
         None
     }
@@ -296,6 +306,10 @@ impl Machine for KeyValue {
             }
             _ => None,
         }
+    }
+
+    fn operation_data(command: &Command, answer: Option<&Answer>) -> Option<OperationData> {
+        Some(command.operation_data(answer))
     }
 
     fn weight(&self) -> usize {

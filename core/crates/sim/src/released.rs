@@ -475,6 +475,7 @@ pub(crate) mod members {
     use crate::declare::Declaration;
     use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
     use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
+    use crate::machine::{OperationData, Text};
     use crate::measure::Meter;
     use crate::process::{BootError, Cells, NodeId, NodeStatus};
     use crate::scenario::ast::{OperationCall, Scenario};
@@ -586,6 +587,8 @@ pub(crate) mod members {
             fn refused as refused(self: &Self) -> u64 = 0;
             fn spelled as call_of(self: &Self, index: u32) -> Option<OperationCall>;
             fn is_abridged as is_abridged(self: &Self, index: usize) -> bool = false;
+            fn operation_data as operation_data(self: &Self, index: usize) -> Option<OperationData> =
+                Some(self.history().get(index)?.data_from_words(self.declaration()));
         }
         Checks "use the trait `world::jobs::Checks`" {
             fn committed as committed(self: &Self) -> u64;
@@ -611,6 +614,8 @@ pub(crate) mod members {
             fn face as status(self: &Self, node: NodeId) -> Option<NodeStatus>;
             fn inspect as inspect(self: &Self, node: NodeId) -> Option<NodeInspection>;
             fn glance as summary(self: &Self, node: NodeId) -> Option<NodeInspection>;
+            fn stored_value as stored_value(self: &Self, node: NodeId, key: &str) -> Option<Text> =
+                self.inspect(node)?.value_of(key);
             fn cells as cells(self: &Self, node: NodeId, count: usize) -> Option<Cells>;
             fn remains as cells_on_disk(
                 self: &Self, kernel: &Kernel, node: NodeId, count: usize

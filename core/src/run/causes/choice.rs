@@ -176,9 +176,9 @@ impl<'a> Chooser<'a> {
                 .filter(|(it, has)| *has && self.failure.numbers.contains(&u64::from(*it)))
                 .count();
         }
-        let operation = self.run.world().members.history().get(event.a as usize);
-        let words = operation.into_iter().flat_map(|it| it.request.split(' ').skip(1));
-        words.filter(|word| self.failure.names.iter().any(|name| name == word)).count()
+        let operation = self.run.world().members.operation_data(event.a as usize);
+        let arguments = operation.iter().flat_map(|it| it.key.iter().chain(&it.values));
+        arguments.filter(|word| self.failure.names.iter().any(|name| **name == ***word)).count()
     }
 
     /// Adds the latest events of the causal past that pass a test. Of the protocol's own, it takes

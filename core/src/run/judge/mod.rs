@@ -3,6 +3,9 @@
 
 mod condition;
 mod report;
+mod shortfalls;
+
+pub use shortfalls::Shortfall;
 
 use super::event_fields::raised_of;
 use super::properties::{

@@ -90,6 +90,12 @@ impl Judge {
         goals.map(view).collect()
     }
 
+    /// How many of the events that the goal on this line counts have happened by `now_us`.
+    pub(super) fn events_counted(&self, line: u32, now_us: u64) -> u32 {
+        let item = self.items.iter().find(|item| item.line == line);
+        item.map_or(0, |item| item.windows.partition_point(|at_us| *at_us <= now_us) as u32)
+    }
+
     /// Why this line of the scenario is not met, if that is known.
     pub(crate) fn reason_at(&self, line: u32) -> Option<&str> {
         let item = self.items.iter().find(|item| item.line == line)?;

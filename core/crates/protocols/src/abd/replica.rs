@@ -54,6 +54,10 @@ impl Actor<Node> for Replica {
         values().fold(inspection, |inspection, (key, value)| inspection.field(key, value))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.registers.get(key)?.content.clone()
+    }
+
     fn cells(&self, most: usize) -> Cells {
         let is_synced = |register: &Register| register.write.unwrap_or(0) <= self.durable.0;
         let cell = |(key, register): (&Text, &Register)| Cell {

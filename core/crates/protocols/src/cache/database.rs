@@ -140,6 +140,10 @@ impl Actor<Node> for Database {
         rows.fold(fields, |fields, (key, value)| fields.field(key, &value.text))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.rows.get(key)?.text.clone())
+    }
+
     fn heap_size(&self, _: Option<&Self>) -> usize {
         let rows = self.rows.len() * size_of::<(Text, Value)>();
         rows + self.pool.heap_size() + self.finishes.heap_size() + self.requests.heap_size()

@@ -202,6 +202,10 @@ impl Actor<Node> for Server {
         entries.fold(fields, |fields, (key, entry)| fields.field(key, &entry.value.text))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.store.peek(&key.into())?.value.text.clone())
+    }
+
     fn heap_size(&self, _: Option<&Self>) -> usize {
         let others = self.leases.len() + self.buffer.dirty.len();
         self.store.heap_size() + others * size_of::<(Text, Lease)>() * 2

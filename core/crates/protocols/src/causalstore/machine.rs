@@ -1,7 +1,7 @@
 //! The operations, and the single copy of the data with which the linearizability check compares.
 
 use crate::kit::*;
-use crate::machine::{Command, Edit, KeyValue};
+use crate::machine::{Command, Edit, KeyValue, OperationData};
 use core::fmt::{self, Display};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,6 +59,16 @@ impl Machine for Store {
     /// A read may span two keys, so the keys cannot be judged separately.
     fn part<'a>(&self, _: &'a Call) -> &'a str {
         ""
+    }
+
+    fn operation_data(call: &Call, answer: Option<&Values>) -> Option<OperationData> {
+match call {
+Call::Put(key, value) => Some(OperationData::put(key, value, answer.is_some())),
+Call::Get(keys) => {
+    let [key] = &keys[..] else { return None };
+    Some(OperationData::get(key, answer.and_then(|it| it.0.first().cloned())))
+}
+}
     }
 
     /// Tells the search which operations only read, so that it need not try them in every order.

@@ -103,6 +103,10 @@ impl Actor<Node> for Shard {
         self.latest.iter().fold(inspection, |it, (key, write)| it.field(key, &write.put.value))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.latest.get(key)?.put.value.clone())
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         Inspection::default()
     }

@@ -222,6 +222,10 @@ impl Actor<Node> for Peer {
             .field("keys", self.store.len())
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.store.get(key).cloned()
+    }
+
     fn heap_size(&self, _: Option<&Self>) -> usize {
         self.store.len() * 64 + self.forwarded.len() * 160 + self.alarms.heap_size()
     }

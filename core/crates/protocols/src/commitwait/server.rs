@@ -109,6 +109,10 @@ impl Actor<Node> for Server {
         Inspection { state: values.join(", "), ..inspection }
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.versions.get(key)?.last()?.value.clone())
+    }
+
     /// The last versions of all keys in the order of their timestamps.
     fn cells(&self, most: usize) -> Cells {
         let count: usize = self.versions.iter().map(|(_, list)| list.len()).sum();

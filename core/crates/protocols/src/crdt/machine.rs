@@ -2,7 +2,7 @@
 
 use super::declare::Op;
 use crate::kit::*;
-use crate::machine::Edit;
+use crate::machine::{Edit, OperationData, OperationKind, OperationOutcome};
 use alloc::format;
 use core::fmt::{self, Display};
 use litemap::LiteMap;
@@ -46,6 +46,19 @@ impl Call {
 }
 
 impl Action {
+    /// Its operation in scenarios, and the argument that follows the key.
+    fn written_as(&self) -> (Op, Option<&dyn Display>) {
+        match self {
+            Action::Get => (Op::Get, None),
+            Action::Put(value) => (Op::Put, Some(value)),
+            Action::Increment(amount) => (Op::Increment, Some(amount)),
+            Action::Decrement(amount) => (Op::Decrement, Some(amount)),
+            Action::Withdraw(amount) => (Op::Withdraw, Some(amount)),
+            Action::Add(element) => (Op::Add, Some(element)),
+            Action::Remove(element) => (Op::Remove, Some(element)),
+        }
+    }
+
     /// How much it changes a counter, or 0 if it is about something else.
     pub fn change(&self) -> i64 {
         match *self {
@@ -63,16 +76,9 @@ impl Action {
 
 impl Display for Call {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (op, argument): (Op, &dyn Display) = match &self.action {
-            Action::Get => return write!(f, "get {}", self.key),
-            Action::Put(value) => (Op::Put, value),
-            Action::Increment(amount) => (Op::Increment, amount),
-            Action::Decrement(amount) => (Op::Decrement, amount),
-            Action::Withdraw(amount) => (Op::Withdraw, amount),
-            Action::Add(element) => (Op::Add, element),
-            Action::Remove(element) => (Op::Remove, element),
-        };
-        write!(f, "{} {} {argument}", op.row().name, self.key)
+        let (op, argument) = self.action.written_as();
+        write!(f, "{} {}", op.row().name, self.key)?;
+        argument.map_or(Ok(()), |argument| write!(f, " {argument}"))
     }
 }
 
@@ -177,6 +183,22 @@ impl Machine for SingleCopy {
 
     fn part<'a>(&self, call: &'a Call) -> &'a str {
         &call.key
+    }
+
+    fn operation_data(Call { key, action }: &Call, reply: Option<&Reply>) -> Option<OperationData> {
+let (op, argument) = action.written_as();
+let kind = match op {
+    Op::Get => OperationKind::Get,
+    Op::Put => OperationKind::Put,
+    other => OperationKind::Other(other.row().name.into()),
+};
+let outcome = reply.map(|reply| match reply {
+    Reply::Done => OperationOutcome::Done,
+    Reply::Refused => OperationOutcome::Failed,
+    Reply::Value(value) => OperationOutcome::Found((*value != Value::default()).then(|| value.to_string().into())),
+});
+let values = argument.map(|it| it.to_string().into()).into_iter().collect();
+Some(OperationData::new(kind, Some(key.clone()), values).with_outcome(outcome))
     }
 
     fn edit<'a>(call: &'a Call, reply: Option<&'a Reply>) -> Option<Edit<'a>> {

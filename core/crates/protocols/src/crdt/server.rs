@@ -85,6 +85,10 @@ impl Actor<Node> for Server {
         self.store.objects.iter().fold(own, |all, (key, object)| all.field(key, object.value()))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.store.objects.get(key)?.value().register
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         let first = self.store.objects.iter().take(3);
         let first = first.map(|(key, object)| format!("{key} = {}", object.value().with_braces()));

@@ -111,6 +111,10 @@ impl Actor<Node> for Server {
         values().fold(inspection, |inspection, (key, value)| inspection.field(key, value))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.store.get(key)?.object.answer()
+    }
+
     fn cells(&self, most: usize) -> Cells {
         let cell = |(key, kept): (&Text, &Kept)| Cell {
             epoch: 0,

@@ -86,6 +86,11 @@ pub trait Actor<N: Process>: Sized {
         self.inspect()
     }
 
+    /// The value that the node has for a client's key. See [`Process::stored_value`].
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.inspect().value_of(key)
+    }
+
     /// The last `count_max` entries of the node's log, for the log table.
     fn cells(&self, count_max: usize) -> Cells {
         Cells::default()
@@ -141,6 +146,9 @@ impl<N: Process, A: Actor<N>> Actor<N> for Box<A> {
     }
     fn summary(&self) -> Inspection<N::Timer> {
         A::summary(self)
+    }
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        A::stored_value(self, key)
     }
     fn cells(&self, count_max: usize) -> Cells {
         A::cells(self, count_max)
@@ -305,6 +313,10 @@ macro_rules! nodes {
 
             fn summary(&self) -> $crate::kit::Inspection<Self::Timer> {
                 $crate::dispatch!(self, [$($variant)+], summary())
+            }
+
+            fn stored_value(&self, key: &str) -> Option<$crate::kit::Text> {
+                $crate::dispatch!(self, [$($variant)+], stored_value(key))
             }
 
             fn cells(&self, count_max: usize) -> $crate::kit::Cells {

@@ -2,7 +2,7 @@
 
 use super::register::{Context, Register};
 use crate::kit::*;
-use crate::machine::Command;
+use crate::machine::{Command, OperationData, OperationOutcome};
 use core::fmt;
 use core::hash::{Hash, Hasher};
 use happens_before_primitives::clocks::Hlc;
@@ -121,5 +121,13 @@ impl Machine for Anything {
     }
     fn part<'a>(&self, command: &'a Command) -> &'a str {
         command.key()
+    }
+
+    fn operation_data(command: &Command, answer: Option<&Answer>) -> Option<OperationData> {
+let outcome = answer.map(|answer| match answer {
+Answer::Done => OperationOutcome::Done,
+Answer::Value(value) => OperationOutcome::Found(value.clone()),
+});
+Some(command.operation_data(None).with_outcome(outcome))
     }
 }

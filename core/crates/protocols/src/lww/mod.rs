@@ -152,6 +152,10 @@ impl Actor<Node> for Replica {
         Inspection { state: state.join(", "), fields, ..Inspection::default() }
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.registers.get(key)?.text().into())
+    }
+
     fn cells(&self, most: usize) -> Cells {
         let label = |(key, register): (&Text, &Register)| match register.writes().first() {
             Some(write) if matches!(self.config.kind, Kind::Wall | Kind::Hlc) => {

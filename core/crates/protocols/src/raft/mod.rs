@@ -158,6 +158,10 @@ impl<M: Replicated> Actor<Node<M>> for Server<M> {
         inspection
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.machine.fields().find(|(name, _)| name == key).map(|(_, value)| value.into())
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         Inspection {
             arc: (!self.leads()).then_some(Timer::Election),

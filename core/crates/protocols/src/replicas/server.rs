@@ -163,6 +163,10 @@ impl Actor<Node> for Server {
         inspection
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        Some(self.write_at(*self.local.by_key.get(key)?)?.1.clone())
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         Inspection::default()
     }

@@ -277,6 +277,10 @@ impl Actor<Node> for Server {
             .field("refused", self.refused)
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.store.iter().find(|(stored, _)| *stored.name == *key)?.1.value.clone()
+    }
+
     fn heap_size(&self, later: Option<&Self>) -> usize {
         let is_shared = later.is_some_and(|later| Rc::ptr_eq(&later.store, &self.store));
         let entries = if is_shared { 0 } else { self.store.len() };

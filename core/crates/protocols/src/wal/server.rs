@@ -137,6 +137,10 @@ impl Actor<Node> for Server {
         self.memory.values.pairs().fold(fields, |fields, (key, value)| fields.field(key, value))
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.memory.values.get(key).cloned()
+    }
+
     fn heap_size(&self, _: Option<&Self>) -> usize {
         self.memory.values.weight() + size_of_val(&*self.redo) + size_of_val(&*self.unsynced)
     }

@@ -148,6 +148,10 @@ impl Actor<Node> for Server {
         inspection
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.database.values.get(key).cloned()
+    }
+
     fn share_with(&mut self, earlier: &Self) {
         self.log.txns.share(&earlier.log.txns);
     }

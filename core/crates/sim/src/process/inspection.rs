@@ -1,5 +1,6 @@
 //! What a process shows of its state, for pictures, the inspector and `expect` lines.
 
+use crate::machine::Text;
 use crate::view::{Cell, Votes};
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -28,6 +29,17 @@ pub struct Inspection<T> {
     pub state: String,
     /// Everything else, as names and values in the order in which they are shown.
     pub fields: Vec<(String, String)>,
+}
+
+impl<T> Inspection<T> {
+    /// The value of the first field with this name.
+    pub fn value_of(&self, name: &str) -> Option<Text> {
+        value_among(&self.fields, name)
+    }
+}
+
+fn value_among(fields: &[(String, String)], name: &str) -> Option<Text> {
+    fields.iter().find(|(field, _)| field == name).map(|(_, value)| value.as_str().into())
 }
 
 impl<T> Default for Inspection<T> {

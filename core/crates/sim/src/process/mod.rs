@@ -19,6 +19,7 @@ pub use io::{BootError, DiskEvent, RequestId, Role, Stored, Wire, WriteId};
 #[doc(hidden)]
 pub(crate) use recovery::Recovered;
 
+use crate::machine::Text;
 use alloc::rc::Rc;
 use core::fmt::Debug;
 use core::hash::Hash;
@@ -244,6 +245,13 @@ pub trait Process: Sized + 'static {
     /// node in every frame of a picture, so override it if the fields are expensive.
     fn summary(&self) -> Inspection<Self::Timer> {
         self.inspect()
+    }
+
+    /// The value that this node has for a client's key, which the report on a partition compares
+    /// between replicas. Siblings are joined with `" | "`. The default is the field of that name, so
+    /// override it if a key can have the name of another field.
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.inspect().value_of(key)
     }
 
     /// Up to `count_max` entries from the end of the node's log, or its register, for the log

@@ -29,6 +29,7 @@ use crate::declare::Declaration;
 use crate::design::{DataError, Design, Diagnosis, Metric, Period, Subject};
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
 use crate::language::OperationCall;
+use crate::machine::{OperationData, Text};
 use crate::measure::Meter;
 use crate::process::{BootError, Cells, Inspection, NodeId, NodeStatus};
 use crate::scenario::Scenario;
@@ -149,6 +150,12 @@ pub trait Operations {
     /// [`ANSWER_BYTES_MAX`](super::ANSWER_BYTES_MAX), and the history then keeps only the beginning
     /// and end of its text. With guest nodes, only the text of any answer is kept.
     fn is_abridged(&self, index: usize) -> bool;
+    /// The kind, key and values of the operation at this index of the history. It has no outcome if
+    /// its answer [has been dropped](Operations::is_abridged).
+    fn operation_data(&self, index: usize) -> Option<OperationData> {
+        let _ = index;
+        None
+    }
 }
 
 /// Reports what the checks have found. A `check` is an index into the declaration's checks.
@@ -197,6 +204,11 @@ pub trait Pictures {
     fn inspect(&self, node: NodeId) -> Option<NodeInspection>;
     /// The same without the fields, which is cheaper.
     fn summary(&self, node: NodeId) -> Option<NodeInspection>;
+    /// See [`Process::stored_value`](crate::process::Process::stored_value). A node that is down has
+    /// none.
+    fn stored_value(&self, node: NodeId, key: &str) -> Option<Text> {
+        self.inspect(node)?.value_of(key)
+    }
     /// The last `count` entries of the node's log.
     fn cells(&self, node: NodeId, count: usize) -> Option<Cells>;
     /// The last `count` entries of the log that a node would recover from its disk now.

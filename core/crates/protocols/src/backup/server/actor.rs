@@ -58,6 +58,10 @@ impl Actor<Node> for Server {
         Inspection { arc, ..shown }
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.replica.machine.get(key).cloned()
+    }
+
     fn cells(&self, most: usize) -> Cells {
         self.log.cells(most, self.commit, self.durable)
     }

@@ -43,6 +43,10 @@ impl Actor<Node> for Broker {
         Inspection { arc: follows.then_some(Timer::Fetch), ..shown }
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.replica.machine.get(key).cloned()
+    }
+
     fn cells(&self, most: usize) -> Cells {
         self.log.cells(most, self.mark, self.durable)
     }

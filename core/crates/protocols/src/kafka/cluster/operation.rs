@@ -3,7 +3,7 @@
 use super::LogId;
 use crate::kafka::declare::Op;
 use crate::kit::*;
-use crate::machine::{self, Edit, KeyValue};
+use crate::machine::{self, Edit, KeyValue, OperationData};
 use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
 
@@ -116,6 +116,11 @@ impl Machine for Store {
 
     fn part<'a>(&self, command: &'a Command) -> &'a str {
         if command.topic.is_some() { "" } else { command.command.key() }
+    }
+
+    fn operation_data(command: &Command, answer: Option<&Answer>) -> Option<OperationData> {
+let answer = answer.and_then(Answer::of_store);
+command.topic.is_none().then(|| command.command.operation_data(answer))
     }
 
     fn edit<'a>(command: &'a Command, answer: Option<&'a Answer>) -> Option<Edit<'a>> {

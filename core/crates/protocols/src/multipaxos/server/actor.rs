@@ -64,6 +64,10 @@ impl Actor<Node> for Server {
         Inspection { arc, votes: self.promises(), ..shown }
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.machine.get(key).cloned()
+    }
+
     /// A gap is shown as a cell with ballot 0 and no label.
     fn cells(&self, most: usize) -> Cells {
         let first = self.log.first_of_last(most);

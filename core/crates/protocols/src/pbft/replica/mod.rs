@@ -158,6 +158,10 @@ impl Actor<Node> for Replica {
         inspection
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        self.state.machine.get(key).cloned()
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         let arc = self.is_view_timer_set.then_some(Timer::View);
         Inspection { arc, ..Inspection::showing(self.state.machine.short()) }

@@ -3,7 +3,8 @@
 
 use super::History;
 use crate::chunks::Chunked;
-use crate::machine::{Edit, Machine};
+use crate::declare::Declaration;
+use crate::machine::{Edit, Machine, OperationData, OperationOutcome};
 use crate::process::{NodeId, RequestId};
 use crate::world::{Input, Kernel};
 use alloc::string::ToString;
@@ -77,6 +78,19 @@ impl<M: Machine<Command: Display, Answer: Display>> Clients<M> {
         let operation = self.history.operations.get(index);
         let has_returned = operation.is_some_and(|it| it.returned_us.is_some());
         has_returned && self.answers.get(index).is_some_and(Option::is_none)
+    }
+
+    pub fn operation_data(&self, index: usize, declaration: &Declaration) -> Option<OperationData> {
+        let (command, answer) = (self.commands.get(index)?, self.answers.get(index)?.as_ref());
+        M::operation_data(command, answer).or_else(|| {
+            let mut data = self.history.operations.get(index)?.data_from_words(declaration);
+            match answer {
+                Some(answer) if M::is_refusal(answer) => data.outcome = Some(OperationOutcome::Failed),
+                Some(_) => {}
+                None => data.outcome = None,
+            }
+            Some(data)
+        })
     }
 
     pub fn heap_size(&self, later: Option<&Self>) -> usize {

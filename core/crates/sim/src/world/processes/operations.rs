@@ -3,7 +3,7 @@
 use super::{Processes, linearizability};
 use crate::chunks::Chunked;
 use crate::language::OperationCall;
-use crate::machine::Machine;
+use crate::machine::{Machine, OperationData};
 use crate::process::{NodeId, RequestId};
 use crate::world::jobs::Operations;
 use crate::world::{CommandOf, Input, Kernel, MachineOf, Operation, Protocol};
@@ -43,6 +43,10 @@ impl<P: Protocol> Operations for Processes<P> {
 
     fn is_abridged(&self, index: usize) -> bool {
         self.clients.is_abridged(index)
+    }
+
+    fn operation_data(&self, index: usize) -> Option<OperationData> {
+        self.clients.operation_data(index, P::DECLARATION)
     }
 }
 

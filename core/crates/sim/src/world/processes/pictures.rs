@@ -3,6 +3,7 @@
 use super::Processes;
 use super::variant::variant_of;
 use crate::diagram::{Chip, Diagram, History, Past, RequestTrace};
+use crate::machine::Text;
 use crate::measure::Meter;
 use crate::process::{Cells, Inspection, NodeId, NodeStatus, Process};
 use crate::released::forward;
@@ -21,6 +22,10 @@ impl<P: Protocol> Pictures for Processes<P> {
 
     fn summary(&self, node: NodeId) -> Option<NodeInspection> {
         self.inspect_with(node, forward::summary)
+    }
+
+    fn stored_value(&self, node: NodeId, key: &str) -> Option<Text> {
+        self.process(node)?.stored_value(key)
     }
 
     fn cells(&self, node: NodeId, count: usize) -> Option<Cells> {

@@ -82,6 +82,11 @@ impl Actor<Node> for Server {
         self.coordinator().into_iter().fold(shown, inspect_group)
     }
 
+    fn stored_value(&self, key: &str) -> Option<Text> {
+        // Only a cluster with one partition is a key-value store.
+        self.replicas.first().filter(|_| !self.config.is_partitioned())?.node.stored_value(key)
+    }
+
     fn summary(&self) -> Inspection<Timer> {
         if self.config.is_partitioned() { Inspection::default() } else { self.inspect() }
     }
