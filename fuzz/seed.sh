@@ -10,7 +10,7 @@ mkdir -p "$corpus"/{scenario,design,edn,text_log,recording,node_output,module}
 
 cp "$faults"/{files,scenarios}/*.hb "$corpus/scenario"
 cp "$root"/core/crates/protocols/src/*/scenarios/*.hb "$corpus/scenario"
-cat "$root"/core/crates/sim/src/design/syntax/tests/{shop,other_lines}.txt > "$corpus/scenario/every-line-of-a-design.hb"
+cat "$root"/core/crates/sim/src/language/design_lines/tests/{shop,other_lines}.txt > "$corpus/scenario/every-line-of-a-design.hb"
 for file in "$root"/core/crates/protocols/src/system/scenarios/*.hb "$corpus/scenario/every-line-of-a-design.hb"; do
   grep -v -e '^#' -e '^$' -e ' say "' "$file" > "$corpus/design/$(basename "$file")"
 done

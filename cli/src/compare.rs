@@ -1,5 +1,5 @@
-//! `compare FILE`: one text under several protocols, side by side. What is counted, and how a
-//! text is switched, is decided in the library.
+//! `compare FILE`: runs one scenario under several protocols, and prints their costs side by side.
+//! The library does the counting, and rewrites the scenario for each protocol.
 
 use crate::design::{self, Options};
 use crate::input;
@@ -24,12 +24,12 @@ const USUAL: [&str; 3] = ["raft", "multipaxos", "primary-backup"];
 /// The counts of every run are kept for the medians, so the number of seeds is limited.
 const SEEDS_MAX: u64 = 100_000;
 
-/// What to play under which protocols.
+/// The scenario, and the protocols to compare.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// A scenario file, the name of a built-in scenario, or - for standard input.
     file: PathBuf,
-    /// If that is a design: the design to compare it with, as in `design compare`.
+    /// If FILE is a design, a second design to compare it with, as in `design compare`.
     #[arg(conflicts_with_all = ["protocols", "seeds"])]
     other: Option<PathBuf>,
     /// Comma-separated protocols to compare [default: raft,multipaxos,primary-backup]
@@ -51,7 +51,7 @@ struct Summary {
     partition: Vec<partition::Report>,
 }
 
-/// Plays the text under each protocol; fails if one of the runs violates a check.
+/// Plays the scenario under each protocol, and fails if any run violates a check.
 pub fn run(arguments: &Arguments) -> Status {
     if let Some(other) = &arguments.other {
         return design::compare(&arguments.file, other, &Options::with_json(arguments.json));
@@ -121,7 +121,7 @@ fn first_limit(text: &str, protocol: &str, seeds: &[u64]) -> Option<Limit> {
     })
 }
 
-/// The named protocols; none, and a complaint on standard error, if one is not known.
+/// Looks up the named protocols. For an unknown name, it prints an error and returns `None`.
 fn protocols(names: &[String]) -> Option<Vec<&'static Registered>> {
     if names.is_empty() {
         return Some(USUAL.iter().filter_map(|name| find(name)).collect());
@@ -129,7 +129,7 @@ fn protocols(names: &[String]) -> Option<Vec<&'static Registered>> {
     names.iter().map(|name| input::protocol(name)).collect()
 }
 
-/// A row of the table: its heading, and what stands in it.
+/// A row of the table: its heading, and the function that gives its cell in a column.
 type Row = (&'static str, fn(&Column) -> String);
 
 const ROWS: [Row; 18] = [

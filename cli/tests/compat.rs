@@ -90,7 +90,11 @@ fn json_gives_the_former_name_of_a_renamed_check() {
 
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
     let figure_8 = folder.join("figure-8.hb");
-    fs::write(&figure_8, crate::released_scenarios::text("2084938", "figure-8").replace("expect ", "# ")).expect("a file");
+    fs::write(
+        &figure_8,
+        crate::released_scenarios::text("2084938", "figure-8").replace("expect ", "# "),
+    )
+    .expect("a file");
     let sweep = json(command().arg("sweep").arg(figure_8).args(["--seeds", "2..3", "--no-shrink"]));
     assert_eq!(former_name(&sweep["failures"], "check", current), Some(former.into()));
 

@@ -132,8 +132,9 @@ fn a_scenario_that_has_changed_in_the_catalogue_needs_a_copy() {
     let (released, changed) = ("protocol raft\n", "protocol raft\nseed 2\n");
     let entry = format!("-- tie 0 {} --\n", released_scenarios::hash(released));
     let read = |copy: &str, today: Option<&str>| {
-        let files =
-            released_scenarios::parse("sample", &format!("{entry}{copy}"), |_| today.map(Into::into));
+        let files = released_scenarios::parse("sample", &format!("{entry}{copy}"), |_| {
+            today.map(Into::into)
+        });
         files.map(|files| files[0].text.clone())
     };
     assert_eq!(read("", Some(released)).as_deref(), Ok(released));

@@ -164,7 +164,7 @@ fn only_the_compatibility_layer_uses_the_released_tree() {
         "sim/src/faults.rs",
         "sim/src/world/mod.rs",
         "sim/src/design/roster.rs",
-        "sim/src/design/syntax/names.rs",
+        "sim/src/language/design_lines/names.rs",
         "sim/src/language/words.rs",
         "core/src/run/mod.rs",
         "core/src/explore/shrink.rs",
@@ -178,7 +178,7 @@ fn only_the_compatibility_layer_uses_the_released_tree() {
         "sim/src/world/random_runs.rs",
         "/random.rs",
         // The checksums in `# run:` comments.
-        "core/src/run/caption_pins.rs",
+        "core/src/run/narration/caption_pins.rs",
     ];
     let folders =
         ["core/src", "core/crates", "cli/src", "harness/src", "maelstrom/src", "wasm/src"];

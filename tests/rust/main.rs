@@ -17,6 +17,7 @@ mod exports;
 mod faults;
 mod language;
 mod laws;
+mod layers;
 mod limits;
 mod live;
 mod logs;

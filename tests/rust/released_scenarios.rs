@@ -45,7 +45,9 @@ pub fn parse(
             (Some(text), true) => Ok(text),
             (None, false) if hash(&copy) == released_hash => Ok(copy),
             (None, false) => Err("has a copy that is not the released file. Restore it.".into()),
-            (None, true) => Err(format!("has changed in the catalogue, and needs a copy. {UPDATE}")),
+            (None, true) => {
+                Err(format!("has changed in the catalogue, and needs a copy. {UPDATE}"))
+            }
             (Some(_), false) => Err(format!("is stored twice. {UPDATE}")),
         };
         match text {

@@ -134,6 +134,8 @@ export interface Engine extends Watching, Partial<Designing> {
    * derived from. The goals' rules are in that scenario's comments. Throws `Diagnostic[]`.
    */
   assess(original: string): Assessment[];
+  /** The parts of the goal with this description that are not met at the cursor. */
+  shortfalls(goal: string): Shortfall[];
   /** The lines that differ from the original. Throws `Diagnostic[]`. */
   changes(original: string): Change[];
   /**
@@ -298,6 +300,15 @@ export interface Side {
   stale_reads: number;
   lost_writes: number;
 }
+/** A part of a goal that a run does not meet: see `happens_before::run::Shortfall`. */
+export type Shortfall = Readonly<
+  | { kind: "not-violated"; check: string; holds: boolean }
+  | { kind: "violated"; check: string }
+  | { kind: "value"; node: string; name: string; operator: string; wanted: string; found: string }
+  | { kind: "false"; property: string }
+  | { kind: "events"; event: string; node: string; wanted: number; found: number }
+>;
+
 /** A run's first partition: see `happens_before::run::PartitionReport`. */
 export interface PartitionReport {
   sides: Side[];

@@ -56,6 +56,7 @@ const REFUSALS: Omit<Engine, keyof Watching> = {
   events_of: () => new Uint32Array(),
   goals: () => [],
   assess: () => [],
+  shortfalls: () => [],
   changes: () => [],
   end_needed: () => undefined,
   account: () => undefined,

@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::language::{Runs, completions, set_seed};
-use crate::play::play;
-use crate::play::play_unjudged;
+use crate::play::{play, play_unjudged};
 use crate::protocols::VOCABULARIES;
-use crate::run::{Beat, compare};
+use crate::run::Beat;
+use crate::run::explain::divergence;
 
 fn with_a_bug() -> impl Iterator<Item = &'static Entry> {
     CATALOGUE.iter().filter(|entry| entry.text.contains(" with bug "))

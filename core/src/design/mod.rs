@@ -6,7 +6,6 @@
 
 pub mod answers;
 pub mod edit;
-pub(crate) mod error_kinds;
 
 #[doc(inline)]
 pub use happens_before_sim::design::*;

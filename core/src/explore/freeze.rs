@@ -3,13 +3,12 @@
 //! lines where that gives the same run.
 
 use super::recording::{Recording, affected_nodes, record};
-use crate::declare::Declaration;
 use crate::draw::StableHasher;
 use crate::language::*;
-use crate::language::{Diagnostic, expand, parse};
+use crate::language::{Diagnostic, parse};
 use crate::process::NodeId;
 use crate::protocols::{VOCABULARIES, find};
-use crate::run::PLAY_US;
+use crate::run::{PLAY_US, expand_chaos};
 use crate::world::jobs::{Configuration, Operations};
 use crate::world::{
     EventId, Kernel, LineClass, Loss, NONE, TraceEvent, TraceEventKind, link_setting_code,
@@ -82,17 +81,6 @@ pub(super) fn trace_hash(trace: &[TraceEvent]) -> u64 {
         }
     }
     hasher.finish()
-}
-
-/// Replaces the `chaos` line with the faults that it draws.
-pub(crate) fn expand_chaos(scenario: &Scenario, declaration: &Declaration) -> Scenario {
-    let Some((line, _)) = scenario.chaos() else { return scenario.clone() };
-    let drawn = expand(scenario, declaration).into_iter();
-    let lines = drawn.map(|(time_us, action)| Statement::new(Kind::At { time_us, action }));
-    let mut frozen = scenario.clone();
-    let index = line as usize - 1;
-    frozen.statements.splice(index..=index, lines);
-    frozen
 }
 
 /// Replaces the selectors of `at` lines with node names, and removes the lines that had no effect.

@@ -8,13 +8,13 @@ mod hanging_disk;
 pub(super) use hanging_disk::STILL_HANGS;
 
 use crate::declare::{Parameter, Unit};
-use crate::design::Setting;
 use crate::language::*;
 use crate::language::{Draft, parse};
 use crate::protocols::{DECLARATIONS, VOCABULARIES, profile};
 use alloc::string::ToString;
 use alloc::vec;
 use alloc::vec::Vec;
+use happens_before_sim::design::Setting;
 
 /// The deadline for progress allows for this many of the longest election timeouts.
 const ELECTION_TIMEOUTS_ALLOWED: u64 = 20;

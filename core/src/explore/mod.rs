@@ -39,7 +39,6 @@ pub use crate::released::explore::*;
 pub use catalogue::{chaos_run, chaos_text, random_bugs};
 pub use check_counts::CheckCounts;
 pub use compare::{Column, side_by_side};
-pub(crate) use freeze::expand_chaos;
 pub use freeze::{Frozen, freeze};
 #[doc(hidden)]
 pub use generate::HANGING_DISK;

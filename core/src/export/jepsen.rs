@@ -7,9 +7,7 @@ use crate::machine::{OperationData, OperationKind, OperationOutcome, Text};
 use crate::order::CompactSort;
 use crate::run::{FlagView, Run};
 use crate::world::jobs::Operations;
-use crate::world::{
-    DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, TraceEvent, TraceEventKind,
-};
+use crate::world::{DISK_WORDS, LINK_SETTING_WORDS, NO_NODE, TraceEvent, TraceEventKind};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -42,9 +40,7 @@ pub fn jepsen(run: &Run) -> String {
                 let client = event.node.index().saturating_sub(servers);
                 // A checker must not take an abridged answer for the real one.
                 let kind = match event.what {
-                    TraceEventKind::Answer if members.is_abridged(number) => {
-                        TraceEventKind::GiveUp
-                    }
+                    TraceEventKind::Answer if members.is_abridged(number) => TraceEventKind::GiveUp,
                     kind => kind,
                 };
                 let process = match kind {

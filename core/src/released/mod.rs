@@ -92,8 +92,11 @@ pub(crate) mod export {
     }
 }
 
-pub(crate) mod recorded {
+pub(crate) mod protocols {
+    pub use crate::explore::exhaust::EXPLORERS;
+}
 
+pub(crate) mod recorded {
     #[cfg(feature = "serde")]
     #[doc(hidden)]
     #[deprecated(note = "renamed to `ExternalViolation`")]

@@ -73,105 +73,50 @@
 //! [`Run::notable_events`] lists the faults and operations of the whole run.
 
 mod act;
-mod action_bar;
-mod active_faults;
-mod build;
-mod buttons;
-mod caption_pins;
-mod captions;
-mod causality;
-mod causes;
-mod checkpoints;
-mod chronicle;
-mod cite;
-mod compare;
-mod counts;
-mod cursor;
-mod cuts;
-mod describe;
-mod design;
-mod diagram;
-mod edit;
-mod event_fields;
-mod events;
-mod evidence;
-mod explain_event;
-mod feasible;
-mod former_names;
-mod highlights;
-mod idle_settings;
-mod inspect;
+mod draw;
+mod explain;
 mod judge;
-mod line_effects;
-mod lost_entries;
-mod measurements;
-mod menus;
+pub(crate) mod measure;
 mod narration;
-mod operations;
-mod outages;
-mod outlook;
-#[cfg(test)]
-mod paper_cost_tests;
-mod partition_report;
-#[cfg(test)]
-mod partition_tests;
-mod picture_notes;
-#[cfg(test)]
-mod picture_tests;
-mod plain_figure;
-mod properties;
-mod replay;
-mod stage;
-mod stall;
-mod state_change;
-#[cfg(test)]
-mod switch_tests;
+mod play;
 mod tasks;
 #[cfg(test)]
 mod tests;
-mod timeline;
-mod trace;
-mod trace_index;
-mod unjudged;
-mod verdict;
-mod warnings;
-mod why_not;
-mod yielding;
 
 #[doc(hidden)]
 pub use crate::released::run::*;
-pub use act::Edit;
-pub use action_bar::ActionView;
-pub use active_faults::FaultNote;
-pub use build::world_among;
-pub use captions::Beat;
-pub use checkpoints::BYTES_MAX;
-pub use chronicle::{Chronicle, Link, Order};
-pub use cite::cite;
-pub use compare::{Divergence, compare};
-pub use counts::{Counts, KindCount, Path};
-pub use cursor::Stop;
-pub use cuts::Cut;
-pub(crate) use describe::with_text;
-pub use describe::{seconds, words, words_of};
-pub use explain_event::{Account, Before, Fired, Handled};
-pub use former_names::former_check_name;
-pub use highlights::CaptionPoint;
+pub use act::action_bar::ActionView;
+pub use act::changes::Edit;
+pub use act::menus::Choice;
+pub use draw::highlights::CaptionPoint;
+pub(crate) use draw::outlook::CAPTIONS_SAMPLED_MAX;
+pub use explain::account::{Account, Before, Fired, Handled};
+pub use explain::active_faults::FaultNote;
+pub use explain::chronicle::{Chronicle, Link, Order};
+pub use explain::cuts::Cut;
+pub(crate) use explain::describe::with_text;
+pub use explain::describe::{seconds, words, words_of};
+pub use explain::divergence::{Divergence, compare};
+pub use explain::operations::{OperationState, OperationView};
+pub use explain::state_change::{FieldChange, StateChange};
+pub use judge::former_names::former_check_name;
+pub use judge::unjudged::why_switched_off;
+pub use judge::verdict::{Outcome, Verdict, VerdictStatus};
 pub use judge::{GoalView, Shortfall};
-pub use line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
-pub use measurements::Measurements;
-pub use menus::Choice;
-pub use operations::{OperationState, OperationView};
-pub(crate) use outlook::CAPTIONS_SAMPLED_MAX;
-pub use partition_report::{PartitionReport, Side};
-pub use state_change::{FieldChange, StateChange};
-pub use tasks::{Assessment, Change};
-pub use trace::LONG_RUN_EVENTS_MAX;
+pub use measure::counts::{Counts, KindCount, Path};
+pub use measure::measurements::Measurements;
+pub use measure::partition_report::{PartitionReport, Side};
+pub use narration::captions::Beat;
+pub use narration::cite::cite;
+pub use play::build::world_among;
+pub use play::checkpoints::BYTES_MAX;
+pub use play::cursor::Stop;
+pub use play::line_effects::{AppliedAction, Departure, FlagView, LineState, LineView};
+pub use play::trace::LONG_RUN_EVENTS_MAX;
 #[cfg(feature = "serde")]
-pub(crate) use trace::is_routine;
-pub use unjudged::why_switched_off;
-pub use verdict::{Outcome, Verdict, VerdictStatus};
-pub use yielding::StepGuard;
+pub(crate) use play::trace::is_routine;
+pub use play::yielding::StepGuard;
+pub use tasks::{Assessment, Change};
 
 use crate::check::Violation;
 use crate::declare::Declaration;
@@ -185,14 +130,16 @@ use crate::world::{Limit, TraceEvent};
 use alloc::rc::Rc;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
-pub(crate) use build::{parameters_at, parameters_of, profiles, read, world_of};
-use checkpoints::Checkpoints;
 use core::cell::{OnceCell, RefCell};
+use draw::lost_entries::LostEntryCache;
 pub(crate) use judge::Judge;
-use lost_entries::LostEntryCache;
-use trace::Trace;
-use trace_index::TraceIndex;
-use yielding::Yielding;
+pub(crate) use play::build::{
+    expand_chaos, parameters_at, parameters_of, profiles, read, world_of,
+};
+use play::checkpoints::Checkpoints;
+use play::trace::Trace;
+use play::trace_index::TraceIndex;
+use play::yielding::Yielding;
 
 /// How long [`Run::finish`] plays a scenario that has no `end` line, in virtual µs.
 pub const PLAY_US: u64 = 10_000_000;
@@ -329,17 +276,17 @@ pub struct Run {
     now_us: u64,
     head_us: u64,
     trace: Trace,
-    replayed: RefCell<events::ReplayCache>,
+    replayed: RefCell<play::events::ReplayCache>,
     checkpoints: Checkpoints,
     index: TraceIndex,
     judge: Judge,
     lost_entry_cache: LostEntryCache,
     /// The logical timestamps of the events that are kept, computed on demand.
     stamps: RefCell<Stamps>,
-    diagram_cache: RefCell<diagram::DiagramCache>,
+    diagram_cache: RefCell<draw::diagram::DiagramCache>,
     narration: RefCell<narration::NarrationCache>,
-    picture_notes: OnceCell<picture_notes::PictureNotes>,
-    causes: causes::CauseCache,
+    picture_notes: OnceCell<draw::picture_notes::PictureNotes>,
+    causes: explain::causes::CauseCache,
     outlook: OnceCell<crate::picture::Outlook>,
     yielding: Yielding,
 }
@@ -350,7 +297,7 @@ impl Run {
     /// # Errors
     /// Returns a diagnostic for each mistake in the scenario.
     pub fn new(text: &str) -> Result<Run, Vec<Diagnostic>> {
-        Run::among(text, PROFILES).map_err(build::mention_selection)
+        Run::among(text, PROFILES).map_err(play::build::mention_selection)
     }
 
     /// Like [`new`](Run::new), but the scenario must name one of the `known` protocols. They may
@@ -371,7 +318,7 @@ impl Run {
         protocol: Profile,
         trace: Trace,
     ) -> Run {
-        let world = build::world_of(&scenario, &protocol.registered);
+        let world = play::build::world_of(&scenario, &protocol.registered);
         let names = world.kernel.ids().map(|id| world.kernel.name_of(id)).collect();
         let index = TraceIndex::new(&scenario, protocol.declaration, &world);
         let judge = Judge::new(&scenario, protocol.declaration, &world);

@@ -1,8 +1,7 @@
 // Plays one answer to a task to its end, and reports what came of it.
 
 import type { Change, Engine, EngineClass } from "../../engine/interface.js";
-import { tasksIn } from "../../player/panels/tasks.js";
-import { conditionOf, readingsOf, withProbes } from "./readings.js";
+import { readingsOf } from "./readings.js";
 import type { Reading } from "./readings.js";
 
 /** A task as the engine judges it. */
@@ -50,9 +49,7 @@ export const changesOf = (engine: Engine, { source }: Judged): Change[] =>
 
 export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged): Trial {
   const { source, goal } = judged;
-  const line = tasksIn(source).find((task) => task.goal === goal)?.line ?? 0;
-  const condition = conditionOf(source.split("\n")[line - 1] ?? "");
-  return withEngine(Simulator, withProbes(scenario, condition), (engine) => {
+  return withEngine(Simulator, scenario, (engine) => {
     const endUs = engine.end() ?? HORIZON_US;
     engine.seek(endUs);
     const assessment = engine.assess(source).find((it) => it.goal === goal);
@@ -66,7 +63,7 @@ export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged
       isSolved: assessment?.reached !== undefined,
       objection: assessment?.objection ?? "",
       changes: changesOf(engine, judged),
-      readings: readingsOf(engine, condition),
+      readings: readingsOf(engine, goal),
       outcome: violation?.summary ?? violation?.statement ?? closing,
       story: [...new Set(told)].toSorted().join(),
       violated: violation?.check ?? "",

@@ -41,7 +41,10 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
     /// A command and its answer as data, for the report on a partition and the export of a history.
     /// `answer` is `None` if the command has not returned. Without this method they take the words
     /// of the printed command, which is wrong if a key or a value can contain a space.
-    fn operation_data(command: &Self::Command, answer: Option<&Self::Answer>) -> Option<OperationData> {
+    fn operation_data(
+        command: &Self::Command,
+        answer: Option<&Self::Answer>,
+    ) -> Option<OperationData> {
         let _ = (command, answer);
         None
     }

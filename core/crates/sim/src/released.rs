@@ -79,8 +79,8 @@ pub(crate) mod declare {
 
 pub(crate) mod design {
     pub use crate::language::design_lines::{
-        Assignment, DesignLine, MapFact, MapNote, OnLine, PLACE_MAX, RequestLine, TableLine,
-        Target, Word, WrittenThreshold, check_name,
+        Assignment, DesignLine, MapFact, MapNote, OnLine, RequestLine, TableLine, Target, Word,
+        WrittenThreshold, check_name,
     };
 }
 

@@ -188,6 +188,6 @@ impl Draft {
 }
 
 pub fn check_name(name: &str) -> Refusable<()> {
-    crate::design::check_name(name)
+    crate::language::design_lines::check_name(name)
         .map_err(|(message, hint)| format!("Cannot rename it: {message} {hint}"))
 }

@@ -3,7 +3,8 @@
 use super::Refusable;
 use super::draft::Draft;
 use super::lines::{Line, Lines};
-use crate::design::{Design, MapFact, MapNote, PartId, Setting, check_name};
+use crate::design::{Design, PartId, Setting};
+use crate::language::design_lines::{MapFact, MapNote, check_name};
 use crate::language::directives_in;
 use alloc::format;
 use alloc::string::String;

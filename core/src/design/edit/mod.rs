@@ -96,7 +96,7 @@ pub enum DesignEdit {
     /// Gives a part the name that the user has typed. That is its display name if it cannot be an
     /// identifier, or if the part has a display name already. Otherwise the part is renamed.
     Name { part: String, name: String },
-    /// Moves the box of a part or of its replicas to a [place](crate::design::MapFact::Place).
+    /// Moves the box of a part or of its replicas to a [place](crate::language::design_lines::MapFact::Place).
     Place { part: String, is_replica: bool, at: (u16, u16) },
     /// Leaves the boxes of a part, or of all parts, to the layout again.
     ResetPlaces { part: Option<String> },

@@ -7,9 +7,10 @@ use super::lines::Lines;
 use super::settings::value_of;
 use super::steps::{Join, flatten};
 use crate::design::{
-    CHECKS, Changes, DATA_CHECKS, Design, Duty, Handler, MapFact, Metric, PartId, PartKind, Period,
-    Setting, Step, Subject, Table, Unit, Verb,
+    CHECKS, Changes, DATA_CHECKS, Design, Duty, Handler, Metric, PartId, PartKind, Period, Setting,
+    Step, Subject, Table, Unit, Verb,
 };
+use crate::language::design_lines::MapFact;
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::view::Status;

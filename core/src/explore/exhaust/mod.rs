@@ -179,9 +179,20 @@ impl Explorer {
     }
 }
 
+macro_rules! explorers {
+    ($($folder:ident::$protocol:ident $($explored:ident)?,)*) => {
+        /// The protocols that can be explored exhaustively.
+        pub const EXPLORERS: &[Explorer] = &[$($(explorers!($explored $folder::$protocol),)?)*];
+    };
+    (explored $folder:ident::$protocol:ident) => {
+        Explorer::of::<happens_before_protocols::$folder::$protocol>()
+    };
+}
+happens_before_protocols::with_protocols!(explorers);
+
 /// The model checker for a built-in protocol, if that protocol supports one.
 pub fn explorer(protocol: &str) -> Option<&'static Explorer> {
-    let mut explorers = crate::protocols::EXPLORERS.iter();
+    let mut explorers = EXPLORERS.iter();
     explorers.find(|explorer| explorer.declaration.name == protocol)
 }
 
@@ -210,7 +221,7 @@ pub fn begin(
     let scenario = parse(text, VOCABULARIES).map_err(SearchError::Unreadable)?;
     let name = scenario.protocol();
     let (Some(protocol), Some(explorer)) = (find(name), explorer(name)) else {
-        let explorers = crate::protocols::EXPLORERS.iter();
+        let explorers = EXPLORERS.iter();
         let explorers: Vec<&str> = explorers.map(|explorer| explorer.declaration.name).collect();
         let supported = explorers.join(", ");
         let why =

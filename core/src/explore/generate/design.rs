@@ -23,7 +23,7 @@ pub(super) fn design_text(header: &str, seed: u64) -> String {
     let kinds: Vec<&str> =
         CHAOS.iter().map(|(word, _)| *word).filter(|_| rng.percent(50)).collect();
     let chaos = format!("chaos intensity={} {}", rng.between(3, 10), kinds.join(" "));
-    if let Some(profile) = profile(crate::design::PROTOCOL) {
+    if let Some(profile) = profile(happens_before_sim::design::PROTOCOL) {
         (profile.adjust)(&mut draft, latency_us, &mut rng);
     }
     if draft.get("chaos").is_none() {

@@ -4,16 +4,18 @@
 
 use super::reductions::Reductions;
 use super::reproduce::Hit;
-use crate::design::{DesignLine, Setting};
 use crate::explore::freeze::{
-    expand_chaos, expand_rates, expand_trigger, expand_workloads, is_rate, name_trigger_nodes,
-    resolve_selectors, trigger_lines, with_timed_lines,
+    expand_rates, expand_trigger, expand_workloads, is_rate, name_trigger_nodes, resolve_selectors,
+    trigger_lines, with_timed_lines,
 };
 use crate::explore::recording::record;
+use crate::language::design_lines::DesignLine;
 use crate::language::*;
 use crate::protocols::Registered;
+use crate::run::expand_chaos;
 use alloc::vec::Vec;
 use core::mem::discriminant;
+use happens_before_sim::design::Setting;
 
 /// One way to make a scenario smaller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

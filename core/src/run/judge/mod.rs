@@ -2,27 +2,33 @@
 //! line once, and remembers when.
 
 mod condition;
+pub(super) mod former_names;
+pub(super) mod idle_settings;
+pub(super) mod properties;
 mod report;
 mod shortfalls;
+pub(super) mod stall;
+pub(super) mod unjudged;
+pub(super) mod verdict;
+pub(super) mod warnings;
 
 pub use shortfalls::Shortfall;
 
-use super::event_fields::raised_of;
-use super::properties::{
+use super::judge::properties::{
     actual_value, breaks, compared, field_text, holds, is_comparison, is_met, no_verdict, threshold,
 };
-use super::unjudged::{judged_with, unjudged};
+use super::judge::unjudged::{judged_with, unjudged};
+use super::play::event_fields::raised_of;
 use crate::check::Judgement;
 use crate::declare::{Conditional, Declaration};
-use crate::design::{Period, Threshold};
-use crate::language::{Expectation, Kind, Property, Scenario};
-use crate::language::{Total, check_index};
+use crate::language::{Expectation, Kind, Property, Scenario, Total, check_index};
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::world::jobs::Pictures;
 use crate::world::{TraceEvent, World, raised_by};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use condition::{Condition, goal_condition};
+use happens_before_sim::design::{Period, Threshold};
 
 /// A `goal` line of the scenario, and whether it has been reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -260,7 +266,7 @@ impl Judge {
                         }
                         item.decided = Some((false, late));
                         if item.condition.is_progress() {
-                            item.reason = super::stall::explain(world);
+                            item.reason = super::judge::stall::explain(world);
                         } else if item.threshold.is_some() {
                             item.reason =
                                 actual_value(property, late.max(world.kernel.now_us), world);

@@ -1,13 +1,12 @@
 //! Turns the judge's decisions and the world's checks into verdicts.
 
+use super::unjudged::judged_with;
+use super::verdict::{Outcome, Verdict, describe};
 use super::{Condition, GoalView, Item, Judge, violated};
 use crate::check::Judgement;
 use crate::declare::CheckKind;
-use crate::language::Property;
-use crate::language::check_index;
+use crate::language::{Property, check_index};
 use crate::run::seconds;
-use crate::run::unjudged::judged_with;
-use crate::run::verdict::{Outcome, Verdict, describe};
 use crate::world::World;
 use crate::world::jobs::Checks;
 use alloc::string::{String, ToString};

@@ -1,18 +1,23 @@
 //! What a run lacks to reach a goal, as data from which the course makes its feedback.
 
+use super::properties::{found_value, holds, threshold, total};
 use crate::check::Judgement;
-use crate::design::Period;
-use crate::language::{Comparison, FieldValue, Kind, Property, Reached, Span, Total};
-use crate::language::{check_index, shorten};
+use crate::language::{
+    Comparison, FieldValue, Kind, Property, Reached, Span, Total, check_index, shorten,
+};
 use crate::run::Run;
-use crate::run::properties::{found_value, holds, threshold, total};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use happens_before_sim::design::Period;
 
 /// One part of a goal that a run does not meet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "kebab-case"))]
+#[cfg_attr(
+    feature = "serde",
+    derive(serde::Serialize),
+    serde(tag = "kind", rename_all = "kebab-case")
+)]
 #[non_exhaustive]
 pub enum Shortfall {
     /// The goal is to violate a check, and the run has not.
@@ -83,7 +88,12 @@ impl Run {
         let events = events.and_then(|(wanted, event)| {
             let found = self.judge.events_counted(line, self.now_us);
             let node = event.of.as_ref().map(ToString::to_string).unwrap_or_default();
-            (found < wanted).then(|| Shortfall::Events { event: event.name.clone(), node, wanted, found })
+            (found < wanted).then(|| Shortfall::Events {
+                event: event.name.clone(),
+                node,
+                wanted,
+                found,
+            })
         });
         let violated = property.and(self.violations().first()).map(|violation| {
             let check = self.declaration().checks[usize::from(violation.check)].plain.into();
@@ -108,8 +118,12 @@ impl Run {
         }
         let compared = |it: &Comparison| (it.operator, it.operand.text.clone());
         let (node, name, (operator, wanted)) = match property {
-            Property::Answered(least) => (None, Total::Answered.word().into(), (">=", least.to_string())),
-            Property::Committed(least) => (None, Total::Committed.word().into(), (">=", least.to_string())),
+            Property::Answered(least) => {
+                (None, Total::Answered.word().into(), (">=", least.to_string()))
+            }
+            Property::Committed(least) => {
+                (None, Total::Committed.word().into(), (">=", least.to_string()))
+            }
             Property::Total(total, it) => (None, total.word().into(), compared(it)),
             Property::Messages(None, it) => (None, "messages".into(), compared(it)),
             Property::Messages(Some(kind), it) => (None, format!("messages {kind}"), compared(it)),
@@ -137,7 +151,48 @@ impl Run {
             Property::Committed(_) => total(Total::Committed, now_us, world)?,
             _ => found_value(property, now_us, world)?.unwrap_or_else(|why| why),
         };
-        let (node, found) = (node.map(ToString::to_string).unwrap_or_default(), shorten(&found, 1_000));
+        let (node, found) =
+            (node.map(ToString::to_string).unwrap_or_default(), shorten(&found, 1_000));
         Some(Shortfall::Value { node, name, operator, wanted, found: found.to_string() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn of(goal: &str) -> Vec<Shortfall> {
+        let mut run = Run::new(&format!(
+            "protocol raft\nclient c1\nat 20ms timeout n1\nat 300ms c1 put x \"a: the value is 3\"\n\
+             at 900ms crash n3\nend 1s\ngoal \"It\" {goal}"
+        ))
+        .expect("a valid scenario");
+        run.finish();
+        run.shortfalls("It")
+    }
+
+    #[test]
+    fn each_part_of_a_goal_says_what_it_wants_and_what_the_run_has() {
+        let value = |[node, name, operator, wanted, found]: [&'static str; 5]| Shortfall::Value {
+            node: node.into(),
+            name: name.into(),
+            operator,
+            wanted: wanted.into(),
+            found: found.into(),
+        };
+        assert_eq!(of("n1 term >= 3"), [value(["n1", "term", ">=", "3", "1"])]);
+        assert_eq!(of("n1 x \"a < b\""), [value(["n1", "x", "=", "a < b", "a: the value is 3"])]);
+        assert_eq!(of("n3 term 2"), [value(["n3", "term", "=", "2", "n3 is down"])]);
+        assert_eq!(of("answered 2"), [value(["", "answered", ">=", "2", "1"])]);
+        let check = "One leader per term".into();
+        assert_eq!(
+            of("violated one leader per term"),
+            [Shortfall::NotViolated { check, holds: true }]
+        );
+        let events =
+            Shortfall::Events { event: "crash".into(), node: "n3".into(), wanted: 2, found: 1 };
+        let leader = Shortfall::False { property: "leader n2".into() };
+        assert_eq!(of("leader n2 after 2 crash of n3"), [leader, events]);
+        assert_eq!(of("leader n1 after 1 crash"), []);
     }
 }

@@ -1,11 +1,11 @@
 //! What the narration says about a scenario's actions, such as faults and changed parameters.
 
 use super::sentences::Sentences;
-use crate::design::Assignment;
 use crate::diagram::duration_text;
-use crate::language::listed;
-use crate::language::{Action, Adversary, DiskFault, Fate, MessageName, NodeName};
-use crate::language::{Shift, Span, TRAITOR};
+use crate::language::design_lines::Assignment;
+use crate::language::{
+    Action, Adversary, DiskFault, Fate, MessageName, NodeName, Shift, Span, TRAITOR, listed,
+};
 use crate::run::Run;
 use alloc::format;
 use alloc::string::{String, ToString};

@@ -1,11 +1,11 @@
 //! Chooses when a design's diagnosis becomes a caption, so that captions neither flicker nor go stale.
 
 use super::sentences::Sentences;
-use crate::design::{Diagnosis, Period};
 use crate::diagram::duration_text;
 use crate::measure::{INTERVALS, SAMPLE_US};
 use crate::run::Run;
 use alloc::format;
+use happens_before_sim::design::{Diagnosis, Period};
 
 const CALM: &str = "The numbers in the picture cover the last second.";
 

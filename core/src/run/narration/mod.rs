@@ -2,6 +2,9 @@
 //! true. Nothing is computed until a player asks for it.
 
 mod actions;
+pub(super) mod caption_pins;
+pub(super) mod captions;
+pub(super) mod cite;
 mod commentary;
 mod names;
 mod narrator;

@@ -3,7 +3,6 @@
 use super::names::capitalised;
 use super::sentences::{QUOTE_MAX, Sentences};
 use crate::check::{Judgement, Violation};
-use crate::design::Period;
 use crate::diagram::duration_text;
 use crate::language::{listed, shorten};
 use crate::run::{Run, seconds};
@@ -13,6 +12,7 @@ use crate::world::{Question, Reason, Situation, World};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use happens_before_sim::design::Period;
 
 /// An operation that has been open for this long, or for a quarter of a short run, is overdue.
 const OVERDUE_US: u64 = 1_000_000;

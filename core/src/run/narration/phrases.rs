@@ -7,7 +7,7 @@ use super::sentences::{self, Sentences};
 use super::table::{Condition, Entry, Table};
 use crate::language::{Action, Fate, shorten};
 use crate::process::NodeId;
-use crate::run::event_fields::fill_placeholders;
+use crate::run::play::event_fields::fill_placeholders;
 use crate::run::{Run, parameters_at, words};
 use crate::world::jobs::{Operations, Pictures};
 use crate::world::{EventId, TraceEvent, TraceEventKind};

@@ -1,9 +1,8 @@
 //! What a reader has changed in a scenario, and when each change took effect.
 
 use crate::declare::{Declaration, Unit};
-use crate::design::DesignLine;
-use crate::language::ScenarioChange;
-use crate::language::{Action, Kind, Scenario};
+use crate::language::design_lines::DesignLine;
+use crate::language::{Action, Kind, Scenario, ScenarioChange};
 use crate::run::{LineState, Run, parameters_at};
 use alloc::format;
 use alloc::string::{String, ToString};

@@ -2,12 +2,12 @@
 
 use super::Change;
 use crate::declare::Declaration;
-use crate::design::Setting;
 use crate::language::{name, span_us};
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::RangeInclusive;
+use happens_before_sim::design::Setting;
 
 /// The words that a change can begin with, and how a sentence refers to such a change.
 const VERBS: [(&str, &str); 44] = [

@@ -62,13 +62,13 @@ impl Machine for Store {
     }
 
     fn operation_data(call: &Call, answer: Option<&Values>) -> Option<OperationData> {
-match call {
-Call::Put(key, value) => Some(OperationData::put(key, value, answer.is_some())),
-Call::Get(keys) => {
-    let [key] = &keys[..] else { return None };
-    Some(OperationData::get(key, answer.and_then(|it| it.0.first().cloned())))
-}
-}
+        match call {
+            Call::Put(key, value) => Some(OperationData::put(key, value, answer.is_some())),
+            Call::Get(keys) => {
+                let [key] = &keys[..] else { return None };
+                Some(OperationData::get(key, answer.and_then(|it| it.0.first().cloned())))
+            }
+        }
     }
 
     /// Tells the search which operations only read, so that it need not try them in every order.

@@ -2,7 +2,7 @@
 
 use super::ids::Id;
 use crate::kit::*;
-use crate::machine::{OperationData};
+use crate::machine::OperationData;
 use core::fmt::{self, Display};
 
 /// What a client asks for.
@@ -72,12 +72,14 @@ impl Machine for HashTable {
     }
 
     fn operation_data(call: &Call, answer: Option<&Answer>) -> Option<OperationData> {
-match (call, answer) {
-(Call::Lookup(_), _) => None,
-(Call::Put(key, value), _) => Some(OperationData::put(key, value, answer.is_some())),
-(Call::Get(key), Some(Answer::Value(found))) => Some(OperationData::get(key, Some(found.clone()))),
-(Call::Get(key), _) => Some(OperationData::get(key, None)),
-}
+        match (call, answer) {
+            (Call::Lookup(_), _) => None,
+            (Call::Put(key, value), _) => Some(OperationData::put(key, value, answer.is_some())),
+            (Call::Get(key), Some(Answer::Value(found))) => {
+                Some(OperationData::get(key, Some(found.clone())))
+            }
+            (Call::Get(key), _) => Some(OperationData::get(key, None)),
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::declare::Op;
 use crate::kit::*;
-use crate::machine::{OperationData};
+use crate::machine::OperationData;
 use crate::world::WALL_START_US;
 use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
@@ -173,15 +173,15 @@ impl Machine for Anything {
     }
 
     fn operation_data(command: &Transaction, answer: Option<&Answer>) -> Option<OperationData> {
-match (&command.wish, answer) {
-(Wish::Put(key, value), _) => Some(OperationData::put(key, value, answer.is_some())),
-(Wish::Read(keys), _) if keys.len() != 1 => None,
-(Wish::Read(keys), Some(Answer::Values(_, found))) => {
-    let value = found.first().map(|(_, version)| Some(version.as_ref()?.1.clone()));
-    Some(OperationData::get(&keys[0], value))
-}
-(Wish::Read(keys), _) => Some(OperationData::get(&keys[0], None)),
-}
+        match (&command.wish, answer) {
+            (Wish::Put(key, value), _) => Some(OperationData::put(key, value, answer.is_some())),
+            (Wish::Read(keys), _) if keys.len() != 1 => None,
+            (Wish::Read(keys), Some(Answer::Values(_, found))) => {
+                let value = found.first().map(|(_, version)| Some(version.as_ref()?.1.clone()));
+                Some(OperationData::get(&keys[0], value))
+            }
+            (Wish::Read(keys), _) => Some(OperationData::get(&keys[0], None)),
+        }
     }
 }
 

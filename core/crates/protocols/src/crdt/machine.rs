@@ -186,19 +186,21 @@ impl Machine for SingleCopy {
     }
 
     fn operation_data(Call { key, action }: &Call, reply: Option<&Reply>) -> Option<OperationData> {
-let (op, argument) = action.written_as();
-let kind = match op {
-    Op::Get => OperationKind::Get,
-    Op::Put => OperationKind::Put,
-    other => OperationKind::Other(other.row().name.into()),
-};
-let outcome = reply.map(|reply| match reply {
-    Reply::Done => OperationOutcome::Done,
-    Reply::Refused => OperationOutcome::Failed,
-    Reply::Value(value) => OperationOutcome::Found((*value != Value::default()).then(|| value.to_string().into())),
-});
-let values = argument.map(|it| it.to_string().into()).into_iter().collect();
-Some(OperationData::new(kind, Some(key.clone()), values).with_outcome(outcome))
+        let (op, argument) = action.written_as();
+        let kind = match op {
+            Op::Get => OperationKind::Get,
+            Op::Put => OperationKind::Put,
+            other => OperationKind::Other(other.row().name.into()),
+        };
+        let outcome = reply.map(|reply| match reply {
+            Reply::Done => OperationOutcome::Done,
+            Reply::Refused => OperationOutcome::Failed,
+            Reply::Value(value) => OperationOutcome::Found(
+                (*value != Value::default()).then(|| value.to_string().into()),
+            ),
+        });
+        let values = argument.map(|it| it.to_string().into()).into_iter().collect();
+        Some(OperationData::new(kind, Some(key.clone()), values).with_outcome(outcome))
     }
 
     fn edit<'a>(call: &'a Call, reply: Option<&'a Reply>) -> Option<Edit<'a>> {

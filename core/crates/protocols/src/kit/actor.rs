@@ -7,6 +7,7 @@ use super::{
     BootError, Box, Cells, Context, Inspection, NodeId, NodeStatus, Process, Rc, RequestId, Role,
     Stored, WriteId,
 };
+use crate::machine::Text;
 
 /// The records on a node's disk at boot, oldest first. See [`replay`](super::replay).
 pub type Disk<'a, 'b, R> = &'a mut dyn Iterator<Item = Stored<'b, R>>;

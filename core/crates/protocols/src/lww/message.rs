@@ -124,10 +124,10 @@ impl Machine for Anything {
     }
 
     fn operation_data(command: &Command, answer: Option<&Answer>) -> Option<OperationData> {
-let outcome = answer.map(|answer| match answer {
-Answer::Done => OperationOutcome::Done,
-Answer::Value(value) => OperationOutcome::Found(value.clone()),
-});
-Some(command.operation_data(None).with_outcome(outcome))
+        let outcome = answer.map(|answer| match answer {
+            Answer::Done => OperationOutcome::Done,
+            Answer::Value(value) => OperationOutcome::Found(value.clone()),
+        });
+        Some(command.operation_data(None).with_outcome(outcome))
     }
 }

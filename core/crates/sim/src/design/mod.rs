@@ -56,6 +56,8 @@ pub const FAN_OUT_MAX: u64 = 10_000;
 pub const DEPTH_MAX: usize = 100;
 /// The most pairs of nodes that a link between two parts or regions can stand for in a fault.
 pub const LINKS_MAX: usize = 25_000;
+/// A place on the service map is given in thousandths of the map's size.
+pub const PLACE_MAX: u16 = 1_000;
 
 /// The checks that a design can [promise](Design::promises), in the order of the declaration.
 pub const CHECKS: &[&str] = &[

@@ -4,7 +4,7 @@
 //! While a line is parsed, the cursor collects its [`Mention`]s for validation and its [`Offer`]s
 //! for completion.
 
-use super::design_lines::{self as design, WrittenThreshold};
+use super::design_lines::{self, WrittenThreshold};
 use super::diagnose::{Diagnostic, Location};
 use super::lex::{Lexed, Token, TokenKind};
 use super::tree::{CommandCall, Link, Name, NodeName, OperationCall};
@@ -50,7 +50,7 @@ pub(crate) enum Mention {
     NewClient(Name),
     InitialLog,
     /// A setting of a design, in a line or in an action.
-    Assignment(design::Assignment),
+    Assignment(design_lines::Assignment),
     Threshold(WrittenThreshold),
     /// A part, region or instance of a design.
     DesignNode(String),
@@ -217,7 +217,7 @@ impl<'a> Cursor<'a> {
         if self.in_design()
             && (hint.starts_with("For example") || hint.starts_with("Did you mean:"))
         {
-            hint = design::with_parts(&hint, &self.mentions);
+            hint = design_lines::with_parts(&hint, &self.mentions);
         }
         Diagnostic::new(self.line, location, message, hint)
     }
@@ -272,7 +272,7 @@ impl<'a> Cursor<'a> {
         let location = self.location();
         self.offer(Offer::Node);
         if self.in_design() {
-            return design::node(self);
+            return design_lines::node(self);
         }
         let name = self.name()?;
         self.mention(location, Mention::Node(name.clone()));

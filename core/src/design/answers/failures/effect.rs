@@ -5,7 +5,7 @@ use crate::design::Metric;
 use crate::design::answers::RunId;
 use crate::design::answers::trial::{Interval, Observation};
 use crate::design::answers::verdicts::{self, GoalVerdict, Status};
-use crate::design::error_kinds::check_name;
+use crate::run::measure::error_kinds::check_name;
 use alloc::string::String;
 use alloc::vec::Vec;
 

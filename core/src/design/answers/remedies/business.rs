@@ -5,11 +5,11 @@ use super::table::Proposal;
 use crate::design::answers::change::Change;
 use crate::design::answers::report::list;
 use crate::design::edit::{Join, StepChange};
-use crate::design::error_kinds::{is_disagreement, is_race};
 use crate::design::{
     Changes, DataError, Design, Handler, PartId, PartKind, Setting, Stage, Step, Table, TypeId,
     Verb,
 };
+use crate::run::measure::error_kinds::{is_disagreement, is_race};
 use alloc::format;
 use alloc::vec::Vec;
 

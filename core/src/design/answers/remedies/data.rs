@@ -6,8 +6,10 @@ use crate::design::answers::SECOND_US;
 use crate::design::answers::change::Change;
 use crate::design::answers::report::{capitalised, list};
 use crate::design::answers::why::suspects::reads_replicas;
-use crate::design::error_kinds::{is_disagreement, is_race, is_repeated_effect, is_stale_read};
 use crate::design::{DataError, Design, PartId, PartKind, Setting};
+use crate::run::measure::error_kinds::{
+    is_disagreement, is_race, is_repeated_effect, is_stale_read,
+};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -3,8 +3,8 @@
 use crate::design::answers::report::{capitalised, value_text};
 use crate::design::answers::trial::Observation;
 use crate::design::answers::why::problem::Problem;
-use crate::design::error_kinds::{check_name, is_stale_read};
 use crate::design::{CHECKS, Metric};
+use crate::run::measure::error_kinds::{check_name, is_stale_read};
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

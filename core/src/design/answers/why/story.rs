@@ -6,7 +6,7 @@ use super::suspects::{Role, Suspect};
 use crate::design::Metric;
 use crate::design::answers::report::{Table, capitalised, list};
 use crate::design::answers::{Results, RunId};
-use crate::design::error_kinds::is_stale_read;
+use crate::run::measure::error_kinds::is_stale_read;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -7,12 +7,12 @@ use crate::design::answers::measurements::name_of;
 use crate::design::answers::report::{list, value_text};
 use crate::design::answers::source::{Role as LineRole, Source};
 use crate::design::answers::trial::Observation;
-use crate::design::error_kinds::is_disagreement;
 use crate::design::{
     Changes, DataError, Design, Metric, PartId, PartKind, Setting, Stage, Subject, Unit,
 };
 use crate::diagram::duration_text;
 use crate::language::{Action, Kind, LinkSetting};
+use crate::run::measure::error_kinds::is_disagreement;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;

@@ -6,12 +6,12 @@ mod tests;
 mod work;
 
 use super::Change;
-use crate::design::{Design, PartKind, Setting};
 use crate::language::Draft;
 use crate::language::{Goal, Kind, Scenario};
 use crate::run::{Run, Verdict, VerdictStatus};
 use alloc::format;
 use alloc::string::{String, ToString};
+use happens_before_sim::design::{Design, PartKind, Setting};
 
 /// The page plays all seeds at once, when the reader's run ends.
 const SEEDS_MAX: u64 = 10;

@@ -1,10 +1,12 @@
 //! Finds the work that each successful request is sure to cause, so that an answer can move it or
 //! cache it, but not drop it.
 
-use crate::design::{Design, PartId, PartKind, Route, Setting, Stage, Step, Table, TypeId, Verb};
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
+use happens_before_sim::design::{
+    Design, PartId, PartKind, Route, Setting, Stage, Step, Table, TypeId, Verb,
+};
 
 /// One piece of work, with the name of the part that does it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

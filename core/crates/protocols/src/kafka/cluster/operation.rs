@@ -119,8 +119,8 @@ impl Machine for Store {
     }
 
     fn operation_data(command: &Command, answer: Option<&Answer>) -> Option<OperationData> {
-let answer = answer.and_then(Answer::of_store);
-command.topic.is_none().then(|| command.command.operation_data(answer))
+        let answer = answer.and_then(Answer::of_store);
+        command.topic.is_none().then(|| command.command.operation_data(answer))
     }
 
     fn edit<'a>(command: &'a Command, answer: Option<&'a Answer>) -> Option<Edit<'a>> {

@@ -1,13 +1,10 @@
 //! The comments with which a design arranges its service map: `# name:` and `# place:`. They are
 //! comments so that they cannot change the run, and so that every release can play the design.
 
-use crate::design::{Design, PartId, Setting};
+use crate::design::{Design, PLACE_MAX, PartId, Setting};
 use crate::language::{Directive, Keyword, display_name};
 use alloc::format;
 use alloc::string::String;
-
-/// A place is given in thousandths of the map's size.
-pub const PLACE_MAX: u16 = 1_000;
 
 /// What a comment says about one box of the service map.
 #[derive(Clone, Debug, PartialEq, Eq)]

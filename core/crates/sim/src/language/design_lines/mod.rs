@@ -24,7 +24,7 @@ pub(crate) use assignment::is_assignment;
 pub(crate) use complete::complete;
 pub(crate) use lines::statement;
 pub use lines::{DesignLine, OnLine, RequestLine};
-pub use map_note::{MapFact, MapNote, PLACE_MAX};
+pub use map_note::{MapFact, MapNote};
 pub use names::{Target, Word, check_name};
 pub(crate) use names::{is_node, node, with_parts};
 pub use tables::TableLine;

@@ -85,7 +85,9 @@ impl<M: Machine<Command: Display, Answer: Display>> Clients<M> {
         M::operation_data(command, answer).or_else(|| {
             let mut data = self.history.operations.get(index)?.data_from_words(declaration);
             match answer {
-                Some(answer) if M::is_refusal(answer) => data.outcome = Some(OperationOutcome::Failed),
+                Some(answer) if M::is_refusal(answer) => {
+                    data.outcome = Some(OperationOutcome::Failed)
+                }
                 Some(_) => {}
                 None => data.outcome = None,
             }

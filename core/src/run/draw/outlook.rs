@@ -1,0 +1,60 @@
+//! Samples a whole run in advance, so that its picture can keep every node in one place.
+
+use crate::picture::Outlook;
+use crate::run::play::trace::Trace;
+use crate::run::{EVENTS_MAX, PLAY_US, Run};
+use alloc::vec::Vec;
+use happens_before_primitives::order::CompactSort;
+
+/// Sampling stops after this many steps, so that the first picture of a heavy run is not late.
+const STEPS_MAX: u64 = 60_000;
+/// Of the instants of captions, no more than this many are sampled.
+pub(crate) const CAPTIONS_SAMPLED_MAX: usize = 24;
+
+impl Run {
+    /// What the picture will have to show in the course of the run. Draw the stage through it, and
+    /// nodes keep their places. The first call plays the run once more, unless users' programs are
+    /// its nodes.
+    pub fn outlook(&self) -> &Outlook {
+        self.outlook.get_or_init(|| {
+            let declaration = self.declaration();
+            if declaration.has_guests() || declaration.runs_designs() {
+                return Outlook::default();
+            }
+            let mut twin = self.twin();
+            let mut times_us: Vec<u64> =
+                Outlook::times_us(self.end_us().unwrap_or(PLAY_US)).collect();
+            let reached = times_us.iter().take_while(|&&time_us| {
+                while twin.steps() < STEPS_MAX && twin.next_time().is_some_and(|it| it <= time_us) {
+                    if !twin.step() {
+                        break;
+                    }
+                }
+                twin.steps() < STEPS_MAX
+            });
+            times_us.truncate(reached.count());
+            times_us.extend(twin.beats().0.iter().map(|it| it.time).take(CAPTIONS_SAMPLED_MAX));
+            // The figure is fullest just before "How it happened" takes its share of the room.
+            let violated_us = twin.violations().first().map(|it| it.time_us);
+            times_us.extend(violated_us.into_iter().flat_map(|us| [us.saturating_sub(1), us]));
+            times_us.order();
+            times_us.dedup();
+            let mut twin = self.twin();
+            Outlook::new(times_us.into_iter().map(|time_us| {
+                twin.seek(time_us);
+                let diagram = twin.diagram();
+                (twin.stage_for(&diagram), diagram)
+            }))
+        })
+    }
+
+    /// Another run of the same scenario, for playing forwards.
+    fn twin(&self) -> Run {
+        let (text, scenario) = (self.text.clone(), self.scenario.clone());
+        let mut twin =
+            Run::start(text, scenario, self.known.clone(), self.protocol, Trace::new(EVENTS_MAX));
+        twin.keep_no_checkpoints();
+        twin.causes = self.causes.clone();
+        twin
+    }
+}

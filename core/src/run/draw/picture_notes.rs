@@ -1,0 +1,155 @@
+//! What a scenario's comments say about its picture: the figure, names, places, buttons and the
+//! parts that captions point at. They are read once, when they are first needed.
+
+use crate::diagram::ServiceMap;
+use crate::language::design_lines::{MapFact, MapNote};
+use crate::language::{Kind, PictureNote, set_figure, shorten};
+use crate::run::Run;
+use crate::run::act::buttons::ScenarioButton;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::design::PartKind;
+
+/// The valid notes of one scenario, and warnings about the others.
+#[derive(Default)]
+pub(in crate::run) struct PictureNotes {
+    /// The chosen figure, as (line, name).
+    pub figure: Option<(u32, String)>,
+    pub names: Vec<(u16, String)>,
+    /// The names and places of a design's boxes.
+    map: Vec<MapNote>,
+    pub buttons: Vec<ScenarioButton>,
+    /// The parts that each caption points at, as (line, names), in order of line.
+    pub points: Vec<(u32, Vec<String>)>,
+    /// The number of buttons, valid or not.
+    buttons_seen: usize,
+    warnings: Vec<(u32, String)>,
+}
+
+impl PictureNotes {
+    fn of(run: &Run) -> PictureNotes {
+        let mut notes = PictureNotes::default();
+        let design = run.design();
+        for (line, statement) in (1..).zip(&run.scenario.statements) {
+            if let Some((design, directive)) = design.as_ref().zip(statement.directives().next())
+                && let Some(note) = MapNote::read(directive, design)
+            {
+                let added = note.and_then(|note| notes.add_to_map(note, &statement.kind));
+                let warning =
+                    |why| (line, format!("“{}:” is ignored here; {why}", directive.words));
+                notes.warnings.extend(added.err().map(warning));
+                continue;
+            }
+            let Some(note) = statement.picture_note() else { continue };
+            let added =
+                note.and_then(|note| notes.add(run, line, &note).map_err(|why| note.ignored(&why)));
+            notes.warnings.extend(added.err().map(|warning| (line, warning)));
+        }
+        notes
+    }
+
+    fn add_to_map(&mut self, note: MapNote, statement: &Kind) -> Result<(), String> {
+        if *statement != Kind::Blank {
+            return Err("it needs a line of its own".into());
+        } else if self.map.iter().any(|other| other.rivals(&note)) {
+            return Err("an earlier line already gives this box one".into());
+        }
+        self.map.push(note);
+        Ok(())
+    }
+
+    fn add(&mut self, run: &Run, line: u32, note: &PictureNote) -> Result<(), String> {
+        match note {
+            PictureNote::Figure(name) => {
+                if let Some((first, _)) = self.figure {
+                    return Err(format!("line {first} already chooses the figure"));
+                }
+                self.figure = Some((line, name.clone()));
+            }
+            PictureNote::Name(node, name) => {
+                let id =
+                    run.world.kernel.find(&(*node).into()).ok_or(format!("there is no {node}"))?;
+                if self.names.iter().any(|(named, _)| *named == id.0) {
+                    return Err(format!("{node} already has a name"));
+                }
+                self.names.push((id.0, name.clone()));
+            }
+            PictureNote::Button(button) => {
+                self.buttons_seen += 1;
+                if self.buttons_seen > ScenarioButton::COUNT_MAX {
+                    return Err(format!("the limit is {} buttons", ScenarioButton::COUNT_MAX));
+                }
+                self.buttons.push(ScenarioButton::new(run, button)?);
+            }
+            PictureNote::Point(parts) => self.points.push((line, parts.clone())),
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+impl Run {
+    pub(in crate::run) fn picture_notes(&self) -> &PictureNotes {
+        self.picture_notes.get_or_init(|| PictureNotes::of(self))
+    }
+
+    /// The valid `# name:` and `# place:` comments of a design.
+    pub(crate) fn map_notes(&self) -> &[MapNote] {
+        &self.picture_notes().map
+    }
+
+    /// Gives the boxes of a design's map their display names and places.
+    pub(in crate::run) fn arrange_map(&self, map: &mut ServiceMap) {
+        let Some(design) = self.design() else { return };
+        for note in self.map_notes() {
+            let part = &design.parts[note.part];
+            if let (MapFact::Name(name), PartKind::Region) = (&note.fact, part.kind) {
+                map.region_titles.push((part.name.clone(), name.clone()));
+            }
+            for card in map.cards.iter_mut().filter(|card| card.part == part.name) {
+                match note.fact {
+                    MapFact::Name(ref name) => {
+                        card.title = card.title.replacen(&part.name, name, 1);
+                        // Captions and faults use the identifier, so the box still shows it.
+                        if !card.is_replica && card.kind != part.name {
+                            card.kind = format!("{}, {}", part.name, card.kind);
+                        }
+                    }
+                    MapFact::Place(along, across) if card.is_replica == note.is_replica => {
+                        card.place = Some((along, across));
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    /// The scenario with a `# figure:` line that chooses this figure, to pass to
+    /// [`edit`](Run::edit). The run stays the same.
+    pub fn text_with_figure(&self, name: &str) -> String {
+        set_figure(&self.text, &self.scenario, name)
+    }
+
+    /// The comments about the picture that are ignored, as (line, why).
+    pub(in crate::run) fn picture_warnings(&self) -> impl Iterator<Item = (u32, String)> {
+        self.picture_notes().warnings.iter().cloned().chain(self.unknown_figure())
+    }
+
+    fn unknown_figure(&self) -> Option<(u32, String)> {
+        let (line, name) = self.picture_notes().figure.as_ref()?;
+        let diagram = self.diagram();
+        let (mut offered, drawn) = (diagram.figures, diagram.figure.name);
+        if !drawn.is_empty() && !offered.contains(&drawn) {
+            offered.push(drawn);
+        }
+        if offered.contains(name) {
+            return None;
+        }
+        let mut why = format!("{} has no figure “{}”", self.declaration().name, shorten(name, 40));
+        if !offered.is_empty() {
+            why = format!("{why}, only {}", offered.join(", "));
+        }
+        Some((*line, PictureNote::Figure(name.clone()).ignored(&why)))
+    }
+}

@@ -1,0 +1,191 @@
+//! "How it happened": derives the few events that led to a violation, for any protocol.
+//!
+//! [`faults`] finds out by replay which faults were necessary, [`choice`] chooses the steps, and
+//! [`sequence`] puts them into lanes. Nothing is computed until somebody draws the violation.
+//! A design has too many requests for that choice, and tells the [`history`] of the key itself.
+
+mod choice;
+mod faults;
+mod history;
+mod past;
+mod sequence;
+
+use crate::check::Violation;
+use crate::diagram::Causes;
+use crate::language::{Scenario, shorten};
+use crate::process::NodeId;
+use crate::run::play::build;
+use crate::run::{PLAY_US, Run};
+use crate::world::EventId;
+use crate::world::jobs::Designs;
+use alloc::format;
+use alloc::rc::Rc;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::cell::OnceCell;
+
+/// All replays for one violation together take no more steps than this, and users' programs do no
+/// more work.
+const REPLAY_STEPS_MAX: u64 = 400_000;
+const REPLAY_GUEST_WORK_MAX: u64 = 300_000_000;
+/// The most characters of the violation's own sentence that its step quotes.
+const STATEMENT_MAX: usize = 160;
+
+/// The causes, and the number of events that must have happened for them to be shown. Two runs of
+/// the same scenario can share them.
+pub(in crate::run) type CauseCache = Rc<OnceCell<(EventId, Causes)>>;
+
+/// Whether a changed scenario fails in the same way, or `None` if that could not be found out.
+type Recurs<'a> = &'a mut dyn FnMut(&Scenario) -> Option<bool>;
+
+/// What is to be explained.
+struct Failure {
+    title: String,
+    statement: String,
+    time_us: u64,
+    /// Only events with a lower ID can have caused it.
+    event: EventId,
+    /// The nodes concerned. The first is where it is shown.
+    nodes: Vec<NodeId>,
+    /// The events that the checker cites.
+    cited: Vec<EventId>,
+    /// The event whose step revealed it.
+    revealing: Option<EventId>,
+    /// When things began to go wrong, according to the protocol.
+    onset_us: Option<u64>,
+    /// The evidence's keys and values.
+    names: Vec<String>,
+    /// The indexes, epochs and other numbers that it names.
+    numbers: Vec<u64>,
+}
+
+fn first_sentence(statement: &str) -> String {
+    shorten(statement.find(". ").map_or(statement, |end| &statement[..=end]), STATEMENT_MAX)
+}
+
+impl Run {
+    /// The few events that led to the first violation. There are none before the cursor reaches it.
+    ///
+    /// The first call replays the scenario without each of its faults in turn, within a fixed budget
+    /// of steps. A fault is called necessary only if such a replay has no violation of that check.
+    ///
+    /// ```
+    /// use happens_before::catalogue::CATALOGUE;
+    /// use happens_before::run::Run;
+    ///
+    /// let scenario = CATALOGUE.iter().find(|it| it.name == "ack-before-work").expect("it exists");
+    /// let mut run = Run::new(scenario.text).expect("a valid scenario");
+    /// assert!(run.causes().is_none());
+    /// run.finish();
+    /// let steps = &run.causes().expect("it has a violation").steps;
+    /// assert!(steps.iter().any(|it| it.text.contains("crashes") && it.necessary_line.is_some()));
+    /// ```
+    pub fn causes(&self) -> Option<&Causes> {
+        let (due, causes) = match (self.causes.get(), self.violations().first()) {
+            (Some(known), _) => known,
+            (None, Some(violation)) => {
+                self.causes.get_or_init(|| (violation.event + 1, self.causes_of(violation)))
+            }
+            (None, None) => return None,
+        };
+        (*due <= self.event_count()).then_some(causes)
+    }
+
+    /// Explains a failure at the cursor that none of the run's checks has found, such as a test's own
+    /// assertion. [`causes`](Run::causes), the diagram and a recording then show it, until the next
+    /// edit.
+    ///
+    /// `revealing` is an event of the step that made it fail, if one did. `recurs` says whether a
+    /// changed scenario fails in the same way, or `None` if it cannot tell.
+    pub fn explain_failure(
+        &mut self,
+        title: &str,
+        statement: &str,
+        revealing: Option<EventId>,
+        recurs: &mut dyn FnMut(&Scenario) -> Option<bool>,
+    ) {
+        let event = self.event_count();
+        let failure = Failure {
+            title: title.into(),
+            statement: first_sentence(statement),
+            time_us: self.now_us,
+            event,
+            nodes: Vec::new(),
+            cited: Vec::new(),
+            revealing: revealing.filter(|id| *id < event).map(|id| self.start_of_step(id)),
+            onset_us: None,
+            names: Vec::new(),
+            numbers: Vec::new(),
+        };
+        self.causes = Rc::new((event, self.derive_causes(&failure, recurs)).into());
+        self.outlook.take();
+    }
+
+    fn causes_of(&self, violation: &Violation) -> Causes {
+        let evidence = self.evidence(violation);
+        let check = self.declaration().checks[usize::from(violation.check)].plain;
+        let revealing = self.trace.get(violation.event).map(|it| it.cause);
+        let revealing = revealing.filter(|&id| self.trace.get(id).is_some());
+        let named = evidence.keys.iter().chain(&evidence.values);
+        let named = named.filter_map(|it| it.trim_start_matches(char::is_alphabetic).parse().ok());
+        let statement = evidence.summary.as_ref().unwrap_or(&violation.statement);
+        let failure = Failure {
+            title: format!("{}.", self.failure_of(check)),
+            statement: first_sentence(statement),
+            time_us: violation.time_us,
+            event: violation.event,
+            nodes: violation.nodes.clone(),
+            cited: self.proof(violation).into_iter().filter(|id| Some(*id) != revealing).collect(),
+            revealing,
+            onset_us: self.explain(violation).time_us,
+            names: evidence.keys.iter().chain(&evidence.values).cloned().collect(),
+            numbers: named.chain([violation.index, violation.epoch]).filter(|it| *it > 0).collect(),
+        };
+        // Real processes cannot be replayed, and a long run would use up the budget at once.
+        let is_live = self.declaration().has_guests() && self.scenario.program().next().is_none();
+        let can_replay = !is_live && u64::from(violation.event) < REPLAY_STEPS_MAX;
+        let mut budget = (if can_replay { REPLAY_STEPS_MAX } else { 0 }, REPLAY_GUEST_WORK_MAX);
+        let recurs = &mut |changed: &Scenario| self.recurs(changed, violation, &mut budget);
+        let errors = self.world.members.data_errors(&self.world, self.now_us, true);
+        match errors.iter().find(|it| it.check == Some(violation.check)) {
+            Some(error) => history::with_faults(self, &failure, error.history.clone(), recurs),
+            None => self.derive_causes(&failure, recurs),
+        }
+    }
+
+    fn derive_causes(&self, failure: &Failure, recurs: Recurs) -> Causes {
+        let past = past::CausalPast::of(self, failure);
+        let faults = faults::test(self, failure, &past, recurs);
+        let steps = choice::choose(self, failure, &past, &faults);
+        sequence::of(self, failure, steps, &faults)
+    }
+
+    /// Whether another scenario violates the same check at any time up to its end. The budget is in
+    /// steps and in guest work.
+    fn recurs(
+        &self,
+        scenario: &Scenario,
+        violation: &Violation,
+        (steps, work): &mut (u64, u64),
+    ) -> Option<bool> {
+        *steps = steps.checked_sub(1)?;
+        let until_us = scenario.end_us().unwrap_or(PLAY_US.max(2 * violation.time_us));
+        let mut world = build::world_of(scenario, &self.protocol.registered);
+        let recurs = loop {
+            if world.violations().iter().any(|it| it.check == violation.check) {
+                break Some(true);
+            }
+            if *steps == 0 || world.kernel.guest_work() > *work || world.is_overloaded() {
+                break None;
+            }
+            if world.next_time().is_none_or(|next_us| next_us > until_us) {
+                break Some(false);
+            }
+            world.step();
+            world.kernel.out.clear();
+            *steps -= 1;
+        };
+        *work = work.saturating_sub(world.kernel.guest_work());
+        recurs
+    }
+}

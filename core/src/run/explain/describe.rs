@@ -1,0 +1,121 @@
+//! Describes an event in one line of plain words, for reports and transcripts.
+
+use crate::declare::Declaration;
+use crate::language::{Action, Shift, Span};
+use crate::process::NodeId;
+use crate::run::Run;
+use crate::world::jobs::Guests;
+use crate::world::{DISK_WORDS, NO_NODE, TraceEvent, TraceEventKind};
+use alloc::format;
+use alloc::string::String;
+
+/// Formats a time as seconds with three decimals, such as "1.318 s".
+pub fn seconds(time_us: u64) -> String {
+    format!("{}.{:03} s", time_us / 1_000_000, time_us / 1_000 % 1_000)
+}
+
+/// Describes the event with this ID in one line, such as "n1 sends append #4 to n2 (term 1)".
+///
+/// # Panics
+/// If the run has no such event.
+pub fn words_of(run: &Run, event: u32) -> String {
+    let it = &run.event(event).expect("the run has this event");
+    with_text(it, run.names(), run.declaration(), run.text_of(event).unwrap_or(""))
+}
+
+impl Run {
+    /// The body of the message that an event sends, receives or loses, or the lines that it logs.
+    /// Only guest nodes and the harness's recordings have these, and only up to the cursor. Long texts are cut short.
+    pub fn text_of(&self, event: u32) -> Option<&str> {
+        let it = self.event(event)?;
+        let is_arrival = matches!(it.what, TraceEventKind::Receive | TraceEventKind::Lost);
+        self.world.members.text_of(if is_arrival { it.cause } else { event })
+    }
+}
+
+/// Describes an event, followed by its message body or log text, which may be empty.
+pub(crate) fn with_text(
+    event: &TraceEvent,
+    names: &[String],
+    declaration: &Declaration,
+    text: &str,
+) -> String {
+    let text = text.replace('\n', " ⏎ ").replace(char::is_control, " ");
+    match (event.what, names.get(event.node.index())) {
+        _ if text.is_empty() => words(event, names, declaration),
+        (TraceEventKind::Mark, node) => format!("{}: {text}", node.map_or("?", String::as_str)),
+        _ => format!("{}: {text}", words(event, names, declaration)),
+    }
+}
+
+/// Like [`words_of`], for an event of any trace.
+pub fn words(event: &TraceEvent, names: &[String], declaration: &Declaration) -> String {
+    let name = |node: NodeId| names.get(node.index()).map_or("the network", String::as_str);
+    let (node, peer) = (name(event.node), name(event.peer));
+    let message = || {
+        let kind = declaration.messages.get(usize::from(event.sub)).map_or("?", |kind| kind.name);
+        let epoch = match declaration.epoch {
+            "" => String::new(),
+            epoch => format!(" ({epoch} {})", event.a),
+        };
+        (kind, epoch)
+    };
+    match event.what {
+        TraceEventKind::Send => {
+            let (kind, epoch) = message();
+            format!("{node} sends {kind} #{} to {peer}{epoch}", event.c)
+        }
+        TraceEventKind::Lost => format!("{node}: a message to {peer} is lost"),
+        TraceEventKind::Law => {
+            let setting =
+                event.link_setting().map(|setting| format!("{}", Action::Network(None, setting)));
+            let setting = setting.as_deref().unwrap_or("a link setting changes");
+            match event.peer {
+                NO_NODE => format!("{node}: {setting}"),
+                _ => format!("{node}: {setting} on the link to {peer}"),
+            }
+        }
+        TraceEventKind::Disk => match DISK_WORDS.get(usize::from(event.sub)) {
+            None => format!("{node}: a disk fault begins or ends"),
+            Some(word) if event.b == 0 => format!("{node}: “disk {word}” ends"),
+            Some(&"slow") => format!("{node}: disk slow by {}", Span(event.a.into())),
+            Some(word) => format!("{node}: disk {word}"),
+        },
+        TraceEventKind::Slow if event.a == 0 => format!("{node}: back at full speed"),
+        TraceEventKind::Slow => format!("{node}: slow by {}", Span(event.a.into())),
+        TraceEventKind::Drift => format!("{node}: drift {}ppm", event.a as i32),
+        TraceEventKind::Clog if event.a == 0 => {
+            format!("{node}: the link to {peer} is no longer clogged")
+        }
+        TraceEventKind::Cut if event.c > 0 => {
+            let kind = declaration.messages.get(event.c as usize - 1).map_or("?", |kind| kind.name);
+            format!("{node}: {kind} messages to {peer} are cut")
+        }
+        TraceEventKind::Receive => {
+            let (kind, epoch) = message();
+            format!("{node} receives {kind} #{} from {peer}{epoch}", event.c)
+        }
+        TraceEventKind::Mark => {
+            let mark = declaration.events.get(usize::from(event.sub)).map_or("?", |e| e.name);
+            format!("{node}: {mark}")
+        }
+        TraceEventKind::Step | TraceEventKind::Slew => {
+            let shift = Shift((u64::from(event.b) << 32 | u64::from(event.a)) as i64);
+            if event.what == TraceEventKind::Step {
+                format!("{node}: wall clock steps by {shift}")
+            } else {
+                format!("{node}: wall clock slews by {shift} at {}ppm", event.c)
+            }
+        }
+        what if event.peer == NO_NODE => {
+            let words = match what {
+                TraceEventKind::Durable => "the disk has synced",
+                TraceEventKind::GiveUp => "gives up",
+                TraceEventKind::Face => "changes role",
+                _ => what.word(),
+            };
+            format!("{node}: {words}")
+        }
+        what => format!("{node}: {} {peer}", what.word()),
+    }
+}

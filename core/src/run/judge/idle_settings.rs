@@ -1,0 +1,76 @@
+//! Warns about a design's `set` lines that do nothing without another setting.
+
+use crate::language::design_lines::{DesignLine, Word};
+use crate::language::{Action, Kind};
+use crate::run::Run;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use happens_before_sim::design::{Design, PartId, Setting};
+
+impl Run {
+    pub(in crate::run) fn idle_settings(&self) -> Vec<(u32, String)> {
+        let Some(design) = self.design() else { return Vec::new() };
+        let changed = self.scenario.lines().filter_map(|(_, kind)| match kind {
+            Kind::At { action: Action::ChangeDesign(it), .. }
+            | Kind::When { then: Action::ChangeDesign(it), .. } => Some(it.setting),
+            _ => None,
+        });
+        let changed: Vec<Setting> = changed.collect();
+        let warning = |(line, kind): (u32, &Kind)| {
+            let Kind::Design(DesignLine::Set(it)) = kind else { return None };
+            let part = |word: &Word| design.part_named(&word.text);
+            let ends = (part(&it.target.part)?, it.target.callee.as_ref().and_then(part));
+            let (other, needed) = unmet(&design, ends, it.setting)?;
+            // An action may switch the other setting on.
+            (!changed.contains(&other))
+                .then(|| (line, format!("{} does nothing without {needed}", it.setting.word())))
+        };
+        self.scenario.lines().filter_map(warning).collect()
+    }
+}
+
+/// The setting that keeps this one from having an effect, and what it would take.
+fn unmet(
+    design: &Design,
+    (id, callee): (PartId, Option<PartId>),
+    setting: Setting,
+) -> Option<(Setting, &'static str)> {
+    use Setting::*;
+    let part = &design.parts[id];
+    let highest = |setting| match callee {
+        Some(callee) => design.call_setting(id, callee, setting),
+        None => {
+            let calls = design.call_settings.iter().filter(|((from, _), _)| *from == id);
+            calls.filter_map(|(_, it)| it.get(setting)).fold(part.get(setting), u64::max)
+        }
+    };
+    let is_on = |setting| highest(setting) > 0;
+    let has_reads = || {
+        design
+            .routes
+            .iter()
+            .any(|it| it.users == id && (it.key.is_some() || !design.is_write(id, it.request_type)))
+    };
+    Some(match setting {
+        _ if !is_on(setting) => return None,
+        Rate | Ramp if is_on(Load) => (Load, "“load open”"),
+        ThinkTime if !is_on(Load) => (Load, "“load closed”"),
+        ReadBack if !has_reads() => (ReadBack, "a type of request that only reads"),
+        Failover | Replication | Lag | ReplicaRegion if !is_on(Replicas) => (Replicas, "replicas"),
+        FailoverAfter if !is_on(Failover) => (Failover, "“failover on”"),
+        Burst if !is_on(RateLimit) => (RateLimit, "a rate-limit"),
+        P99 if highest(P99) <= highest(Time) => (Time, "a time below it"),
+        P99 if !is_on(Time) && !part.kind.runs_steps() => (Time, "a time"),
+        MaxInstances if highest(MaxInstances) <= highest(Instances) => {
+            (Instances, "fewer instances to start with")
+        }
+        StartUp | TargetUtilisation | ScaleInAfter if !is_on(MaxInstances) => {
+            (MaxInstances, "max-instances")
+        }
+        Backoff | BackoffCap | Jitter if highest(Attempts) < 2 => (Attempts, "further attempts"),
+        BreakerWait if !is_on(Breaker) => (Breaker, "“breaker on”"),
+        UnhealthyAfter if !is_on(HealthCheck) => (HealthCheck, "a health-check"),
+        _ => return None,
+    })
+}

@@ -1,0 +1,52 @@
+//! Rebuilds an earlier world by replaying from a checkpoint.
+
+use super::build;
+use super::checkpoints::Checkpoint;
+use crate::run::Run;
+use crate::world::{EventId, World};
+
+impl Run {
+    /// A copy of a checkpoint's world, or a new world at time 0 if there is no checkpoint.
+    /// Processes that cannot be cloned have none, so they always replay from the start.
+    pub(in crate::run) fn world_from(&self, checkpoint: Option<&Checkpoint>) -> World {
+        checkpoint.and_then(|checkpoint| checkpoint.world.copy()).unwrap_or_else(|| {
+            let mut world = build::world_of(&self.scenario, &self.protocol.registered);
+            world.kernel.out.clear();
+            world
+        })
+    }
+
+    /// The world just before the step that produced an event. Returns `None` for an event of the
+    /// initial boot, and for one that never happens.
+    pub(in crate::run) fn world_before(&self, event: EventId) -> Option<World> {
+        let checkpoint =
+            self.checkpoints.last_with(|checkpoint| checkpoint.world.kernel.events <= event);
+        let mut world = self.world_from(checkpoint);
+        if event < world.kernel.events {
+            return None;
+        }
+        let mut steps = world.kernel.steps;
+        while world.kernel.events <= event {
+            steps = world.kernel.steps;
+            if !world.step() {
+                return None;
+            }
+            world.kernel.out.clear();
+        }
+        let mut world = self.world_from(checkpoint);
+        while world.kernel.steps < steps {
+            world.step();
+            world.kernel.out.clear();
+        }
+        Some(world)
+    }
+
+    /// Rebuilds the cursor's world as it was after this many steps.
+    pub(in crate::run) fn restore(&mut self, steps: u64) {
+        self.world =
+            self.world_from(self.checkpoints.last_with(|checkpoint| checkpoint.steps <= steps));
+        while self.world.kernel.steps < steps && self.world.step() {
+            self.world.kernel.out.clear();
+        }
+    }
+}
