@@ -1,5 +1,5 @@
-//! The tutorial's protocol and the harness's examples, as released at 5bf15d32
-//! (`tests/compat/programs-5bf15d32/`), still compile and pass.
+//! Programs that were written against the releases (`tests/compat/programs-*/`) still compile and
+//! pass.
 #![allow(deprecated, clippy::all, reason = "the programs are frozen")]
 
 #[rustfmt::skip]
@@ -17,6 +17,9 @@ mod store;
 #[rustfmt::skip]
 #[path = "../../../tests/compat/programs-5bf15d32/tickets.rs"]
 mod tickets;
+#[rustfmt::skip]
+#[path = "../../../tests/compat/programs-23ff923f/outbox.rs"]
+mod outbox;
 
 use happens_before::export::{Still, still};
 use happens_before::run::Run;
@@ -36,4 +39,13 @@ fn the_released_tutorial_finds_its_bug_and_draws_its_diagram() {
     assert!(run.finish().iter().all(|verdict| !verdict.fails));
     assert_eq!(run.violations()[0].statement, "ID 1 was handed out twice.");
     assert!(still(&run, &Still::default()).contains(">reserved<"));
+}
+
+#[test]
+fn a_released_library_passes_and_its_bug_has_the_same_seed_and_scenario() {
+    let tally = outbox::test::<false>().run();
+    assert_eq!((tally.runs, tally.steps, tally.events), (20, 16_345, 27_324));
+    let failure = outbox::failure();
+    assert_eq!((failure.seed, failure.time_us / 1_000), (3, 4_395));
+    assert_eq!(failure.text, include_str!("../../../tests/compat/programs-23ff923f/seed-3.hb"));
 }

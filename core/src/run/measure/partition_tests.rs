@@ -109,7 +109,7 @@ fn random_scenario(
 ) -> String {
     let servers = played(&format!("protocol {protocol}\nend 1ms")).world().kernel.servers;
     let mut rng = Rng::new(seed, Purpose::Workload, 0);
-    let first = 1 + rng.below(u64::from(servers).max(2) - 1) as u16;
+    let first = rng.between(1, u64::from(servers).max(2) - 1) as u16;
     let side = |nodes: core::ops::Range<u16>| nodes.map(|it| format!("n{} ", it + 1)).collect();
     let (one, other): (String, String) = (side(0..first), side(first..servers));
     let mut text = format!(
@@ -117,13 +117,13 @@ fn random_scenario(
          at 1s partition {one}c1 | {other}c2\nat 2500ms heal\nend 5s\n"
     );
     for step in 0..10 {
-        let (operation, at_ms) = (*rng.pick(operations), 800 + 150 * step + rng.below(100));
+        let (operation, at_ms) = (*rng.pick(operations), 800 + 150 * step + rng.between(0, 99));
         let arguments = match operation {
             "get" => String::new(),
             "cas" => format!(" \"{}\" \"{}\"", rng.pick(&values), rng.pick(&values)),
             _ => format!(" \"{}\"", rng.pick(&values)),
         };
-        text += &format!("at {at_ms}ms c{} {operation} \"{key}\"{arguments}\n", 1 + rng.below(2));
+        text += &format!("at {at_ms}ms c{} {operation} \"{key}\"{arguments}\n", rng.between(1, 2));
     }
     text
 }
