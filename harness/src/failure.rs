@@ -12,6 +12,9 @@ use std::path::{Path, PathBuf};
 /// Where `happens-before open` and `npm start` serve the playground.
 const LOCAL_PAGE: &str = "http://localhost:5173/";
 
+/// A report shows a longer scenario only in part.
+pub const LINES_SHOWN_MAX: usize = 60;
+
 /// A failed test: what went wrong with which seed, and how to see it again. Its `Display` is the
 /// report that [`Harness::run`](crate::Harness::run) prints.
 #[derive(Clone, Debug)]
@@ -32,7 +35,8 @@ pub struct Failure {
     pub searched: bool,
     /// The scenario that failed.
     pub text: String,
-    /// The smallest scenario found that fails in the same way.
+    /// The smallest scenario found that fails in the same way. If shrinking stopped early, it begins
+    /// with a comment that says why.
     pub shrunk: String,
     /// What is wrong in the shrunk run. It violates the same check, possibly with other values.
     pub shrunk_statement: String,
@@ -91,8 +95,14 @@ impl Display for Failure {
             }
             writeln!(f)?;
         }
-        for line in self.shrunk.lines() {
+        let (lines, file) = (self.shrunk.lines().count(), scenario_path(&self.name, self.seed));
+        let is_cut = lines > LINES_SHOWN_MAX
+            && std::fs::read_to_string(&file).is_ok_and(|it| it == self.shrunk);
+        for line in self.shrunk.lines().take(if is_cut { LINES_SHOWN_MAX / 3 } else { lines }) {
             writeln!(f, "    {line}")?;
+        }
+        if is_cut {
+            writeln!(f, "    …\n\nAll {lines} lines are in {}", quoted(&file))?;
         }
         writeln!(f)?;
         if let Some(link) = &self.link {
@@ -157,6 +167,11 @@ pub fn link(text: &str, time_us: u64) -> String {
 /// The path of a failing seed's recording, inside Cargo's target folder.
 pub fn trace_path(name: &str, seed: u64) -> PathBuf {
     target().join("happens-before").join(format!("{}-{seed}.jsonl", file_name(name)))
+}
+
+/// The path of a scenario that is too long for its report.
+pub fn scenario_path(name: &str, seed: u64) -> PathBuf {
+    trace_path(name, seed).with_extension("hb")
 }
 
 /// How many characters of a test's name are kept, since a file name can have only 255 bytes.

@@ -1,7 +1,8 @@
 //! Runs one scenario to its end or its first failure, with the checks of the scenario, the protocol
-//! and the test. It also runs a scenario twice in lockstep, to check determinism.
+//! and the test.
 
 use crate::Harness;
+use crate::clients::{is_store, survival};
 use crate::effects::Effects;
 use crate::guard::{caught, forget_panics, panic_location};
 use crate::properties::{Property, Watch};
@@ -11,13 +12,10 @@ use happens_before::explore::{Counter, Tally};
 use happens_before::language::Diagnostic;
 use happens_before::run::{Outcome, PLAY_US, Run, seconds, words_of};
 use happens_before::world::jobs::Checks;
-use happens_before::world::{EventId, Limit, Protocol};
+use happens_before::world::{EventId, Limit, Protocol, TraceEvent, TraceEventKind};
 
 /// How many state machine steps the search of a whole history may take.
 const SEARCH_STEPS_MAX: u64 = 2_000_000;
-
-/// The name of the check that a nondeterministic run violates.
-pub const REPEATABLE: &str = "The same seed gives the same run";
 
 /// The name of the check that a run violates by reaching a limit of the simulator.
 pub const ENDS: &str = "The run comes to its end";
@@ -83,6 +81,21 @@ pub struct Played {
     pub found: Option<Finding>,
     /// How many steps the run took.
     pub steps: u64,
+    /// The digest of those steps.
+    pub digest: u64,
+    /// The events of a whole run that has failed.
+    pub trace: Vec<TraceEvent>,
+    /// Set if an `eventually` property needs a longer run.
+    pub unsettled: Option<Unsettled>,
+}
+
+/// The end of a run in which a property has become true, but has not been seen to stay true.
+#[derive(Clone, Copy)]
+pub struct Unsettled {
+    /// When the last fault ended.
+    pub calm_us: u64,
+    /// Whether clients went on working after that.
+    pub is_busy: bool,
 }
 
 impl<P: Protocol> Harness<P> {
@@ -94,7 +107,11 @@ impl<P: Protocol> Harness<P> {
             let found = first_failure(run, &mut observers, u64::MAX)
                 .or_else(|| final_failure(run))
                 .or_else(|| if search { search_history(run) } else { None });
-            Played { tally: observers.tally(run), found, steps: 0 }
+            let trace = if found.is_some() { run.events().to_vec() } else { Vec::new() };
+            let watch = &observers.watch;
+            let unsettled = Unsettled { calm_us: watch.disturbed_us, is_busy: watch.is_busy() };
+            let unsettled = (found.is_none() && watch.is_unsettled()).then_some(unsettled);
+            Played { tally: observers.tally(run), found, trace, unsettled, ..Played::default() }
         })
     }
 
@@ -122,34 +139,12 @@ impl<P: Protocol> Harness<P> {
         };
         run.keep_no_checkpoints();
         let played = caught(|| play(&mut run));
-        let (steps, now_us) = (run.steps(), run.world().kernel.now_us);
+        let kernel = &run.world().kernel;
+        let (steps, now_us, digest) = (kernel.steps, kernel.now_us, kernel.digest_value());
         // Processes may also panic when they are dropped.
         let dropped = caught(|| drop(run));
         let played = played.and_then(|played| dropped.map(|()| played));
-        Ok(Played { steps, ..played.unwrap_or_else(|message| failed(now_us, &message)) })
-    }
-
-    /// Runs a scenario twice in lockstep, and reports the first event at which the runs differ.
-    pub(crate) fn check_determinism(text: &str) -> Result<Option<Finding>, Vec<Diagnostic>> {
-        caught(|| Self::compare(text))
-            .unwrap_or_else(|message| Ok(Some(panicked::<P>(0, &message))))
-    }
-
-    fn compare(text: &str) -> Result<Option<Finding>, Vec<Diagnostic>> {
-        let mut one = Run::among(text, Self::KNOWN)?;
-        let mut two = Run::among(text, Self::KNOWN)?;
-        let until_us = one.end_us().unwrap_or(PLAY_US);
-        loop {
-            if one.world().kernel.digest_value() != two.world().kernel.digest_value() {
-                return Ok(Some(difference(&one, &two)));
-            }
-            let over = |run: &mut Run| run.next_time().is_none_or(|next_us| next_us > until_us);
-            match (!over(&mut one) && one.step(), !over(&mut two) && two.step()) {
-                (true, true) => {}
-                (false, false) => return Ok(None),
-                _ => return Ok(Some(difference(&one, &two))),
-            }
-        }
+        Ok(Played { steps, digest, ..played.unwrap_or_else(|message| failed(now_us, &message)) })
     }
 }
 
@@ -159,13 +154,15 @@ struct Observers<'a> {
     counter: Counter,
     effects: Effects,
     seen: EventId,
+    /// When a server last started.
+    booted_us: u64,
 }
 
 impl<'a> Observers<'a> {
     fn new(properties: &'a [Property], run: &Run) -> Observers<'a> {
         let (watch, counter) =
             (Watch::new(properties, run.world()), Counter::new(run.declaration()));
-        Observers { watch, counter, effects: Effects::default(), seen: 0 }
+        Observers { watch, counter, effects: Effects::default(), seen: 0, booted_us: 0 }
     }
 
     /// Takes the events since the last call.
@@ -173,6 +170,9 @@ impl<'a> Observers<'a> {
         let world = run.world();
         for event in (self.seen..run.event_count()).filter_map(|id| run.event(id)) {
             self.watch.take(&event, world);
+            if event.what == TraceEventKind::Boot && !world.kernel.is_client(event.node) {
+                self.booted_us = event.time_us;
+            }
             self.counter.take(&event);
             self.effects.take(&event, &world.kernel.links);
         }
@@ -183,6 +183,9 @@ impl<'a> Observers<'a> {
         let mut tally = self.counter.tally(run.parsed(), run.world(), false);
         tally.merge(&self.effects.tally());
         self.watch.count(&mut tally);
+        if is_store(run.declaration()) && run.parsed().clients().next().is_some() {
+            tally.add_check(survival::CHECK, &survival::verdict(run.world(), self.booted_us));
+        }
         tally
     }
 }
@@ -254,7 +257,7 @@ fn final_failure(run: &mut Run) -> Option<Finding> {
 }
 
 /// The failure for a panic outside of any handler, such as in the state machine or in `status`.
-fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
+pub fn panicked<P: Protocol>(time_us: u64, message: &str) -> Finding {
     let check = const { P::DECLARATION.checks[P::DECLARATION.assertions() as usize].plain };
     Finding {
         check: check.to_string(),
@@ -295,42 +298,6 @@ fn run_failure(run: &Run, check: &str, statement: &str) -> Finding {
         check: check.to_string(),
         statement: statement.to_string(),
         time_us: run.time_us(),
-        detector: Detector::Run,
-        location: None,
-    }
-}
-
-/// Describes the first event in which two runs differ. If their traces are equal, the difference is
-/// in the content or the effects of the last event.
-fn difference(one: &Run, two: &Run) -> Finding {
-    let event = |run: &Run, id| run.event(id).filter(|_| id < run.event_count());
-    let last = one.event_count().max(two.event_count()) - 1;
-    let differs = |&id: &u32| event(one, id) != event(two, id);
-    let index = (one.first_event().max(two.first_event())..last).find(differs).unwrap_or(last);
-    let after = match index.checked_sub(1) {
-        Some(before) => format!("after {}", words_of(one, before)),
-        None => "at the very start".to_string(),
-    };
-    let words = |run: &Run| match event(run, index) {
-        Some(_) => words_of(run, index),
-        None => "nothing more happens".to_string(),
-    };
-    let (first, second) = (words(one), words(two));
-    let how = if first == second {
-        format!("{first}, but with different content or effects")
-    } else {
-        format!("“{first}” in one run and “{second}” in the other")
-    };
-    let time_us = event(one, index).or(event(two, index)).map_or(0, |event| event.time_us);
-    Finding {
-        check: REPEATABLE.to_string(),
-        statement: format!(
-            "Two runs with the same seed diverge at event {index}, at {}, {after}: {how}. A \
-             process must take time and randomness only from its context. Hash map order, system \
-             clocks, threads and memory addresses all make runs nondeterministic.",
-            seconds(time_us)
-        ),
-        time_us,
         detector: Detector::Run,
         location: None,
     }

@@ -1,20 +1,21 @@
 //! Turns a failing run into a [`Failure`]: shrinks it, and records the result.
 
-use crate::failure::{Failure, link, trace_path};
+use crate::determinism::REPEATABLE;
+use crate::failure::{Failure, LINES_SHOWN_MAX, link, scenario_path, trace_path};
 use crate::guard::{self, caught};
 use crate::play::{self, Detector, Finding};
 use crate::shrink::Failing;
-use crate::{Harness, OnFailure};
+use crate::{Harness, Notify};
 use happens_before::declare::Declaration;
 use happens_before::protocols::{Registered, find};
 use happens_before::recorded::{ExternalViolation, record};
 use happens_before::run::{PLAY_US, Run};
 use happens_before::world::{Processes, Protocol};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 impl<P: Protocol> Harness<P> {
     /// Like [`KNOWN`](Self::KNOWN), but it keeps the content of every message, which is slower.
-    const DESCRIBED: &'static [Registered] = &[Registered {
+    pub(crate) const DESCRIBED: &'static [Registered] = &[Registered {
         declaration: P::DECLARATION,
         cast: |setup| {
             let processes = Processes::<P>::guarded(setup, guard::guard);
@@ -22,22 +23,26 @@ impl<P: Protocol> Harness<P> {
         },
     }];
 
-    /// Reports a failure to `on_failure`, then shrinks and records it.
+    /// Announces a failure, then shrinks and records it.
     pub(crate) fn failure(
         &self,
         seed: u64,
         runs: u64,
         failing: Failing,
-        on_failure: OnFailure<'_>,
+        notify: Notify<'_>,
     ) -> Box<Failure> {
         let mut failure = Failure::new(&self.name, seed, runs, &failing);
-        on_failure(&failure);
-        let shrunk = self.shrink(failing);
+        notify(&format!("\n{}\nReplay:    {}", failure.headline(), failure.replay));
+        let shrunk = self.shrink(failing, notify);
         let recorded = caught(|| self.record(&shrunk, seed));
         failure.trace = recorded.unwrap_or_else(|_| Err("the run panics".to_string()));
         failure.shrunk = shrunk.text;
         (failure.shrunk_statement, failure.shrunk_us) =
             (shrunk.found.statement, shrunk.found.time_us);
+        if failure.shrunk.lines().count() > LINES_SHOWN_MAX {
+            // The report leaves lines out only if this file has them.
+            _ = save(&scenario_path(&self.name, seed), &failure.shrunk);
+        }
         // Compare versions, not addresses: each crate may have its own copy of a constant.
         let same = |known: &Declaration| known.version == P::DECLARATION.version;
         if find(P::DECLARATION.name).is_some_and(|known| same(known.declaration)) {
@@ -51,6 +56,9 @@ impl<P: Protocol> Harness<P> {
         let Finding { check, statement, time_us, detector, .. } = failing.found.clone();
         if check == play::ENDS {
             return Err("the run reached a limit".to_string());
+        }
+        if check == REPEATABLE {
+            return Err("it would be of another run".to_string());
         }
         let Ok(mut run) = Run::among(&failing.text, Self::DESCRIBED) else {
             return Err("the scenario cannot be parsed".to_string());
@@ -79,12 +87,12 @@ impl<P: Protocol> Harness<P> {
             Err(error) => json_error = Some(error.to_string()),
         });
         let path = trace_path(&self.name, seed);
-        let folder = path.parent().unwrap_or(&path);
-        let saved = std::fs::create_dir_all(folder).and_then(|()| std::fs::write(&path, file));
-        match (json_error, saved) {
-            (Some(json_error), _) => Err(json_error),
-            (None, Err(error)) => Err(format!("{}: {error}", path.display())),
-            (None, Ok(())) => Ok(path),
-        }
+        json_error.map_or_else(|| save(&path, &file), Err).map(|()| path)
     }
+}
+
+fn save(path: &Path, content: &str) -> Result<(), String> {
+    let folder = path.parent().unwrap_or(path);
+    let saved = std::fs::create_dir_all(folder).and_then(|()| std::fs::write(path, content));
+    saved.map_err(|error| format!("{}: {error}", path.display()))
 }

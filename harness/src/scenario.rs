@@ -1,20 +1,67 @@
 //! Writes the scenario for each seed of a test.
 
 use crate::Harness;
+use crate::clients::{is_store, survival};
 use crate::library::OPERATION;
-use crate::properties::{Property, When};
+use crate::play::Unsettled;
+use crate::properties::{Property, When, stable_us};
 use happens_before::declare::{Argument, Declaration, Operation};
 use happens_before::draw::{Purpose, between, draw};
 use happens_before::language::{
-    Action, Kind, ProtocolLine, Scenario, Span, expand, parse, set_seed,
+    Action, Diagnostic, Expectation, Kind, ProtocolLine, SCENARIO_LINES_MAX, Scenario, Span,
+    Statement, expand, parse, set_seed,
 };
 use happens_before::world::Protocol;
 use std::ops::Range;
+use std::time::Duration;
 
 /// The largest number that a library's operation gets.
 const CHOICE_MAX: u64 = 9_999;
 
+/// The most operations in a run. Each is a line, and the faults need lines too.
+const OPERATIONS_MAX: u64 = SCENARIO_LINES_MAX as u64 / 10 * 9;
+
 impl<P: Protocol> Harness<P> {
+    /// Whether the test's scenario is one that a failure has printed, with its title and its seed. It
+    /// was shrunk to show one bug, so it need not exercise anything else.
+    pub(crate) fn has_kept_scenario(&self) -> bool {
+        let scenario = self.own_scenario().and_then(|text| parse(&text, &[P::DECLARATION]).ok());
+        let has =
+            |is: fn(&Kind) -> bool| scenario.iter().flat_map(Scenario::lines).any(|it| is(it.1));
+        has(|kind| matches!(kind, Kind::Title(_))) && has(|kind| matches!(kind, Kind::Seed(_)))
+    }
+
+    /// Fails if the test asks for more operations than a scenario can have.
+    pub(crate) fn check_operations(&self) -> Result<(), String> {
+        let every_us = self.operations_every_us.filter(|_| self.scenario.is_none());
+        let count = every_us.map_or(0, |every_us| crate::micros(self.lasting) / every_us);
+        if count <= OPERATIONS_MAX {
+            return Ok(());
+        }
+        let (lasting, every) = (self.lasting, Duration::from_micros(every_us.unwrap_or(0)));
+        Err(format!(
+            "`.lasting({lasting:?})` and `.operations_every({every:?})` ask for {count} operations in a \
+             run, and the limit is {OPERATIONS_MAX}. Use shorter runs with more seeds."
+        ))
+    }
+
+    /// The same run, made long and quiet enough to show whether its `eventually` properties stay true.
+    /// The first run has judged the scenario's own expectations.
+    pub(crate) fn extended(&self, text: &str, it: Unsettled) -> Result<String, Vec<Diagnostic>> {
+        let mut scenario = parse(text, &[P::DECLARATION])?;
+        let settling_us = self.settling_us().unwrap_or(0);
+        let end_us = it.calm_us + settling_us + stable_us(settling_us) + 1_000;
+        let end = Statement::new(Kind::End(end_us.max(scenario.end_us().unwrap_or(0))));
+        let busy = scenario.clients().filter(|client| it.is_busy && client.every_us.is_some());
+        let stops: String =
+            busy.map(|client| format!("at {} kill {}\n", Span(it.calm_us), client.name)).collect();
+        scenario.statements.retain(|statement| match &statement.kind {
+            Kind::Expect(expectation) => matches!(expectation, Expectation::Violated(..)),
+            kind => !matches!(kind, Kind::End(_) | Kind::Always(_) | Kind::Never(_)),
+        });
+        Ok(format!("{scenario}{stops}{end}\n"))
+    }
+
     /// The seeds that the test names, or else its scenario's seed, or else the default ones.
     pub(crate) fn own_seeds(&self) -> Range<u64> {
         let of_scenario = || {
@@ -74,6 +121,9 @@ impl<P: Protocol> Harness<P> {
         ];
         lines
             .extend((1..=self.clients).map(|client| format!("client c{client} {}", self.workload)));
+        let reader =
+            (is_store(P::DECLARATION) && self.clients > 0).then(|| self.clients.saturating_add(1));
+        lines.extend(reader.map(|reader| format!("client c{reader}")));
         lines.extend(self.lines.iter().cloned());
         if let Some(every_us) = self.operations_every_us {
             lines.extend((0..end_us / every_us).map(|number| {
@@ -85,7 +135,7 @@ impl<P: Protocol> Harness<P> {
             }));
         }
         let (intensity, kinds) = &self.chaos;
-        let settling_us = self.settling_us();
+        let settling_us = self.settling_us().max(reader.and(Some(survival::READS_US)));
         let is_unbounded = settling_us.is_some() && !kinds.split(' ').any(|word| word == "until");
         let until = if is_unbounded { format!(" until {}", Span(end_us)) } else { String::new() };
         match drawn(1, (*intensity.start()).into(), (*intensity.end()).into()).min(10) {
@@ -99,8 +149,15 @@ impl<P: Protocol> Harness<P> {
         };
         // A node whose sync has failed may exit only after the restart that chaos has planned.
         let restart_us = calm_us(&scenario, P::DECLARATION) + 10_000;
+        let (restart_us, last_lines) = match reader {
+            Some(reader) => {
+                let last_us = restart_us.max(end_us);
+                (last_us, survival::last_lines(&scenario, reader, last_us).join("\n"))
+            }
+            None => (restart_us, format!("at {} restart all", Span(restart_us))),
+        };
         let end_us = end_us.max(restart_us + settling_us + 1_000);
-        format!("{text}at {} restart all\nend {}\n", Span(restart_us), Span(end_us))
+        format!("{text}{last_lines}\nend {}\n", Span(end_us))
     }
 
     /// The longest time that a property may take after the last fault, if any waits for that.
@@ -133,6 +190,9 @@ fn calm_us(scenario: &Scenario, declaration: &Declaration) -> u64 {
 /// A workload of the declared operations, such as "put x or get x". The last value of each is left
 /// for the simulator to fill in. An operation with several keys gets different ones: "move x y".
 pub fn operations(declaration: &Declaration) -> String {
+    if is_store(declaration) {
+        return survival::WORKLOAD.to_string();
+    }
     let call = |operation: &Operation| {
         let is_key = |argument: &Argument| *argument == Argument::Key;
         let needed = operation.arguments.iter().rposition(is_key).map_or(0, |index| index + 1);

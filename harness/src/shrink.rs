@@ -1,20 +1,25 @@
 //! Shrinks a failing scenario to a smaller one that fails in the same way.
 //!
 //! `explore::Shrink` proposes smaller scenarios, and the harness plays and judges them. This file
-//! decides what may change for each kind of failure, and stops when its budget is spent.
+//! decides what may change for each kind of failure, and stops when its time is up.
 
-use crate::Harness;
 use crate::guard::caught;
 use crate::play::{Detector, Finding};
-use happens_before::explore::{Hit, Proposal, Reductions, Shrink};
-use happens_before::language::{Action, Expectation, Kind, Scenario, parse};
+use crate::sweep::threads;
+use crate::{Harness, Notify, parallel};
+use happens_before::explore::{Hit, Reductions, Shrink};
+use happens_before::language::{Action, Expectation, Kind, Scenario, freeze_chaos, parse};
 use happens_before::world::Protocol;
+use std::time::Duration;
 
-/// How many scenarios may be tried for one failure.
-const TRIES_MAX: u64 = 5_000;
+/// How the comment on a scenario begins if shrinking has not finished.
+const STOPPED_EARLY: &str = "# Shrinking stopped early,";
 
-/// How many steps their runs may take in total.
-const STEPS_MAX: u64 = 5_000_000;
+/// The number of runs at which `explore::Shrink` gives up.
+const RUNS_MAX: u64 = 20_000;
+
+/// How often shrinking says that it is still at work.
+const NOTICE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// A `chaos` line counts as this many lines, because it hides which faults matter.
 const CHAOS_LINES: usize = 10;
@@ -30,17 +35,21 @@ pub struct Failing {
 }
 
 impl<P: Protocol> Harness<P> {
-    /// The smallest scenario found that fails in the same way, which may be the original.
-    ///
-    /// A scenario may grow on the way, when its faults or its workload are written out. So if
-    /// shrinking does not finish, the shortest one so far is the result.
-    pub(crate) fn shrink(&self, failing: Failing) -> Failing {
-        let mut smaller = vec![failing.clone()];
+    /// The smallest scenario found that fails in the same way, which may be the original. If shrinking
+    /// stops early, a comment in its first line says so.
+    pub(crate) fn shrink(&self, failing: Failing, notify: Notify<'_>) -> Failing {
+        let Ok(original) = parse(&failing.text, &[P::DECLARATION]) else { return failing };
+        let Some(allowed) = self.reductions(&original, &failing.found) else { return failing };
+        notify("Shrinking the scenario...");
+        let mut best = failing;
         // The shrinker also plays runs of its own, and these may panic.
-        let is_done = caught(|| self.propose(&failing, &mut smaller)) == Ok(Some(()));
-        let fits = |last: &&Failing| is_done && length(&last.text) <= length(&failing.text);
-        let shortest = || smaller.iter().rev().min_by_key(|smaller| length(&smaller.text));
-        smaller.last().filter(fits).or_else(shortest).cloned().unwrap_or(failing)
+        let stop = match caught(|| self.search(&mut best, &original, allowed, notify)) {
+            Ok(Ok(())) => return best,
+            Ok(Err(stop)) => stop,
+            Err(_) => "because a smaller run panicked".to_string(),
+        };
+        best.text = format!("{STOPPED_EARLY} {stop}. A smaller scenario may exist.\n{}", best.text);
+        best
     }
 
     /// What can change without making this failure one that a correct protocol has too.
@@ -76,48 +85,90 @@ impl<P: Protocol> Harness<P> {
         self.play_until(&idle.to_string(), u64::MAX).is_ok_and(|played| played.found.is_none())
     }
 
-    /// Appends each smaller scenario that fails to `smaller`. Returns `None` unless it has finished.
-    fn propose(&self, failing: &Failing, smaller: &mut Vec<Failing>) -> Option<()> {
-        let Failing { text, found } = failing;
-        let original = parse(text, &[P::DECLARATION]).ok()?;
-        let allowed = self.reductions(&original, found)?;
+    /// Replaces `best` by ever smaller scenarios. An `Err` says why it has stopped early.
+    #[allow(
+        clippy::disallowed_types,
+        reason = "a run's cost is unknown, so the limit is real time"
+    )]
+    fn search(
+        &self,
+        best: &mut Failing,
+        original: &Scenario,
+        allowed: Reductions,
+        notify: Notify<'_>,
+    ) -> Result<(), String> {
+        let (start, found) = (std::time::Instant::now(), best.found.clone());
         // Expected violations are not failures, so they must stay expected.
         let keeps = |kind: &Kind| {
             matches!(kind, Kind::Expect(Expectation::Violated(..)))
                 || kind.to_string() == found.check
         };
-        let hit = hit_of(found, self.play_until(text, found.time_us).ok()?.steps);
-        let mut shrink = Shrink::judged_by_caller(text, hit, allowed, keeps, Self::KNOWN).ok()?;
+        // With the faults written out, they are removed together with the operations.
+        let frozen = freeze_chaos(&best.text, original, P::DECLARATION);
+        let fails = |text: &String| self.consider(text, found.time_us, &found);
+        let (first, steps) = frozen
+            .as_ref()
+            .map(fails)
+            .filter(|it| it.0.is_some())
+            .unwrap_or_else(|| fails(&best.text));
+        let first = first.ok_or("because the scenario did not fail again")?;
+        let hit = hit_of(&found, steps);
+        let mut shrink = Shrink::judged_by_caller(&first.text, hit, allowed, keeps, Self::KNOWN)
+            .map_err(|_| "because the scenario cannot be read")?;
+        let (mut latest, mut notices) = (first, 0);
         while !shrink.progress().over {
-            let progress = shrink.progress();
-            if progress.played >= TRIES_MAX || progress.steps >= STEPS_MAX {
-                return None;
+            let (elapsed, runs) = (start.elapsed(), shrink.progress().played);
+            if elapsed >= self.shrinking {
+                return Err(format!(
+                    "after {runs} runs, at the time limit of `.shrinking({:?})`",
+                    self.shrinking
+                ));
             }
-            let proposals = shrink.ask(1);
-            let mut results = Vec::new();
-            for proposal in &proposals {
-                let (again, steps) = self.consider(proposal, &original, found);
-                results.push((again.as_ref().map(|again| hit_of(&again.found, steps)), steps));
-                smaller.extend(again);
+            if elapsed >= NOTICE_INTERVAL * (notices + 1) {
+                notices = elapsed.div_duration_f32(NOTICE_INTERVAL) as u32;
+                let (seconds, lines) = (elapsed.as_secs(), best.text.lines().count());
+                notify(&format!("  {lines} lines after {runs} runs and {seconds} s"));
             }
-            shrink.tell(proposals, &results);
+            let proposals = shrink.ask(threads());
+            let candidates: Vec<Option<(String, u64)>> = (proposals.iter())
+                .map(|it| {
+                    self.is_acceptable(original, it.candidate())
+                        .then(|| (it.candidate().to_string(), it.until_us()))
+                })
+                .collect();
+            let played = parallel::map(0..candidates.len() as u64, threads(), |index| {
+                let candidate = candidates[index as usize].as_ref();
+                candidate
+                    .map_or((None, 0), |(text, until_us)| self.consider(text, *until_us, &found))
+            });
+            let hit = |(again, steps): &(Option<Failing>, u64)| {
+                (again.as_ref().map(|it| hit_of(&it.found, *steps)), *steps)
+            };
+            shrink.tell(proposals, &played.iter().map(hit).collect::<Vec<_>>());
+            let Some(smaller) = played.into_iter().find_map(|(again, _)| again) else { continue };
+            // The shrinker may start again from the original, and a scenario grows when its workload is
+            // written out. So the last one that fails is not always the best.
+            if length(&smaller.text) <= length(&best.text) {
+                best.clone_from(&smaller);
+            }
+            if smaller.text.lines().count() == shrink.progress().now.lines {
+                latest = smaller;
+            }
         }
-        Some(())
+        if length(&latest.text) <= length(&original.to_string()) {
+            *best = latest;
+        }
+        match shrink.progress().played {
+            runs @ RUNS_MAX.. => Err(format!("at its limit of {runs} runs")),
+            _ => Ok(()),
+        }
     }
 
-    /// Plays a proposal. Returns its failure if that is of the original kind, and the steps taken.
-    fn consider(
-        &self,
-        proposal: &Proposal,
-        original: &Scenario,
-        found: &Finding,
-    ) -> (Option<Failing>, u64) {
-        let text = proposal.candidate().to_string();
-        let played = (self.is_acceptable(original, proposal.candidate()))
-            .then(|| self.play_until(&text, proposal.until_us()).ok());
-        let Some(played) = played.flatten() else { return (None, 0) };
+    /// Plays a scenario. Returns its failure if that is of the original kind, and the steps taken.
+    fn consider(&self, text: &str, until_us: u64, found: &Finding) -> (Option<Failing>, u64) {
+        let Ok(played) = self.play_until(text, until_us) else { return (None, 0) };
         let again = played.found.filter(|other| other.is_same_kind(found));
-        (again.map(|found| Failing { text, found }), played.steps)
+        (again.map(|found| Failing { text: text.to_string(), found }), played.steps)
     }
 
     /// Whether a smaller scenario stays within the test's range of nodes, and has few enough requests

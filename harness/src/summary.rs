@@ -1,5 +1,6 @@
 //! What a sweep without a failing run has shown, and what it has not.
 
+use crate::clients::survival;
 use crate::properties::{Property, SOMETIMES, When};
 use crate::{Tally, effects};
 use std::fmt::Write;
@@ -26,7 +27,7 @@ pub fn open_checks(test: &str, tally: &Tally, properties: &[Property]) -> String
     let mut notes = String::new();
     for (check, counts) in tally.checks() {
         let (runs, reason) = (tally.runs, &counts.reason);
-        let is_own = properties.iter().any(|property| property.name == check);
+        let is_own = check == survival::CHECK || properties.iter().any(|it| it.name == check);
         let note = if counts.unknown > 0 {
             format!("unknown in {} of {runs} runs: a budget ran out", counts.unknown)
         } else if tally.never_judged().any(|(name, _)| name == check) {
@@ -41,20 +42,27 @@ pub fn open_checks(test: &str, tally: &Tally, properties: &[Property]) -> String
     notes
 }
 
-/// The first property that the sweep has not put to the test, and why that fails it.
-pub fn untested<'a>(tally: &Tally, properties: &'a [Property]) -> Option<(&'a str, String)> {
+/// The first property that the sweep has not put to the test, and why that fails it. `has_reader`
+/// says whether the runs end with a store's last reads.
+pub fn untested<'a>(
+    tally: &Tally,
+    properties: &'a [Property],
+    has_reader: bool,
+) -> Option<(&'a str, String)> {
     let runs = tally.runs;
-    properties.iter().find_map(|Property { name, when, .. }| {
+    let named = properties.iter().map(|it| (it.name.as_str(), it.when));
+    // Like `eventually`, the survival of writes is judged only once the faults are over.
+    named.chain(has_reader.then_some((survival::CHECK, When::Eventually(0)))).find_map(|(name, when)| {
         let why = match when {
             When::Sometimes if tally.times(SOMETIMES, name) == 0 => format!(
                 "This occurs in none of {runs} runs. Try more seeds, longer runs or stronger chaos."
             ),
             When::Eventually(_) => {
-                let (_, counts) = tally.never_judged().find(|(check, _)| check == name)?;
+                let (_, counts) = tally.never_judged().find(|(check, _)| *check == name)?;
                 format!("This is judged in none of {runs} runs: {}.", counts.reason)
             }
             _ => return None,
         };
-        Some((name.as_str(), why))
+        Some((name, why))
     })
 }

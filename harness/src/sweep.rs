@@ -1,7 +1,6 @@
 //! Runs a range of seeds in parallel. The result does not depend on the number of threads, because
 //! the lowest failing seed is the one that is reported.
 
-use crate::play::Finding;
 use crate::shrink::Failing;
 use crate::{EXPENSIVE_CHECK_INTERVAL, Harness, parallel};
 use happens_before::explore::Tally;
@@ -36,34 +35,32 @@ impl<P: Protocol> Harness<P> {
 
     /// Runs one of the `seeds`, and returns why the sweep must stop there, if it must.
     fn play_seed(&self, seed: u64, seeds: &Range<u64>, tally: &mut Tally) -> Option<End> {
-        let text = self.scenario_for(seed);
-        match self.judge_seed(&text, seed, seeds, tally) {
+        // A single seed is usually a replay, so it gets both of the expensive checks.
+        let is_single = seeds.end.saturating_sub(seeds.start) == 1;
+        let phase = (seed - seeds.start) % EXPENSIVE_CHECK_INTERVAL;
+        let mut text = self.scenario_for(seed);
+        let mut judge = |text: &mut String| {
+            let mut played = self.play(text, phase == 0 || is_single)?;
+            if let Some(unsettled) = played.unsettled {
+                *text = self.extended(text, unsettled)?;
+                played = self.play(text, false)?;
+            }
+            tally.merge(&played.tally);
+            match played.found.take() {
+                Some(found) => Ok(Some(self.confirm(text, &played, found))),
+                None if phase == 1 || is_single => Self::check_determinism(text),
+                None => Ok(None),
+            }
+        };
+        match judge(&mut text) {
             Ok(found) => found.map(|found| End::Fails(Failing { text, found })),
             Err(diagnostics) => Some(End::Unreadable(text, diagnostics)),
         }
     }
-
-    fn judge_seed(
-        &self,
-        text: &str,
-        seed: u64,
-        seeds: &Range<u64>,
-        tally: &mut Tally,
-    ) -> Result<Option<Finding>, Vec<Diagnostic>> {
-        // A single seed is usually a replay, so it gets both of the expensive checks.
-        let is_single = seeds.end.saturating_sub(seeds.start) == 1;
-        let phase = (seed - seeds.start) % EXPENSIVE_CHECK_INTERVAL;
-        let played = self.play(text, phase == 0 || is_single)?;
-        tally.merge(&played.tally);
-        if played.found.is_none() && (phase == 1 || is_single) {
-            return Self::check_determinism(text);
-        }
-        Ok(played.found)
-    }
 }
 
 /// The number of threads in `RUST_TEST_THREADS`, or else one for each core.
-fn threads() -> usize {
+pub fn threads() -> usize {
     let wanted = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
     wanted.unwrap_or_else(parallel::cores)
 }

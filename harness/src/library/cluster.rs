@@ -1,9 +1,11 @@
 //! Makes a [`Node`] into a process and a protocol that the simulator can run.
 
+use super::connections::{Event, Segment};
+use super::io::Due;
 use super::{Io, Node, NodeId, Record, debug_text};
 use happens_before::declare::{
-    AdminCommand, CheckInfo, CommandArgument, Declaration, FaultModel, LOST_DISKS, Symbol,
-    UntoleratedFault, message,
+    AdminCommand, CheckInfo, CommandArgument, Declaration, FaultModel, LOST_DISKS, MessageKind,
+    Symbol, UntoleratedFault, message,
 };
 use happens_before::kit::{Done, NoMachine, UnitRequest};
 use happens_before::language::OperationCall;
@@ -21,8 +23,12 @@ use std::rc::Rc;
 /// The command that calls [`Node::on_operation`], as in `tell n2 operation 4711`.
 pub const OPERATION: &str = "operation";
 
-/// The protocol in which every server is an `N`. Scenarios call it `library`, and all its messages
-/// have the kind `message`.
+pub const MESSAGE: MessageKind = message("message", Symbol::Carry, "message");
+/// The greetings and keep-alives of connections.
+pub const CONNECTION: MessageKind = message("connection", Symbol::Pulse, "keep-alive");
+
+/// The protocol in which every server is an `N`. Scenarios call it `library`, and all the
+/// library's messages have the kind `message`.
 pub struct Cluster<N>(PhantomData<N>);
 
 impl<N: Node> Protocol for Cluster<N> {
@@ -41,7 +47,13 @@ impl<N: Node> Protocol for Cluster<N> {
         }],
         checks: &[CheckInfo::ASSERTIONS],
         faults: FaultModel { beyond: &[LOST_DISKS[0], LOST_DISKS[1], CORRUPTION], live_while: "" },
-        ..Declaration::minimal("library", &[message("message", Symbol::Carry, "message")])
+        ..Declaration::minimal(
+            "library",
+            match N::CONNECTION_TIMEOUT {
+                Some(_) => &[MESSAGE, CONNECTION],
+                None => &[MESSAGE],
+            },
+        )
     };
 
     fn config(_: &Setup) {}
@@ -60,7 +72,7 @@ const CORRUPTION: UntoleratedFault = UntoleratedFault {
 /// A [`Node`] as a [`Process`]. It dereferences to the node.
 pub struct Hosted<N: Node> {
     node: N,
-    io: Io<N>,
+    pub(crate) io: Io<N>,
     /// The node's `Debug` output since its last input, which may be long.
     inspection: OnceCell<Inspection<()>>,
 }
@@ -119,11 +131,28 @@ impl<N: Node> Process for Hosted<N> {
     }
 
     fn on_message(&mut self, from: NodeId, packet: &Packet<N>, cx: &mut Context<Self>) {
-        self.call(cx, |node, io| node.on_message(from, packet.0.clone(), io));
+        self.call(cx, |node, io| match &packet.0 {
+            Payload::Datagram(message) => node.on_message(from, message.clone(), io),
+            Payload::Segment(segment) => {
+                for event in io.receive(from, segment) {
+                    match event {
+                        Event::Opened => node.on_connect(from, io),
+                        Event::Message(message) => node.on_message(from, message, io),
+                        Event::Broken => node.on_disconnect(from, io),
+                    }
+                }
+            }
+        });
     }
 
     fn on_timer(&mut self, (): (), cx: &mut Context<Self>) {
-        self.call(cx, |node, io| io.take_due_timer().map(|timer| node.on_timer(timer, io)));
+        self.call(cx, |node, io| match io.take_due_timer() {
+            Some(Due::Timer(timer)) => node.on_timer(timer, io),
+            Some(Due::Connections) => {
+                io.tick_connections().into_iter().for_each(|peer| node.on_disconnect(peer, io));
+            }
+            None => {}
+        });
     }
 
     fn on_request(&mut self, _: RequestId, _: &UnitRequest, _: &mut Context<Self>) {}
@@ -151,11 +180,17 @@ impl<N: Node> Process for Hosted<N> {
 }
 
 /// A [`Node::Message`] on the simulated network.
-pub struct Packet<N: Node>(pub(super) N::Message);
+pub struct Packet<N: Node>(pub(super) Payload<N::Message>);
+
+#[derive(Clone)]
+pub(super) enum Payload<M> {
+    Datagram(M),
+    Segment(Segment<M>),
+}
 
 impl<N: Node> Wire for Packet<N> {
     fn kind(&self) -> u8 {
-        0
+        matches!(self.0, Payload::Segment(Segment { data: None, .. })).into()
     }
 }
 
@@ -167,12 +202,24 @@ impl<N: Node> Clone for Packet<N> {
 
 impl<N: Node> Debug for Packet<N> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&N::describe(&self.0))
+        match &self.0 {
+            Payload::Datagram(message)
+            | Payload::Segment(Segment { data: Some((_, message)), .. }) => {
+                f.write_str(&N::describe(message))
+            }
+            Payload::Segment(it) if it.header.to_token.is_some() => f.write_str("keep-alive"),
+            Payload::Segment(_) => f.write_str("connect"),
+        }
     }
 }
 
 impl<N: Node> Hash for Packet<N> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_u64(debug_text::fingerprint(&self.0));
+        match &self.0 {
+            Payload::Datagram(message) => state.write_u64(debug_text::fingerprint(message)),
+            Payload::Segment(Segment { header, data }) => {
+                (header, debug_text::fingerprint(data)).hash(state);
+            }
+        }
     }
 }

@@ -1,6 +1,9 @@
 //! A node's view of the network, its disk, its clocks and randomness.
 
+use super::cluster::Payload;
+use super::connections::{Connections, Event, Segment};
 use super::{Hosted, Node, NodeId, Packet, Random, WriteId, debug_text};
+use crate::clients::Requests;
 use happens_before::process::Context;
 use std::any::Any;
 use std::collections::BTreeMap;
@@ -20,16 +23,24 @@ pub struct Io<N: Node> {
     random: Random,
     /// What was on the disk at the start.
     records: Vec<Record>,
-    written: WriteId,
+    pub(crate) written: WriteId,
     /// The simulator has only one timer for the node, which is set for the first of these.
-    timers: BTreeMap<TimerId, N::Timer>,
+    timers: BTreeMap<TimerId, Due<N>>,
     timers_set: u64,
     wake_us: Option<u64>,
     outputs: Vec<Output<N>>,
+    connections: Option<Connections<N::Message>>,
+    pub(crate) requests: Requests,
+}
+
+/// What a timer is for.
+pub(super) enum Due<N: Node> {
+    Timer(N::Timer),
+    Connections,
 }
 
 enum Output<N: Node> {
-    Send(NodeId, N::Message, WriteId),
+    Send(NodeId, Payload<N::Message>, WriteId),
     Write(Record),
 }
 
@@ -80,12 +91,12 @@ impl<N: Node> Io<N> {
 
     /// Sends a message, once everything that the node has written so far is on its disk.
     pub fn send(&mut self, to: NodeId, message: N::Message) {
-        self.outputs.push(Output::Send(to, message, self.written));
+        self.send_after(to, message, self.written);
     }
 
     /// Sends a message without waiting for the disk.
     pub fn send_at_once(&mut self, to: NodeId, message: N::Message) {
-        self.outputs.push(Output::Send(to, message, WriteId::NONE));
+        self.send_after(to, message, WriteId::NONE);
     }
 }
 
@@ -112,10 +123,7 @@ impl<N: Node> Io<N> {
     pub fn set_timer(&mut self, after: Duration, timer: N::Timer) -> TimerId {
         // Round up, so that the library finds its own deadline reached.
         let after_us = u64::try_from(after.as_nanos().div_ceil(1_000)).unwrap_or(u64::MAX);
-        self.timers_set += 1;
-        let id = TimerId { due_us: self.now_us.saturating_add(after_us), number: self.timers_set };
-        self.timers.insert(id, timer);
-        id
+        self.schedule(after_us, Due::Timer(timer))
     }
 
     /// Cancels a timer, unless it has fired already.
@@ -154,7 +162,7 @@ impl<N: Node> Io<N> {
 
 impl<N: Node> Io<N> {
     pub(super) fn new(cx: &mut Context<Hosted<N>>, records: Vec<Record>) -> Io<N> {
-        Io {
+        let mut io = Io {
             id: cx.id(),
             nodes: cx.servers(),
             now_us: 0,
@@ -166,7 +174,47 @@ impl<N: Node> Io<N> {
             timers_set: 0,
             wake_us: None,
             outputs: Vec::new(),
+            connections: None,
+            requests: Requests::default(),
+        };
+        if let Some(timeout) = N::CONNECTION_TIMEOUT {
+            assert!(timeout.as_millis() > 0, "CONNECTION_TIMEOUT must be at least 1 ms");
+            let token = cx.random(0, u64::MAX);
+            io.connections = Some(Connections::new(io.peers(), crate::micros(timeout), token));
+            io.schedule(cx.now_us(), Due::Connections);
         }
+        io
+    }
+
+    fn schedule(&mut self, after_us: u64, timer: Due<N>) -> TimerId {
+        self.timers_set += 1;
+        let id = TimerId { due_us: self.now_us.saturating_add(after_us), number: self.timers_set };
+        self.timers.insert(id, timer);
+        id
+    }
+
+    fn send_after(&mut self, to: NodeId, message: N::Message, after: WriteId) {
+        match self.connections.as_mut().filter(|_| to != self.id) {
+            Some(connections) => connections.send(to, message, after, self.now_us),
+            None => self.outputs.push(Output::Send(to, Payload::Datagram(message), after)),
+        }
+    }
+
+    /// Takes a segment of a connection, and returns what the node must be told.
+    pub(super) fn receive(
+        &mut self,
+        from: NodeId,
+        segment: &Segment<N::Message>,
+    ) -> Vec<Event<N::Message>> {
+        self.connections.as_mut().map_or(Vec::new(), |it| it.receive(from, segment, self.now_us))
+    }
+
+    /// Keeps the connections alive, and returns the peers of those that have broken.
+    pub(super) fn tick_connections(&mut self) -> Vec<NodeId> {
+        let Some(connections) = &mut self.connections else { return Vec::new() };
+        let (broken, tick_us) = (connections.tick(self.now_us), connections.tick_us());
+        self.schedule(tick_us, Due::Connections);
+        broken
     }
 
     /// Calls the node's code, and passes what it has asked for to the simulator.
@@ -183,6 +231,10 @@ impl<N: Node> Io<N> {
                 Output::Write(record) => _ = cx.write(record),
             }
         }
+        for (to, segment, after) in self.connections.iter_mut().flat_map(|it| it.outgoing.drain(..))
+        {
+            cx.send(to, Packet(Payload::Segment(segment)), after);
+        }
         let wake_us = self.timers.first_key_value().map(|(id, _)| id.due_us);
         match std::mem::replace(&mut self.wake_us, wake_us) {
             before if before == wake_us => {}
@@ -193,7 +245,7 @@ impl<N: Node> Io<N> {
     }
 
     /// The simulator's timer has fired. Returns the first of the node's, if it is due.
-    pub(super) fn take_due_timer(&mut self) -> Option<N::Timer> {
+    pub(super) fn take_due_timer(&mut self) -> Option<Due<N>> {
         self.wake_us = None;
         let first = self.timers.first_entry()?;
         (first.key().due_us <= self.now_us).then(|| first.remove())

@@ -1,23 +1,22 @@
 //! Runs a library that does no I/O of its own. Implement [`Node`] for a struct that holds it, and
-//! test [`Cluster`] of that struct.
-//!
-//! ```
-#![doc = include_str!("../../tests/harness/gossip.rs")]
-//! # every_node_learns_every_value();
-//! ```
+//! test [`Cluster`] of that struct. The [crate's first page](crate) has an example.
 
 mod cluster;
+mod connections;
 mod debug_text;
 mod io;
 mod random;
 
-pub(crate) use cluster::OPERATION;
-pub use cluster::{Cluster, Hosted, Packet};
+#[doc(hidden)]
+pub use cluster::Packet;
+pub(crate) use cluster::{CONNECTION, MESSAGE, OPERATION};
+pub use cluster::{Cluster, Hosted};
 pub use happens_before::process::{NodeId, WriteId};
 pub use io::{Io, Record, TimerId};
 pub use random::Random;
 
 use std::fmt::Debug;
+use std::time::Duration;
 
 /// One node of a library that leaves the network, the disk and the clock to its caller.
 ///
@@ -32,10 +31,22 @@ pub trait Node: Debug + Sized + 'static {
     /// What a timer carries, or `()` if the library needs only a tick.
     type Timer;
 
+    /// Set this for a library that expects an ordered stream to each peer, such as a TCP connection.
+    ///
+    /// Between [`on_connect`](Node::on_connect) and [`on_disconnect`](Node::on_disconnect), a peer's
+    /// messages then arrive once, in order and without gaps. A connection breaks when the peer has
+    /// restarted or has been silent for this long, and the harness opens a new one as soon as it can.
+    /// Messages that are sent without a connection, or are on their way when it breaks, are lost.
+    ///
+    /// Choose a time well above a round trip, and below the outages that should break a connection:
+    /// 500 ms suits the default latency.
+    const CONNECTION_TIMEOUT: Option<Duration> = None;
+
     /// Starts or restarts the node. [`Io::records`] has what it has stored.
     fn start(io: &mut Io<Self>) -> Self;
 
-    /// Handles a message, which may be late, out of order or a duplicate.
+    /// Handles a message, which may be late, out of order or a duplicate unless the node has
+    /// [connections](Node::CONNECTION_TIMEOUT).
     fn on_message(&mut self, from: NodeId, message: Self::Message, io: &mut Io<Self>);
 
     /// Handles a timer that has fired.
@@ -55,6 +66,17 @@ pub trait Node: Debug + Sized + 'static {
     /// writes needs this, because [`Io::send`] waits for the disk by itself.
     fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
         let _ = (upto, io);
+    }
+
+    /// Learns that a new [connection](Node::CONNECTION_TIMEOUT) to this peer is open.
+    fn on_connect(&mut self, peer: NodeId, io: &mut Io<Self>) {
+        let _ = (peer, io);
+    }
+
+    /// Learns that the [connection](Node::CONNECTION_TIMEOUT) to this peer has broken. The peer learns
+    /// it separately, and perhaps later.
+    fn on_disconnect(&mut self, peer: NodeId, io: &mut Io<Self>) {
+        let _ = (peer, io);
     }
 
     /// A message's content in recordings. Override it to decode bytes.

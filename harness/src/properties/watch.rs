@@ -1,103 +1,60 @@
-//! A test's own properties, and their state during one run.
+//! Follows one run, and judges the test's properties in it.
 
-use crate::guard::{caught, panic_location};
+use super::servers::Changes;
+use super::{Property, SOMETIMES, Test, When};
+use crate::guard::caught;
 use crate::play::{Detector, Finding};
 use happens_before::diagram::duration_text;
 use happens_before::explore::{CheckCounts, Tally};
-use happens_before::language::shorten;
-use happens_before::process::NodeId;
 use happens_before::run::seconds;
 use happens_before::view::Status;
-use happens_before::world::{Loss, Protocol, TraceEvent, TraceEventKind, World};
-use std::marker::PhantomData;
+use happens_before::world::{Loss, TraceEvent, TraceEventKind, World};
 
-/// The heading under which a [`Tally`] counts the runs that reached each situation.
-pub const SOMETIMES: &str = "sometimes";
-
-/// The most characters of a property's message that are reported. It may print a whole state.
-const STATEMENT_MAX: usize = 600;
-
-/// Tests the world. An `Err` says what is wrong.
-type Test = Box<dyn Fn(&World) -> Result<(), String> + Sync>;
-
-/// A named test of the whole cluster.
-pub struct Property {
-    pub name: String,
-    pub when: When,
-    test: Test,
+/// For how long a property with this deadline must be seen to stay true.
+pub fn stable_us(within_us: u64) -> u64 {
+    within_us / 4
 }
 
-/// When a property must be true.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum When {
-    Always,
-    /// In the last quarter of this many µs after the last fault.
-    Eventually(u64),
-    Sometimes,
-}
-
-impl Property {
-    pub fn new<P: Protocol>(
-        name: &str,
-        when: When,
-        test: impl Fn(Servers<'_, P>) -> Result<(), String> + Sync + 'static,
-    ) -> Property {
-        let test = Box::new(move |world: &World| test(Servers { world, protocol: PhantomData }));
-        Property { name: name.to_string(), when, test }
-    }
-
-    fn finding(&self, detector: Detector, statement: String, time_us: u64) -> Finding {
-        let location = panic_location(&statement);
-        let statement = shorten(&statement, STATEMENT_MAX);
-        Finding { check: self.name.clone(), statement, time_us, detector, location }
-    }
-}
-
-/// The servers at one moment of a run, as a test's properties see them.
-pub struct Servers<'a, P> {
-    world: &'a World,
-    protocol: PhantomData<P>,
-}
-
-impl<'a, P: Protocol> Servers<'a, P> {
-    /// The ID and the process of each server that is not down.
-    pub fn up(&self) -> impl Iterator<Item = (NodeId, &'a P::Process)> {
-        let world = self.world;
-        let servers = (0..world.kernel.servers).map(NodeId);
-        servers.filter_map(|node| Some((node, world.process_of::<P>(node)?)))
-    }
-
-    /// The number of servers, including those that are down.
-    pub fn count(&self) -> usize {
-        self.world.kernel.servers.into()
-    }
-
-    /// A node's name in scenarios and pictures, such as `n1`.
-    pub fn name(&self, node: NodeId) -> String {
-        self.world.kernel.name_of(node)
-    }
-
-    /// The whole simulation: clocks, disks, links and the clients' history.
-    pub fn world(&self) -> &'a World {
-        self.world
-    }
+/// One property in one run.
+struct Watched<'a> {
+    property: &'a Property,
+    test: Test<'a>,
+    /// When it was last true. For `eventually`, only moments near or after its deadline count.
+    met_us: Option<u64>,
+    /// For `eventually`: the first of those moments since which it has been true.
+    since_us: Option<u64>,
 }
 
 /// Follows one run, and judges the properties in it.
 pub struct Watch<'a> {
-    properties: &'a [Property],
-    /// For each property: when it last counted as met.
-    met_us: Vec<Option<u64>>,
+    watched: Vec<Watched<'a>>,
+    changes: Changes,
     /// The last fault, repair or operation, whether it has happened or is planned.
-    disturbed_us: u64,
+    pub disturbed_us: u64,
     /// The fault that has not ended, if there is one.
     open_fault: Option<String>,
+    /// When a client last began an operation.
+    requested_us: u64,
+    /// The last moment that has been judged.
+    judged_us: u64,
 }
 
 impl<'a> Watch<'a> {
     pub fn new(properties: &'a [Property], world: &World) -> Watch<'a> {
-        let disturbed_us = world.plan().at.last().map_or(0, |line| line.time_us);
-        Watch { properties, met_us: vec![None; properties.len()], disturbed_us, open_fault: None }
+        let watched = |property: &'a Property| Watched {
+            property,
+            test: property.test.start(),
+            met_us: None,
+            since_us: None,
+        };
+        Watch {
+            watched: properties.iter().map(watched).collect(),
+            changes: Changes::new(world),
+            disturbed_us: world.plan().at.last().map_or(0, |line| line.time_us),
+            open_fault: None,
+            requested_us: 0,
+            judged_us: 0,
+        }
     }
 
     /// Notes an event of the step that has led to this world.
@@ -106,6 +63,7 @@ impl<'a> Watch<'a> {
         let disturbs = match event.what {
             Event::Lost => event.sub == Loss::Dropped as u8,
             Event::Line | Event::Boot | Event::Exit | Event::Resume => true,
+            Event::Request => return self.requested_us = event.time_us,
             what => matches!(what, Event::Slow | Event::Disk | Event::Clog),
         };
         if disturbs {
@@ -114,56 +72,93 @@ impl<'a> Watch<'a> {
         }
     }
 
-    /// Judges a world that stays as it is up to and including `last_us`.
+    /// Whether clients have gone on working after the last fault.
+    pub fn is_busy(&self) -> bool {
+        self.requested_us > self.disturbed_us
+    }
+
+    /// Judges a world that stays as it is up to and including `last_us`. Call it after every step.
     pub fn judge(&mut self, world: &World, last_us: u64) -> Option<Finding> {
-        let now_us = world.kernel.now_us;
-        for (property, met_us) in self.properties.iter().zip(&mut self.met_us) {
-            let is_due = match property.when {
-                When::Always => true,
-                When::Sometimes => met_us.is_none(),
-                When::Eventually(within_us) => {
-                    let from_us = self.disturbed_us.saturating_add(within_us - within_us / 4);
-                    self.open_fault.is_none()
-                        && last_us >= from_us
-                        && met_us.is_none_or(|us| us < from_us)
-                }
+        let (now_us, is_busy) = (world.kernel.now_us, self.is_busy());
+        self.judged_us = last_us;
+        self.changes.update(world);
+        for Watched { property, test, met_us, since_us } in &mut self.watched {
+            let mut test = || caught(|| test(world, &self.changes));
+            let within_us = match property.when {
+                When::Always => match test() {
+                    Ok(Ok(())) => continue,
+                    Ok(Err(wrong)) | Err(wrong) => {
+                        return Some(property.finding(Detector::Test, wrong, now_us));
+                    }
+                },
+                When::Sometimes if met_us.is_some() => continue,
+                When::Sometimes => match test() {
+                    Ok(result) => {
+                        *met_us = result.ok().and(Some(now_us));
+                        continue;
+                    }
+                    Err(panic) => return Some(property.finding(Detector::Test, panic, now_us)),
+                },
+                When::Eventually(within_us) => within_us,
             };
-            if !is_due {
+            let deadline_us = self.disturbed_us.saturating_add(within_us);
+            let from_us = deadline_us - stable_us(within_us);
+            if self.open_fault.is_some() || last_us < from_us {
+                (*met_us, *since_us) = (None, None);
+                if property.remembers {
+                    _ = test();
+                }
                 continue;
             }
-            match (caught(|| (property.test)(world)), property.when) {
-                (Ok(Ok(())), _) => *met_us = Some(last_us),
-                (Err(wrong), When::Always | When::Sometimes) | (Ok(Err(wrong)), When::Always) => {
-                    return Some(property.finding(Detector::Test, wrong, now_us));
-                }
-                // An assertion in such a property only says that it is not true yet.
-                (Ok(Err(wrong)) | Err(wrong), When::Eventually(within_us)) => {
-                    let deadline_us = self.disturbed_us.saturating_add(within_us);
-                    if last_us >= deadline_us {
-                        let statement = late(&wrong, within_us, self.disturbed_us);
-                        return Some(property.finding(Detector::Deadline, statement, deadline_us));
-                    }
-                }
-                (Ok(Err(_)), When::Sometimes) => {}
+            // An assertion in such a property only says that it is not true yet.
+            let (Ok(Err(wrong)) | Err(wrong)) = test() else {
+                *met_us = Some(last_us);
+                since_us.get_or_insert(now_us.max(from_us));
+                continue;
+            };
+            *since_us = None;
+            // The replicas of a correct store differ whenever a write is under way.
+            if last_us >= deadline_us && !(is_busy && met_us.is_some()) {
+                let statement = late(&wrong, *met_us, now_us.max(deadline_us), self.disturbed_us);
+                return Some(property.finding(
+                    Detector::Deadline,
+                    statement,
+                    now_us.max(deadline_us),
+                ));
             }
         }
         None
     }
 
+    /// Whether an `eventually` property has been true for long enough at the end of the run.
+    fn has_settled(&self, watched: &Watched, within_us: u64) -> bool {
+        watched.since_us.is_some_and(|us| self.judged_us.saturating_sub(us) >= stable_us(within_us))
+    }
+
+    /// Whether a property has become true, but the run has not shown that it stays true.
+    pub fn is_unsettled(&self) -> bool {
+        self.watched.iter().any(|it| match it.property.when {
+            When::Eventually(within_us) => it.met_us.is_some() && !self.has_settled(it, within_us),
+            _ => false,
+        })
+    }
+
     /// Adds the verdicts of a run that has come to its end without a failure.
     pub fn count(&self, tally: &mut Tally) {
-        for (property, met_us) in self.properties.iter().zip(&self.met_us) {
+        for watched @ Watched { property, met_us, .. } in &self.watched {
             let mut counts = CheckCounts::default();
-            match (property.when, met_us) {
-                (When::Sometimes, _) => {
+            match property.when {
+                When::Sometimes => {
                     tally.add_times(SOMETIMES, &property.name, met_us.is_some().into());
                     continue;
                 }
-                (When::Eventually(within_us), None) => {
+                When::Eventually(within_us) if !self.has_settled(watched, within_us) => {
                     let deadline = seconds(self.disturbed_us.saturating_add(within_us));
-                    let too_short = || format!("the run ends before the deadline at {deadline}");
                     counts.not_judged = 1;
-                    counts.reason = self.open_fault.clone().unwrap_or_else(too_short);
+                    counts.reason = self.open_fault.clone().unwrap_or_else(|| match met_us {
+                        Some(_) => "the run ends before it has shown that this stays true".into(),
+                        None => format!("the run ends before the deadline at {deadline}"),
+                    });
                 }
                 _ => counts.holds = 1,
             }
@@ -172,10 +167,14 @@ impl<'a> Watch<'a> {
     }
 }
 
-fn late(wrong: &str, within_us: u64, calm_us: u64) -> String {
+/// The statement about a property that is false at `now_us`, and was last true at `met_us`.
+fn late(wrong: &str, met_us: Option<u64>, now_us: u64, calm_us: u64) -> String {
     let stop = if wrong.ends_with(['.', '!', '?']) { "" } else { "." };
-    let (within, calm) = (duration_text(within_us), seconds(calm_us));
-    format!("{wrong}{stop} The cluster has had {within} without faults, since {calm}.")
+    let (quiet, calm) = (duration_text(now_us - calm_us), seconds(calm_us));
+    let relapse =
+        met_us.map(|us| format!(" It was true at {}, but did not stay true.", seconds(us)));
+    let relapse = relapse.unwrap_or_default();
+    format!("{wrong}{stop} The cluster has had {quiet} without faults, since {calm}.{relapse}")
 }
 
 fn open_fault(world: &World) -> Option<String> {

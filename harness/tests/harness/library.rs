@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 
-const fn ms(count: u64) -> Duration {
+pub const fn ms(count: u64) -> Duration {
     Duration::from_millis(count)
 }
 
@@ -65,7 +65,7 @@ fn converges<const BUG: u8>(name: &str) -> Harness<Cluster<Detector<BUG>>> {
     test.eventually("Everyone is known", ms(4_000), everyone_is_known::<BUG>)
 }
 
-fn actions(failure: &Failure) -> Vec<&str> {
+pub fn actions(failure: &Failure) -> Vec<&str> {
     failure.shrunk.lines().filter_map(|line| line.strip_prefix("at ")?.split(' ').nth(1)).collect()
 }
 

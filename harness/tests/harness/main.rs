@@ -5,10 +5,15 @@ extern crate alloc;
 
 mod auction;
 mod buggy_store;
+mod clients;
 mod compat;
+mod connections;
 mod failures;
 mod gossip;
 mod library;
+mod one_server;
+mod properties;
+mod reports;
 mod store;
 mod tickets;
 mod verdicts;
@@ -24,6 +29,7 @@ fn protocols_with_and_without_the_kit_survive_chaos() {
     store::survives_chaos();
     auction::no_bid_is_lost();
     gossip::every_node_learns_every_value();
+    one_server::clients_see_one_copy();
 }
 
 #[test]

@@ -333,11 +333,12 @@ fn without_chunk(
             cursor.chunk_size.min(indices.len()).div_ceil(2).min(cursor.chunk_size - 1);
         cursor.position = 0;
     }
-    let removed =
-        &indices[cursor.position..(cursor.position + cursor.chunk_size).min(indices.len())];
-    let mut smaller = scenario.clone();
-    let mut all = 0..;
-    smaller.statements.retain(|_| all.next().is_some_and(|index| !removed.contains(&index)));
+    let mut is_kept = alloc::vec![true; scenario.statements.len()];
+    for &index in indices[cursor.position..].iter().take(cursor.chunk_size) {
+        is_kept[index] = false;
+    }
+    let (mut smaller, mut is_kept) = (scenario.clone(), is_kept.into_iter());
+    smaller.statements.retain(|_| is_kept.next() == Some(true));
     Candidate::Try(smaller)
 }
 

@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 use happens_before_primitives::order::CompactSort;
 
 /// The maximum number of lines in a scenario.
-pub const SCENARIO_LINES_MAX: usize = 10_000;
+pub const SCENARIO_LINES_MAX: usize = 100_000;
 /// The maximum size of a scenario's source, in bytes.
 pub const TEXT_BYTES_MAX: usize = 4_000_000;
 /// The most bugs that one line can name.

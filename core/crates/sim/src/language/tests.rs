@@ -210,7 +210,7 @@ fn oversized_scenarios_are_rejected() {
     assert!(read(&text).is_ok());
     assert_eq!(
         errors_of(&format!("{text}# one more\n\n")),
-        ["10001:1+1 a scenario can have at most 10000 lines. / Remove this line and those \
+        ["100001:1+1 a scenario can have at most 100000 lines. / Remove this line and those \
              below it."]
     );
     // Very long lines and words are rejected quickly.

@@ -1,0 +1,170 @@
+//! Connections between nodes, which deliver in order or break, as TCP's do.
+//!
+//! Each end names its side of a connection by a token that it never uses again. A connection is open
+//! at one end once the other has echoed that token, and it accepts only segments with both tokens. So
+//! nothing from an earlier connection, or from before a restart, can enter a later one.
+
+use super::{NodeId, WriteId};
+use std::collections::{BTreeMap, VecDeque};
+
+/// An end sends this many keep-alives within the timeout.
+const TICKS_PER_TIMEOUT: u64 = 4;
+
+/// What one end of a connection sends to the other.
+#[derive(Clone, Debug)]
+pub(super) struct Segment<M> {
+    pub header: Header,
+    /// A message and its number, or nothing in a greeting or a keep-alive.
+    pub data: Option<(u64, M)>,
+}
+
+#[derive(Clone, Copy, Debug, Hash)]
+pub(super) struct Header {
+    from_token: u64,
+    pub to_token: Option<u64>,
+    /// How many messages the sender has received in order.
+    received: u64,
+}
+
+/// What a node is told.
+pub(super) enum Event<M> {
+    Opened,
+    Message(M),
+    Broken,
+}
+
+/// One node's end of its connection to a peer.
+struct End<M> {
+    token: u64,
+    open: Option<Stream<M>>,
+}
+
+struct Stream<M> {
+    peer_token: u64,
+    heard_us: u64,
+    /// The messages without an acknowledgement, each with its write and when it was last sent.
+    unacknowledged: VecDeque<(M, WriteId, u64)>,
+    /// The number of the first of those.
+    acknowledged: u64,
+    received: u64,
+    /// The messages that have overtaken an earlier one, by number.
+    early: BTreeMap<u64, M>,
+}
+
+/// All of one node's connections.
+pub(super) struct Connections<M> {
+    timeout_us: u64,
+    ends: BTreeMap<NodeId, End<M>>,
+    /// The segments to send, each with the write that it waits for.
+    pub outgoing: Vec<(NodeId, Segment<M>, WriteId)>,
+}
+
+impl<M: Clone> End<M> {
+    fn segment(&self, data: Option<(u64, M)>) -> Segment<M> {
+        let (to_token, received) = match &self.open {
+            Some(stream) => (Some(stream.peer_token), stream.received),
+            None => (None, 0),
+        };
+        Segment { header: Header { from_token: self.token, to_token, received }, data }
+    }
+
+    fn close(&mut self) {
+        (self.token, self.open) = (self.token.wrapping_add(1), None);
+    }
+}
+
+impl<M: Clone> Connections<M> {
+    /// `token` must be random, so that it differs from those before a restart.
+    pub fn new(peers: impl Iterator<Item = NodeId>, timeout_us: u64, token: u64) -> Self {
+        let ends = peers.map(|peer| (peer, End { token, open: None })).collect();
+        Connections { timeout_us, ends, outgoing: Vec::new() }
+    }
+
+    pub fn tick_us(&self) -> u64 {
+        self.timeout_us.div_ceil(TICKS_PER_TIMEOUT)
+    }
+
+    /// Sends a message, or drops it if there is no open connection.
+    pub fn send(&mut self, to: NodeId, message: M, after: WriteId, now_us: u64) {
+        let Some(end) = self.ends.get_mut(&to) else { panic!("there is no node {to:?}") };
+        let Some(stream) = &mut end.open else { return };
+        let number = stream.acknowledged + stream.unacknowledged.len() as u64;
+        stream.unacknowledged.push_back((message.clone(), after, now_us));
+        self.outgoing.push((to, end.segment(Some((number, message))), after));
+    }
+
+    /// Breaks the connections that have been silent for too long, and returns their peers. The others
+    /// get a keep-alive or a greeting, and the messages that may have been lost.
+    pub fn tick(&mut self, now_us: u64) -> Vec<NodeId> {
+        let mut broken = Vec::new();
+        for (&peer, end) in &mut self.ends {
+            if end.open.as_ref().is_some_and(|it| now_us - it.heard_us >= self.timeout_us) {
+                end.close();
+                broken.push(peer);
+            }
+            let keep_alive = end.segment(None);
+            let header = keep_alive.header;
+            self.outgoing.push((peer, keep_alive, WriteId::NONE));
+            let Some(stream) = &mut end.open else { continue };
+            for (number, (message, after, sent_us)) in
+                (stream.acknowledged..).zip(&mut stream.unacknowledged)
+            {
+                if now_us - *sent_us >= self.timeout_us / 2 {
+                    *sent_us = now_us;
+                    let data = Some((number, message.clone()));
+                    self.outgoing.push((peer, Segment { header, data }, *after));
+                }
+            }
+        }
+        broken
+    }
+
+    /// Takes a segment, and returns what the node must be told, in order.
+    pub fn receive(&mut self, from: NodeId, segment: &Segment<M>, now_us: u64) -> Vec<Event<M>> {
+        let (Header { from_token, to_token, received }, mut events) = (segment.header, Vec::new());
+        let Some(end) = self.ends.get_mut(&from) else { return events };
+        if to_token == Some(end.token) {
+            match &end.open {
+                Some(stream) if stream.peer_token == from_token => {}
+                // The peer has restarted, or has given this connection up.
+                Some(_) => {
+                    end.close();
+                    events.push(Event::Broken);
+                }
+                None => {
+                    end.open = Some(Stream {
+                        peer_token: from_token,
+                        heard_us: now_us,
+                        unacknowledged: VecDeque::new(),
+                        acknowledged: 0,
+                        received: 0,
+                        early: BTreeMap::new(),
+                    });
+                    self.outgoing.push((from, end.segment(None), WriteId::NONE));
+                    events.push(Event::Opened);
+                }
+            }
+        }
+        match &mut end.open {
+            None => {
+                let header =
+                    Header { from_token: end.token, to_token: Some(from_token), received: 0 };
+                self.outgoing.push((from, Segment { header, data: None }, WriteId::NONE));
+            }
+            Some(stream) if stream.peer_token == from_token && to_token == Some(end.token) => {
+                stream.heard_us = now_us;
+                stream
+                    .unacknowledged
+                    .drain(..received.saturating_sub(stream.acknowledged) as usize);
+                stream.acknowledged = stream.acknowledged.max(received);
+                stream.early.extend(segment.data.clone().filter(|it| it.0 >= stream.received));
+                while let Some(message) = stream.early.remove(&stream.received) {
+                    stream.received += 1;
+                    events.push(Event::Message(message));
+                }
+            }
+            Some(_) => {}
+        }
+        events
+    }
+}

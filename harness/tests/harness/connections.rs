@@ -1,0 +1,108 @@
+//! A connection delivers in order or breaks, and both ends are told.
+
+use crate::library::ms;
+use happens_before_test::{Cluster, Harness, Io, Node, NodeId};
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// Sends each peer a numbered stream on every connection, and asserts that it gets the same.
+#[derive(Debug, Default)]
+struct Streams<const CONNECTS: bool> {
+    open: BTreeMap<NodeId, Stream>,
+    breaks: u32,
+}
+
+#[derive(Debug, Default)]
+struct Stream {
+    /// A random name for what this end sends, and the name of what it receives.
+    name: u64,
+    peer_name: Option<u64>,
+    sent: u64,
+    received: u64,
+}
+
+impl<const CONNECTS: bool> Node for Streams<CONNECTS> {
+    type Message = (u64, u64);
+    type Timer = ();
+
+    const CONNECTION_TIMEOUT: Option<Duration> = if CONNECTS { Some(ms(500)) } else { None };
+
+    fn start(io: &mut Io<Self>) -> Self {
+        io.set_timer(ms(50), ());
+        let open = io.peers().filter(|_| !CONNECTS).map(|peer| (peer, Stream::default()));
+        Streams { open: open.collect(), breaks: 0 }
+    }
+
+    fn on_connect(&mut self, peer: NodeId, io: &mut Io<Self>) {
+        let stream = Stream { name: io.random(0..=u64::MAX), ..Stream::default() };
+        assert!(self.open.insert(peer, stream).is_none(), "it was open already");
+    }
+
+    fn on_disconnect(&mut self, peer: NodeId, _: &mut Io<Self>) {
+        self.open.remove(&peer).expect("it was open");
+        self.breaks += 1;
+    }
+
+    fn on_message(&mut self, from: NodeId, (name, number): (u64, u64), _: &mut Io<Self>) {
+        let stream = self.open.get_mut(&from).expect("the connection is open");
+        assert_eq!((*stream.peer_name.get_or_insert(name), stream.received), (name, number));
+        stream.received += 1;
+    }
+
+    fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
+        io.write(());
+        for (peer, stream) in &mut self.open {
+            // The second message is ready to leave before the first.
+            io.send(*peer, (stream.name, stream.sent));
+            io.send_at_once(*peer, (stream.name, stream.sent + 1));
+            stream.sent += 2;
+        }
+        io.set_timer(ms(100), ());
+    }
+}
+
+fn test<const CONNECTS: bool>(network: &str) -> Harness<Cluster<Streams<CONNECTS>>> {
+    let test = Harness::<Cluster<Streams<CONNECTS>>>::new("streams").nodes(2..=3).line(network);
+    test.lasting(ms(5_000)).eventually("Every stream flows", ms(4_000), |nodes| {
+        let flows = |it: &Streams<CONNECTS>| it.open.values().filter(|it| it.received > 4).count();
+        match nodes.up().find(|(_, it)| flows(it) + 1 != nodes.count()) {
+            Some((id, it)) => Err(format!("{} is {it:?}", nodes.name(id))),
+            None => Ok(()),
+        }
+    })
+}
+
+fn streams_stay_whole(seeds: std::ops::Range<u64>) {
+    for network in ["", "loss 10%\nduplicate 20%\nreorder 30%", "latency 1ms..150ms"] {
+        let test = test::<true>(network).chaos(1..=10, "").seeds(seeds.clone());
+        test.sometimes("One breaks", |nodes| nodes.up().any(|(_, it)| it.breaks > 0)).run();
+    }
+}
+
+#[test]
+fn a_stream_has_no_gap_and_comes_back_after_every_fault() {
+    streams_stay_whole(0..10);
+    assert!(test::<false>("").try_run().is_err(), "plain messages do not form a stream");
+}
+
+#[test]
+#[ignore = "long"]
+fn streams_stay_whole_in_many_runs() {
+    streams_stay_whole(100..1_100);
+}
+
+#[test]
+fn only_a_restart_or_a_long_silence_breaks_a_connection() {
+    for (faults, breaks) in [
+        ("loss 10%", [0, 0]),
+        ("at 1s partition n1 | n2\nat 1200ms heal", [0, 0]),
+        ("at 1s partition n1 | n2\nat 2s heal", [1, 1]),
+        ("at 1s cut n1->n2\nat 2s heal", [1, 1]),
+        ("at 1s crash n2\nat 1s restart n2", [1, 0]),
+    ] {
+        let [first, second] = breaks;
+        let expected = format!("expect n1 breaks {first}\nexpect n2 breaks {second}");
+        let text = format!("protocol library\nnodes 2\nseed 1\n{faults}\nend 7s\n{expected}");
+        test::<true>("").scenario(&text).run();
+    }
+}
