@@ -1,11 +1,11 @@
-//! Clients in a closed loop against an object that is linearizable: when they call, when the
-//! object acts, when they hear of it. Drawn from a seed; knows no object and no format.
+//! Generates, from a seed, the timing of closed-loop clients of a linearizable object: when each
+//! operation is invoked, takes effect and returns. Independent of the data type and log format.
 
 /// SplitMix64.
 pub struct Random(pub u64);
 
 impl Random {
-    /// One of so many.
+    /// A random number below `bound`.
     pub fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -15,10 +15,10 @@ impl Random {
     }
 }
 
-/// One operation of a client; times are of no unit.
+/// One operation of a client. Its times have no unit.
 #[derive(Clone, Copy, Debug)]
 pub struct Turn {
-    /// Which process; one whose operation got lost does not come back.
+    /// The client process. One that loses a reply is replaced by a new process.
     pub process: u64,
     pub call: u64,
     pub acts: u64,
@@ -26,8 +26,8 @@ pub struct Turn {
     pub end: Option<u64>,
 }
 
-/// So many operations of so many clients, in the order in which the object acts; of a thousand
-/// so many answers get lost.
+/// Generates operations in the order in which they take effect. `lost` is the number of replies per
+/// thousand that are lost.
 pub fn turns(random: &mut Random, clients: u64, operations: usize, lost: u64) -> Vec<Turn> {
     let mut ready: Vec<(u64, u64)> = (0..clients).map(|id| (random.below(1_000), id)).collect();
     let (mut turns, mut next) = (Vec::with_capacity(operations), clients);

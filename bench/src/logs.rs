@@ -1,15 +1,15 @@
-//! Histories as texts in the formats of other projects. What is linearizable but for the stale
-//! reads that are asked for is so because an object was there that acted.
+//! Generates histories in the log formats of other projects. They come from executing operations on
+//! a real object, so they are linearizable except for the stale reads that the caller asks for.
 
 use crate::clients::{Random, Turn, turns};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// Lines in the order of time.
+/// Log lines with their time and process, by which `text` sorts them.
 struct Log(Vec<(u64, u64, String)>);
 
 impl Log {
-    /// The lines of a call and of its return.
+    /// Adds the lines for an invocation and its response.
     fn add(&mut self, turn: &Turn, call: String, end: String) {
         self.0.push((turn.call, turn.process, call));
         self.0.extend(turn.end.map(|time| (time, turn.process, end)));
@@ -21,7 +21,7 @@ impl Log {
     }
 }
 
-/// What is said of an operation whose answer got lost, and when.
+/// The value logged for an operation whose reply was lost, and how long after its invocation.
 const TIMED_OUT: (&str, u64) = (":timed-out", 5_000);
 
 /// A console log of one register in the manner of Jepsen's etcd test: five clients, five values.
@@ -62,9 +62,9 @@ pub fn register(seed: u64, operations: usize) -> String {
     log.text()
 }
 
-/// A log of strings by keys in the manner of Porcupine's key-value tests: half appends, a
-/// twentieth puts, the rest gets. On the first `stale` keys one get in forty returns what was
-/// there a while before. With few `values` they are written again and again.
+/// A key-value log in the style of Porcupine's tests: 50% appends, 5% puts and 45% gets. On the
+/// first `stale` keys, one get in forty returns an old value. A small `values` makes the written
+/// values repeat.
 pub fn strings(seed: u64, clients: u64, operations: usize, stale: u64, values: u64) -> String {
     const KEYS: u64 = 10;
     let mut random = Random(seed);
@@ -100,7 +100,7 @@ pub fn strings(seed: u64, clients: u64, operations: usize, stale: u64, values: u
     log.text()
 }
 
-/// Registers by keys, as Jepsen's independent workloads write them, with so many values.
+/// One register per key, as Jepsen's independent workloads log them, with `values` distinct values.
 pub fn registers(seed: u64, keys: u64, operations: usize, values: u64) -> String {
     let mut random = Random(seed);
     let mut log = Log(Vec::new());
@@ -125,10 +125,10 @@ pub fn registers(seed: u64, keys: u64, operations: usize, values: u64) -> String
     log.text()
 }
 
-/// Transactions on lists as Elle's workloads write them: one to four operations, keys that are
-/// given up after a while. Of a hundred so many reads see the list as it was a while before.
+/// List-append transactions as Elle's workloads log them: one to four operations each, on keys that
+/// are retired after a while. `stale` is the percentage of reads that see an old state of the list.
 pub fn transactions(seed: u64, operations: usize, stale: u64) -> String {
-    /// Lists in use at a time, and transactions until one of them is replaced.
+    /// The number of lists in use at a time. One is replaced every `LIFE` transactions.
     const LISTS: u64 = 10;
     const LIFE: u64 = 30;
     let mut random = Random(seed);

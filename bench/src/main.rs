@@ -1,5 +1,5 @@
-//! The benchmarks: how fast histories are judged and worlds are played, beside others that do
-//! the same, and what memory that takes. The only place in the repository where time counts.
+//! The benchmarks: the speed and memory use of the history checkers and the simulator, compared
+//! with other projects. This is the only place in the repository where timing matters.
 
 mod clients;
 mod logs;
@@ -14,18 +14,18 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use workloads::How;
 
-/// Measure workloads; one line for each result.
+/// Run benchmarks, and print one line for each result.
 #[derive(Parser)]
 struct Arguments {
-    /// Which ones; without a name, all.
+    /// The workloads to run. By default, all of them.
     names: Vec<String>,
-    /// One JSON object a line instead of columns.
+    /// Print one JSON object per line instead of text.
     #[arg(long)]
     json: bool,
-    /// Small and once: whether it works, not how fast.
+    /// Run each workload once at a small size, only to check that it works.
     #[arg(long)]
     quick: bool,
-    /// A folder for the histories that are checked, so that others can be measured by them.
+    /// Save the generated histories in this folder, so that other checkers can be timed on them.
     #[arg(long)]
     keep: Option<PathBuf>,
     /// Histories of your own, for the workload `files`.
@@ -33,7 +33,7 @@ struct Arguments {
     files: Vec<PathBuf>,
 }
 
-/// What is measured on, as far as the system says.
+/// Describes this machine: its cores, processor and operating system.
 fn machine() -> String {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let told = std::fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
@@ -51,7 +51,7 @@ fn main() -> ExitCode {
         return ExitCode::from(3);
     }
     let how = How { quick: arguments.quick, keep: arguments.keep, files: arguments.files };
-    // Beside the lines, so that each of those is a result.
+    // This goes to standard error, so that every line of standard output is a result.
     eprintln!("{}", machine());
     for (name, measure) in workloads::ALL {
         if !arguments.names.is_empty() && !arguments.names.iter().any(|wanted| wanted == name) {

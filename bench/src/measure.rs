@@ -1,4 +1,4 @@
-//! Takes times, of several subjects in turn. Knows no workload.
+//! Times several implementations in alternation, for any workload.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark is about wall time")]
 
@@ -8,33 +8,33 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::time::Instant;
 
-/// Who is measured, unless it is a peer.
+/// The subject name of our own implementation.
 pub const US: &str = "happens-before";
 
 /// One result.
 #[derive(Debug, Serialize)]
 pub struct Line {
     pub workload: &'static str,
-    /// In what form.
+    /// The workload's variant, such as its size.
     pub setting: String,
-    /// Who was measured.
+    /// The implementation that was measured.
     pub subject: &'static str,
     pub unit: &'static str,
     pub median: f64,
     pub min: f64,
     pub max: f64,
-    /// This median by that of each peer in the same unit.
+    /// This median divided by each peer's.
     pub ratio: BTreeMap<&'static str, f64>,
-    /// What it did, so that a fast wrong run can't pass: "800010 messages".
+    /// The work done, such as "800010 messages", which exposes a fast but wrong run.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub did: String,
-    /// What that came to, 16 hex digits: the same in every round.
+    /// The result's digest, as 16 hex digits. Ours must be the same in every round.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub digest: String,
 }
 
 impl Line {
-    /// Of several measurements.
+    /// Summarises several measurements.
     pub fn of(
         workload: &'static str,
         setting: &str,
@@ -64,31 +64,31 @@ impl Line {
 pub struct Sample {
     /// In the workload's unit.
     pub value: f64,
-    /// So much was done: messages, states, ...
+    /// The amount of work done: messages, states, ...
     pub count: u64,
-    /// What that took, where subjects differ in it: so many "messages".
+    /// A second count that differs between subjects, with its unit, such as "messages".
     pub also: Option<(u64, &'static str)>,
-    /// What it came to; 0 where nothing is to be said.
+    /// The result's digest, or 0 if there is none.
     pub digest: u64,
 }
 
 impl Sample {
-    /// Of something that was done.
+    /// A measurement of this work.
     pub fn of(value: f64, done: Done) -> Sample {
         Sample { value, count: done.count, also: None, digest: done.digest }
     }
 }
 
-/// So many of what it counts in a second.
+/// Measures a workload's count per second of CPU time.
 pub fn rate(what: impl FnOnce() -> Done) -> Sample {
     let (millis, done) = cpu_millis(what);
     Sample::of(done.count as f64 / millis * 1e3, done)
 }
 
-/// Who is measured, and by what.
+/// An implementation's name, and the function that measures it.
 pub type Subject<'a> = (&'static str, &'a dyn Fn() -> Sample);
 
-/// A workload in one form, what its numbers mean, and how often each subject is measured.
+/// One variant of a workload, its units, and how often each subject is measured.
 pub struct Contest<'a> {
     pub workload: &'static str,
     pub setting: &'a str,
@@ -99,8 +99,8 @@ pub struct Contest<'a> {
 }
 
 impl Contest<'_> {
-    /// Measures the subjects in turn, round by round: what disturbs the machine disturbs all.
-    /// The first gets a ratio to each of the others.
+    /// Measures the subjects alternately, round by round, so that noise on the machine affects them
+    /// all alike. The first gets a ratio to each of the others.
     pub fn hold(&self, subjects: &[Subject]) -> Vec<Line> {
         let mut samples: Vec<Vec<Sample>> = vec![Vec::new(); subjects.len()];
         for _ in 0..self.rounds {
@@ -130,14 +130,14 @@ impl Contest<'_> {
     }
 }
 
-/// Milliseconds that something takes, and its result.
+/// Returns a function's wall-clock time in ms, and its result.
 pub fn millis<T>(what: impl FnOnce() -> T) -> (f64, T) {
     let begin = Instant::now();
     let result = what();
     (begin.elapsed().as_secs_f64() * 1e3, result)
 }
 
-/// Milliseconds of this thread's processor that something takes, whatever else the machine does.
+/// Returns a function's CPU time on this thread in ms, and its result.
 pub fn cpu_millis<T>(what: impl FnOnce() -> T) -> (f64, T) {
     let begin = ThreadTime::now();
     let result = what();

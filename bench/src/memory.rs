@@ -1,5 +1,5 @@
-//! The system's allocator, which counts while somebody measures and else costs one look at a
-//! flag: counted always, it would slow down most who allocates most, and that is a peer.
+//! Wraps the system allocator to count bytes during a measurement. At other times it only reads a
+//! flag, because counting would penalise whichever subject allocates most, and that is a peer.
 
 #![expect(unsafe_code, reason = "an allocator can't be written without; it hands all on")]
 
@@ -12,7 +12,7 @@ struct Counting;
 static ALLOCATOR: Counting = Counting;
 
 static COUNTS: AtomicBool = AtomicBool::new(false);
-/// Bytes held beyond what was held when the measuring began, now and at their most.
+/// The current and peak bytes allocated, relative to the start of the measurement.
 static HELD: AtomicI64 = AtomicI64::new(0);
 static MOST: AtomicI64 = AtomicI64::new(0);
 
@@ -23,7 +23,7 @@ fn count(bytes: i64) {
     }
 }
 
-// SAFETY: everything is the system's own, called with what was given.
+// SAFETY: every call is forwarded to the system allocator with its arguments unchanged.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         count(layout.size() as i64);
@@ -43,7 +43,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 }
 
-/// Megabytes (2²⁰ bytes) that something holds at its most, beyond what was held before.
+/// Returns the peak extra memory that a function uses, in megabytes (2²⁰ bytes), and its result.
 pub fn megabytes<T>(what: impl FnOnce() -> T) -> (f64, T) {
     HELD.store(0, Relaxed);
     MOST.store(0, Relaxed);

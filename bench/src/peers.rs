@@ -1,5 +1,5 @@
-//! Peers that are programs of their own: built when they are first measured, run in turn with
-//! ours, measured by the processor's time that they took.
+//! Peers that are separate programs. Each is built when it is first measured, run alternately with
+//! ours, and measured by its CPU time.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -10,9 +10,9 @@ pub struct Peer {
     program: PathBuf,
 }
 
-/// What a run of a peer took and said.
+/// The time and standard output of one run of a peer.
 pub struct Run {
-    /// Of the processor, all threads together.
+    /// CPU time, summed over all threads.
     pub millis: f64,
     pub said: String,
 }
@@ -38,7 +38,7 @@ fn build(program: PathBuf, command: &mut Command) -> Option<Peer> {
 
 /// A simulator of `bench/peers`; none if it can't be built.
 pub fn simulator(name: &str) -> Option<Peer> {
-    // Each has its flags, and so its folder.
+    // Each needs different compiler flags, so each has its own target folder.
     let folder = target().join(name);
     let manifest = Path::new(env!("CARGO_MANIFEST_DIR")).join("peers/Cargo.toml");
     let flags = if name == "madsim" { "--cfg madsim" } else { "" };
@@ -48,7 +48,7 @@ pub fn simulator(name: &str) -> Option<Peer> {
     build(folder.join("release").join(name), command.env("RUSTFLAGS", flags))
 }
 
-/// An example of stateright 0.31.0, from its published package as it is.
+/// Builds an example of stateright 0.31.0 from its unmodified published package.
 pub fn stateright(example: &str) -> Option<Peer> {
     let folder = target().join("stateright");
     let mut command = cargo();
@@ -56,12 +56,12 @@ pub fn stateright(example: &str) -> Option<Peer> {
     command.args(["--example", example, "--no-track", "--root"]).arg(&folder);
     command.arg("--target-dir").arg(folder.join("build"));
     let program = folder.join("bin").join(example);
-    // What is published does not change.
+    // A published version never changes, so an existing build is up to date.
     if program.exists() { Some(Peer { program }) } else { build(program, &mut command) }
 }
 
 impl Peer {
-    /// Runs it on one core, where the system can do that.
+    /// Runs the program, pinned to one core on Linux.
     pub fn run(&self, arguments: &[&str]) -> Run {
         let mut command = if cfg!(target_os = "linux") {
             let mut command = Command::new("taskset");

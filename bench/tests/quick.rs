@@ -1,4 +1,4 @@
-//! Each workload runs, and finds what it has to find. How fast it is does not matter here.
+//! Each workload runs and gets the right result. Its speed does not matter here.
 
 use std::process::Command;
 

@@ -1,15 +1,15 @@
-//! The state machine of the contests of replication.
+//! The state machine that the replication benchmarks apply their commands to.
 
 use crate::chain;
 use happens_before::machine::{Machine, Replicated};
 use std::fmt::{self, Display};
 
-/// A command of 16 bytes: its number, and zeros.
+/// A 16-byte command: its number, padded with zeros.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Payload(u64, u64);
 
 impl Payload {
-    /// The command of this number.
+    /// The command with this number.
     pub fn of(number: u64) -> Payload {
         Payload(number, 0)
     }
@@ -31,10 +31,10 @@ impl Display for Applied {
     }
 }
 
-/// What the peers apply their commands to as well.
+/// A checksum of the applied commands. The peer libraries compute the same one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Checksum {
-    /// Of all commands in their order.
+    /// Depends on every command and on their order.
     pub digest: u64,
 }
 

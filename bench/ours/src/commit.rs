@@ -1,7 +1,7 @@
 //! Two-phase commit as Gray and Lamport specify it ("Consensus on Transaction Commit", 2006), which
-//! is what the example `2pc` of stateright explores: n1 is the transaction manager, the others are
-//! resource managers. What one may do of its own accord is a message to itself, so that there is one
-//! state here for each of the specification's.
+//! is what stateright's `2pc` example explores. n1 is the transaction manager, and the others are
+//! resource managers. A node's spontaneous actions are messages to itself, so that the states here
+//! correspond one to one to those of the specification.
 
 use happens_before::check::{Checker, Violation};
 use happens_before::declare::{self, Declaration, MessageKind, Symbol};
@@ -44,13 +44,13 @@ impl Wire for Message {
 
 #[derive(Clone, Default, Hash)]
 pub struct Node {
-    /// A bit for each that it knows to have prepared.
+    /// One bit for each resource manager that this node knows to have prepared.
     prepared: u64,
     decision: Option<Decision>,
 }
 
 impl Node {
-    /// Whether a message can do nothing here, now or ever.
+    /// Whether a message has no effect on this node, now or later.
     fn ignores(&self, message: Message) -> bool {
         match message {
             Message::Prepare | Message::GiveUp => self.prepared != 0 || self.decision.is_some(),
@@ -93,7 +93,7 @@ impl Process for Node {
             }
             Message::GiveUp => self.decision = Some(Decision::Abort),
             Message::Prepared => self.prepared |= 1 << from.0,
-            // What changes nothing is no step of an exploration: the message stays.
+            // The explorer skips a step that changes nothing, so the message stays in flight.
             Message::Decide(Decision::Commit) if !all_prepared => {}
             Message::Decide(decision) => {
                 self.decision = Some(decision);
@@ -109,7 +109,7 @@ impl Process for Node {
     fn on_request(&mut self, _: RequestId, _: &Command, _: &mut Context<Self>) {}
 }
 
-/// TCConsistent: all decide as the first one did.
+/// TCConsistent: every node's decision matches the first one made.
 #[derive(Clone, Hash)]
 pub struct Consistent(Option<Decision>);
 

@@ -1,5 +1,5 @@
-//! A replicated log as discrete events: a heap of what comes next, messages that take their time
-//! or get lost. What the world does for our protocols, without its clocks, disks, faults, trace.
+//! A minimal discrete-event simulator for a replicated log, with message latency and loss. It
+//! stands in for `World`, without its clocks, disks, faults and trace.
 
 use crate::chain;
 use happens_before::draw::{below, mix};
@@ -13,43 +13,43 @@ pub const COMMAND_US: u64 = 1_000;
 
 /// A server as this loop drives it. Times are virtual µs.
 pub trait Ticking {
-    /// What it sends to others.
+    /// The messages that servers exchange.
     type Message;
-    /// Time passes.
+    /// Advances the server's timers.
     fn tick(&mut self, now_us: u64);
-    /// A message arrives.
+    /// Delivers a message.
     fn step(&mut self, now_us: u64, message: Self::Message);
-    /// Whether it takes commands.
+    /// Whether it is the leader, and so accepts commands.
     fn leads(&self) -> bool;
-    /// It gets a command of 16 bytes that tells this number.
+    /// Submits a 16-byte command that holds this number.
     fn propose(&mut self, now_us: u64, number: u64);
-    /// Stores what is to be stored, applies what is committed, and hands over what may leave, each
-    /// with the place of its receiver.
+    /// Persists pending writes, applies committed entries, and passes each outgoing message to
+    /// `send` with its receiver's index.
     fn drain(&mut self, send: &mut impl FnMut(usize, Self::Message));
-    /// Commands that it has applied as leader; it may count others, too.
+    /// The number of commands that it has applied as leader. It may also count other commands.
     fn applied(&self) -> u64;
-    /// All that it has applied, by `chain`.
+    /// The checksum of all the commands that it has applied, computed with `chain`.
     fn checksum(&self) -> u64;
 }
 
-/// What a span of time came to.
+/// The result of a simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Simulated {
     /// Commands that the leader has applied.
     pub commands: u64,
     /// Messages that were sent.
     pub messages: u64,
-    /// The world's digest; without a world the leader's checksum.
+    /// The world's digest or, without a world, the leader's checksum.
     pub digest: u64,
 }
 
-/// An election takes at most so many commands of a span, and a follower is at most so many behind.
+/// The most commands that an election may cost, and that a follower may lag behind.
 const MISSED_MAX: u64 = 500;
 
-/// The checksum of so many commands, of which every server has to have applied nearly all in order.
+/// The checksum of the first `commands` commands. Checks that each server has applied nearly all.
 ///
 /// # Panics
-/// When one has not, or the span has had many more: a run that stalls would be the fastest.
+/// If one has not, or if `commands` is far too few for the span: a stalled run would look fastest.
 pub fn verified(span_us: u64, commands: u64, checksums: impl Iterator<Item = u64>) -> u64 {
     assert!(commands + MISSED_MAX >= span_us / COMMAND_US, "only {commands} commands");
     let first = commands.saturating_sub(MISSED_MAX);
@@ -71,7 +71,7 @@ enum What<M> {
     Command,
 }
 
-/// What comes next, by time and then by turn; its content stands in a slab.
+/// The event queue, ordered by time and then by insertion. The events themselves are in a slab.
 struct Agenda<M> {
     heap: BinaryHeap<Reverse<(u64, u64, usize)>>,
     slab: Vec<Option<What<M>>>,
@@ -97,8 +97,8 @@ impl<M> Agenda<M> {
     }
 }
 
-/// These servers for so many virtual µs: of the messages 1 in 100 is lost, the others take 1
-/// to 10 ms; the first leader gets a command every millisecond.
+/// Simulates these servers for `span_us` virtual µs. One message in 100 is lost, and the others
+/// take 1 to 10 ms. The first server that is a leader gets a command every millisecond.
 ///
 /// # Panics
 /// When the servers have not applied nearly all commands, in order.

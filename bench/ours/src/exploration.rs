@@ -7,9 +7,9 @@ use happens_before::protocols::Registered;
 use happens_before::run::world_among;
 use std::fmt::Debug;
 
-/// All states of three servers within so many steps: any timer of any server may run out at any
-/// time, each server may get one command, one may crash. No state is taken for another and no
-/// message is dropped.
+/// Explores all states of three Raft servers within `depth` steps. Any timer may fire at any time,
+/// each server may get one command, and one may crash. Symmetry reduction is off, and inert
+/// messages are kept.
 ///
 /// # Panics
 /// When a check fails.
@@ -31,8 +31,8 @@ pub fn explore(depth: u32) -> Done {
     finish(begin("protocol raft\nnodes 3\n", 0, &bounds, None), &Outcome::CutOff)
 }
 
-/// All states of single-decree Paxos with three servers and so many proposals, without timers and
-/// faults.
+/// Explores all states of single-decree Paxos with three servers and `requests` proposals, without
+/// timers or faults.
 ///
 /// # Panics
 /// When a check fails.
@@ -43,18 +43,18 @@ pub fn explore_paxos(requests: u8) -> Done {
     finish(begin("protocol paxos\nnodes 3\n", 0, &bounds, None), &Outcome::Clean)
 }
 
-/// All states of two-phase commit with so many resource managers.
+/// Explores all states of two-phase commit with this many resource managers.
 ///
 /// # Panics
-/// When a check fails, or the states are not as many as those of the specification.
+/// When a check fails, or the number of states differs from that of the specification.
 pub fn explore_two_phase(managers: u32) -> Done {
     const KNOWN: &[Registered] = &[Registered::of::<TwoPhase>()];
     let world = world_among(&format!("protocol two-phase\nnodes {}\n", managers + 1), KNOWN);
     let world = world.unwrap_or_else(|wrong| panic!("{wrong:?}"));
     let bounds = Bounds { requests: 0, symmetry: false, ..Bounds::default() };
     let done = finish((Explorer::of::<TwoPhase>().begin)(&world, &bounds, None), &Outcome::Clean);
-    // Each manager stands in one of four ways before the decision, six after an abort, two after a
-    // commit.
+    // Each resource manager has four possible states before the decision, six after an abort and
+    // two after a commit.
     assert_eq!(done.count, [4_u64, 6, 2].iter().map(|ways| ways.pow(managers)).sum::<u64>());
     done
 }

@@ -1,6 +1,6 @@
-//! `happens-before-work WORKLOAD SIZE`: does one of the module's workloads twice, and says of the
-//! second time how many ms of the processor it took, what it came to and its count.
-//! `scripts/bench/wasm.mjs` runs it in turn with the module.
+//! `happens-before-work WORKLOAD SIZE`: runs one of the wasm module's workloads natively, twice,
+//! and prints the second run's CPU time in ms, its digest and its count. `scripts/bench/wasm.mjs`
+//! alternates between this program and the module.
 
 use happens_before_workloads::{Done, done};
 

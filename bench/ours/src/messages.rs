@@ -1,4 +1,4 @@
-//! Datagrams through the whole world.
+//! Message throughput: sends datagrams through the full simulator.
 
 use crate::Done;
 use crate::load::{Load, ROUND_US, listeners};
@@ -102,22 +102,22 @@ impl Protocol for Datagrams {
 
 const KNOWN: &[Registered] = &[Registered::of::<Datagrams>()];
 
-/// What becomes of the events.
+/// What happens to the trace's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trace {
     /// All stay in memory, as in the page.
     Kept,
-    /// They are made and thrown away, as in a search for a seed.
+    /// They are created and discarded, as in a seed search.
     Dropped,
 }
 
-/// So many steps are made between two looks at the trace.
+/// The number of steps between two reads of the trace.
 const STEPS: usize = 100;
 
-/// Plays a load until so many messages have arrived. Counts these.
+/// Runs a load until at least `messages` messages have arrived, and counts them.
 ///
 /// # Panics
-/// When they are too few for a rumour to spread.
+/// When that is too few for the gossip to reach every node.
 pub fn exchange(load: Load, messages: u64, trace: Trace) -> Done {
     let lines = match load {
         Load::Echo { clients, window } => {

@@ -1,5 +1,5 @@
-//! Our Raft as a protocol of the world whose commands come as they come to the peer: one every
-//! millisecond, at the leader, by a call.
+//! Our Raft as a simulated protocol that receives commands the way the peer library does: by a
+//! direct call on the leader, once every millisecond.
 
 use crate::checksum::{Applied, Checksum, Payload};
 use crate::events::COMMAND_US;
@@ -20,19 +20,19 @@ type Node = raft::Node<Checksum>;
 type Message = raft::Message<Checksum>;
 type Record = raft::Record<Checksum>;
 
-/// A client's timer, for which a server has no other use.
+/// Reuses the clients' retry timer, which a server never sets.
 const NEXT_COMMAND: Timer = Timer::Retry;
 
 /// A server that is its own client while it leads.
 #[derive(Clone)]
 pub struct Proposer {
-    /// The server within.
+    /// The wrapped Raft node.
     pub raft: Node,
-    /// What that wants done; empty between handlers.
+    /// The wrapped node's effects. Empty between handlers.
     effects: Vec<EffectOf<Node>>,
     leads: bool,
     proposed: u64,
-    /// Its commands that are committed and applied.
+    /// How many of its own commands have been committed and applied.
     pub answered: u64,
 }
 
@@ -112,7 +112,7 @@ impl Process for Proposer {
     }
 }
 
-/// A check of Raft that looks at the server within.
+/// Runs a Raft checker on the wrapped node.
 #[derive(Clone)]
 pub struct Within<C>(C);
 
@@ -155,7 +155,7 @@ impl<C: Checker<Node>> Checker<Proposer> for Within<C> {
     }
 }
 
-/// The protocol, watched by `C`.
+/// The protocol, checked by `C`.
 pub struct Proposing<C>(PhantomData<C>);
 
 impl<C: Checker<Node> + 'static> Protocol for Proposing<C> {

@@ -15,14 +15,14 @@ type Message = raft::Message<Checksum>;
 /// Sender, receiver, message.
 type Network = VecDeque<(u32, u32, Message)>;
 
-/// As the peers' storage in memory: a vector, with a record for each entry.
+/// A vector with one record per entry, like the peer libraries' in-memory storage.
 #[derive(Default)]
 struct Disk {
     records: Vec<Record<Checksum>>,
     synced: u64,
 }
 
-/// A server, its disk, and what it has been told to do.
+/// A server, its disk, and its pending effects.
 struct Server {
     node: Node,
     host: Host,
@@ -34,19 +34,19 @@ struct Server {
     answered: u64,
 }
 
-/// See the file's head.
+/// A cluster of our Raft servers, connected by a message queue.
 pub struct Ours {
     servers: Vec<Server>,
     network: Network,
     delivered: u64,
 }
 
-/// The only client; it is no server.
+/// The only client's ID, which follows those of the servers.
 fn client(servers: u16) -> NodeId {
     NodeId(servers)
 }
 
-/// All that a server has applied.
+/// The checksum of the commands that a server has applied.
 pub fn checksum(node: &Node) -> u64 {
     let Node::Server(server) = node else { panic!("it was booted as a server") };
     server.machine().digest
@@ -65,7 +65,7 @@ fn config(servers: u16) -> Config {
     Raft::config(&setup)
 }
 
-/// So many servers for `in_heap`, with the peer's timeouts.
+/// Creates servers for `in_heap`, with the same timeouts as the peer library.
 pub fn ticking(servers: u16) -> Vec<impl Ticking> {
     let election_us = (100_000, 200_000);
     Server::all(servers, Config { heartbeat_us: 10_000, election_us, ..config(servers) })
@@ -141,8 +141,8 @@ impl Ticking for Server {
             for effect in self.effects.drain(..) {
                 assert!(effect.after() <= durable, "it leaves before it is stored");
                 match effect {
-                    // The caller proposes by a call, and so it is answered: as with the peers, only
-                    // what servers tell each other goes through the network.
+                    // Commands are proposed by a direct call, so replies bypass the network too. As
+                    // with the peer libraries, only messages between servers go through it.
                     Effect::Send { message: Message::Reply(id, Said::Result(Applied)), .. } => {
                         self.answered += 1;
                         assert_eq!(id.number, self.answered, "commands are answered in order");
@@ -179,7 +179,7 @@ impl Ours {
         server.drain_into(&mut self.network);
     }
 
-    /// One message arrives; its receiver.
+    /// Delivers one message, and returns its receiver's index.
     #[inline(always)]
     fn arrive(&mut self) -> Option<usize> {
         let (from, to, message) = &self.network.pop_front()?;
@@ -197,7 +197,7 @@ impl Ours {
 
 impl Cluster for Ours {
     fn new(servers: u16) -> Ours {
-        // As many as the peers may have on their way, in messages as large as theirs.
+        // Allow as many commands in flight, and batches as large, as the peer libraries do.
         let config = Config { batch: 1_000, in_flight: 1 << 20, gather: 1_000, ..config(servers) };
         let servers = Server::all(servers, config);
         let mut ours = Ours { servers, network: VecDeque::new(), delivered: 0 };

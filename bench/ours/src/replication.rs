@@ -1,37 +1,37 @@
-//! One replicated log in one thread: its servers in a list, their network a queue, their disks
-//! in memory and done at once. What drives ours drives the peers in the same way.
+//! Runs a replicated log in one thread. The network is a queue, and the disks are in memory and
+//! sync instantly. The same driver runs our Raft and the peer libraries.
 
 use crate::Done;
 
-/// Servers of which one leads. Clocks stand but where this says otherwise.
+/// A cluster with one leader. Its clocks are stopped, except where a method advances them.
 pub trait Cluster: Sized {
-    /// So many servers, one of them elected.
+    /// Creates the servers and elects a leader.
     fn new(servers: u16) -> Self;
-    /// The leader gets a command of 16 bytes that tells this number.
+    /// Gives the leader a 16-byte command that holds this number.
     fn propose(&mut self, number: u64);
-    /// What the leader wants stored and sent since the last call is.
+    /// Performs the leader's pending writes and sends.
     fn drain_leader(&mut self);
-    /// The oldest message arrives, and what its receiver wants stored and sent is; false when
-    /// there is none.
+    /// Delivers the oldest message, and performs its receiver's writes and sends. Returns false if
+    /// there is no message.
     fn deliver_one(&mut self) -> bool;
-    /// All messages that are there now arrive; then what the servers want stored and sent is.
+    /// Delivers all queued messages, and then performs every server's writes and sends.
     fn deliver_all(&mut self);
-    /// Followers hear what is committed, where they would only with the next command.
+    /// Sends the commit index to followers that would otherwise learn it with the next command.
     fn beat(&mut self) {}
     /// Commands that the leader has applied.
     fn applied(&self) -> u64;
-    /// What each server has applied, by `chain`.
+    /// Each server's checksum of its applied commands, computed with `chain`.
     fn digests(&self) -> Vec<u64>;
     /// Messages that have arrived.
     fn delivered(&self) -> u64;
 }
 
-/// What a server has applied, in its order, and now this.
+/// Adds a command's number to an order-dependent checksum.
 pub fn chain(digest: u64, number: u64) -> u64 {
     digest.wrapping_mul(0x0100_0000_01b3) ^ number
 }
 
-/// One command after the other (`window` 1), or so many under way. Counts messages.
+/// Replicates commands with at most `window` in flight at a time. Counts messages.
 ///
 /// # Panics
 /// When a server has not applied all of them in order.

@@ -1,4 +1,4 @@
-//! Raft in the world: latency, loss, disks, trace, checks.
+//! Raft in the full simulator, with latency, loss, disks, a trace and checks.
 
 use crate::checksum::Checksum;
 use crate::events::verified;
@@ -23,11 +23,11 @@ pub enum Checks {
 type Checked = Proposing<Invariants<Checksum>>;
 type Unchecked = Proposing<()>;
 
-/// What `in_heap` does, in the world: so many servers for so many virtual µs, with these further lines
-/// of the text.
+/// Runs the workload of `in_heap` in the full simulator, for `span_us` virtual µs. `lines` are
+/// added to the scenario.
 ///
 /// # Panics
-/// When a check fails or has not seen all that was committed, and as `in_heap` does.
+/// When a check fails or has missed a committed command, and whenever `in_heap` would.
 pub fn in_world(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Simulated {
     let text = format!(
         "protocol raft\nnodes {servers}\nseed 1\nlatency 1ms..10ms\nloss 1%\n{lines}\n\
@@ -38,7 +38,7 @@ pub fn in_world(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Simu
         Checks::Off => const { &[Registered::of::<Unchecked>()] },
     };
     let mut world = world_among(&text, known).unwrap_or_else(|wrong| panic!("{wrong:?}"));
-    // The trace stays where it is.
+    // The trace is never cleared, so the measurement includes the cost of keeping it.
     while world.kernel.now_us < span_us && world.step() {}
     assert!(world.violations().is_empty(), "{:?}", world.violations());
     let server = |id| world.process_of::<Checked>(id).or(world.process_of::<Unchecked>(id));
@@ -50,7 +50,7 @@ pub fn in_world(servers: u16, span_us: u64, lines: &str, checks: Checks) -> Simu
     Simulated { commands, messages, digest: world.kernel.digest_value() }
 }
 
-/// The first scenario as the page plays it: told, judged, with checkpoints. Counts steps.
+/// Plays the first scenario as the page does, with captions, checks and checkpoints.
 ///
 /// # Panics
 /// When there is none.

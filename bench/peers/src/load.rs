@@ -1,36 +1,36 @@
-//! What a simulator is asked to do. `bench/ours` reads this file as well, so that all do the same.
+//! The message workloads. `bench/ours` includes this file too, so every simulator runs the same.
 
-/// µs between two rounds of a node that gossips.
+/// µs between two gossip rounds of a node.
 pub const ROUND_US: u64 = 10_000;
 
-/// The three others to whom one of so many nodes speaks in a round; in time, to all.
+/// The three nodes that `me` gossips to in a round. The choice rotates through the other nodes.
 pub fn listeners(me: u64, round: u64, nodes: u64) -> [u64; 3] {
     [0, 1, 2].map(|k| (me + 1 + (3 * round + k) * 37 % (nodes - 1)) % nodes)
 }
 
-/// Datagrams of 16 bytes, each 1 to 10 ms on its way.
+/// A workload of 16-byte datagrams, each with a latency of 1 to 10 ms.
 #[derive(Clone, Copy, Debug)]
 pub enum Load {
     /// One server echoes what it gets.
     Echo {
-        /// So many speak to it.
+        /// The number of clients.
         clients: u64,
-        /// Each keeps so many datagrams under way.
+        /// The number of datagrams that each client keeps in flight.
         window: u64,
     },
-    /// In each round a node tells its `listeners` the highest number that it knows, at first its own.
+    /// In each round, a node sends its `listeners` the highest node number that it has seen.
     Gossip {
-        /// So many take part.
+        /// The number of nodes.
         nodes: u64,
     },
 }
 
 impl Load {
-    /// From the words `MESSAGES CLIENTS WINDOW` or `MESSAGES NODES`: how many messages have to
-    /// arrive, and of which load.
+    /// Parses `MESSAGES CLIENTS WINDOW` or `MESSAGES NODES` into the number of messages to deliver
+    /// and the load.
     ///
     /// # Panics
-    /// At other words.
+    /// On any other arguments.
     pub fn read(words: impl Iterator<Item = String>) -> (u64, Load) {
         let numbers: Vec<u64> = words.filter_map(|word| word.parse().ok()).collect();
         match numbers[..] {

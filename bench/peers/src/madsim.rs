@@ -1,4 +1,4 @@
-//! A `Load` in `madsim`, built with `--cfg madsim`. Says how many messages have arrived.
+//! Runs a `Load` in `madsim`, and prints how many messages arrived. Needs `--cfg madsim`.
 
 mod load;
 

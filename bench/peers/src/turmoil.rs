@@ -1,4 +1,4 @@
-//! A `Load` in `turmoil`. Says how many messages have arrived.
+//! Runs a `Load` in `turmoil`, and prints how many messages arrived.
 
 mod load;
 

@@ -1,4 +1,4 @@
-//! Replicated logs of others, driven as ours is.
+//! Other projects' replicated logs, driven in the same way as ours.
 
 mod omni;
 mod tikv;
@@ -9,7 +9,7 @@ pub use tikv::{IN_FLIGHT, Tikv, ticking};
 use crate::measure::{Sample, cpu_millis};
 use happens_before_workloads::{Cluster, replicate};
 
-/// Commands a second, one after the other (`window` 1) or so many under way.
+/// Measures commands per second, with at most `window` in flight at a time.
 pub fn throughput<C: Cluster>(servers: u16, commands: u64, window: u64) -> Sample {
     let (millis, done) = cpu_millis(|| replicate::<C>(servers, commands, window));
     Sample::of(commands as f64 / millis * 1e3, done)
@@ -20,7 +20,7 @@ mod tests {
     use super::*;
     use happens_before_workloads::Ours;
 
-    /// The digest that all of them have to come to is asserted within.
+    /// `replicate` itself asserts that every server reaches the expected digest.
     #[test]
     fn all_of_them_replicate_the_same() {
         for servers in [1, 3, 5] {

@@ -1,4 +1,4 @@
-//! `omnipaxos` 0.2.4 with its own storage in memory. It writes within its handlers.
+//! `omnipaxos` 0.2.4 with its own in-memory storage, which it writes to inside its handlers.
 
 use happens_before_workloads::{Cluster, chain};
 use omnipaxos::messages::Message;
@@ -22,11 +22,11 @@ struct Server {
     digest: u64,
 }
 
-/// See the file's head.
+/// A cluster of OmniPaxos servers, connected by a message queue.
 pub struct Omni {
     servers: Vec<Server>,
     network: VecDeque<Message<Command>>,
-    /// What one server wants sent; empty in between.
+    /// A reusable buffer for one server's outgoing messages. Empty between calls.
     sent: Vec<Message<Command>>,
     delivered: u64,
 }

@@ -7,7 +7,7 @@ use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
 
-/// So many appends may be on their way to one follower, unless it is said otherwise.
+/// The default limit on appends in flight to one follower.
 pub const IN_FLIGHT: usize = 256;
 
 /// A server, and what it has applied.
@@ -17,13 +17,13 @@ struct Server {
     digest: u64,
 }
 
-/// So many servers for `in_heap`, with at most so many appends on their way to one follower.
+/// Creates servers for `in_heap`, with at most `in_flight` appends in flight to each follower.
 pub fn ticking(servers: u16, in_flight: usize) -> Vec<impl Ticking> {
     (0..servers).map(|place| Server::new(place, servers, in_flight)).collect()
 }
 
 impl Server {
-    /// The `place`-th of so many, from 0.
+    /// Creates the server with index `place`, counted from 0.
     fn new(place: u16, servers: u16, in_flight: usize) -> Server {
         let config = Config {
             id: u64::from(place) + 1,
@@ -38,7 +38,7 @@ impl Server {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let node = RawNode::new(&config, storage, &logger);
         let mut node = node.unwrap_or_else(|error| panic!("{error}"));
-        // Commands that wait to be sent leave in one message.
+        // Batch the commands that are waiting to be sent into one message.
         node.set_batch_append(true);
         Server { node, applied: 0, digest: 0 }
     }
@@ -62,7 +62,7 @@ impl Ticking for Server {
     }
 
     fn step(&mut self, _: u64, message: Message) {
-        // It refuses what does not concern it; that is its right.
+        // It rejects messages that do not apply to it, which is not a failure.
         let _ = self.node.step(message);
     }
 
@@ -108,8 +108,8 @@ impl Ticking for Server {
     }
 }
 
-/// See the file's head. Where it is `THRIFTY`, followers hear what is committed with the next entries,
-/// as ours do.
+/// A cluster of TiKV Raft servers. With `THRIFTY`, followers learn the commit index from the next
+/// append instead of a separate broadcast, as ours do.
 pub struct Tikv<const THRIFTY: bool = false> {
     servers: Vec<Server>,
     network: VecDeque<Message>,

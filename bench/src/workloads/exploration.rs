@@ -1,11 +1,11 @@
-//! Exhaustive exploration beside the examples of stateright.
+//! Exhaustive exploration, compared with stateright's examples.
 
 use super::How;
 use crate::measure::{Contest, Line, Sample, Subject, US, rate};
 use crate::peers::{Peer, stateright};
 use happens_before_workloads::{Done, explore, explore_paxos, explore_two_phase};
 
-/// Its last line: `Done. states=638089, unique=213615, depth=9, sec=2`.
+/// Runs an example, and parses its last line: `Done. states=638089, unique=213615, depth=9, sec=2`.
 fn theirs(peer: &Peer, words: &[&str]) -> Sample {
     let run = peer.run(words);
     let unique = run.said.split("Done.").nth(1).and_then(|done| done.split("unique=").nth(1));
@@ -18,7 +18,7 @@ fn theirs(peer: &Peer, words: &[&str]) -> Sample {
 pub fn exploration(how: &How) -> Vec<Line> {
     let depth = how.size(4, 9);
     let setting = format!("Raft, 3 servers, every state within {depth} steps");
-    // It counts states on a way, the first among them, and not steps.
+    // stateright's depth counts the states on a path, including the first. Ours counts steps.
     let example = format!("raft check 3 {}", depth + 1);
     let mut lines = contest(how, &setting, &|| explore(depth), &example);
     let managers = how.size(4, 7);
@@ -40,7 +40,7 @@ pub fn exploration(how: &How) -> Vec<Line> {
     lines
 }
 
-/// Ours beside an example with its arguments, each by one thread.
+/// Compares our search with a stateright example (its name and arguments), each on one thread.
 fn contest(how: &How, setting: &str, ours: &dyn Fn() -> Done, example: &str) -> Vec<Line> {
     let words: Vec<&str> = example.split(' ').collect();
     let peer = if how.quick { None } else { stateright(words[0]) };

@@ -6,7 +6,7 @@ use happens_before::protocols::PROTOCOLS;
 use happens_before::run::world_among;
 use happens_before::world::jobs::Checks;
 
-/// Plays until so many events have happened: ns for each.
+/// Plays this many events, and measures ns per event.
 fn cost(text: &str, events: u32) -> Sample {
     let mut world = world_among(text, PROTOCOLS).unwrap_or_else(|wrong| panic!("{wrong:?}"));
     let before = world.kernel.events;
@@ -23,7 +23,7 @@ fn cost(text: &str, events: u32) -> Sample {
 }
 
 fn text(nodes: u32, laws: &str) -> String {
-    // An election among a thousand takes long: everybody waits longer.
+    // An election among a thousand nodes is slow, so the election timeout is long.
     format!(
         "protocol raft\nnodes {nodes}\nseed 1\nlatency 5ms..10ms\nset heartbeat 100ms\n\
          set election-timeout 300ms..3s\nclient c1 every 50ms put x\nclient c2 every 50ms get x\n{laws}"

@@ -1,5 +1,4 @@
-//! Histories that were recorded elsewhere: how fast they are read, judged and explained, and what
-//! memory that takes.
+//! The time and memory that it takes to parse, check and explain histories.
 
 use super::How;
 use crate::logs;
@@ -9,7 +8,7 @@ use happens_before_histories::{Inquiry, Options, check};
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::specifications::etcd::{EtcdSpecification, history_from_log};
 
-/// Times and memory of checks of texts, of which each has to come out so.
+/// Measures the time and memory of checking each history, and asserts its verdict.
 fn checks(
     how: &How,
     workload: &'static str,
@@ -51,7 +50,7 @@ pub fn register_log(how: &How) -> Vec<Line> {
     };
     let peer =
         Line::of(WORKLOAD, "170 lines, read", "todc-utils", "ms", texts.iter().map(peer).collect());
-    // Left over in a folder for what is left over.
+    // A failure is harmless, because the file is in the temporary folder.
     let _ = std::fs::remove_file(&file);
     let ratio = lines[0].median / peer.median;
     lines[0].ratio.insert(peer.subject, ratio);
@@ -76,7 +75,7 @@ pub fn kv_bad(how: &How) -> Vec<Line> {
     kv("kv-50-clients-bad", 9, u64::MAX, how)
 }
 
-/// What can be there twice has to be searched.
+/// With repeated values, a read does not identify its write, so the checker has to search.
 pub fn kv_few_values(how: &How) -> Vec<Line> {
     let mut lines = kv("kv-50-clients-few-values", 0, 16, how);
     lines.extend(kv("kv-50-clients-few-values", 9, 16, how));
@@ -103,8 +102,8 @@ pub fn hundred_keys(how: &How) -> Vec<Line> {
     lines
 }
 
-/// Histories that were named on the command line, each with its verdict: from the text to the report,
-/// and from what was read to the verdict, which is what other checkers are measured by.
+/// Times the histories named on the command line in two ways: from the text to the report, and from
+/// the parsed history to the verdict. The second is comparable with other checkers' figures.
 pub fn files(how: &How) -> Vec<Line> {
     let mut lines = Vec::new();
     for file in &how.files {
@@ -129,7 +128,7 @@ pub fn files(how: &How) -> Vec<Line> {
     lines
 }
 
-/// Milliseconds from what was read to this verdict.
+/// The time in ms from the parsed history to its verdict, which must be `verdict`.
 fn judging(text: &str, verdict: &str) -> f64 {
     let options = Options { explanation_steps: 0, ..Options::default() };
     let mut inquiry = Inquiry::new(text, &options).unwrap_or_else(|wrong| panic!("{wrong}"));

@@ -1,4 +1,4 @@
-//! Datagrams through the whole world, beside simulators of a runtime.
+//! Message throughput of the full simulator, compared with turmoil and madsim.
 
 use super::How;
 use crate::measure::{Contest, Line, Sample, Subject, US, rate};
@@ -12,7 +12,7 @@ fn theirs(peer: &Peer, words: &[&str], messages: u64) -> Sample {
     Sample { value: count as f64 / run.millis * 1e3, count, also: None, digest: 0 }
 }
 
-/// The load that these words of `Load::read` ask for.
+/// Measures the load that `words` describe: see `Load::read`.
 fn contest(how: &How, workload: &'static str, setting: &str, words: &[&str]) -> Vec<Line> {
     let (messages, load) = Load::read(words.iter().map(ToString::to_string));
     let names = if how.quick { &[][..] } else { &["turmoil", "madsim"] };

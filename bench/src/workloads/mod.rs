@@ -1,4 +1,4 @@
-//! What is measured. Each workload says what it found, too: a wrong result is a panic.
+//! The workloads. Each also checks its result, and panics if that is wrong.
 
 mod exploration;
 mod growth;
@@ -14,16 +14,16 @@ use std::path::PathBuf;
 
 /// How a workload is measured.
 pub struct How {
-    /// Small and once.
+    /// Run once, at a small size.
     pub quick: bool,
-    /// Where the histories that are checked are kept.
+    /// The folder in which to save the generated histories.
     pub keep: Option<PathBuf>,
     /// Histories for the workload `files`.
     pub files: Vec<PathBuf>,
 }
 
 impl How {
-    /// One of two sizes.
+    /// Picks the value for a quick or a full run.
     fn size<T>(&self, quick: T, full: T) -> T {
         if self.quick { quick } else { full }
     }
@@ -32,7 +32,7 @@ impl How {
 /// A workload: its name, and what measures it.
 pub type Workload = (&'static str, fn(&How) -> Vec<Line>);
 
-/// All of them.
+/// All workloads, in the order in which they run.
 pub const ALL: &[Workload] = &[
     ("raft-closed", raft::closed),
     ("raft-window", raft::window),

@@ -1,11 +1,11 @@
-//! Raft beside others' replicated logs: without a world, and in one.
+//! Our Raft compared with other replicated logs, both on its own and in the simulator.
 
 use super::How;
 use crate::measure::{Contest, Line, Sample, US, cpu_millis};
 use crate::replication::{self, IN_FLIGHT, Omni, Tikv, throughput};
 use happens_before_workloads::{Checks, Ours, Simulated, in_heap, in_world, ticking};
 
-/// One command after the other; each is on all disks before the next.
+/// One command at a time. Each reaches every disk before the next is proposed.
 pub fn closed(how: &How) -> Vec<Line> {
     let commands = how.size(200, 200_000);
     let of = |servers| {
@@ -26,7 +26,7 @@ pub fn closed(how: &How) -> Vec<Line> {
     [3, 5].into_iter().flat_map(of).collect()
 }
 
-/// 1,024 commands under way.
+/// 1,024 commands in flight.
 pub fn window(how: &How) -> Vec<Line> {
     let commands = how.size(2_000, 1_000_000);
     let of = |servers| {
@@ -48,7 +48,7 @@ pub fn window(how: &How) -> Vec<Line> {
     [3, 5].into_iter().flat_map(of).collect()
 }
 
-/// Latency and loss, five servers: simulated seconds a second.
+/// Five servers with latency and loss. Measures simulated seconds per second.
 pub fn events(how: &How) -> Vec<Line> {
     let span_us = how.size(1_000_000, 60_000_000);
     let contest = |setting| Contest {

@@ -16,7 +16,7 @@ const BALANCER: &str = "protocol balancer\nnodes 10\nseed 1\nlatency 200us..400u
                         set rate 1000\nset service-time 8ms\nset policy two-choices\n";
 const SHOP: &str = include_str!("../../../core/crates/protocols/src/system/tests/steady.hb");
 
-/// The requests that have succeeded, which must be all that have ended.
+/// Counts the successful requests, and asserts that none has failed.
 fn done(world: &World) -> Done {
     let total = |measure| world.members.meter().map_or(0, |meter| meter.total(measure));
     assert!(world.violations().is_empty() && total(Measure::Errors) == 0);
@@ -52,7 +52,7 @@ fn measure(workload: &'static str, setting: &str, how: &How, play: &dyn Fn() -> 
     lines
 }
 
-/// A million requests without the trace, and so many virtual seconds with it.
+/// Measures a million requests without the trace, and `seconds` of virtual time with it.
 fn both(workload: &'static str, scenario: &str, seconds: u64, how: &How) -> Vec<Line> {
     let dropped = || without_trace(scenario, how.size(2_000, 1_000_000));
     let kept = || with_trace(scenario, how.size(2, seconds) * 1_000_000);

@@ -10,7 +10,7 @@ use happens_before::run::Run;
 use happens_before_workloads::first_scenario as play;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
-/// The first scenario as the page plays it: told, judged, with checkpoints.
+/// Plays the first scenario as the page does, with captions, checks and checkpoints.
 pub fn first_scenario(how: &How) -> Vec<Line> {
     let span_us = how.size(2_000_000, 60_000_000);
     let contest = Contest {
@@ -23,7 +23,7 @@ pub fn first_scenario(how: &How) -> Vec<Line> {
     contest.hold(&[(US, &|| rate(|| play(span_us)))])
 }
 
-/// Random runs of Raft as a sweep judges them, by one thread and by one for each core.
+/// Plays and checks random Raft runs as a sweep does, on one thread and on all cores.
 pub fn sweep(how: &How) -> Vec<Line> {
     let seeds = how.size(2, 400);
     let most = std::thread::available_parallelism().map_or(1, usize::from);
@@ -42,7 +42,7 @@ pub fn sweep(how: &How) -> Vec<Line> {
     counts.into_iter().flat_map(of).collect()
 }
 
-/// By the wall clock: how threads disturb each other is what counts.
+/// Uses wall-clock time, so that contention between threads shows.
 fn judge_all(seeds: u64, threads: usize) -> Sample {
     let (next, steps, digest) = (AtomicU64::new(0), AtomicU64::new(0), AtomicU64::new(0));
     let work = || {
@@ -55,7 +55,7 @@ fn judge_all(seeds: u64, threads: usize) -> Sample {
             let report = report.unwrap_or_else(|wrong| panic!("seed {seed}: {wrong:?}"));
             assert!(report.holds(), "seed {seed}: {:?}", report.violations);
             steps.fetch_add(report.tally.steps, Relaxed);
-            // In any order the same.
+            // A sum does not depend on the order in which the runs finish.
             digest.fetch_add(u64::from_str_radix(&report.digest, 16).unwrap_or(0), Relaxed);
         }
     };
@@ -74,7 +74,7 @@ fn the_hero() -> Run {
     run.and_then(Result::ok).unwrap_or_else(|| panic!("there is no first scenario"))
 }
 
-/// Milliseconds to any time of what has been played.
+/// The time in ms of each of `times` seeks to a random instant that has already been played.
 fn seeks(run: &mut Run, times: u64) -> Vec<f64> {
     let (end_us, mut random) = (run.head_us(), Random(1));
     (0..times).map(|_| cpu_millis(|| run.seek(random.below(end_us))).0).collect()
@@ -87,7 +87,7 @@ pub fn seek(how: &How) -> Vec<Line> {
     vec![Line::of("seek", "anywhere in 60 s of the first scenario", US, "ms", times)]
 }
 
-/// Five servers and ten clients until there are so many events: memory, and the way back.
+/// Plays five servers and ten clients for a million events. Measures memory, speed and seek time.
 pub fn million_events(how: &How) -> Vec<Line> {
     const WORKLOAD: &str = "million-events";
     const SETTING: &str = "5 servers, 10 clients";
