@@ -5,7 +5,7 @@ use crate::status::Status;
 use happens_before::catalogue::{self, CATALOGUE};
 use happens_before::language::suggest;
 
-/// How to list.
+/// The arguments of `catalogue`.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The scenario to print. Without it, all are listed, each with its path in the repository.

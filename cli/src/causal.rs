@@ -1,4 +1,4 @@
-//! `causal FILE`: what happened before what in a log with vector clocks.
+//! `causal FILE`: analyses the happens-before relation in a log with vector clocks.
 
 use crate::check::files;
 use crate::file::{is_same, is_standard, warn_if_standard};
@@ -9,7 +9,7 @@ use happens_before_histories::{Files, one_line};
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 
-/// What to read, how, and what to ask of it.
+/// The arguments of `causal`.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// A ShiViz or GoVector log, one log per process, or a folder of logs. Use - for standard
@@ -39,7 +39,7 @@ pub struct Arguments {
     json: bool,
 }
 
-/// Reads a log and tells of it.
+/// Reads a log and prints its analysis.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(files) = files::log(&arguments.files) else { return Status::Unreadable };
     if let Some(trace) = &arguments.trace {
@@ -98,7 +98,7 @@ struct Start<'a> {
     first_line: usize,
 }
 
-/// Orders a log and writes its recording; complains on standard error if it cannot.
+/// Analyses a log, and writes its recording if asked to. Prints an error if that fails.
 fn read(files: &Files, options: &Options, trace: Option<&Path>) -> Option<Report> {
     let complain = |wrong| files::complain(files, &wrong);
     let Some(file) = trace else { return causal_files(files, options).map_err(complain).ok() };

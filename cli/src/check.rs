@@ -1,4 +1,4 @@
-//! `check FILE`: whether a history that was recorded elsewhere keeps to a consistency model.
+//! `check FILE`: whether a history that was recorded elsewhere satisfies a consistency model.
 
 pub mod files;
 
@@ -11,7 +11,7 @@ use happens_before_histories::{
 };
 use std::path::PathBuf;
 
-/// What a search may hold in memory.
+/// The memory limit of a search.
 const BYTES: usize = 1 << 30;
 
 /// What to check, and against what.
@@ -65,10 +65,10 @@ fn model_names() -> impl TypedValueParser<Value = (Option<Model>, Option<Workloa
         .map(|name| (Model::from_str(&name, false).ok(), Workload::from_str(&name, false).ok()))
 }
 
-/// Keys that are named, and places.
+/// The most keys or line numbers that a list shows.
 const SHOWN: usize = 20;
 
-/// Reads, judges, tells.
+/// Reads a history, checks it and prints the report.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(files) = files::history(&arguments.files) else { return Status::Unreadable };
     let (model, workload) = arguments.model.unwrap_or_default();
@@ -142,7 +142,7 @@ fn tell(report: &Report, json: bool) {
     out_line!("assumed: {}", report.assumed.join("; "));
 }
 
-/// Which keys are decided, where not all are.
+/// Lists the failing and undecided keys, if there are any.
 fn tell_keys(report: &Report) {
     let Report { keys, keys_violated: violated, keys_undecided: undecided, .. } = report;
     if violated.is_empty() && undecided.is_empty() {

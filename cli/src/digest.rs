@@ -1,4 +1,4 @@
-//! `digest FILE`: nothing but the 16 hex digits, for comparing with other machines.
+//! `digest FILE`: prints only a run's 16-digit digest, for comparing with other machines.
 
 use crate::input;
 use crate::output::out_line;
@@ -13,7 +13,7 @@ pub struct Arguments {
     file: PathBuf,
 }
 
-/// Plays a text to its end, or for 10 s, whatever is violated on the way.
+/// Plays a scenario to its end, or for 10 s, even if a check is violated on the way.
 pub fn run(arguments: &Arguments) -> Status {
     let mut run = match input::load(&arguments.file) {
         Ok(run) => run,

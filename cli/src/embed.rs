@@ -1,5 +1,5 @@
-//! `embed FILE`: a scenario as a block of HTML for a page, with a picture where no script runs; or a
-//! page of Markdown with all its blocks so.
+//! `embed FILE`: writes a scenario as an HTML block, with a static picture for readers without
+//! JavaScript. It can also convert every block of a Markdown page.
 
 use crate::file::{Limit, TextFile, is_standard};
 use crate::guests::{self, Unrunnable};
@@ -36,7 +36,7 @@ pub struct Arguments {
     lab: String,
 }
 
-/// A page of Markdown whose blocks are HTML, each in a line of its own.
+/// A Markdown page in which each of our blocks has been replaced by one line of HTML.
 pub struct Embedded {
     pub page: String,
     pub blocks: usize,
@@ -44,7 +44,7 @@ pub struct Embedded {
     pub status: Status,
 }
 
-/// Writes the block in one line, or the page.
+/// Prints the block as one line of HTML, or prints the converted page.
 pub fn run(arguments: &Arguments) -> Status {
     let Arguments { file, markdown, source, options, lab } = arguments;
     if source.is_some() && !is_standard(file) {
@@ -154,11 +154,11 @@ pub fn embedded(page: &str, path: &Path, lab: &str) -> Result<Embedded, String> 
         worst = worst.max(status);
         let opening = *found.lines.start() as usize - 1;
         out.extend(lines[taken..opening].iter().copied());
-        // What puts it into a list or a quotation stays.
+        // Keep the list or blockquote prefix of the opening fence.
         let before = lines[opening].split(['`', '~']).next().unwrap_or_default();
         let blank: String =
             before.chars().map(|it| if "\t>".contains(it) { it } else { ' ' }).collect();
-        // A `<div>` begins HTML wherever it stands, and an empty line ends it.
+        // A `<div>` starts an HTML block even inside a paragraph, and an empty line ends it.
         out += &format!("{before}<div>{html}</div>\n{}\n", blank.trim_end());
         (taken, count) = (*found.lines.end() as usize, count + 1);
     }

@@ -1,5 +1,5 @@
-//! `explore FILE`: every order in which things can happen, within bounds. What a step is and
-//! what is one state is decided in the library; here are the words.
+//! `explore FILE`: model-checks every interleaving of a scenario, within bounds. The library
+//! defines the steps and states; this module has the flags and the output.
 
 use crate::input;
 use crate::output::{out, out_line};
@@ -13,7 +13,7 @@ use happens_before::run::former_check_name;
 use serde::Serialize;
 use std::path::Path;
 
-/// It tells how far it is after looking at so many states.
+/// Progress is printed each time this many states have been examined.
 const TELL_EVERY: u64 = 100_000;
 
 /// Bounds of an exhaustive search. A step that would pass one is not taken.
@@ -70,7 +70,7 @@ pub struct Limits {
 struct Report {
     verdict: &'static str,
     states: u64,
-    /// States that differ by names counted one by one.
+    /// The number of states without symmetry reduction.
     unreduced: u64,
     steps: u64,
     depth: u32,
@@ -128,7 +128,7 @@ impl Limits {
         }
     }
 
-    /// The time at which to begin, as a text says times.
+    /// The value of `--from`, parsed with the scenario language's syntax for times.
     fn start_us(&self) -> Option<u64> {
         let Some(time) = &self.from else { return Some(0) };
         let protocol = DECLARATIONS.first()?.name;
@@ -136,7 +136,7 @@ impl Limits {
     }
 }
 
-/// Explores, and says what came of it.
+/// Runs the search and prints its result.
 pub fn run(file: &Path, check: Option<&str>, limits: &Limits) -> Status {
     let text = match input::read_playable(file) {
         Ok(text) => text,

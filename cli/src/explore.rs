@@ -1,6 +1,6 @@
-//! `explore`: a scenario exhaustively within bounds (see `exhaust`), or by random search: finds
-//! a seed that breaks it and shrinks its run to a small text that fails in the same way. The
-//! threads are here; what a smaller text is, is decided in the library.
+//! `explore`: searches a scenario exhaustively within bounds (see `exhaust`), or searches for a
+//! failing seed and shrinks its run to a small scenario that fails in the same way. This module
+//! runs the threads; the library decides how to shrink.
 
 use crate::exhaust;
 use crate::guests::{self, protocols_for};
@@ -19,7 +19,7 @@ use happens_before_test::{link, link_note, parallel};
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-/// What to break, and how.
+/// The arguments of `explore`.
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
@@ -43,9 +43,9 @@ pub struct Arguments {
 
 /// Why a run fails.
 enum Cause {
-    /// This check is violated, in its words: a smaller text can fail in the same way.
+    /// The check with this name is violated. Shrinking preserves that violation.
     Check(String),
-    /// Lines of the text do not hold.
+    /// These lines of the scenario, such as expectations, do not hold.
     Lines(Vec<String>),
 }
 
@@ -53,7 +53,7 @@ enum Cause {
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Undecided(Option<String>);
 
-/// Finds, shrinks, prints the text; all else is told on standard error.
+/// Finds a failure, shrinks it and prints the scenario. Everything else goes to standard error.
 pub fn run(arguments: &Arguments) -> Status {
     let wanted = &arguments.wanted;
     if let (Some(file), None, None) = (&wanted.file, &wanted.chaos, arguments.seeds) {
@@ -131,7 +131,7 @@ pub fn run(arguments: &Arguments) -> Status {
     Status::Violated
 }
 
-/// Why the text that is searched does not judge a check; none if it does.
+/// Why the scenario's settings switch a check off, or `None` if they do not.
 fn left_out(source: &Source, check: &str) -> Option<String> {
     let Source::Text(text) = source else { return None };
     let run = guests::run(text).ok()?;
@@ -152,8 +152,8 @@ pub fn threads(wanted: Option<usize>) -> usize {
     wanted.unwrap_or(cores).clamp(1, 4 * cores)
 }
 
-/// The lowest failing seed, whoever finds it first; a scenario's own comes before all. Counts the
-/// runs without a verdict in `undecided`.
+/// The lowest failing seed, whichever thread finishes first. A scenario's own seed is tried before
+/// the others. Counts the runs without a verdict in `undecided`.
 fn find(
     arguments: &Arguments,
     source: &Source,
@@ -187,8 +187,8 @@ fn find(
     found.map(|(seed, (text, cause))| (seed, text, cause))
 }
 
-/// Why a run fails: by the check that is asked for, whether or not it is promised, or else by
-/// whatever `run` finds wrong with it. Of random texts only what is promised counts.
+/// Why a run fails. With `check`, only that check counts, even if it is not guaranteed. Otherwise a
+/// scenario fails on anything that `run` reports, and a random run only on what is guaranteed.
 fn cause(text: &str, source: &Source, check: Option<&str>) -> Result<Option<Cause>, Undecided> {
     if check.is_none() && matches!(source, Source::Text(_)) {
         let mut run = guests::run(text).map_err(|_| Undecided(None))?;

@@ -1,4 +1,4 @@
-//! `export FILE --as FORM`: a run as a text that other tools read.
+//! `export FILE --as FORM`: writes a run in a format that other tools read.
 
 use crate::input;
 use crate::output::out;
@@ -40,7 +40,7 @@ pub struct Arguments {
     until: Option<u64>,
 }
 
-/// Plays a text and writes it in another form.
+/// Plays a scenario and prints it in the requested format.
 pub fn run(arguments: &Arguments) -> Status {
     let mut run = match input::load(&arguments.file) {
         Ok(run) => run,
@@ -48,7 +48,7 @@ pub fn run(arguments: &Arguments) -> Status {
     };
     let status = play::seek(&mut run, arguments.until, arguments.file.display());
     if arguments.until.is_none() && status == Status::Holds {
-        // Judges what is expected at the end, which a recording holds.
+        // Judge the final expectations, because a recording includes their verdicts.
         run.finish();
     }
     match arguments.form {
@@ -79,8 +79,8 @@ pub fn run(arguments: &Arguments) -> Status {
     status
 }
 
-/// Vector clocks take events times nodes of output. If those of the events for which `is_printed`
-/// holds would pass the limit, moves the run back to the last instant that fits, and says so.
+/// The output of vector clocks grows with events times nodes. If the events selected by
+/// `is_printed` would exceed the limit, rewinds the run to the last instant that fits, and warns.
 pub fn limit_vectors(run: &mut Run, is_printed: impl Fn(&Stamps, u32) -> bool) -> Status {
     let nodes = run.names().len();
     let stamps = Stamps::of(nodes, run.events());

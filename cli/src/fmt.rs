@@ -1,4 +1,4 @@
-//! `fmt FILE...`: the canonical text, as the library prints it.
+//! `fmt FILE...`: prints scenarios in the library's canonical form.
 
 use crate::file::{Limit, is_standard};
 use crate::input;
@@ -23,7 +23,7 @@ pub struct Arguments {
     write: bool,
 }
 
-/// Formats one file after the other; the worst counts.
+/// Formats each file, and returns the worst status.
 pub fn run(arguments: &Arguments) -> Status {
     let statuses = arguments.files.iter().map(|file| format(file, arguments));
     statuses.max().unwrap_or(Status::Holds)

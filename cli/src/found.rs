@@ -1,6 +1,6 @@
-//! What a sweep found, piece by piece, and the file that keeps it: one line of JSON for each
-//! finished piece, so that a sweep that was stopped goes on, and the files of several shards
-//! make one when they are put behind one another.
+//! A sweep's results, and the resume file that stores them: one line of JSON for each finished
+//! chunk of seeds. An interrupted sweep continues from that file, and the files of several shards
+//! can be concatenated.
 
 use crate::file::{Limit, warn_if_standard};
 use crate::seeds::{Seeds, Shard};
@@ -25,12 +25,12 @@ pub struct Failure {
     pub what: Vec<String>,
     /// A command that plays this run.
     pub replay: String,
-    /// The first violated check in words; empty if none is.
+    /// The name of the first violated check, or empty if there is none.
     pub check: String,
-    /// A small text that fails in the same way.
+    /// A small scenario that fails in the same way.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shrunk: Option<String>,
-    /// Opens the small text in the page.
+    /// A link that opens the small scenario in the playground.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
 }
@@ -44,14 +44,14 @@ pub struct Found {
 }
 
 impl Found {
-    /// This, and what another piece found.
+    /// Adds the results of another chunk.
     pub fn merge(&mut self, other: Found) {
         self.tally.merge(&other.tally);
         self.failures.extend(other.failures);
         self.unknown.extend(other.unknown);
     }
 
-    /// In the order of seeds, whoever played them.
+    /// Sorts by seed, so that the order does not depend on the threads.
     pub fn sort(&mut self) {
         self.failures.sort_by_key(|failure| failure.seed);
         self.unknown.sort_unstable();
@@ -61,7 +61,7 @@ impl Found {
 /// One line of the file.
 #[derive(Serialize, Deserialize)]
 struct Line {
-    /// Of which texts: a digest of that of the first seed.
+    /// Identifies the sweep: the fingerprint of its first seed's scenario.
     of: String,
     from: u64,
     to: u64,
@@ -79,7 +79,7 @@ impl Line {
     }
 }
 
-/// The file of a sweep, and what it knew.
+/// A sweep's resume file, and the results that it held when it was opened.
 pub struct Notes {
     of: String,
     known: Vec<Line>,
@@ -87,8 +87,8 @@ pub struct Notes {
 }
 
 impl Notes {
-    /// Opens a file of notes, or none; a complaint on standard error if that fails. `text` is
-    /// that of the first seed: notes of other texts are left alone.
+    /// Opens the resume file, if there is one. Prints an error if that fails. `text` identifies the
+    /// sweep; lines from other sweeps are kept but not used.
     pub fn open(path: Option<&Path>, text: &str) -> Option<Notes> {
         let of = fingerprint(text);
         let Some(path) = path else { return Some(Notes { of, known: Vec::new(), file: None }) };
@@ -104,7 +104,7 @@ impl Notes {
             complain(Error::other("it is not a sweep's resume file"));
             return None;
         }
-        // A sweep that was stopped may have left half a line: that piece is played again.
+        // An interrupted sweep may have left half a line. That chunk is played again.
         let known: Vec<Line> =
             text.lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
         if !known.is_empty() && known.iter().all(|line| line.of != of) {
@@ -119,7 +119,7 @@ impl Notes {
         Some(Notes { of, known, file: Some(file) })
     }
 
-    /// What is known of a piece: of this shard, or of all shards of some number together.
+    /// A chunk's stored result for this shard or, in an unsharded sweep, the sum of all shards.
     pub fn of_piece(&self, piece: Seeds, shard: Shard) -> Option<Found> {
         let of_shard = |shard: Shard| {
             self.known.iter().rfind(|line| line.is(&self.of, piece, shard)).map(|line| &line.found)
@@ -140,7 +140,7 @@ impl Notes {
         None
     }
 
-    /// Notes a finished piece.
+    /// Appends the result of a finished chunk.
     pub fn add(&mut self, piece: Seeds, shard: Shard, found: &Found) -> std::io::Result<()> {
         let Some(file) = &mut self.file else { return Ok(()) };
         let line = Line {

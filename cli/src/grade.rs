@@ -70,6 +70,6 @@ fn grade(arguments: &Arguments) -> Result<Status, String> {
              the files on the teachers' page of `happens-before open`."
         )
     })?;
-    // The script has said what was wrong.
+    // If it failed, the script has already printed why.
     Ok(if ended.success() { Status::Holds } else { Status::Unreadable })
 }

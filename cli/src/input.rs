@@ -1,4 +1,4 @@
-//! Reading texts, and saying what is wrong with them. Never plays one.
+//! Reads scenarios and reports their errors. It never plays one.
 
 use crate::file::{Limit, TextFile, is_standard};
 use crate::guests;
@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 
-/// Who has made so many mistakes has taken the wrong file.
+/// The most errors printed for one file. More than this usually means that it is the wrong file.
 const COMPLAINTS_MAX: usize = 20;
 
 /// A file, or standard input. Prints an error if it cannot be read.
@@ -65,7 +65,7 @@ pub fn rewrite(file: &TextFile, content: &str) -> Status {
     Status::Unreadable
 }
 
-/// A run of a file, or complaints on standard error.
+/// Loads a scenario file as a run. Prints its errors if that fails.
 pub fn load(path: &Path) -> Result<Run, Status> {
     let text = read_playable(path)?;
     guests::run(&text).map_err(|wrong| {
@@ -81,7 +81,7 @@ pub fn read_playable(path: &Path) -> Result<String, Status> {
     Ok(text)
 }
 
-/// What is wrong with a text, as a compiler prints it; no more than somebody reads.
+/// Prints a scenario's first `COMPLAINTS_MAX` errors, in the style of a compiler.
 pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if text.starts_with(&format!("{{\"format\":\"{FORMAT}\"")) {
         return Kind::Recording.complain(Path::new(file_name), "plays scenarios");
@@ -91,11 +91,11 @@ pub fn complain(wrong: &[Diagnostic], text: &str, file_name: &str) {
     if let Some(more) = wrong.len().checked_sub(COMPLAINTS_MAX).filter(|more| *more > 0) {
         said += &format!("error: {more} more are not shown.\n");
     }
-    // Nobody may be listening any more: that is no reason to panic.
+    // Unlike `eprint!`, this does not panic if standard error has been closed.
     let _ = std::io::stderr().write_all(said.as_bytes());
 }
 
-/// What the protocol of a text declares; none if the text cannot be read.
+/// The declaration of a scenario's protocol, or `None` if the scenario does not parse.
 pub fn declaration_of(text: &str) -> Option<&'static Declaration> {
     let scenario = parse(text, VOCABULARIES).ok()?;
     DECLARATIONS.iter().find(|known| known.name == scenario.protocol()).copied()
@@ -126,7 +126,7 @@ pub fn complain_of_protocol(name: &str) {
     }
 }
 
-/// That no check of these protocols is called so, and which one may be meant.
+/// Reports that none of these protocols has a check of this name, and suggests one.
 pub fn complain_of_check(words: &str, known: &[&Declaration]) {
     let checks = known.iter().flat_map(|declaration| declaration.checks);
     let names: BTreeSet<String> = checks.map(|check| check_words(check.plain)).collect();

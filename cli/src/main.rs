@@ -1,5 +1,5 @@
-//! The command `happens-before`: plays scenario texts and says whether they hold. One file for
-//! each subcommand; what a run means is decided in the library, never here.
+//! The `happens-before` command: plays scenarios and reports whether their checks hold. Each
+//! subcommand has its own module. Verdicts come from the library, never from this crate.
 
 mod catalogue;
 mod causal;
@@ -137,7 +137,7 @@ fn main() -> ExitCode {
             Command::Reference(arguments) => reference::run(&arguments),
         },
         Err(error) => {
-            // Help and version come as errors, too, but are none.
+            // clap returns `--help` and `--version` as errors too, but they are not failures.
             let status = if error.use_stderr() { Status::Unreadable } else { Status::Holds };
             error.print().map_or(Status::Unreadable, |()| status)
         }

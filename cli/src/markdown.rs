@@ -1,5 +1,5 @@
-//! Scenarios in Markdown: the fenced blocks whose info string begins with `happens-before`, and what
-//! of a page is HTML. Reads CommonMark; where MkDocs or MDX see a fence and that does not, so does this.
+//! Finds the scenarios in Markdown: the fenced `happens-before` blocks, and the page's raw HTML. It
+//! parses CommonMark, and also accepts the fences that only MkDocs or MDX recognise.
 
 use crate::fence::{self, Fence, NAME};
 use crate::file::LineIndex;
@@ -20,7 +20,7 @@ pub struct Fenced {
     pub lines: RangeInclusive<u32>,
     /// Its content, without what a list or a quotation puts before each line.
     pub content: String,
-    /// What stands after its name: `at=900ms view=stage`.
+    /// The options after the language name, such as `at=900ms view=stage`.
     pub options: String,
     /// It is in indented code or in an `mdx-code-block`. Markdown only shows it, but MDX plays it.
     pub is_shown: bool,
@@ -63,8 +63,8 @@ impl fmt::Display for PageError {
     }
 }
 
-/// Every fenced `happens-before` block. A block inside a fenced block, a comment or the front matter
-/// is none; a block without end goes as far as what holds it.
+/// Every fenced `happens-before` block, except inside another fenced block, a comment or the front
+/// matter. An unclosed block extends to the end of its container.
 pub fn try_blocks(text: &str) -> Result<Vec<Fenced>, PageError> {
     let mut found = Vec::new();
     // The page, and then the code in it that MDX reads as Markdown: text, lines before it, depth.
@@ -141,7 +141,7 @@ fn dedent(code: &str) -> String {
     code.split_inclusive('\n').map(|line| line.strip_prefix(indent).unwrap_or(line)).collect()
 }
 
-/// The page with all its lines, in which nothing looks like a tag that a browser does not get as one.
+/// The page with each `<` in text or code masked, so that only real tags remain. Lines are kept.
 pub fn html(text: &str) -> String {
     let mut bytes = text.as_bytes().to_vec();
     let index = LineIndex::of(text);
@@ -178,20 +178,20 @@ fn blank_quote_marks(line: &mut [u8], count: usize) {
 }
 
 fn events(page: &str) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
-    // The parser takes a rule and what follows it for front matter anywhere, tools only at the top.
+    // The parser accepts front matter after any `---`, but documentation tools only at the top.
     let has_matter = page.starts_with("---");
     let matter =
         if has_matter { Options::ENABLE_YAML_STYLE_METADATA_BLOCKS } else { Options::empty() };
     Parser::new_ext(page, matter | Options::ENABLE_FOOTNOTES).into_offset_iter()
 }
 
-/// A text of the same length in which CommonMark finds the fences that other dialects do.
+/// Rewrites a page, keeping its length, so that CommonMark finds the fences that other dialects do.
 fn as_commonmark(text: &str) -> String {
     let mut page = String::with_capacity(text.len());
     let lines: Vec<&str> = text.split_inclusive('\n').collect();
     for (index, &line) in lines.iter().enumerate() {
         let line = line.strip_prefix('\u{feff}').map_or(line, |rest| {
-            // Three bytes, and as many spaces change nothing.
+            // Replace the byte order mark with three spaces, which keeps every offset.
             page.push_str("   ");
             rest
         });
@@ -199,16 +199,16 @@ fn as_commonmark(text: &str) -> String {
         if is_tag(said)
             && (leads_to_ours(said, &lines[index + 1..]) || has_markdown_attribute(said))
         {
-            // HTML would go on up to an empty line.
+            // Blank out the tag, or its HTML block would extend to the next empty line.
             let end = line.trim_end().len();
             page.extend([&" ".repeat(end), &line[end..]]);
             continue;
         }
         let content = without_markers(line);
-        // A definition holds what is indented below it, as a list item does.
+        // Turn a definition into a list item, which also contains the lines indented below it.
         page.push_str(&line[..line.len() - content.len()].replace(':', "-"));
         if opens_container(content) {
-            // So does an admonition or a tab, if the item's text begins in the fifth column.
+            // Do the same for an admonition or a tab, with the item's text in the fifth column.
             let end = content.ceil_char_boundary(5);
             page.extend(["-   ", &"x".repeat(end - 4), &content[end..]]);
         } else {
@@ -276,7 +276,7 @@ mod tests {
 
     const BLOCK: &str = "```happens-before\nseed 1\n\n# a\n```\n";
 
-    /// The block with this before its first line, and that before the others.
+    /// `BLOCK`, with the prefix `first` on its first line and `others` on the rest.
     fn within(first: &str, others: &str) -> String {
         format!("{first}{}\n", BLOCK.trim_end().replace('\n', &format!("\n{others}")))
     }
@@ -311,7 +311,7 @@ mod tests {
             (1, BLOCK.replace(NAME, ".Happens-Before")),
             (2, format!("::: tip\n{BLOCK}:::\n")),
             (4, format!("a\n\n---\n{BLOCK}\n---\n")),
-            // Behind fences whose ends are easily missed.
+            // After fenced blocks whose ends are easy to miss.
             (5, format!("1. ```sh\n   ls\n   ```\n\n{BLOCK}")),
             (4, format!("> ```sh\n> ls\n\n{BLOCK}")),
             (5, format!("```md\n    ```\n> ```\n```\n{BLOCK}")),

@@ -1,6 +1,6 @@
-//! `mdbook`: a preprocessor of mdBook. Fenced `happens-before` blocks become live runs. Speaks
-//! mdBook's protocol: a pair of context and book as JSON comes in, the book goes out. Reads of the
-//! book only what a chapter is, so that it works with every version of mdBook.
+//! `mdbook`: an mdBook preprocessor that turns fenced `happens-before` blocks into live runs. It
+//! reads a JSON pair of context and book, and writes the book. It relies only on the shape of a
+//! chapter, so that it works with every version of mdBook.
 
 use crate::embed::{Embedded, embedded};
 use crate::file::Limit;
@@ -9,14 +9,14 @@ use crate::status::Status;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// What mdBook calls it with.
+/// The arguments that mdBook passes.
 #[derive(clap::Args)]
 pub struct Arguments {
     #[command(subcommand)]
     question: Option<Question>,
 }
 
-/// What mdBook asks before.
+/// The query that mdBook makes before it runs a preprocessor.
 #[derive(clap::Subcommand)]
 enum Question {
     /// Report whether this preprocessor supports a renderer.
@@ -28,9 +28,9 @@ enum Question {
 
 /// What the book's `[preprocessor.happens-before]` says.
 struct Settings {
-    /// Address of `embed.js`, or its place in the book; nothing when the book loads it itself.
+    /// The URL of `embed.js`, or its path in the book. Empty if the book loads it itself.
     player: String,
-    /// Address of a page of Happens-Before, for links.
+    /// The URL of a Happens-Before playground, for links.
     lab: String,
     /// The folder of the chapters.
     sources: PathBuf,
@@ -90,7 +90,7 @@ fn processed(input: &str) -> Result<Value, String> {
     Ok(book)
 }
 
-/// Every chapter below a value: mdBook has named their lists differently over time.
+/// Converts every chapter in a value, under any key: the keys differ between versions of mdBook.
 fn chapters(value: &mut Value, settings: &Settings) -> Result<(), String> {
     match value {
         Value::Array(items) => items.iter_mut().try_for_each(|item| chapters(item, settings)),
@@ -107,7 +107,7 @@ fn chapters(value: &mut Value, settings: &Settings) -> Result<(), String> {
     }
 }
 
-/// A chapter whose blocks are live runs, and the player if it has one.
+/// Replaces a chapter's blocks with live runs, and adds the player's script if there were any.
 fn replaced(content: &str, path: &str, settings: &Settings) -> Result<String, String> {
     let file = settings.sources.join(path);
     Limit::MARKDOWN
@@ -130,7 +130,7 @@ fn replaced(content: &str, path: &str, settings: &Settings) -> Result<String, St
     Ok(page)
 }
 
-/// An address as a chapter has to write it: a place in the book is told from its root.
+/// Makes a path from the book's root relative to a chapter. URLs and absolute paths are unchanged.
 fn from_chapter(address: &str, path: &str) -> String {
     if address.contains("://") || address.starts_with('/') {
         return address.into();

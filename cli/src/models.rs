@@ -1,5 +1,5 @@
-//! `models`: which promises of a protocol survive which system. What a system is, and what is
-//! promised where, is decided in the library.
+//! `models`: tests which guarantees of a protocol hold under each system model. The library defines
+//! the models, and what is guaranteed under each.
 
 use crate::input;
 use crate::output::{counted, out, warn_ignored};
@@ -11,7 +11,7 @@ use happens_before::language::Diagnostic;
 use serde::Serialize;
 use std::fmt::Write;
 
-/// Which protocol, with what set.
+/// The arguments of `models`.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The protocol's name, such as raft.
@@ -39,7 +39,7 @@ struct Summary {
     not_judged: Vec<(String, SystemModel)>,
 }
 
-/// Plays the protocol in every system; fails if something that is promised there was broken.
+/// Plays the protocol under every system model. Fails if a guarantee that applies is violated.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(protocol) = input::protocol(&arguments.protocol) else { return Status::Unreadable };
     let protocol = protocol.declaration.name;
@@ -87,12 +87,12 @@ fn refuse(wrong: &[Diagnostic], settings: &str) -> Status {
     Status::Unreadable
 }
 
-/// `mode sync` is as good as `set mode sync`.
+/// Adds the keyword `set` if it is missing, so that `mode sync` works too.
 fn with_word(line: &str) -> String {
     if line.starts_with("set ") { line.to_string() } else { format!("set {line}") }
 }
 
-/// As Markdown: a column for each system.
+/// Formats the results as a Markdown table, with a column for each system model.
 fn table(rows: &[Row], not_judged: &[(String, SystemModel)]) -> String {
     let mut out = String::from("| guarantee |");
     for system in SYSTEMS {

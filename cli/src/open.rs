@@ -131,7 +131,7 @@ fn read(path: &Path) -> Option<(String, String)> {
     if guests::module_in(&text).is_some() {
         return recorded(&text, &path).map(|recording| (RECORDING.to_string(), recording));
     }
-    // The page knows a scenario by its ending.
+    // The page recognises a scenario by its file extension.
     let is_page = name.ends_with(".html") || name.ends_with(".htm");
     if !name.ends_with(".hb")
         && !is_page

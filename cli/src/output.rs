@@ -1,10 +1,10 @@
-//! Standard output. Whoever reads it may stop: then the command stops, too, without a word.
+//! Writes to standard output. If the reader closes the pipe, the command exits silently.
 
 use std::fmt::Arguments;
 use std::io::{ErrorKind, Write};
 use std::process::exit;
 
-/// Writes; ends the process when nobody reads any more.
+/// Writes to standard output. Exits with 0 on a broken pipe, and with 3 on any other error.
 pub fn write(text: Arguments) {
     if let Err(error) = std::io::stdout().lock().write_fmt(text) {
         if error.kind() != ErrorKind::BrokenPipe {
@@ -15,14 +15,14 @@ pub fn write(text: Arguments) {
     }
 }
 
-/// Writes a line.
+/// Like `println!`, but exits instead of panicking if the write fails.
 macro_rules! out_line {
     ($($part:tt)*) => {
         $crate::output::write(format_args!("{}\n", format_args!($($part)*)))
     };
 }
 
-/// Writes.
+/// Like `print!`, but exits instead of panicking if the write fails.
 macro_rules! out {
     ($($part:tt)*) => {
         $crate::output::write(format_args!($($part)*))
@@ -41,7 +41,7 @@ pub fn counted(number: u64, thing: &str) -> String {
     format!("{number} {thing}{}", if number == 1 { "" } else { "s" })
 }
 
-/// A user's text as one line that a terminal cannot take for commands: control characters are escaped.
+/// Escapes control characters, so that a user's text is one line and cannot control the terminal.
 pub fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

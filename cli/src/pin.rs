@@ -1,37 +1,37 @@
-//! Pins: the line `# digest: 7367808d334100ad (world 1, raft 1)` of a scenario says which run its
-//! author saw, and under which versions of the rules. A comment, because that is all that every
-//! Markdown tool leaves as it is: not all of them allow more than a word behind a fence. Never
-//! plays anything.
+//! Digest pins. A line such as `# digest: 7367808d334100ad (world 1, raft 1)` records the run that
+//! a scenario's author saw, and the versions of the simulator and protocol that produced it. A pin
+//! is a comment in the scenario because some Markdown tools allow only one word after a fence. This
+//! module plays nothing.
 
 use crate::file::lines;
 use happens_before::declare::Declaration;
 use happens_before::language::{Keyword, directives_in};
 use happens_before::world;
 
-/// A pin as it stands in a text.
+/// A pin as it is written in a scenario.
 pub struct Pin<'a> {
     /// Its line in the text, from 1.
     pub line: u32,
-    /// From its `#` to the end of its versions; more may be said behind it.
+    /// Its text, from the `#` to the end of the versions. The comment may continue after that.
     pub written: &'a str,
-    /// As it is written; empty where one is still to be put.
+    /// The pinned digest, or empty if it has not been filled in yet.
     digest: &'a str,
-    /// As they are written; empty: the digest must never change.
+    /// The pinned versions. If they are empty, the digest must never change.
     versions: &'a str,
 }
 
-/// What a run says of a pin.
+/// The result of comparing a pin with a run.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Held {
-    /// It is the run that was pinned.
+    /// The digests match.
     Same,
-    /// It is another run, and should not be.
+    /// The pin is empty or malformed, or the run has changed without a change of version.
     Broken(String),
-    /// It is another run, as it may be: the rules have a newer version.
+    /// The run has changed, but so has the version of the simulator or protocol, which allows that.
     Older(String),
 }
 
-/// All pins of a text; one is enough.
+/// All pins in a scenario. It normally has at most one.
 pub fn pins(text: &str) -> impl Iterator<Item = Pin<'_>> {
     (1u32..).zip(text.lines()).filter_map(|(line, source)| {
         let pin = directives_in(source).find(|it| it.keyword == Keyword::Digest)?;
@@ -46,12 +46,12 @@ pub fn pins(text: &str) -> impl Iterator<Item = Pin<'_>> {
     })
 }
 
-/// Of which rules these are versions.
+/// The components that a version list names, without their version numbers.
 fn without_numbers(versions: &str) -> String {
     versions.replace(|it: char| it.is_ascii_digit(), "")
 }
 
-/// What decides how a text of this protocol runs: `world 1, raft 1`.
+/// The versions that determine a run of this protocol, such as `world 1, raft 1`.
 fn versions(declaration: &Declaration) -> String {
     format!("world {}, {} {}", world::VERSION, declaration.name, declaration.version)
 }
@@ -62,7 +62,7 @@ pub fn line(digest: &str, declaration: &Declaration) -> String {
 }
 
 impl Pin<'_> {
-    /// Holds the pin against the digest of the run.
+    /// Compares the pin with a run's digest.
     pub fn judge(&self, digest: &str, declaration: &Declaration) -> Held {
         let well_formed = self.digest.len() == 16
             && self.digest.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
@@ -88,25 +88,25 @@ impl Pin<'_> {
     }
 }
 
-/// A pin that is to be written anew.
+/// A pin to update.
 #[derive(Clone)]
 pub struct Renewal {
-    /// Of the file, from 1.
+    /// Its line in the file, from 1.
     pub line: u32,
-    /// As it is written.
+    /// The current text.
     pub old: String,
-    /// As it should be.
+    /// The replacement.
     pub new: String,
 }
 
 impl Renewal {
-    /// Whether it stands in that line. In HTML, the lines of a scenario need not be those of the file.
+    /// Whether the pin is on that line. In HTML, a scenario's lines may differ from the file's.
     pub fn is_in(&self, file: &str) -> bool {
         lines(file).nth(self.line as usize - 1).is_some_and(|line| line.contains(&self.old))
     }
 }
 
-/// A file with these pins written anew; all else stays byte for byte.
+/// The file with these pins updated, and every other byte unchanged.
 pub fn renewed(file: &str, pins: &[Renewal]) -> String {
     let renew = |(number, line): (u32, &str)| match pins.iter().find(|pin| pin.line == number) {
         Some(pin) => line.replacen(&pin.old, &pin.new, 1),

@@ -1,5 +1,5 @@
-//! A played scenario as the command reports it: what happened, what was said, what holds.
-//! Shared by `run` and `test`. Decides nothing that the library does not.
+//! The report on a played scenario: its events, captions and verdicts. `run` and `test` share it.
+//! The verdicts come from the library.
 
 use crate::output::out_line;
 use crate::status::Status;
@@ -25,7 +25,7 @@ pub struct Report {
     pub title: String,
     pub protocol: &'static str,
     pub nodes: u16,
-    /// As text: many readers of JSON cannot hold 64 bits.
+    /// A string, because many JSON parsers lose precision on 64-bit integers.
     pub seed: String,
     pub status: Status,
     pub ended_us: u64,
@@ -63,7 +63,7 @@ pub struct Report {
     pub why: Option<String>,
 }
 
-/// Plays a run to its end and gathers what there is to say.
+/// Plays a run to its end and builds its report.
 pub fn finish(run: &mut Run) -> Report {
     let verdicts = run.finish();
     let idle = |(line, why)| IdleLine { line, why };
@@ -114,7 +114,7 @@ pub fn seek(run: &mut Run, time_us: Option<u64>, name: impl Display) -> Status {
     Status::Unknown
 }
 
-/// What these verdicts on a finished run amount to.
+/// The overall status of a finished run with these verdicts.
 pub fn status(run: &Run, verdicts: &[Verdict]) -> Status {
     if verdicts.iter().any(|verdict| verdict.fails) {
         Status::Violated

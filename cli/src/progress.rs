@@ -1,15 +1,15 @@
-//! How far a long command is, on standard error. Speaks by the number of runs, not by a clock:
-//! this command has none.
+//! Prints a long command's progress on standard error. It reports by the number of runs, because
+//! the command has no clock.
 
 use std::io::Write;
 
-/// It speaks so often, at most.
+/// The most progress lines that one command prints.
 const TIMES: u64 = 50;
-/// And not for fewer runs.
+/// The fewest runs between two progress lines.
 const RUNS_LEAST: u64 = 500;
 const SLOW_RUNS_LEAST: u64 = 20;
 
-/// Runs played.
+/// Counts finished and failed runs.
 pub struct Progress {
     least: u64,
     all: u64,
@@ -18,7 +18,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Nothing of so many is done.
+    /// Starts counting towards `all` runs.
     pub fn new(all: u64) -> Progress {
         Progress { least: RUNS_LEAST, all, done: 0, failing: 0 }
     }
@@ -28,18 +28,18 @@ impl Progress {
         Progress { least: if is_slow { SLOW_RUNS_LEAST } else { self.least }, ..self }
     }
 
-    /// So many are known without being played.
+    /// Removes from the total the runs whose results are already known.
     pub fn known(&mut self, runs: u64) {
         self.all = self.all.saturating_sub(runs);
     }
 
-    /// One more is done.
+    /// Counts a finished run, and prints the progress if that is due.
     pub fn done(&mut self, fails: bool) {
         self.done += 1;
         self.failing += u64::from(fails);
         if self.done.is_multiple_of((self.all / TIMES).max(self.least)) {
             let Progress { all, done, failing, .. } = self;
-            // Nobody may be listening: that is no reason to stop.
+            // Keep going even if standard error has been closed.
             let _ = writeln!(std::io::stderr(), "{done} of {all} runs, {failing} failed");
         }
     }

@@ -1,4 +1,4 @@
-//! `quorum FILE`: whether a table of votes and commits, as etcd's raft has them, is right.
+//! `quorum FILE`: checks a table of vote and commit test cases in the format of etcd's Raft tests.
 
 use crate::check::files;
 use crate::output::out_line;
@@ -16,7 +16,7 @@ pub struct Arguments {
     json: bool,
 }
 
-/// Computes a table and tells where it differs.
+/// Computes each case, and prints those whose result differs from the table's.
 pub fn run(arguments: &Arguments) -> Status {
     let Some(text) = files::text(&arguments.file) else { return Status::Unreadable };
     let report = match table(&text) {

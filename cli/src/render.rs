@@ -1,4 +1,4 @@
-//! `render FILE...`: runs at instants as pictures, in SVG, or in words.
+//! `render FILE...`: draws instants of runs as SVG, or describes them in words.
 
 use crate::file::{is_same, is_standard};
 use crate::input;
@@ -27,7 +27,7 @@ enum View {
     Words,
 }
 
-/// Whose colours.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, clap::ValueEnum)]
 enum Theme {
     /// Follow the reader's light or dark preference.
@@ -61,7 +61,7 @@ pub struct Arguments {
     /// Lay the picture out for a narrow column, as on a phone.
     #[arg(long)]
     narrow: bool,
-    /// The room to lay the picture out for, in px and without its caption, such as 1280x620.
+    /// The size to lay the picture out for, in px and without its caption, such as 1280x620.
     #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = size_of)]
     size: Option<Size>,
     /// The file to write, or - for standard output. A folder gets one file per picture, and is
@@ -70,7 +70,7 @@ pub struct Arguments {
     output: PathBuf,
 }
 
-/// A time, and how it was written: a file is called so.
+/// A value of `--at`. Its original spelling is used in the name of the output file.
 #[derive(Clone, Debug)]
 struct Instant {
     time_us: u64,
@@ -96,7 +96,7 @@ fn size_of(word: &str) -> Result<Size, String> {
     size.ok_or_else(|| "expected a size from 320x120 to 4000x4000, such as 1280x620".to_string())
 }
 
-/// Plays texts and draws instants of them.
+/// Plays each scenario and draws the requested instants.
 pub fn run(arguments: &Arguments) -> Status {
     let Arguments { files, at, output, .. } = arguments;
     if files.iter().any(|file| is_same(file, output)) {
@@ -184,19 +184,19 @@ fn warn_of_ignored_flags(arguments: &Arguments) {
     }
 }
 
-/// Whether a path that is not there is meant for a folder: it ends like one, or is to hold several
-/// pictures and has no file's ending.
+/// Whether a path that does not exist yet means a folder: it ends with a separator, or it has no
+/// extension and must hold several pictures.
 fn is_of_folder(path: &Path, several: bool) -> bool {
     let ends_like_one = path.as_os_str().to_string_lossy().ends_with(std::path::is_separator);
     ends_like_one || several && !is_standard(path) && path.extension().is_none()
 }
 
-/// What the pictures of a file are called.
+/// The base name of the pictures drawn from a scenario file.
 fn name_of(file: &Path) -> Cow<'_, str> {
     file.file_stem().unwrap_or_default().to_string_lossy()
 }
 
-/// Two files whose pictures would be called the same.
+/// Finds two files whose pictures would have the same name.
 fn namesakes(files: &[PathBuf]) -> Option<(&Path, &Path)> {
     files.iter().enumerate().find_map(|(place, second)| {
         let first = files[..place].iter().find(|first| name_of(first) == name_of(second))?;

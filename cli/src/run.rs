@@ -1,4 +1,4 @@
-//! `run FILE`: the story of a run as text, then what holds.
+//! `run FILE`: prints what happened in a run, and then its verdicts.
 
 use crate::export::limit_vectors;
 use crate::file::{is_same, is_standard, warn_if_standard};
@@ -22,7 +22,7 @@ const IN_A_ROW: usize = 20;
 /// How many of the latest lost writes the summary lists.
 const LOSSES_MAX: usize = 3;
 
-/// What to play and how to tell it.
+/// The arguments of `run`.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// A scenario file, the name of a built-in scenario, or - for standard input.
@@ -43,7 +43,7 @@ fn kind_of(word: &str) -> Result<StampKind, String> {
     StampKind::of(word).ok_or_else(|| "expected lamport, vector or hlc".to_string())
 }
 
-/// Plays a text and tells what happened.
+/// Plays a scenario and prints its report.
 pub fn run(arguments: &Arguments) -> Status {
     if let Some(path) = &arguments.trace {
         if !is_standard(&arguments.file) && is_same(path, &arguments.file) {
@@ -88,7 +88,7 @@ pub fn run(arguments: &Arguments) -> Status {
     report.status
 }
 
-/// Records a run up to where it was played. Makes the file's folder.
+/// Writes a recording of the run up to its cursor. Creates the file's folder if necessary.
 fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
     if let Some(folder) = path.parent() {
         std::fs::create_dir_all(folder)?;
@@ -105,7 +105,7 @@ fn save_trace(run: &mut Run, path: &Path) -> std::io::Result<()> {
     outcome.and_then(|()| out.flush())
 }
 
-/// Every event of a process: when, its stamp, what.
+/// Prints every event of every process with its time, its logical timestamp and a description.
 fn list(run: &mut Run, kind: StampKind) -> Status {
     let cut = limit_to_opening(run);
     let (status, stamps) = if kind == StampKind::Vector {
@@ -122,8 +122,8 @@ fn list(run: &mut Run, kind: StampKind) -> Status {
     status.max(cut)
 }
 
-/// Logical clocks count from the start of a run. Moves a long run back to the last instant that has
-/// all its events at hand, and says so.
+/// Logical clocks count from the start of a run, and only a long run's opening events are kept.
+/// Rewinds such a run to the end of those events, and warns.
 fn limit_to_opening(run: &mut Run) -> Status {
     let Some(cut_us) = run.opening_events().1 else { return Status::Holds };
     run.seek(cut_us.saturating_sub(1));
@@ -165,7 +165,7 @@ fn tell(report: &Report) -> String {
             None => format!("{:>10}  {}\n", "goal", goal.text),
         };
     }
-    // Lines with the same fault share their reason, so the first of them speaks for all.
+    // Lines with the same fault have the same reason, so only the first is printed.
     for (index, Departure { line, because, .. }) in report.beyond_model.iter().enumerate() {
         if report.beyond_model[..index].iter().all(|earlier| earlier.because != *because) {
             out += &format!("note: line {line} leaves the protocol's fault model. {because}\n");
@@ -188,7 +188,7 @@ fn tell(report: &Report) -> String {
     out
 }
 
-/// For moments that can come in great numbers, how the rest of them is called.
+/// For moments that can be very numerous, the plural to use in "... and 30 more replies".
 fn routine_kind(moment: &Moment) -> Option<&'static str> {
     match moment.what {
         Happening::Role { .. } => Some("role changes"),
@@ -199,7 +199,7 @@ fn routine_kind(moment: &Moment) -> Option<&'static str> {
     }
 }
 
-/// The lines of a stretch of routine moments. Of a kind that has many, only the first are printed.
+/// Formats a stretch of routine moments. If a kind has many, only its first few are printed.
 fn abridged(stretch: &[Moment]) -> String {
     let mut totals = BTreeMap::new();
     stretch.iter().for_each(|moment| *totals.entry(routine_kind(moment)).or_insert(0) += 1);

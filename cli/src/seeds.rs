@@ -1,4 +1,4 @@
-//! Which seeds to play, and the text of each. Never plays one.
+//! Chooses the seeds to play, and builds the scenario for each. It plays nothing.
 
 use crate::output::warn_ignored;
 use crate::status::Status;
@@ -10,9 +10,9 @@ use happens_before::protocols::{self, find};
 use happens_before_maelstrom::VOCABULARIES;
 use std::path::PathBuf;
 
-/// Seeds are handed out, and noted as done, so many at a time.
+/// The number of seeds that a thread takes, and records in the resume file, at a time.
 const CHUNK: u64 = 100;
-/// Whose runs are random unless said.
+/// The default protocol for random scenarios.
 const RAFT: &str = "raft";
 
 /// A range of seeds, its end not included.
@@ -51,20 +51,20 @@ pub fn shard(text: &str) -> Result<Shard, String> {
 }
 
 impl Seeds {
-    /// The range in pieces, in order.
+    /// Splits the range into consecutive chunks of at most `size` seeds.
     pub fn chunks(self, size: u64) -> impl Iterator<Item = Seeds> {
         let piece = move |from: &u64| Some(from.saturating_add(size)).filter(|&at| at < self.to);
         std::iter::successors(Some(self.from), piece)
             .map(move |from| Seeds { from, to: from.saturating_add(size).min(self.to) })
     }
 
-    /// Those seeds of a piece that fall to a shard of the whole range.
+    /// The seeds of this chunk that belong to a shard of the whole range.
     pub fn of_shard(self, whole: Seeds, shard: Shard) -> impl Iterator<Item = u64> {
         (self.from..self.to).filter(move |seed| (seed - whole.from) % shard.of == shard.which - 1)
     }
 }
 
-/// What is played under every seed.
+/// The flags that choose what to play with each seed.
 #[derive(clap::Args)]
 pub struct Wanted {
     /// A scenario to play with each seed. Without one, each seed generates a random scenario.
@@ -91,18 +91,18 @@ pub struct Wanted {
     pub chaos: Option<String>,
 }
 
-/// Where a seed's text comes from.
+/// Where a seed's scenario comes from.
 pub enum Source {
     /// A random run of this protocol with these bugs.
     Random { protocol: String, bugs: Vec<String>, live: bool },
-    /// A text of the catalogue under chaos, perhaps with bugs.
+    /// A built-in scenario with random faults, and possibly with random bugs.
     Catalogue { any_rules: bool },
-    /// A text that can be read.
+    /// The user's scenario, which is known to parse.
     Text(String),
 }
 
 impl Wanted {
-    /// The source. If there is something wrong, that is printed on standard error.
+    /// The source that the flags describe. Prints an error if they are invalid.
     pub fn source(&self) -> Result<Source, Status> {
         self.warn_of_ignored_flags();
         match &self.file {
@@ -152,7 +152,7 @@ impl Wanted {
         readable(&troubled, "--chaos").map(|_| troubled)
     }
 
-    /// The same in the words of a command.
+    /// These flags as command-line arguments, for a replay command.
     pub fn words(&self) -> String {
         let file = self.file.as_ref().map(|file| file.display().to_string());
         let file = file.map_or(String::new(), |file| format!(" {}", quoted(&file)));
@@ -170,7 +170,7 @@ impl Wanted {
     }
 }
 
-/// A word as a shell reads it: in quotes unless it has only signs that mean nothing to one.
+/// Quotes a word for the shell, unless all its characters are safe.
 fn quoted(word: &str) -> String {
     let is_plain = |sign: char| sign.is_alphanumeric() || "/._-+=:,@%".contains(sign);
     if !word.is_empty() && word.chars().all(is_plain) {
@@ -190,7 +190,7 @@ fn readable(text: &str, name: &str) -> Option<Scenario> {
 }
 
 impl Source {
-    /// The text of a seed.
+    /// The scenario for a seed.
     pub fn text(&self, seed: u64) -> String {
         match self {
             Source::Random { protocol, bugs, live: false } => random_text_of(protocol, seed, bugs),
@@ -207,7 +207,7 @@ impl Source {
         }
     }
 
-    /// What the protocols of its texts declare.
+    /// The declarations of the protocols that its scenarios may use.
     pub fn declarations(&self) -> Vec<&'static Declaration> {
         match self {
             Source::Random { protocol, .. } => {
@@ -228,7 +228,7 @@ impl Source {
         if self.has_program() { 1 } else { CHUNK }
     }
 
-    /// Every seed has its own text, drawn to reach all that can be reached.
+    /// Whether its scenarios are generated to aim for full coverage. Those of `--live` are not.
     pub fn is_random(&self) -> bool {
         matches!(self, Source::Random { live: false, .. })
     }

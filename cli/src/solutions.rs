@@ -1,5 +1,5 @@
 //! Tests the answers in the comments under a `goal` line, so that an exercise is known to be
-//! solvable, and to be ticked for the right reason.
+//! solvable, and to be marked as solved for the right reason.
 
 use happens_before::language::{Diagnostic, Directive, Draft, Keyword};
 use happens_before::run::{Assessment, Run};

@@ -15,13 +15,13 @@ pub struct Found {
     /// Line of the file on which the scenario begins, from 1.
     pub first: u32,
     pub scenario: Result<Expanded, Unresolved>,
-    /// What follows the name of its block: the page plays the seed that it gives.
+    /// The options of its block or tag. A seed among them overrides the scenario's.
     pub options: String,
-    /// A tag names its file: its pins are for the file by itself, not for the tag's seed.
+    /// Whether it is the file in a tag's `src`. Its pins then do not apply, as the seed may differ.
     pub is_named: bool,
 }
 
-/// Files below a path, in order of their names. Links are followed, but into no folder twice.
+/// Collects the files below a path, sorted by name. Follows links, but visits no folder twice.
 pub fn collect(
     path: &Path,
     files: &mut Vec<PathBuf>,
@@ -32,7 +32,7 @@ pub fn collect(
         return Ok(());
     }
     if !path.is_dir() {
-        // A file that was named is wanted, whatever it is called.
+        // A file named on the command line is tested whatever its extension.
         std::fs::metadata(path)?;
         files.push(path.to_path_buf());
         return Ok(());
@@ -117,8 +117,8 @@ pub fn scenarios(file: &Path, text: &str) -> Result<Vec<Found>, PageError> {
     })
 }
 
-/// The file that a tag of this page names, with the tag's options. Where a site puts what is not
-/// beside the page, only its tool knows.
+/// The scenario file in a tag's `src`, with the tag's options. A path that does not lead from the
+/// page to a file is skipped with a warning, because only the site's tool can resolve it.
 fn named(page: &Path, tag: &Tagged, address: &str) -> Option<Found> {
     let file = page.parent().unwrap_or(page).join(address);
     if !Path::new(address).is_relative() || !file.is_file() {

@@ -3,17 +3,17 @@
 use serde::Serialize;
 use std::process::ExitCode;
 
-/// From best to worst: of several runs the worst counts.
+/// Ordered from best to worst. The status of several runs is the worst of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Status {
-    /// Everything holds; what is violated was expected to be.
+    /// Everything holds, except for violations that the scenario expects.
     Holds,
-    /// A budget ran out before all was known, or the text expects a check that it does not judge.
+    /// A budget ran out before a verdict, or the scenario expects a check that it does not judge.
     Unknown,
     /// A check is violated, or an expectation is not met.
     Violated,
-    /// There is no run, because its text cannot be read.
+    /// The input or an option is invalid, or a file cannot be read or written.
     Unreadable,
 }
 

@@ -26,15 +26,15 @@ const MEMBERSHIP: [(&str, &str, &str); 10] = [
     ("detector", "alive", "learns that the member {peer} is alive"),
 ];
 
-/// What happened at a time.
+/// One event in the story.
 #[derive(Serialize)]
 #[serde(rename_all = "lowercase", tag = "kind")]
 pub enum Happening {
-    /// A caption, and what stands under it.
+    /// A caption and its second line.
     Caption { text: String, under: String },
-    /// A line of the text acted, on these nodes.
+    /// A line of the scenario took effect. The note gives details, such as the nodes it affected.
     Line { action: String, note: String },
-    /// A node took an active role: it asks for votes, it leads.
+    /// A node took an active role, such as candidate or leader.
     Role { node: String, role: String, epoch: String },
     /// A client's request was answered; without a reply, the client gave up waiting.
     Reply { client: String, request: String, reply: Option<String> },
@@ -46,7 +46,7 @@ pub enum Happening {
     Violation { statement: String, cause: String },
 }
 
-/// A happening and its time.
+/// An event and its time.
 #[derive(Serialize)]
 pub struct Moment {
     pub time_us: u64,
@@ -54,7 +54,7 @@ pub struct Moment {
     pub what: Happening,
 }
 
-/// In order of time; at one instant what is said comes last.
+/// The story in order of time. Captions come after the other events of the same instant.
 pub fn story(run: &Run) -> Vec<Moment> {
     let mut story = roles(run);
     for AppliedAction { time, action, note } in run.applied_actions() {
@@ -78,7 +78,7 @@ pub fn story(run: &Run) -> Vec<Moment> {
     story
 }
 
-/// Who began to seek or to lead, as the protocol calls it.
+/// The moments at which a node became a candidate or a leader, in the protocol's own terms.
 fn roles(run: &Run) -> Vec<Moment> {
     let declaration = run.declaration();
     let mut seen = vec![(u8::MAX, 0); run.names().len()];

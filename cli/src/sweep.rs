@@ -1,5 +1,5 @@
-//! `sweep`: plays one random run for each seed, or one text under many seeds, on all cores;
-//! tells what that exercised and which seeds fail. What a run means is decided in the library.
+//! `sweep`: plays a random run for each seed, or one scenario with many seeds, on all cores.
+//! Reports the coverage and the failing seeds. The verdicts come from the library.
 
 use crate::explore::threads;
 use crate::found::{Failure, Found, Notes};
@@ -25,9 +25,9 @@ use std::path::PathBuf;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Failing seeds that are printed; `--json` tells all.
+/// The most failing seeds that are printed. `--json` lists them all.
 const PRINTED: usize = 10;
-/// Failing seeds that are shrunk, each of another check.
+/// The most failing seeds that are shrunk, each for a different check.
 const SHRUNK: usize = 3;
 
 /// Which runs, and how to report.
@@ -93,7 +93,7 @@ struct NeverJudged {
     reason: String,
 }
 
-/// Plays every seed; the worst counts.
+/// Plays every seed, and returns the worst status.
 pub fn run(arguments: &Arguments) -> Status {
     let source = match arguments.wanted.source() {
         Ok(source) => source,
@@ -211,7 +211,7 @@ fn warn_of_expectations(source: &Source, arguments: &Arguments) {
     }
 }
 
-/// Threads take the next piece until none is left; none if the notes cannot be written.
+/// Threads take chunks of seeds until none is left. Returns `None` if the resume file fails.
 fn play_all(
     shard: Shard,
     source: &Source,
@@ -230,7 +230,7 @@ fn play_all(
             let next = pieces.lock().ok().and_then(|mut pieces| pieces.next());
             let Some(piece) = next else { return };
             let known = all.lock().ok().and_then(|all| all.1.of_piece(piece, shard));
-            // Release 0.1.0 did not count the checks' verdicts.
+            // Older resume files have no verdict counts, which `--require-coverage` needs.
             let known = known
                 .filter(|it| !arguments.require_coverage || it.tally.checks().next().is_some());
             if let Some(known) = known.map(|known| with_current_check_names(known, source))
@@ -339,7 +339,7 @@ fn play(seed: u64, source: &Source, arguments: &Arguments, found: &mut Found) {
     }
 }
 
-/// The first violated check in words; empty if none is.
+/// The name of the first violated check, or empty if there is none.
 pub fn check_of(text: &str, report: &Report) -> String {
     let Some(first) = report.violations.first() else { return String::new() };
     let checks = input::declaration_of(text).map_or(&[][..], |it| it.checks);

@@ -8,21 +8,21 @@ use html5gum::{HtmlString, Spanned, StartTag, Token, Tokenizer};
 use std::collections::BTreeMap;
 
 const TAG: &[u8] = b"happens-before";
-/// Elements that have no end.
+/// HTML's void elements, which have no end tag.
 const VOID: [&[u8]; 6] = [b"img", b"br", b"source", b"hr", b"input", b"wbr"];
 /// Browsers do not nest elements more deeply than this, either.
 const DEPTH_MAX: usize = 512;
 
-/// What stands in a tag.
+/// The scenario and attributes of one tag.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tagged {
     /// Number of the first line of the scenario, from 1.
     pub first: u32,
     /// The scenario.
     pub text: String,
-    /// Its attribute `src`, where the scenario stands there instead.
+    /// Its `src` attribute, if the scenario is in that file instead of in the tag.
     pub file: Option<String>,
-    /// Its attributes, as a block of Markdown has them: `at=900ms view=stage,script`.
+    /// Its attributes, in the form of a Markdown block's options: `at=900ms view=stage,script`.
     pub options: String,
 }
 
@@ -45,20 +45,20 @@ impl Words {
     }
 }
 
-/// A tag that is open.
+/// A `<happens-before>` tag whose end has not been read yet.
 struct Open {
     options: String,
     /// Its attribute `scenario`.
     given: Option<Words>,
     /// Its attribute `src`.
     file: Option<Words>,
-    /// What stands in a `<pre>` or a script of our type.
+    /// The content of its `<pre>` or `<script type="text/happens-before">`.
     held: Option<Words>,
-    /// What stands there as plain text.
+    /// Its plain text content.
     plain: Words,
-    /// Elements that are open within.
+    /// The elements that are open inside it.
     within: Vec<HtmlString>,
-    /// How many were when the holder was opened.
+    /// The nesting depth of that `<pre>` or `<script>`, while it is open.
     holder: Option<usize>,
 }
 
@@ -137,7 +137,7 @@ impl Open {
         }
     }
 
-    /// Markdown makes paragraphs and line breaks of plain text.
+    /// Adds a line break. Markdown turns those of plain text into `<p>` and `<br>` elements.
     fn line(&mut self) {
         let words = if self.holder.is_some() { self.held.as_mut() } else { Some(&mut self.plain) };
         words.into_iter().for_each(|words| words.add("\n", 0));

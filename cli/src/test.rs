@@ -1,6 +1,6 @@
-//! `test PATH...`: plays and judges every scenario that a repository holds, so that its
-//! documentation never lies. A scenario passes when everything in it is true: what must hold
-//! holds, every line has an effect, every caption is spoken, and a pinned run is still that run.
+//! `test PATH...`: plays and judges every scenario in a repository, to keep its documentation true.
+//! A scenario passes if its checks and expectations hold, every line has an effect, every caption
+//! is shown, and its pinned digest still matches.
 
 use crate::file::{TextFile, is_standard};
 use crate::guests::{self, Unrunnable};
@@ -48,26 +48,26 @@ struct Result {
     line: u32,
     title: String,
     status: Status,
-    /// It has a program, and that is not counted against it.
+    /// It needs a user's program and was not run, which does not count as a failure.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     skipped: bool,
     digest: String,
     problems: Vec<Problem>,
-    /// What is worth a look and fails nothing.
+    /// Warnings that do not fail the test.
     notes: Vec<Problem>,
-    /// Lines of the file that pin another run, as they should be.
+    /// The out-of-date pins, with their replacements.
     #[serde(skip)]
     pins: Vec<Renewal>,
 }
 
-/// What is wrong, and the line of the file that says so; 0 for the scenario as a whole.
+/// What is wrong, and on which line of the file. Line 0 means the scenario as a whole.
 #[derive(Serialize)]
 struct Problem {
     line: u32,
     what: String,
 }
 
-/// Tests everything below the given paths; the worst counts.
+/// Tests everything below the given paths, and returns the worst status.
 pub fn run(arguments: &Arguments) -> Status {
     let mut files = Vec::new();
     let mut status = Status::Holds;
@@ -119,7 +119,7 @@ pub fn run(arguments: &Arguments) -> Status {
     worst.max(status)
 }
 
-/// Writes the pins of a file anew; then they are no problem any more.
+/// Rewrites a file's out-of-date pins, and clears the problems that they caused.
 fn update(source: &TextFile, tested: &mut [Result]) -> Status {
     let text = &source.content;
     for result in &mut *tested {
@@ -178,7 +178,7 @@ fn test(found: &Found, skips_programs: bool) -> Result {
             result.problems = vec![Problem { line: found.first - 1, what }];
             return result;
         }
-        // Said below, with its places.
+        // These errors are reported below, with their positions.
         Err(BlockError::Text(_)) => scenario.text.clone(),
     };
     let is_skipped = guests::are_in(&text) && (skips_programs || guests::is_exercise(&text));
@@ -253,7 +253,7 @@ fn add_diagnoses(report: &mut Report, run: &Run) {
     }
 }
 
-/// Holds the pins of a text against its run. A pin in an included file is for that file by itself.
+/// Compares a scenario's pins with its run. Pins in included files apply only to those files.
 fn pinned(result: &mut Result, scenario: &Expanded, digest: &str, declaration: &Declaration) {
     for pin in pin::pins(&scenario.text) {
         let Origin { line, included: None } = scenario.origin(pin.line) else { continue };
@@ -318,7 +318,7 @@ fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> 
     let idle = idle.map(|idle| at(idle.line, format!("this line has no effect: {}", idle.why)));
     let unspoken = report.unspoken.iter();
     let unspoken = unspoken.map(|&line| at(line, "this caption is never shown".to_string()));
-    // Of what fails it does not matter what else nobody knows.
+    // Undecided checks are listed only if nothing has failed.
     let is_unknown = report.status == Status::Unknown;
     let unknown = report.verdicts.iter().filter(|it| is_unknown && it.outcome == Outcome::Unknown);
     let unknown = unknown.map(detailed);
@@ -330,7 +330,7 @@ fn problems(report: &Report, scenario: &Expanded, played: &str) -> Vec<Problem> 
     problems
 }
 
-/// One line for what passes, one more for each problem and note.
+/// Formats a result: one line for the scenario, and one for each problem and note.
 fn tell(result: &Result) -> String {
     let word = match result.status {
         _ if result.skipped => "skipped",

@@ -70,7 +70,7 @@ pub fn play(inquiry: &mut Inquiry, threads: usize) {
         Mutex::new(Work { inquiry, playing: BTreeMap::new(), quiet_slices: 0, next_percent: 0 });
     let work = || work.lock().unwrap_or_else(PoisonError::into_inner);
     let has_result = Condvar::new();
-    // A run in progress may yet call for more.
+    // Wait while other runs are in progress, because their results may create more work.
     let next = || {
         let mut work = work();
         loop {

@@ -62,7 +62,7 @@ pub fn run(arguments: &Arguments) -> Result<Status, Status> {
     Ok(status)
 }
 
-/// The end of a metric's heading, and what its values are divided by.
+/// The suffix of a metric's column heading, and the divisor that converts its values to that unit.
 fn unit_of(metric: Metric) -> (&'static str, f64) {
     match metric.unit() {
         Unit::Duration => ("_ms", 1e3),

@@ -1,4 +1,4 @@
-//! `design QUESTION FILE`: answers about a user's own system. The library computes and words them.
+//! `design QUESTION FILE`: answers about a user's own system. The library computes and writes them.
 
 mod driver;
 mod measure;

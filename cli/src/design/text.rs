@@ -1,4 +1,4 @@
-//! Sets a report out for a terminal.
+//! Formats a report for the terminal.
 
 use crate::output::plain;
 use happens_before::design::DataError;
@@ -41,7 +41,7 @@ fn history(error: &DataError) -> String {
     format!("\nHow it happened\n{}", aligned(&Vec::from_iter(rows)))
 }
 
-/// Its lines are marked as in a diff.
+/// Formats a remedy, with its changed lines marked as in a diff.
 fn remedy(remedy: &Remedy) -> String {
     let mut out = format!("\n  {}\n    {}\n", plain(&remedy.title), plain(&remedy.effect));
     if !remedy.drawbacks.is_empty() {

@@ -19,7 +19,7 @@ pub struct Line {
 }
 
 impl Line {
-    /// For `history.edn`, and for `history.txt`.
+    /// Formats the operation's line for `history.edn` and for `history.txt`.
     pub fn texts(&self, index: usize) -> [String; 2] {
         let Line { time_ns, process, kind, function, value, error, rest } = self;
         let error_after = |label| error.as_ref().map_or(String::new(), |it| format!("{label}{it}"));

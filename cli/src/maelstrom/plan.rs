@@ -73,7 +73,7 @@ impl<'a> Plan<'a> {
         self.seeds * self.round.len() as u64
     }
 
-    /// What it means for a challenge that all the tests have passed.
+    /// The closing message for a challenge whose tests have all passed.
     pub fn achievement(&self) -> Option<String> {
         Some(match self.flags.challenge? {
             Preset::Stage(Stage { name, seeds, .. }) if self.seeds < *seeds => {
@@ -108,7 +108,7 @@ impl<'a> Plan<'a> {
             Some(Program::JavaScript(source)) => scenario.insert_str(0, &set_program("", source)),
             None => {}
         }
-        // A stage aims its faults as it runs, so they are not known here.
+        // A stage chooses its faults' targets during the run, so they are not known here.
         let faults = if stage.is_some() { Vec::new() } else { faults::of(&scenario, &names) };
         let is_simulated = self.program.is_some();
         Test { stage, options, rate_period_us, names, scenario, is_simulated, faults }

@@ -1,4 +1,4 @@
-//! Plots of a test's latencies and of its rate over time, as SVG. All their words are ours.
+//! SVG plots of a test's latencies and of its rate over time. They contain no text from the user.
 
 use happens_before::diagram::duration_text;
 use happens_before_maelstrom::Operation;

@@ -188,8 +188,8 @@ impl Process {
         if self.levels[1] > flood::CAPACITY { Err(flooded("standard error")) } else { Ok(()) }
     }
 
-    /// Looks at a process that has had `passed_us` to run since the last look. Fails with what it
-    /// has done wrong, in words that follow its name.
+    /// Checks a process that has had `passed_us` to run since the last check. An error describes
+    /// what it did wrong, as a phrase to print after the node's name.
     pub fn check(&mut self, live: &Live, passed_us: u64, timeout_us: u64) -> Result<(), String> {
         if let Some((status, since_us)) = &mut self.exit {
             *since_us += passed_us;
@@ -264,7 +264,7 @@ impl Drop for Process {
     }
 }
 
-/// Why a program could not be started, and the cure.
+/// Why a program could not be started, and how to fix that.
 pub fn why_not_started(bin: &Path, error: &io::Error) -> String {
     let mut start = Vec::new();
     let _ = File::open(bin).and_then(|file| file.take(256).read_to_end(&mut start));

@@ -14,7 +14,7 @@ use happens_before_maelstrom::{
 };
 use serde_json::{Value, json};
 
-/// The place of the check that a node fails by exiting, hanging or printing something wrong.
+/// The index of the check that a node fails by exiting, hanging or printing something wrong.
 const BEHAVIOUR: u8 = 0;
 
 /// How many kinds of error the report lists.
@@ -28,7 +28,7 @@ pub struct Verdict {
     pub status: VerdictStatus,
     /// What it has examined, what is wrong, or why it has no result.
     pub detail: String,
-    /// The same without the quotation from a log, of which the text has more.
+    /// `detail` without its log excerpt, because the text report prints the log separately.
     brief: String,
 }
 
@@ -133,8 +133,8 @@ impl Report {
         lines.iter().map(|line| plain(line) + "\n").collect()
     }
 
-    /// The last line is Maelstrom's, because scripts look for it. A test whose nodes never met has not
-    /// earned the cheerful one.
+    /// The last line is Maelstrom's, because scripts look for it. A test whose nodes never
+    /// exchanged a message does not get the line for success.
     pub fn conclusion(&self) -> String {
         let verdict = match self.status {
             Status::Holds if self.nodes_never_met => {

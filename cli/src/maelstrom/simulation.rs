@@ -65,8 +65,8 @@ pub fn run(live: Live, flags: &Flags, test: &Test, store: &Store) -> Result<Ende
 
 /// What a sweep has found.
 pub struct Swept {
-    /// The place of the test to report, which has yet to be judged by [`run`]: the first that fails,
-    /// or else the first that is unknown, or else the last.
+    /// The index of the test to report, which has yet to be judged by [`run`]: the first that
+    /// fails, or else the first that is unknown, or else the last.
     pub place: u64,
     /// How many other tests have passed, or are unknown. Those after a failure are not counted.
     pub passed: u64,

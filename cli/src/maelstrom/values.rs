@@ -44,7 +44,7 @@ pub fn distribution(word: &str) -> Result<Distribution, String> {
 /// A list of faults, in which each occurs once.
 #[derive(Clone, Default)]
 pub struct Nemeses {
-    /// A crash is drawn as a kill.
+    /// The faults for the random schedule. A crash is scheduled as a kill, and converted later.
     pub drawn: Vec<Nemesis>,
     has_kills: bool,
     has_crashes: bool,
@@ -118,7 +118,7 @@ pub fn milliseconds(text: &str) -> Result<u64, String> {
     Ok(scaled(text, 1e3, 30_000_000).ok_or("expected milliseconds from 0 to 30000")?)
 }
 
-/// So many requests in each period.
+/// A number of requests per period.
 #[derive(Clone, Copy)]
 pub struct Rate {
     pub requests: u64,

@@ -14,7 +14,7 @@ pub const TABLES: [(&str, &str); 5] = [
     ("design-limits", "Limits of a design"),
 ];
 
-/// All tables under one another.
+/// All tables, each under its heading.
 pub fn sections() -> String {
     let section = |(name, heading)| format!("## {heading}\n\n{}", named(name).unwrap_or_default());
     TABLES.map(section).join("\n")

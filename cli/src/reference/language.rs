@@ -9,7 +9,7 @@ use happens_before::language::reference::{
 use happens_before::language::{CHAOS, NEVER_DRAWN, RUN_WORDS};
 use serde::Serialize;
 
-/// Names of the tables with their headings, in the order of the terminal.
+/// The tables' names and headings, in the order in which the terminal shows them.
 const TABLES: [(&str, &str); 10] = [
     ("values", "Values"),
     ("statements", "Lines"),
@@ -23,7 +23,7 @@ const TABLES: [(&str, &str); 10] = [
     ("faults", "What the faults model"),
 ];
 
-/// All of them, as data.
+/// The language tables, for `--json`.
 #[derive(Serialize)]
 pub struct Data {
     values: Vec<Limit>,
@@ -46,7 +46,7 @@ pub fn data() -> Data {
     }
 }
 
-/// All tables under one another.
+/// All tables, each under its heading.
 pub fn page() -> String {
     let section = |(name, heading): &(&str, &str)| {
         format!("\n## {heading}\n\n{}", named(name).unwrap_or_default())

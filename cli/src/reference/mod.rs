@@ -1,6 +1,6 @@
-//! `reference [PROTOCOL]`: what can be written in a scenario, from the tables that the parser and
-//! the protocols themselves use. Prints it, puts the tables into a document, or writes a page for
-//! each protocol. Knows no word by itself.
+//! `reference [PROTOCOL]`: documents the scenario language from the tables that the parser and the
+//! protocols themselves use. It prints the reference, updates the tables in a document, or writes a
+//! page for each protocol.
 
 mod about;
 mod design;
@@ -21,7 +21,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// What to tell, and where to.
+/// The arguments of `reference`.
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The protocol to describe. Without one, the scenario language is described.
@@ -60,7 +60,7 @@ impl Json {
     }
 }
 
-/// Tells what there is to know.
+/// Prints the reference, or writes it to the requested files.
 pub fn run(arguments: &Arguments) -> Status {
     // Clap does not enforce `requires` when the required argument conflicts with a given one.
     if arguments.check && arguments.update.is_empty() {
@@ -92,7 +92,7 @@ pub fn run(arguments: &Arguments) -> Status {
     Status::Holds
 }
 
-/// Puts the tables of the language into a file, or says that others stand there.
+/// Updates the language tables in a file. With `check`, only reports whether they are out of date.
 fn update(file: &Path, check: bool) -> Status {
     let Some(source) = input::open(file, Limit::MARKDOWN) else { return Status::Unreadable };
     let text = source.text();
@@ -124,7 +124,7 @@ fn written(file: &Path, text: &str) -> Status {
     }
 }
 
-/// `raft.md` and so on, and `index.md`, which lists them.
+/// Writes a page for each protocol, such as `raft.md`, and an `index.md` that lists them.
 fn pages(folder: &Path) -> Status {
     if let Err(error) = std::fs::create_dir_all(folder) {
         eprintln!("error: cannot write {}: {error}", folder.display());

@@ -1,5 +1,5 @@
-//! The page of a protocol: what its declaration says, section by section, and the runs of the
-//! catalogue that show it. With fenced runs for a site, with their names for a terminal.
+//! A protocol's reference page, built from its declaration and its built-in scenarios. The site
+//! gets the scenarios as fenced blocks, and the terminal gets their titles and paths.
 
 use super::about;
 use super::language::events;
@@ -18,7 +18,7 @@ use happens_before::language::{check_words, parse};
 use happens_before::protocols::VOCABULARIES;
 use happens_before::run::{Run, cite};
 
-/// A run of the catalogue, read.
+/// A built-in scenario, parsed.
 struct Shown {
     entry: &'static Entry,
     scenario: Scenario,
@@ -45,7 +45,7 @@ pub fn page(declaration: &Declaration, fenced: bool) -> String {
         parameters(declaration),
         requests(declaration),
         rules(declaration, &runs, fenced),
-        // What holds for a user's own program is not ours to promise.
+        // We cannot make guarantees about a user's own program.
         if declaration.has_guests() { String::new() } else { checks(declaration) },
         if declaration.has_guests() { String::new() } else { model(declaration) },
         messages(declaration),
@@ -95,11 +95,11 @@ fn head(declaration: &Declaration) -> String {
     )
 }
 
-/// A run as a block of its own, or as a line.
+/// A scenario as a fenced block, or as a list item.
 fn run(shown: &Shown, fenced: bool) -> String {
     let Entry { name, title, about, text, .. } = shown.entry;
     if fenced {
-        // Opened where most is to be seen.
+        // Open the player at the run's key instant, such as its first violation.
         let at_us = Run::new(text).map_or(0, |mut run| key_instant(&mut run));
         let at = Range { low: at_us, high: at_us };
         format!("{}\n\n```happens-before at={at}\n{}\n```\n", plain(about), text.trim_end())
@@ -114,7 +114,7 @@ fn first(runs: &[Shown], fenced: bool) -> String {
     first.filter(|_| fenced).map(|shown| run(shown, fenced)).unwrap_or_default()
 }
 
-/// A value as a text writes it.
+/// A parameter's value in the syntax of a scenario.
 fn value(unit: Unit, (low, high): (u64, u64)) -> String {
     match unit {
         Unit::Duration | Unit::DurationRange => Range { low, high }.to_string(),
@@ -213,7 +213,7 @@ fn rules(declaration: &Declaration, runs: &[Shown], fenced: bool) -> String {
     )
 }
 
-/// A run behind its title, for a site.
+/// A scenario in a collapsed section under its title, for the site.
 fn folded(shown: &Shown) -> String {
     format!("::: details {}\n{}:::\n", shown.entry.title, run(shown, true))
 }
@@ -242,7 +242,7 @@ fn checks(declaration: &Declaration) -> String {
     )
 }
 
-/// "judged with `set order total`".
+/// The settings that a check needs, as in "only checked with `set order total`".
 fn judged_with(one: &Conditional) -> String {
     let set = one.words.iter().map(|word| code(&format!("set {} {word}", one.parameter)));
     format!("only checked with {}", set.collect::<Vec<_>>().join(" or "))
@@ -260,7 +260,7 @@ fn promise(promise: &Promise) -> String {
     format!("{timing}{stop}{given}")
 }
 
-/// ` with `reads lease``, or nothing.
+/// The settings that a statement depends on, as in ", with `reads lease`". Empty if there are none.
 fn chosen(given: &[(&str, &str)]) -> String {
     let given: Vec<String> =
         given.iter().map(|(name, word)| code(&format!("{name} {word}"))).collect();
@@ -311,7 +311,7 @@ fn messages(declaration: &Declaration) -> String {
     )
 }
 
-/// The runs that show no switched-off rule, but for the first.
+/// The scenarios without bugs, except the one that already opens the site's page.
 fn others(runs: &[Shown], fenced: bool) -> String {
     let others = runs.iter().filter(|shown| shown.bugs().is_empty()).skip(usize::from(fenced));
     let others: String =

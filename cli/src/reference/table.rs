@@ -1,8 +1,8 @@
-//! Tables in Markdown: written cell by cell, and put between the marks of a document.
+//! Builds Markdown tables, and inserts them between the markers in a document.
 
-/// What opens the place of a table, with its name behind it.
+/// The marker before a table. The table's name follows it.
 const BEGINS: &str = "<!-- table: ";
-/// What closes it.
+/// The marker after a table.
 const ENDS: &str = "<!-- end -->";
 
 /// A table; nothing when it has no rows. Cells are Markdown.
@@ -18,17 +18,17 @@ pub fn table<const N: usize>(
     format!("{}|{}\n{rows}", line(&head.map(String::from)), "---|".repeat(N))
 }
 
-/// What stands in a text as it is, in a cell. A stroke would end the cell, also in code.
+/// Inline code for a cell. A `|` is escaped, because it ends the cell even inside code.
 pub fn code(text: &str) -> String {
     format!("`{}`", text.replace('|', "\\|"))
 }
 
-/// A sentence in a cell.
+/// Escapes plain text for a cell.
 pub fn plain(text: &str) -> String {
     text.replace('|', "\\|").replace('<', "&lt;")
 }
 
-/// A document with each table between its marks; or the line and what is wrong there.
+/// Replaces the table between each pair of markers. An error begins with its line number.
 pub fn replaced(text: &str, table: impl Fn(&str) -> Option<String>) -> Result<String, String> {
     let mut out = String::new();
     let mut open: Option<(usize, String)> = None;

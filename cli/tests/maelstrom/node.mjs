@@ -1,5 +1,5 @@
-// A node for the tests of `maelstrom test`. It answers requests from its own memory.
-// Its first argument names a mistake to make.
+// A node for the tests of `maelstrom test`. It answers requests from its own memory. Its first
+// argument selects a bug.
 
 import { spawn } from "node:child_process";
 import { writeSync } from "node:fs";
@@ -29,7 +29,7 @@ function flood(file, text) {
 }
 
 /**
- * The mistakes that the node can make on its first request.
+ * The bugs that the node can show on its first request.
  * @type {Record<string, () => void>}
  */
 const MISTAKES = {
