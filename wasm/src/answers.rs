@@ -57,7 +57,7 @@ impl Inquiry {
         if_built(|| serde_json::to_string(&self.0.job(run)?).ok())
     }
 
-    /// A run's name, its scenario, and from when it is worth watching.
+    /// A run's name, its scenario, and the time from which it is worth watching.
     #[must_use]
     pub fn scenario(&self, run: u32) -> JsValue {
         if_built(|| self.0.job(run).map(|job| (job.name, job.scenario, job.watch_from_us)))

@@ -1,5 +1,5 @@
-//! Searching seeds and shrinking what they break, in slices: a worker, or the page between two
-//! frames, asks for so many runs at a time. No logic lives here.
+//! Searches for failing seeds and shrinks their runs, a few runs per call, so that a worker or the
+//! page can do other work in between. The logic is in the library.
 
 use super::{diagnostics, micros};
 use crate::objects::object;
@@ -22,17 +22,17 @@ pub struct Explorer {
 
 #[wasm_bindgen]
 impl Explorer {
-    /// Nothing has been played.
+    /// Parses a scenario, without playing it.
     ///
     /// # Errors
-    /// What is wrong with the text, as a list of diagnostics.
+    /// The scenario's errors, as a list of diagnostics.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str) -> Result<Explorer, JsValue> {
         let scenario = parse(text, VOCABULARIES).map_err(|wrong| diagnostics(&wrong))?;
         Ok(Explorer { text: text.to_string(), scenario, shrink: None })
     }
 
-    /// Plays so many seeds from one on; the first whose run violates a check, NaN if none does.
+    /// Plays `count` seeds starting at `from`. Returns the first that violates a check, or NaN.
     #[must_use]
     pub fn search(&self, from: f64, count: u32) -> f64 {
         let from = micros(from);
@@ -52,7 +52,7 @@ impl Explorer {
         self.shrink.is_some()
     }
 
-    /// Plays at most so many smaller texts; how far the shrinking is.
+    /// Tries at most `most` smaller scenarios, and returns the progress of the shrinking.
     #[must_use]
     pub fn shrink(&mut self, most: u32) -> JsValue {
         let Some(shrink) = &mut self.shrink else { return JsValue::UNDEFINED };
@@ -64,13 +64,13 @@ impl Explorer {
         object(&shrink.progress())
     }
 
-    /// The smallest text so far.
+    /// The smallest failing scenario so far.
     #[must_use]
     pub fn text(&self) -> String {
         self.shrink.as_ref().map_or_else(|| self.text.clone(), Shrink::text)
     }
 
-    /// The violated check in words.
+    /// The name of the violated check.
     #[must_use]
     pub fn check(&self) -> String {
         self.shrink.as_ref().map_or_else(String::new, |shrink| shrink.check().to_string())

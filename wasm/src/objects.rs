@@ -1,4 +1,4 @@
-//! Objects that cross to the page: names as TypeScript knows them.
+//! The objects that are passed to the page. Their field names match the TypeScript types.
 
 use happens_before::declare::{AdminCommand, Declaration};
 use happens_before::language::check_words;
@@ -15,7 +15,7 @@ pub fn object<T: Serialize + ?Sized>(value: &T) -> JsValue {
     value.serialize(&SERIALIZER).unwrap_or_else(|error| wasm_bindgen::throw_val(error.into()))
 }
 
-/// What is said of a protocol all the time.
+/// The parts of a protocol's declaration that the page always needs.
 #[derive(Serialize)]
 struct ProtocolView {
     name: &'static str,
@@ -23,7 +23,7 @@ struct ProtocolView {
     rack: &'static str,
 }
 
-/// What the run is.
+/// The run's title, protocol, seed, nodes and other general facts.
 #[derive(Serialize)]
 pub struct Description<'a> {
     title: &'a str,
@@ -39,7 +39,7 @@ pub struct Description<'a> {
 }
 
 impl Description<'_> {
-    /// Of a run.
+    /// Describes a run.
     pub fn of(run: &Run) -> Description<'_> {
         let scenario = run.parsed();
         let &Declaration { name, title, rack, .. } = run.declaration();
@@ -74,7 +74,7 @@ pub struct CheckView {
 }
 
 impl CheckView {
-    /// Of a verdict.
+    /// Converts a verdict.
     pub fn of(verdict: Verdict) -> CheckView {
         CheckView {
             former_name: former_check_name(&verdict.plain),
@@ -103,7 +103,7 @@ pub struct Beats {
 }
 
 impl Beats {
-    /// Of a run.
+    /// Collects a run's captions.
     pub fn of(run: &Run) -> Beats {
         let (spoken, total) = (run.story(), run.beats().1);
         // Each line counts once; narration has no line.
@@ -147,7 +147,7 @@ pub struct ViolationView {
 }
 
 impl ViolationView {
-    /// Of a run.
+    /// The run's first violation up to the cursor, if there is one.
     pub fn of(run: &Run) -> Option<ViolationView> {
         let (violation, cause) = run.violation()?;
         let evidence = run.evidence(violation);

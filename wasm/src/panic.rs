@@ -17,7 +17,7 @@ fn keep_panic_messages() {
     }));
 }
 
-/// The message and place of the last panic, once.
+/// Returns the message and location of the last panic, and clears them.
 #[wasm_bindgen]
 #[must_use]
 pub fn take_panic_message() -> Option<String> {

@@ -1,5 +1,5 @@
-//! A recorded run as the page plays it: the same questions as to the engine, answered from a
-//! file. Nothing is executed; what would change the run the page itself refuses.
+//! Plays back a recording. It answers the same queries as `Engine`, but from a file. Nothing is
+//! simulated, and the page itself refuses actions that would change the run.
 
 use super::{diagnostics, micros, pack_lanes};
 use crate::objects::{CheckView, object};
@@ -17,7 +17,7 @@ use serde::Serialize;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
-/// JSON as the browser reads it.
+/// A JSON value parsed by the browser.
 struct Json(JsValue);
 
 impl Value for Json {
@@ -102,7 +102,7 @@ fn action(label: &str, writes: &str, key: &str) -> ActionView {
 #[wasm_bindgen]
 pub struct Recording {
     recorded: Recorded,
-    /// Nodes that a hand has put somewhere else.
+    /// The nodes that the user has dragged to another position.
     moved: Vec<MovedNode>,
     shown: Shown,
     outlook: Outlook,
@@ -110,7 +110,7 @@ pub struct Recording {
 
 #[wasm_bindgen]
 impl Recording {
-    /// The run of a file, at time 0.
+    /// Opens a recording, at time 0.
     ///
     /// # Errors
     /// What is wrong with the file, as a list of one diagnostic.
@@ -126,37 +126,37 @@ impl Recording {
         })
     }
 
-    /// The text that was played.
+    /// The source of the recorded scenario.
     #[must_use]
     pub fn text(&self) -> String {
         self.recorded.text().into()
     }
 
-    /// The cursor.
+    /// The cursor's time, in virtual µs.
     #[must_use]
     pub fn time(&self) -> f64 {
         self.recorded.time_us() as f64
     }
 
-    /// How far it is known: to its end.
+    /// How far the run is known, which for a recording is its end.
     #[must_use]
     pub fn head(&self) -> f64 {
         self.recorded.end_us() as f64
     }
 
-    /// Where it ends.
+    /// The time at which the recording ends.
     #[must_use]
     pub fn end(&self) -> Option<f64> {
         Some(self.recorded.end_us() as f64)
     }
 
-    /// The cursor is at its end.
+    /// Whether the cursor is at the end.
     #[must_use]
     pub fn ended(&self) -> bool {
         self.recorded.time_us() >= self.recorded.end_us()
     }
 
-    /// Events up to the cursor.
+    /// The number of events up to the cursor.
     #[must_use]
     pub fn events(&self) -> f64 {
         self.recorded.events() as f64
@@ -180,7 +180,7 @@ impl Recording {
         self.recorded.next_time().map_or(f64::INFINITY, |time_us| time_us as f64)
     }
 
-    /// Plays on; 0 reached, 1 stopped at a violation, 2 ended.
+    /// Plays to `until`. Returns 0 on arrival, 1 at a violation, or 2 at the end.
     #[must_use]
     pub fn advance(&mut self, until: f64) -> u8 {
         match self.recorded.advance(micros(until)) {
@@ -190,30 +190,30 @@ impl Recording {
         }
     }
 
-    /// The cursor goes there, back or forth.
+    /// Moves the cursor to this time, forwards or backwards.
     pub fn seek(&mut self, time: f64) {
         self.recorded.seek(micros(time));
     }
 
-    /// One event on.
+    /// Steps forward by one event.
     #[must_use]
     pub fn step(&mut self) -> bool {
         self.recorded.step()
     }
 
-    /// One event back.
+    /// Steps back by one event.
     #[must_use]
     pub fn step_back(&mut self) -> bool {
         self.recorded.step_back()
     }
 
-    /// On to the next change that can be seen.
+    /// Steps forward to the next visible change.
     #[must_use]
     pub fn step_change(&mut self) -> bool {
         self.recorded.step_change()
     }
 
-    /// Nothing but pulses and timers happens before this time.
+    /// The time, at most `limit`, until which only heartbeats and timers occur.
     #[must_use]
     pub fn quiet_until(&self, limit: f64) -> f64 {
         self.recorded.quiet_until(micros(limit)) as f64
@@ -225,7 +225,7 @@ impl Recording {
         self.recorded.seek_flag(direction > 0).map_or(f64::NAN, |time_us| time_us as f64)
     }
 
-    /// What the run is.
+    /// The run's title, protocol, seed, nodes and other general facts.
     #[must_use]
     pub fn describe(&self) -> JsValue {
         let Recording { recorded, .. } = self;
@@ -250,13 +250,13 @@ impl Recording {
         })
     }
 
-    /// All that the protocol declares, as far as the file says.
+    /// The protocol's declaration, as far as the recording has it.
     #[must_use]
     pub fn declaration(&self) -> JsValue {
         object(self.recorded.declaration())
     }
 
-    /// What became of each line of the text.
+    /// The status of each line of the scenario.
     #[must_use]
     pub fn lines(&self) -> JsValue {
         object(&self.recorded.lines())
@@ -276,7 +276,7 @@ impl Recording {
         object(&Beats { total, position: spoken.len(), spoken })
     }
 
-    /// Actions for the bar: what only looks.
+    /// The actions to offer in the action bar. None of them changes the run.
     #[must_use]
     pub fn actions(&self) -> JsValue {
         let now_us = self.recorded.time_us();
@@ -314,7 +314,7 @@ impl Recording {
         self.recorded.is_abridged()
     }
 
-    /// All that a node said of itself.
+    /// The fields of a node's recorded state at the cursor.
     #[must_use]
     pub fn inspect(&self, node: &str) -> JsValue {
         match self.recorded.inspect(node) {
@@ -323,8 +323,7 @@ impl Recording {
         }
     }
 
-    /// All events from the `from`-th on, at most so many, packed: see
-    /// `picture::spacetime::record`.
+    /// At most `most` events from index `from` on, packed: see `picture::spacetime::record`.
     #[must_use]
     pub fn spacetime(&self, from: f64, most: u32) -> Uint32Array {
         let Recording { recorded, .. } = self;
@@ -332,25 +331,25 @@ impl Recording {
         Uint32Array::from(spacetime::records(events, recorded.declaration()).as_slice())
     }
 
-    /// For each node: its events with a smaller number happened before an event, or are it.
+    /// An event's causal past, as one ID per node. The node's events below that ID are in it.
     #[must_use]
     pub fn causal_past(&self, event: u32) -> Uint32Array {
         Uint32Array::from(self.recorded.chronicle().past_border(event).as_slice())
     }
 
-    /// For each node: its events from this number on happened after an event, or are it.
+    /// An event's causal future, as one ID per node. The node's events from that ID on are in it.
     #[must_use]
     pub fn causal_future(&self, event: u32) -> Uint32Array {
         Uint32Array::from(self.recorded.chronicle().future_border(event).as_slice())
     }
 
-    /// How two events stand to each other: see `happens_before::run::Link`.
+    /// The causal relation between two events: see `happens_before::run::Link`.
     #[must_use]
     pub fn relation(&self, a: u32, b: u32) -> JsValue {
         self.recorded.chronicle().link(a, b).map_or(JsValue::UNDEFINED, |link| object(&link))
     }
 
-    /// Stamp of an event by a kind of logical clock; empty for what is no event of a process.
+    /// An event's timestamp under this kind of logical clock. Empty if it is not a process's event.
     #[must_use]
     pub fn stamp(&self, kind: &str, event: u32) -> String {
         let kind = StampKind::of(kind);
@@ -363,7 +362,7 @@ impl Recording {
         self.recorded.describe_event(event)
     }
 
-    /// What a mark says beyond its name.
+    /// A mark's details, or the body of an event's message. Empty if there is neither.
     #[must_use]
     pub fn said(&self, event: u32) -> String {
         self.recorded.event_text(event).into()
@@ -394,18 +393,18 @@ impl Recording {
         self.shown.picture(self.instant(), Room::Usual(Shape::named(shape)), &self.outlook)
     }
 
-    /// Like `picture`, laid out for a room of this size in px.
+    /// Like `picture`, laid out for an area of this size in px.
     #[must_use]
     pub fn picture_for(&mut self, width: f64, height: f64) -> JsValue {
         self.shown.picture(self.instant(), Room::Measured(Size { width, height }), &self.outlook)
     }
 
-    /// Puts a node somewhere else on the stage: thousandths of the drawing's width and height.
+    /// Moves a node on the stage. `x` and `y` are in thousandths of the drawing's width and height.
     pub fn place_node(&mut self, node: &str, x: f64, y: f64) {
         place_node(&mut self.moved, &self.recorded.stage(), node, x, y);
     }
 
-    /// All nodes stand where they belong again.
+    /// Returns all nodes to their default positions.
     pub fn put_back(&mut self) {
         self.moved.clear();
     }
@@ -415,18 +414,18 @@ impl Recording {
         self.shown.keep_causes();
     }
 
-    /// Says whether a figure draws heartbeats and other routine messages.
+    /// Sets whether a figure draws heartbeats and other routine messages.
     pub fn show_routine(&mut self, is_shown: bool) {
         self.shown.shows_routine = Some(is_shown);
     }
 
-    /// Whether `changed_groups` has found another arrangement than the last `picture` had.
+    /// Whether `changed_groups` found that the layout has changed since the last `picture`.
     #[must_use]
     pub fn rearranged(&self) -> bool {
         self.shown.is_rearranged()
     }
 
-    /// Groups that are not what the page has of them.
+    /// The picture's groups that have changed since the page last received them.
     #[must_use]
     pub fn changed_groups(&mut self) -> JsValue {
         self.shown.changes(self.instant(), &self.outlook)
@@ -444,7 +443,7 @@ impl Recording {
         self.shown.frame()
     }
 
-    /// Changes of what is shown of nodes, from the `from`-th on, packed.
+    /// The nodes' state changes for the timeline, from index `from` on, packed.
     #[must_use]
     pub fn lanes(&self, from: f64) -> Float64Array {
         let Recording { recorded, .. } = self;
@@ -479,7 +478,7 @@ impl Recording {
 }
 
 impl Recording {
-    /// The instant, with the nodes where a hand has put them.
+    /// The instant to draw, with dragged nodes at their new positions.
     fn instant(&self) -> Instant {
         let Recording { recorded, moved, .. } = self;
         let view = StageView { moved: moved.clone(), ..recorded.stage() };

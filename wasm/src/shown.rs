@@ -1,4 +1,4 @@
-//! Remembers what the page has of the picture, so that it is sent only what has changed.
+//! Tracks which parts of the picture the page already has, so that only changes are sent.
 
 use crate::objects::object;
 use happens_before::declare::Declaration;
@@ -111,7 +111,7 @@ impl Instant {
     }
 }
 
-/// What the page has of the picture.
+/// The state of the picture as it was last sent to the page.
 #[derive(Default)]
 pub struct Shown {
     room: Room,

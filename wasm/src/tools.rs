@@ -27,7 +27,7 @@ struct Node<'a> {
     fields: &'a [(String, String)],
 }
 
-/// Notes where a hand has put a node.
+/// Records the position that the user has dragged a node to.
 pub fn place_node(moved: &mut Vec<MovedNode>, view: &StageView, node: &str, x: f64, y: f64) {
     let Some(node) = view.nodes.iter().position(|known| known.name == node) else { return };
     let node = node as u16;
@@ -39,9 +39,9 @@ pub fn place_node(moved: &mut Vec<MovedNode>, view: &StageView, node: &str, x: f
 #[derive(Serialize)]
 struct ChaosKindView {
     word: &'static str,
-    /// Words of its faults that the protocol tolerates.
+    /// The names of its faults that the protocol tolerates.
     faults: Vec<&'static str>,
-    /// Words of those that it does not.
+    /// The names of those that it does not.
     beyond: Vec<&'static str>,
 }
 
@@ -51,18 +51,18 @@ impl ChaosKindView {
             FAULTS.iter().filter(|fault| fault.kind == *kind && !NEVER_DRAWN.contains(&fault.word));
         let (faults, beyond): (Vec<&Fault>, Vec<&Fault>) =
             of_kind.partition(|fault| fault.is_tolerated(run.declaration(), run.parsed()));
-        // "disk full" of the kind "disk" is "full".
+        // Drop the kind from the name, so that "disk full" becomes "full".
         let short = |fault: &&Fault| fault.word.split(' ').next_back().unwrap_or(fault.word);
         let words = |faults: Vec<&Fault>| faults.iter().map(short).collect();
         ChaosKindView { word, faults: words(faults), beyond: words(beyond) }
     }
 }
 
-/// A run up to its cursor as a recording, byte for byte that of `run FILE --trace`. Another run
-/// of the same text is played for it, so that this one stays where it is.
+/// Records a run up to its cursor, byte for byte as `run FILE --trace` does. It plays a fresh copy
+/// of the scenario where it can, so that the displayed run is not disturbed.
 fn recording(shown: &mut Run) -> String {
     let until_us = shown.time_us();
-    // What is expected by the end is judged where the command ends, and only there.
+    // Final expectations are judged only if the cursor is where the command would stop.
     let is_at_end = until_us == shown.end_us().unwrap_or(PLAY_US);
     let mut fresh;
     // A fresh copy of a long run would have to be played twice.
@@ -88,13 +88,13 @@ fn recording(shown: &mut Run) -> String {
 
 #[wasm_bindgen]
 impl Engine {
-    /// Where this run and another of the same beginning part, as far as both are known.
+    /// Where this run and another with the same beginning diverge, as far as both are computed.
     #[must_use]
     pub fn parting(&self, other: &Engine) -> JsValue {
         compare(&self.run, &other.run).map_or(JsValue::UNDEFINED, |parting| object(&parting))
     }
 
-    /// All that the protocol declares.
+    /// The protocol's full declaration.
     #[must_use]
     pub fn declaration(&self) -> JsValue {
         object(self.run.declaration())
@@ -106,10 +106,10 @@ impl Engine {
         object(&KNOWN.iter().map(|known| known.declaration.name).collect::<Vec<_>>())
     }
 
-    /// The picture of a text at an instant, as HTML of two drawings.
+    /// A scenario's picture at an instant, as HTML with two inline SVG drawings.
     ///
     /// # Errors
-    /// What is wrong with the text.
+    /// The scenario's errors.
     pub fn poster(text: &str, time: f64, shape: &str) -> Result<String, JsValue> {
         let mut run = protocols::run(text)?;
         run.seek(micros(time));
@@ -120,7 +120,7 @@ impl Engine {
             .poster())
     }
 
-    /// Like `poster`, at the cursor and for a room of this size in px.
+    /// Like `poster`, at the cursor and for an area of this size in px.
     #[must_use]
     pub fn poster_for(&self, width: f64, height: f64) -> String {
         let (view, diagram) = (self.run.stage(), self.run.diagram());
@@ -128,9 +128,9 @@ impl Engine {
         self.run.outlook().sized(&view, self.run.declaration(), Some(&diagram), room).poster()
     }
 
-    /// The run at its cursor as a picture that stands alone, in SVG. `view` is "stage" or
-    /// "spacetime", `theme` "auto", "light" or "dark"; all else is the first of these. `lines`:
-    /// room for so many lines of the caption.
+    /// The run at its cursor as a standalone SVG. `view` is "stage" or "spacetime", and `theme` is
+    /// "auto", "light" or "dark"; any other value means the first. `lines` is the number of caption
+    /// lines to reserve space for.
     #[must_use]
     pub fn still(&self, view: &str, theme: &str, lines: u8) -> String {
         let (view, theme) = (View::named(view), Theme::named(theme));
@@ -146,7 +146,7 @@ impl Engine {
         )
     }
 
-    /// Like `still` of the stage, laid out for a room of this size in px.
+    /// Like `still` of the stage, laid out for an area of this size in px.
     #[must_use]
     pub fn still_for(&self, theme: &str, lines: u8, width: f64, height: f64) -> String {
         let still = Still {
@@ -158,11 +158,11 @@ impl Engine {
         export::still_in(&self.run, &still, Some(Size { width, height }))
     }
 
-    /// The space-time diagram with exactly this stretch of it: size in px, where it begins in
-    /// virtual µs, and µs for each px.
+    /// Draws one window of the space-time diagram. `width` and `height` are in px, `from` is its
+    /// start in virtual µs, and `per_px` is the scale in µs per px.
     #[must_use]
     pub fn diagram(&self, width: f64, height: f64, from: f64, per_px: f64, theme: &str) -> String {
-        // Numbers that mean nothing draw nothing, in a bounded time.
+        // Clamp invalid numbers, such as NaN or a huge size, so that drawing takes bounded time.
         let sane = |size: f64| if size > 0.0 { size.min(20_000.0) } else { 1.0 };
         let us_per_px = if per_px > 0.001 { per_px } else { 0.001 };
         let from_us = if from.is_finite() { from } else { 0.0 };
@@ -178,13 +178,13 @@ impl Engine {
         )
     }
 
-    /// The run at its cursor in plain sentences, a paragraph for each thing worth knowing.
+    /// Describes the run at its cursor in plain sentences, as a list of paragraphs.
     #[must_use]
     pub fn telling(&self) -> JsValue {
         object(&export::describe(&self.run))
     }
 
-    /// Goes to the instant that tells most of the run, and says which: virtual µs.
+    /// Moves the cursor to the instant that best represents the run, and returns it in virtual µs.
     pub fn seek_telling(&mut self) -> f64 {
         export::key_instant(&mut self.run) as f64
     }
@@ -200,37 +200,37 @@ impl Engine {
         })
     }
 
-    /// Puts a node somewhere else on the stage: thousandths of the drawing's width and height.
-    /// The next `picture` has it there; the run knows nothing of it.
+    /// Moves a node on the stage. `x` and `y` are in thousandths of the drawing's width and height.
+    /// This affects the next `picture`, but not the run.
     pub fn place_node(&mut self, node: &str, x: f64, y: f64) {
         place_node(&mut self.moved, &self.run.stage(), node, x, y);
     }
 
-    /// All nodes stand where they belong again.
+    /// Returns all nodes to their default positions.
     pub fn put_back(&mut self) {
         self.moved.clear();
     }
 
-    /// What could stand at the end of `prefix`, the beginning of a line of this text: see
+    /// The completions for `prefix`, which is the beginning of a line of this scenario: see
     /// `happens_before::language::completions`.
     #[must_use]
     pub fn completions(text: &str, prefix: &str) -> JsValue {
         object(&completions(text, prefix, VOCABULARIES))
     }
 
-    /// The text with another time for its `at` line; undefined for any other line.
+    /// The edit that moves an `at` line to another time, or undefined for any other line.
     #[must_use]
     pub fn retimed(&self, line: u32, time: f64) -> JsValue {
         self.run.retimed(line, micros(time)).map_or(JsValue::UNDEFINED, |edit| object(&edit))
     }
 
-    /// The text without a line.
+    /// The scenario without this line.
     #[must_use]
     pub fn without_line(&self, line: u32) -> String {
         remove_line(&self.run.text_with_run_notes(), line)
     }
 
-    /// One event back.
+    /// Steps back by one event.
     #[must_use]
     pub fn step_back(&mut self) -> bool {
         self.run.step_back()
@@ -242,7 +242,7 @@ impl Engine {
         self.run.seek_flag(direction > 0).map_or(f64::NAN, |time_us| time_us as f64)
     }
 
-    /// Does something just after the cursor, by writing a line.
+    /// Performs an action just after the cursor, by adding a line to the scenario.
     ///
     /// # Errors
     /// What is wrong with the action.
@@ -259,23 +259,23 @@ impl Engine {
         self.run.preview(action).map(|edit| object(&edit)).map_err(|wrong| diagnostics(&wrong))
     }
 
-    /// Another text at the same instant.
+    /// Replaces the scenario, and keeps the cursor's time.
     ///
     /// # Errors
-    /// What is wrong with the text; the run stays.
+    /// The new scenario's errors. The run is then unchanged.
     pub fn edit(&mut self, text: &str) -> Result<(), JsValue> {
         self.shown.forget_causes();
         self.run.edit(text).map_err(|wrong| protocols::errors(text, wrong))
     }
 
-    /// The text with another seed.
+    /// The scenario with another seed.
     #[must_use]
     pub fn with_seed(&self, seed: &str) -> Option<String> {
         let seed = seed.parse().ok()?;
         Some(set_seed(&self.run.text_with_run_notes(), self.run.parsed(), seed))
     }
 
-    /// The text without a bug.
+    /// The scenario without this bug.
     #[must_use]
     pub fn without_bug(&self, bug: &str) -> String {
         self.run.without_bug(bug)
@@ -293,11 +293,11 @@ impl Engine {
         self.run.button_text(number)
     }
 
-    /// A scenario under another protocol, and which of its lines are comments there and why:
+    /// Converts a scenario to another protocol, and lists the lines that had to be commented out:
     /// `{ text, aside: [{ line, why }] }`.
     ///
     /// # Errors
-    /// What keeps it from running there.
+    /// Why it cannot run with that protocol.
     pub fn switched(text: &str, protocol: &str) -> Result<JsValue, JsValue> {
         let find = |name: &str| {
             VOCABULARIES.iter().copied().find(|it| it.declaration.name == name).ok_or(Vec::new())
@@ -337,13 +337,13 @@ impl Engine {
         object(&self.run.message_menu(id as u32))
     }
 
-    /// Nothing but pulses and timers happens before this time.
+    /// The time, at most `limit`, until which only heartbeats and timers occur.
     #[must_use]
     pub fn quiet_until(&self, limit: f64) -> f64 {
         self.run.quiet_until(micros(limit)) as f64
     }
 
-    /// What the signs on stage mean, drawn: markup and size.
+    /// The legend's markup and size.
     #[must_use]
     pub fn key(&self) -> JsValue {
         self.instant().legend()
@@ -355,13 +355,13 @@ impl Engine {
         object(&self.run.network_menu())
     }
 
-    /// The text with this `chaos` line, or without any.
+    /// The scenario with this `chaos` line, or without any.
     #[must_use]
     pub fn with_chaos(&self, line: Option<String>) -> String {
         set_chaos(&self.run.text_with_run_notes(), self.run.parsed(), line.as_deref()).0
     }
 
-    /// The text with its `chaos` line written out.
+    /// The scenario with its `chaos` line replaced by the `at` lines that it generates.
     #[must_use]
     pub fn with_chaos_frozen(&self) -> Option<String> {
         freeze_chaos(self.run.text(), self.run.parsed(), self.run.declaration())
@@ -375,19 +375,19 @@ impl Engine {
         object(&kinds)
     }
 
-    /// What is wrong with a node, and what that models.
+    /// The faults in effect on a node at the cursor, and what each models.
     #[must_use]
     pub fn ails(&self, node: &str) -> JsValue {
         object(&self.run.active_faults(node))
     }
 
-    /// What an action models; nothing for what is no fault.
+    /// Describes the fault that an action would inject. Undefined if it is not a fault.
     #[must_use]
     pub fn note(&self, action: &str) -> JsValue {
         self.run.fault_note(action).map_or(JsValue::UNDEFINED, |note| object(&note))
     }
 
-    /// What began or ended to be wrong, packed: time, node, peer, kind, which of its kind, begins.
+    /// The starts and ends of faults, packed: time, node, peer, kind, subkind, and 1 for a start.
     #[must_use]
     pub fn troubles(&self) -> Float64Array {
         let mut packed = Vec::new();
@@ -404,7 +404,7 @@ impl Engine {
         Float64Array::from(packed.as_slice())
     }
 
-    /// Events up to the head from the `from`-th on, at most so many, packed: see
+    /// At most `most` events from ID `from` up to the head, packed: see
     /// `picture::spacetime::record`.
     #[must_use]
     pub fn spacetime(&self, from: f64, most: u32) -> Uint32Array {
@@ -413,25 +413,25 @@ impl Engine {
         Uint32Array::from(spacetime::records(events.iter(), self.run.declaration()).as_slice())
     }
 
-    /// For each node: its events with a smaller number happened before an event, or are it.
+    /// An event's causal past, as one ID per node. The node's events below that ID are in it.
     #[must_use]
     pub fn causal_past(&self, event: u32) -> Uint32Array {
         Uint32Array::from(self.run.past_border(event).as_slice())
     }
 
-    /// For each node: its events from this number on happened after an event, or are it.
+    /// An event's causal future, as one ID per node. The node's events from that ID on are in it.
     #[must_use]
     pub fn causal_future(&self, event: u32) -> Uint32Array {
         Uint32Array::from(self.run.future_border(event).as_slice())
     }
 
-    /// How two events stand to each other: see `happens_before::run::Link`.
+    /// The causal relation between two events: see `happens_before::run::Link`.
     #[must_use]
     pub fn relation(&self, a: u32, b: u32) -> JsValue {
         self.run.link(a, b).map_or(JsValue::UNDEFINED, |link| object(&link))
     }
 
-    /// Number of the client operation that an event goes back to.
+    /// The number of the client operation that caused an event.
     #[must_use]
     pub fn operation_of(&self, event: u32) -> Option<u32> {
         self.run.operation_of(event)
@@ -443,21 +443,21 @@ impl Engine {
         Uint32Array::from(self.run.events_of(operation).as_slice())
     }
 
-    /// What the text sets as goals, and when each was reached.
+    /// The scenario's goals, and when each was reached.
     #[must_use]
     pub fn goals(&self) -> JsValue {
         object(&self.run.goals())
     }
 
-    /// Stamp of an event by a kind of logical clock; empty for what is no event of a process, and
-    /// in a long run, which does not hold the events that the clocks have counted.
+    /// An event's timestamp under this kind of logical clock. Empty if it is not a process's event,
+    /// or if the run is so long that it no longer holds its first events.
     #[must_use]
     pub fn stamp(&self, kind: &str, event: u32) -> String {
         let kind = StampKind::of(kind).filter(|_| self.run.first_event() == 0);
         kind.and_then(|kind| self.run.stamps().text(event, kind)).unwrap_or_default()
     }
 
-    /// Cuts through the run, as a protocol records them.
+    /// The cuts (global snapshots) that the protocol has recorded.
     #[must_use]
     pub fn cuts(&self) -> JsValue {
         object(&self.run.cuts())
@@ -487,20 +487,19 @@ impl Engine {
         cited::account(&self.run, event).map_or(JsValue::UNDEFINED, |account| object(&account))
     }
 
-    /// What the step of an event made of its node: see `happens_before::run::StateChange`.
+    /// How an event's step changed its node's state: see `happens_before::run::StateChange`.
     #[must_use]
     pub fn state_change(&self, event: u32) -> JsValue {
         self.run.state_change(event).map_or(JsValue::UNDEFINED, |change| object(&change))
     }
 
-    /// The event in which a node was told something last.
+    /// The event of the last input that a node handled, up to the cursor.
     #[must_use]
     pub fn last_step(&self, node: &str) -> Option<u32> {
         self.run.last_step(node)
     }
 
-    /// Answers to all that can be asked now of what has not happened: see
-    /// `happens_before::run::WhyNot`.
+    /// Explains why things have not happened yet at the cursor: see `happens_before::run::WhyNot`.
     #[must_use]
     pub fn why_not(&self) -> JsValue {
         object(&cited::why_not(&self.run))
@@ -513,7 +512,7 @@ impl Engine {
         object(&all[all.len().saturating_sub(200)..])
     }
 
-    /// The run up to the cursor as another tool reads it; empty for a form that is not known.
+    /// Exports the run up to the cursor in another tool's format. Empty if the format is unknown.
     #[must_use]
     pub fn exported(&mut self, form: &str) -> String {
         match form {
@@ -525,7 +524,7 @@ impl Engine {
         }
     }
 
-    /// All that a node says of itself.
+    /// The fields of a node's state at the cursor.
     #[must_use]
     pub fn inspect(&self, node: &str) -> JsValue {
         match self.run.inspect(node) {
