@@ -11,7 +11,7 @@ import { programs } from "./programs.mjs";
 import { writeRedirects } from "./redirects.mjs";
 import { BASE, relative } from "./relative.mjs";
 
-/** The page's own. */
+/** The playground's icon. */
 const ICON = fileURLToPath(new URL("../../web/icon.svg", import.meta.url));
 
 /** @param {string} text @param {string} link */
@@ -25,7 +25,7 @@ const GUIDES = [
   item("Test any program or history", "/build"),
 ];
 
-/** A group that opens by itself if it has the current page.
+/** A collapsed sidebar group. It expands when it contains the current page.
  * @param {string} text @param {ReturnType<typeof item>[]} items */
 const folded = (text, items) => ({ text, items, collapsed: true });
 
@@ -112,7 +112,7 @@ const site = defineConfig({
   ],
   markdown: {
     theme: { light: "github-light-high-contrast", dark: "github-dark-high-contrast" },
-    // Single lines of a scenario: no run, and no colours.
+    // Scenario fragments, which are neither played nor highlighted.
     languages: [{ name: "lines", scopeName: "text.lines", patterns: [], repository: {} }],
     config(markdown) {
       markdown.use(links).use(programs);

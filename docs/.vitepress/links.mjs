@@ -1,6 +1,6 @@
-// Links that a code host cannot have, or has otherwise. Out of docs/: to the page of the runs, or to
-// files on the code host. And code that names a protocol or a run of the catalogue: to its page, and to
-// the run itself.
+// Adapts links for the site. Links that leave docs/ point to the playground or to files on the code
+// host. Inline code that names a protocol links to its page, and code that names a built-in
+// scenario links to its run.
 import { readdirSync, readFileSync } from "node:fs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { CATALOGUE } from "../../scripts/lib/engine.mjs";
@@ -21,13 +21,13 @@ function referencePage(href) {
   return `protocols/${protocolIn(text)}.md${anchor}`;
 }
 
-/** Where a piece of code leads. @param {string} code @param {string} before */
+/** Link attributes for inline code, if any. @param {string} code @param {string} before */
 function leads(code, before) {
   const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1];
   if (protocol === "maelstrom") return `href="${BASE}own-node.html"`;
   if (protocol === "raft-lab") return `href="${BASE}raft-lab.html"`;
   if (protocol) return `href="${BASE}protocols/${protocol}.html"`;
-  // Names of one word are other things as well.
+  // A one-word name may mean something else, so it is linked only after the word "scenario".
   const named = code.includes("-") || /scenarios? $/i.test(before);
   if (RUNS.has(code) && named) return `href="${BASE}../#${code}" target="_self" title="Play it"`;
   return undefined;

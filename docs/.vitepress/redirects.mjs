@@ -12,7 +12,7 @@ const PROTOCOL_OF_PAGE = {
   time: "ntp",
 };
 
-/** The chapter in which a chapter's pages used to be. */
+/** For each chapter that has moved, its former folder. */
 const FORMER_CHAPTER = {
   "11-caching": "10-overload",
   "12-operations": "10-overload",
@@ -21,7 +21,7 @@ const FORMER_CHAPTER = {
   "16-raft-lab": "14-raft-lab",
 };
 
-/** Each former address with today's. @param {string} folder @returns {[string, string][]} */
+/** Pairs of old and new addresses. @param {string} folder @returns {[string, string][]} */
 function movesIn(folder) {
   /** @param {string} chapter @param {string} former @returns {[string, string][]} */
   const pagesOf = (chapter, former) =>

@@ -1,24 +1,24 @@
-// VitePress wants to know at which path a site will stand. This one can stand at any: it is built
-// for a path that does not exist, and then every place that names that path finds out its own.
+// VitePress needs a site's base path at build time, but this site must work under any path. So it
+// is built with a placeholder, which each file then replaces with a path relative to itself.
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { extname, join, relative as pathBetween, sep } from "node:path";
 import { parseAst } from "rollup/parseAst";
 
-/** The path that does not exist. */
+/** The placeholder for the base path. */
 export const BASE = "/path-of-the-docs/";
-/** What scripts call the real one. */
+/** The variable that holds the real base path in each script. */
 const NAME = "pathOfTheDocs";
 
 /** `../` for each folder between a file and the site's root; `./` for none.
  * @param {string} file */
 const upwards = (file) => "../".repeat(file.split(sep).length - 1) || "./";
 
-/** The strings of a script that contain the path, from the last to the first.
+/** The string literals in a script that contain the placeholder, from last to first.
  * @param {string} code */
 function mentions(code) {
   /** @type {{ start: number, end: number, template: boolean }[]} */
   const found = [];
-  /** @param {any} node A node of the tree, or what one holds. */
+  /** @param {any} node A syntax tree node, or one of its property values. */
   const visit = (node) => {
     if (typeof node !== "object" || node === null) return;
     const { type, start, end } = node;
@@ -31,7 +31,7 @@ function mentions(code) {
   return found.toSorted((a, b) => b.start - a.start);
 }
 
-/** A script that asks its own address where the site stands. @param {string} code @param {string} up */
+/** Makes a script find the base path from its URL. @param {string} code @param {string} up */
 function script(code, up) {
   let out = code;
   for (const { start, end, template } of mentions(code)) {
@@ -48,7 +48,7 @@ function script(code, up) {
 
 /** Makes the site in this folder independent of its path. @param {string} folder */
 export function relative(folder) {
-  // Nobody knows at which depth a page is missed.
+  // A 404 page can be served at any depth, so relative paths cannot work in it.
   rmSync(join(folder, "404.html"), { force: true });
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
     const file = join(entry.parentPath, entry.name);

@@ -1,11 +1,11 @@
-// The default theme in the page's colours and letters, and the player for live clusters.
+// The default theme with the playground's colours and fonts, and the player for live clusters.
 import "@fontsource-variable/inter/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
 import { withBase } from "vitepress";
 import theme from "vitepress/theme-without-fonts";
 import "./style.css";
 
-/** Addresses are relative in the files. The first page stays while others are shown inside it. */
+/** Makes relative links absolute, because client-side navigation changes their base URL. */
 function settleLinks() {
   for (const link of document.querySelectorAll("a[href], link[rel=icon]")) {
     const { origin, pathname, search, hash } = new URL(
@@ -16,7 +16,7 @@ function settleLinks() {
   }
 }
 
-/** The player of the page, which stands beside the documentation. */
+/** Loads the playground's player from the folder above the documentation. */
 function loadPlayer() {
   const script = document.createElement("script");
   script.src = withBase("/../embed.js");
