@@ -1,10 +1,10 @@
 // `npm run docs`: sets up what is missing and leaves the site of the documentation in dist/docs/,
 // beside the page whose player it uses; builds that page, too, if it is not there. After
 // `npm run build`, which empties dist/, it has to run again.
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GENERATE, LIBRARY, SITE } from "./build/steps.mjs";
-import { fresh, stamp } from "./lib/stamp.mjs";
+import { packagesOf } from "./lib/setup.mjs";
 import { run, runNode, runStages } from "./lib/stages.mjs";
 
 /** @typedef {import("./lib/stages.mjs").Stage} Stage */
@@ -17,18 +17,6 @@ const CRATES = Object.fromEntries(
     .map((suffix) => `happens-before${suffix}`)
     .map((name) => [name, name.replaceAll("-", "_")]),
 );
-
-/** Only this site needs them, so they are not among the page's packages. */
-function packages() {
-  const folder = join(TOOLS, "node_modules");
-  const mark = stamp([join(TOOLS, "package-lock.json")]);
-  if (fresh(folder, mark, [join(folder, "vitepress/package.json")])) return;
-  const npm = process.env["npm_execpath"];
-  if (npm) run(process.execPath, [npm, "ci", "--prefix", TOOLS]);
-  else run("npm", ["ci", "--prefix", TOOLS]);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, ".stamp"), mark);
-}
 
 /** A page for each protocol, from what it declares. */
 function protocols() {
@@ -66,7 +54,7 @@ async function links() {
 
 /** @type {Stage[]} */
 export const DOCS = [
-  { name: "packages of the documentation", run: packages },
+  packagesOf("packages of the documentation", TOOLS, "vitepress"),
   LIBRARY,
   { name: "pages of the protocols", run: protocols },
   { name: "page of the npm package", run: javascript },

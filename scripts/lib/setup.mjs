@@ -1,7 +1,8 @@
 // What a fresh machine with Node and rustup still lacks: the toolchain and targets of
 // rust-toolchain.toml, the npm packages, a Chromium for the tests. Each stage looks first and
 // does nothing when all is there. Imports nothing but Node itself, for it runs before `npm ci`.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { findFirefox, findWebKit } from "./other-browsers.mjs";
 import { fresh, stamp } from "./stamp.mjs";
 import { Failure, output, run, runAsync } from "./stages.mjs";
@@ -67,19 +68,27 @@ function rust() {
   ]);
 }
 
-async function packages() {
-  const mark = stamp(["package-lock.json"]);
-  if (fresh("node_modules", mark, ["node_modules/vite/package.json"])) {
-    console.log("The npm packages match package-lock.json");
-    return;
-  }
-  const npm = process.env["npm_execpath"];
-  // During an install from git, the environment holds the options of the user's own `npm install`.
-  const ci = ["ci", "--include=dev", "--no-global", "--ignore-scripts", "--prefix", "."];
-  await (npm ? runAsync(process.execPath, [npm, ...ci]) : runAsync("npm", ci));
-  mkdirSync("node_modules", { recursive: true });
-  writeFileSync("node_modules/.stamp", mark);
-}
+/**
+ * The stage that installs the npm packages of a folder's lock file.
+ * @param {string} name @param {string} folder @param {string} sample One of those packages.
+ * @returns {Stage}
+ */
+export const packagesOf = (name, folder, sample) => ({
+  name,
+  async run() {
+    const [lock, modules] = [join(folder, "package-lock.json"), join(folder, "node_modules")];
+    const mark = stamp([lock]);
+    if (fresh(modules, mark, [join(modules, sample, "package.json")])) {
+      console.log(`The npm packages match ${lock}`);
+      return;
+    }
+    const npm = process.env["npm_execpath"];
+    // During an install from git, the environment holds the options of the user's own `npm install`.
+    const ci = ["ci", "--include=dev", "--no-global", "--ignore-scripts", "--prefix", folder];
+    await (npm ? runAsync(process.execPath, [npm, ...ci]) : runAsync("npm", ci));
+    writeFileSync(join(modules, ".stamp"), mark);
+  },
+});
 
 /** Installs packages of Debian's. @param {string} what @param {...string} names */
 function debian(what, ...names) {
@@ -140,8 +149,7 @@ const otherBrowser = (name, find, debianPackages, otherwise) => ({
 /** @type {Stage} */
 export const TOOLCHAIN = { name: "Rust toolchain", run: rust };
 
-/** @type {Stage} */
-export const PACKAGES = { name: "npm packages", run: packages };
+export const PACKAGES = packagesOf("npm packages", ".", "vite");
 
 /** @type {Stage} */
 export const BROWSER_SETUP = { name: "Chromium", run: chromium };

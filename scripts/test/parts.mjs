@@ -5,7 +5,14 @@ import { buildCommand, COMMAND } from "../build/command.mjs";
 import { GENERATE, LIBRARY, QUICKJS, SITE, SIZE } from "../build/steps.mjs";
 import { TARGET_DIR } from "../build/wasm-build.mjs";
 import { allProtocols, PROTOCOLS } from "../lib/protocols.mjs";
-import { BROWSER_SETUP, FIREFOX_SETUP, PACKAGES, TOOLCHAIN, WEBKIT_SETUP } from "../lib/setup.mjs";
+import {
+  BROWSER_SETUP,
+  FIREFOX_SETUP,
+  PACKAGES,
+  packagesOf,
+  TOOLCHAIN,
+  WEBKIT_SETUP,
+} from "../lib/setup.mjs";
 import { Failure, run, runNode } from "../lib/stages.mjs";
 import { browserTests } from "./browser-tests.mjs";
 import { GO_PART, GO_TESTS } from "./go.mjs";
@@ -24,6 +31,8 @@ const node = (name, file, ...args) => ({ name, run: () => runNode(file, args) })
 const SOURCES = ["bin", "web", "sandbox/src", "scripts", "tests", "*.ts", "docs/course/**/*.js"];
 const MANUAL = ["docs", "README.md", "SKILL.md"];
 const TSC = "node_modules/typescript/bin/tsc";
+const OXLINT = "node_modules/oxlint/bin/oxlint";
+const STRICT_LINT = ["--type-aware", "--deny-warnings"];
 const VITEST = "node_modules/vitest/vitest.mjs";
 const DENY = "-- --deny warnings";
 const FUZZERS = "--manifest-path fuzz/Cargo.toml";
@@ -102,16 +111,23 @@ const BUILT_PACKAGE = [...BUILT_SITE, LIBRARY];
 /** @type {Stage} */
 const BUILT_COMMAND = { name: "command", run: () => buildCommand("quick") };
 
+const OTHER_BROWSERS = "tests/other-browsers";
+const DRIVERS = packagesOf("browser drivers", OTHER_BROWSERS, "puppeteer-core");
+const PACKAGE_LINTERS = packagesOf("package linters", "tests/package", "publint");
+
 /** The part `firefox` or `webkit`. @param {Stage} browser Its set-up. @returns {Part} */
 function inOtherBrowser(browser) {
   const name = browser.name.toLowerCase();
   /** @param {string} what @param {string} file */
   const check = (what, file) =>
-    node(`${what} in ${browser.name}`, `tests/other-browsers/${file}`, name);
+    node(`${what} in ${browser.name}`, `${OTHER_BROWSERS}/${file}`, name);
   return {
     name,
-    needs: [...BUILT_PACKAGE, browser],
+    needs: [...BUILT_PACKAGE, DRIVERS, browser],
     checks: [
+      // `npm test` lacks the drivers' types.
+      node("types of these tests", TSC, "--project", OTHER_BROWSERS),
+      node("lint of these tests", OXLINT, ...STRICT_LINT, OTHER_BROWSERS),
       check("core paths", "paths.mjs"),
       check("catalogue", "digests.mjs"),
       check("JavaScript nodes", "own-node.mjs"),
@@ -153,7 +169,7 @@ export const SHORT_PARTS = [
       node("TypeScript types: page", TSC, "--project", "tsconfig.json"),
       node("TypeScript types: tools and tests", TSC, "--project", "tsconfig.node.json"),
       node("TypeScript format", "node_modules/prettier/bin/prettier.cjs", "--check", ...SOURCES),
-      node("TypeScript lint", "node_modules/oxlint/bin/oxlint", "--type-aware", "--deny-warnings"),
+      node("TypeScript lint", OXLINT, ...STRICT_LINT),
       { name: "Python lint and types", run: pythonChecks },
     ],
   },
@@ -285,7 +301,7 @@ export const LONG_PARTS = [
   },
   {
     name: "installs",
-    needs: [...BUILT_PACKAGE, BROWSER_SETUP],
+    needs: [...BUILT_PACKAGE, PACKAGE_LINTERS, BROWSER_SETUP],
     checks: [
       node("npm package, installed", "tests/package/check.mjs"),
       node("installs from packages", "tests/install/packages.mjs"),

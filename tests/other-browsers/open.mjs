@@ -1,5 +1,5 @@
-// Runs a test of the built site in the browser that the command line names. After a build, each test
-// in this folder also runs alone, as in `node tests/other-browsers/paths.mjs webkit`.
+// Runs a test of the built site in the browser that the command line names. After the part's set-up,
+// each test in this folder also runs alone, as in `node tests/other-browsers/paths.mjs webkit`.
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../scripts/lib/stages.mjs";

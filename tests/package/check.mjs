@@ -1,6 +1,6 @@
 // Tests the npm package as a user gets it: packs it, lints it with publint and "Are the types
 // wrong?", installs it into a fresh project, and uses it from Node, strict TypeScript and a Vite
-// page. Run `node tests/package/check.mjs` after `npm run package`.
+// page. `npm run test:all -- "npm package, installed"` installs the linters and runs it.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
@@ -13,6 +13,7 @@ import { findChromium } from "../../scripts/lib/chromium.mjs";
 import { Failure, output, ROOT, run, runNode } from "../../scripts/lib/stages.mjs";
 
 const PROJECT = fileURLToPath(new URL("project", import.meta.url));
+const LINTERS = "tests/package/node_modules";
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };
 const STRICT =
   "--noEmit --strict --ignoreConfig --target es2022 --lib es2023,dom,dom.iterable,esnext.disposable";
@@ -94,8 +95,8 @@ async function open(project) {
 const folder = mkdtempSync(join(tmpdir(), "happens-before-package-"));
 try {
   const tarball = pack(folder);
-  runNode("node_modules/publint/src/cli.js", ["package", "--strict"]);
-  runNode("node_modules/@arethetypeswrong/cli/dist/index.js", [tarball, "--profile", "esm-only"]);
+  runNode(`${LINTERS}/publint/src/cli.js`, ["package", "--strict"]);
+  runNode(`${LINTERS}/@arethetypeswrong/cli/dist/index.js`, [tarball, "--profile", "esm-only"]);
   const project = join(folder, "project");
   install(project, tarball);
   run(process.execPath, [join(project, "run.mjs")]);
