@@ -31,7 +31,7 @@ export async function findChromium() {
   return executable(own) ? own : undefined;
 }
 
-/** That Chromium, started without a GPU: for scripts that measure. */
+/** That Chromium, started without a GPU, for scripts that drive it themselves. */
 export async function launchChromium() {
   const { chromium } = await import("@playwright/test");
   const executablePath = await findChromium();

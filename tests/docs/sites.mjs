@@ -4,8 +4,7 @@
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, sep } from "node:path";
-import { chromium } from "@playwright/test";
-import { findChromium } from "../../scripts/lib/chromium.mjs";
+import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { addresses } from "../../scripts/lib/addresses.mjs";
 import { digest } from "../../scripts/lib/engine.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
@@ -60,11 +59,7 @@ function expect(site, what, found, expected) {
   wrong.push(`${site}: ${what}`);
 }
 
-const executablePath = await findChromium();
-const browser = await chromium.launch({
-  ...(executablePath ? { executablePath } : {}),
-  args: ["--no-sandbox", "--disable-gpu"],
-});
+const browser = await launchChromium();
 const expected = await Promise.all(TEXTS.map((text) => digest(text)));
 
 /** A code group shows one tab at a time, whether that is a block, an imported file or other code.

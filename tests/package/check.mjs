@@ -3,18 +3,16 @@
 // page. `npm run test:all -- "npm package, installed"` installs the linters and runs it.
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { extname, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { chromium } from "@playwright/test";
+import sirv from "sirv";
 import { build } from "vite";
-import { findChromium } from "../../scripts/lib/chromium.mjs";
+import { launchChromium } from "../../scripts/lib/chromium.mjs";
 import { Failure, output, ROOT, run, runNode } from "../../scripts/lib/stages.mjs";
 
 const PROJECT = fileURLToPath(new URL("project", import.meta.url));
 const LINTERS = "tests/package/node_modules";
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "application/wasm" };
 const STRICT =
   "--noEmit --strict --ignoreConfig --target es2022 --lib es2023,dom,dom.iterable,esnext.disposable";
 /** The `module` and `moduleResolution` settings to test. */
@@ -59,25 +57,11 @@ async function open(project) {
   await build({ configFile: false, root: project, base: "./", logLevel: "warn" });
   const copy = join(project, "dist/player");
   cpSync(join(project, "node_modules/happens-before/dist/player"), copy, { recursive: true });
-  const server = createServer((request, response) => {
-    const path = new URL(request.url ?? "/", "http://localhost").pathname;
-    const file = path === "/" ? "index.html" : path;
-    readFile(join(project, "dist", file)).then(
-      (body) =>
-        response
-          .writeHead(200, { "content-type": Reflect.get(TYPES, extname(file)) ?? "text/plain" })
-          .end(body),
-      () => response.writeHead(404).end(),
-    );
-  });
+  const server = createServer(sirv(join(project, "dist"), { dev: true }));
   await new Promise((resolve) => server.listen(0, () => resolve(undefined)));
   const address = server.address();
   const port = typeof address === "object" ? address?.port : undefined;
-  const executablePath = await findChromium();
-  const browser = await chromium.launch({
-    ...(executablePath ? { executablePath } : {}),
-    args: ["--no-sandbox", "--disable-gpu"],
-  });
+  const browser = await launchChromium();
   try {
     const page = await browser.newPage();
     page.on("pageerror", (error) => console.error(error));
