@@ -6,7 +6,6 @@ export interface EpochColours {
   readonly fill: string;
   readonly on: string;
   readonly line: string;
-  readonly tint: string;
 }
 
 /** All colours that canvases use. */
@@ -53,7 +52,6 @@ export function readPalette(probe: HTMLElement): Palette {
       fill: colour(`e${n}-fill`),
       on: colour(`e${n}-on`),
       line: colour(`e${n}-line`),
-      tint: colour(`e${n}-tint`),
     })),
     sans: font("font"),
     mono: font("mono"),
@@ -63,5 +61,5 @@ export function readPalette(probe: HTMLElement): Palette {
 /** Colours of epoch `n`; 0 (no epoch yet, or none at all) is ink. */
 export function epochColours(palette: Palette, epoch: number): EpochColours {
   const colours = epoch < 1 ? undefined : palette.epochs[(epoch - 1) % palette.epochs.length];
-  return colours ?? { fill: palette.ink, on: palette.bg, line: palette.ink, tint: palette.sunken };
+  return colours ?? { fill: palette.ink, on: palette.bg, line: palette.ink };
 }

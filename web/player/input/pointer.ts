@@ -95,10 +95,6 @@ export class Pointer {
     return this.armed || hit.kind === "wall-end" || hit.kind === "message";
   }
 
-  get dragging(): boolean {
-    return this.#dragging;
-  }
-
   /** Makes the next drag draw a partition, even by touch. */
   arm(): void {
     this.armed = true;

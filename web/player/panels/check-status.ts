@@ -39,8 +39,6 @@ const count = (among: readonly CheckView[], status: CheckStatus): number =>
 /** The verdict on a run in a few words. */
 interface Summary {
   readonly text: string;
-  /** A shorter form for a narrow place, if `text` is long. */
-  readonly brief?: string;
   /** The status whose symbol goes with it. */
   readonly status: CheckStatus;
 }
@@ -55,7 +53,6 @@ export function summaryOf(all: readonly CheckView[]): Summary {
   const holding = count(checks, "holds");
   if (holding === 0) return { text: texts.nothingJudged, status: "not judged" };
   if (holding === checks.length) return { text: texts.allHold, status: "holds" };
-  const brief = texts.holdingCount(holding);
-  const text = `${brief}, ${texts.notJudgedCount(checks.length - holding)}`;
-  return { text, brief, status: "holds" };
+  const text = `${texts.holdingCount(holding)}, ${texts.notJudgedCount(checks.length - holding)}`;
+  return { text, status: "holds" };
 }
