@@ -4,10 +4,18 @@
 
 import { readFileSync } from "node:fs";
 import { protocolLineIn, statementIn } from "../../web/shared/scenario-source.js";
+import {
+  findLine,
+  hasLine,
+  isNodeName,
+  keywordIn,
+  readLine,
+  wordsOf,
+} from "../../web/shared/scenario-line.js";
+import { requestsIn } from "../../web/shared/scenario-requests.js";
 
 /** @typedef {import("../../web/engine/interface.js").Declaration} Declaration */
 /** @typedef {import("../../web/engine/interface.js").EngineClass} EngineClass */
-/** @typedef {{ client: string, name: string, words: string[], repeats: boolean }} Request */
 
 /** A design has parts in place of nodes and clients, so it starts from the editor's own scenario. */
 const NEW_DESIGN = new URL("../../web/player/design/new-design.hb", import.meta.url);
@@ -22,11 +30,22 @@ const DESIGN_TRIAL_US = 1_000_000;
 /** However slow the network is, the first request should not keep the user waiting. */
 const LONGEST_PERIOD_MS = 750;
 
-const SYSTEM = /^(?:order|timing|failures) (?!\S+->)/;
-const SPEED = /^(?:latency|disk) \d/;
-const SETUP = /^(?:nodes|seed|set|client) /;
-/** A client's request, a command or a forced timeout: whatever drives a run but is not a fault. */
-const DRIVER = /^(?:at \S+|when [^:"]+:) (?:c\d+|timeout|tell(?!.* traitor-)) /;
+const NETWORK = ["order", "timing", "failures", "latency", "disk"];
+const SETUP = ["nodes", "seed", "set", "client"];
+
+/** Whether a line describes the whole network, and not one link. @param {string} line */
+function isNetwork(line) {
+  const { keyword, tokens } = readLine(line);
+  return NETWORK.includes(keyword) && tokens[1]?.kind !== "link";
+}
+
+/** A client's request, a command or a forced timeout: whatever drives a run but is not a fault.
+ * @param {string} line */
+function isDriver(line) {
+  const [verb = "", ...rest] = wordsOf(readLine(line).action);
+  if (verb === "tell") return !rest.some((word) => word.startsWith("traitor-"));
+  return verb === "timeout" || isNodeName(verb);
+}
 
 /** A scenario's lines without comments. @param {string} text */
 const statements = (text) => text.split("\n").map((line) => statementIn(line).trim());
@@ -38,21 +57,7 @@ function byFrequency(values) {
 }
 
 /** @param {string[]} lines */
-const nodesOf = (lines) => Number(lines.find((line) => line.startsWith("nodes "))?.slice(6) ?? 3);
-
-/** The requests that a scenario's clients make, in order. @param {string[]} lines
- * @returns {Request[]} */
-function requestsOf(lines) {
-  return lines.flatMap((line) => {
-    const repeated = /^client (c\d+) .*\bevery \S+ (.+)/.exec(line);
-    const [, client = "", calls] =
-      repeated ?? /^(?:at \S+|when [^:"]+:) (c\d+) (.+)/.exec(line) ?? [];
-    return (calls?.split(" or ") ?? []).map((call) => {
-      const [name = "", ...words] = call.split(" ");
-      return { client, name, words, repeats: repeated !== null };
-    });
-  });
-}
+const nodesOf = (lines) => Number(findLine(lines.join("\n"), "nodes")?.tokens[1]?.text ?? 3);
 
 /**
  * One or two operations that a client can repeat for ever, with their usual keys. There are none if
@@ -61,11 +66,11 @@ function requestsOf(lines) {
  * @param {Declaration} declaration @param {string[][]} examples
  */
 function workload({ operations }, examples) {
-  const perScenario = examples.map(requestsOf);
+  const perScenario = examples.map((lines) => lines.flatMap(requestsIn));
   const all = perScenario.flat();
   const openers = perScenario.flatMap((requests) =>
     requests.filter(
-      (it) => it.repeats || requests.find(({ client }) => client === it.client) === it,
+      (it) => it.keyword === "client" || requests.find(({ client }) => client === it.client) === it,
     ),
   );
   const isOpener = (/** @type {string} */ name) => openers.some((it) => it.name === name);
@@ -94,18 +99,18 @@ function usualSetup({ nodes: [least, most] }, examples) {
   const isShared = (/** @type {string} */ line) =>
     2 * examples.filter((lines) => lines.includes(line)).length > examples.length;
   const lines = [...new Set(examples.flat())];
-  const network = lines.filter((line) => SYSTEM.test(line) || SPEED.test(line));
+  const network = lines.filter(isNetwork);
   return [`nodes ${size}`, "seed 1", ...network.filter(isShared)];
 }
 
 /** @param {string} line */
-const isKept = (line) => [SETUP, SYSTEM, SPEED, DRIVER].some((kind) => kind.test(line));
+const isKept = (line) => SETUP.includes(keywordIn(line)) || isNetwork(line) || isDriver(line);
 
 /** How far a scenario is from the normal case. @param {string[]} lines */
 const oddity = (lines) =>
   (nodesOf(lines) > MOST_NODES ? 100 : 0) +
   (protocolLineIn(lines.join("\n"))?.bugs.length ? 10 : 0) +
-  lines.filter((line) => line.startsWith("set ")).length;
+  lines.filter((line) => keywordIn(line) === "set").length;
 
 /** Scenarios without their faults, captions and expectations, the simplest first.
  * @param {string[][]} examples */
@@ -131,7 +136,8 @@ export function passesTrial(Engine, text) {
   const { answered, given_up: givenUp, messages } = engine.counts();
   // A client that generates load performs no operations, so only the measurements show its replies.
   const hasReplies = answered > 0 || (engine.measurements(false)?.last.goodput ?? 0) > 0;
-  const isServed = /^(?:client|request) /m.test(text) ? hasReplies && givenUp === 0 : messages > 0;
+  const hasClients = hasLine(text, "client") || hasLine(text, "request");
+  const isServed = hasClients ? hasReplies && givenUp === 0 : messages > 0;
   const isSkipped = engine.lines().some(({ state }) => state === "skipped");
   const isViolated = engine.violation() !== undefined;
   engine.free();

@@ -7,6 +7,7 @@ import type { InquiryClass, TrialClass } from "./answers.js";
 import type { Engine, EngineClass, ExplorerClass, RecordingClass, Summary } from "./interface.js";
 import type { LabTest } from "./lab.js";
 import { protocolIn } from "../shared/scenario-source.js";
+import { hasLine } from "../shared/scenario-line.js";
 
 export type BuildName = "happens_before" | "full_engine" | "nodes_engine";
 
@@ -80,10 +81,10 @@ export function doWithoutSmallEngine(): void {
 export const runsProgram = (text: string): boolean => buildFor(text) === "nodes_engine";
 
 /** Whether that program is a WASI module, which only the command can run. */
-export const namesModule = (text: string): boolean => /^\s*module\b/m.test(text);
+export const namesModule = (text: string): boolean => hasLine(text, "module");
 
 /** Whether a scenario describes the user's own system, made of parts. */
-export const isDesign = (text: string): boolean => /^\s*part\s/m.test(text);
+export const isDesign = (text: string): boolean => hasLine(text, "part");
 
 /** The statistics of a test of the user's own nodes. Other runs have none. */
 export function summaryOf(engine: Engine): Summary | undefined {

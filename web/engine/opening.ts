@@ -1,6 +1,7 @@
 // Options and helpers for opening a run.
 
 import type { Moved } from "./places.js";
+import { hasLine } from "../shared/scenario-line.js";
 
 /** The options with which a run is opened. */
 export interface Opening {
@@ -34,4 +35,4 @@ export function holdsRun(fragment: string): boolean {
   return /^\d+=/.test(fragment);
 }
 
-export const hasGoals = (scenario: string): boolean => /^[ \t]*goal\s/m.test(scenario);
+export const hasGoals = (scenario: string): boolean => hasLine(scenario, "goal");

@@ -11,6 +11,7 @@ import { Narrator } from "./narrator.js";
 import type { Headline } from "./narrator.js";
 import { defaultPace, REAL_TIME } from "../shared/format.js";
 import { protocolIn } from "../shared/scenario-source.js";
+import { hasLine } from "../shared/scenario-line.js";
 
 /** The session's callbacks to its owner. */
 export interface SessionListener {
@@ -83,7 +84,7 @@ export class Session {
       beats: () => this.read((engine) => engine.beats().spoken) ?? [],
       violation: () => this.read((engine) => engine.violation()),
       isDesign: () => protocolIn(this.lastText) === "system",
-      hasRandomFaults: () => /^\s*chaos\b/m.test(this.lastText),
+      hasRandomFaults: () => hasLine(this.lastText, "chaos"),
     });
     this.clock = new Clock(
       world,

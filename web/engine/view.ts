@@ -46,7 +46,7 @@ export function readView(session: Session, before: View | undefined): View | und
       showsViolation: session.narrator.showsViolation,
       actions: engine.actions(),
       violation: violation !== undefined && violation.time <= engine.time() ? violation : undefined,
-      goals: /^\s*goal\s/m.test(text) ? engine.goals() : [],
+      goals: engine.goals(),
       hasTraces: (before?.text === text && before.hasTraces) || engine.traces().length > 0,
       events: engine.events(),
       ended: engine.ended() && !session.clock.waiting,

@@ -3,10 +3,10 @@
 // hide the captions that the edit has made untrue.
 
 import { directiveIn, directivesIn, noteIn } from "./scenario-source.js";
+import { captionIn } from "./scenario-line.js";
 
 /** A note that lacks its pins has just been typed by an author, and stays visible. "any" needs none. */
 const PINNED = /^(?:any|[a-z]+(?:[ \t]+[0-9a-f]{10})+)$/;
-const CAPTION = /^\s*(?:at|when)\s.*\bsay\s+"/;
 /** A changed line that shares fewer characters than this with its old self is a new line. */
 const LEAST_SHARED = 8;
 
@@ -16,7 +16,7 @@ interface Line {
   readonly note: string;
 }
 
-export const isCaption = (line: string): boolean => CAPTION.test(line);
+const isCaption = (line: string): boolean => captionIn(line) !== undefined;
 
 function split(line: string): Line {
   const run = isCaption(line) ? directivesIn(line).at(-1) : undefined;

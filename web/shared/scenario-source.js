@@ -1,25 +1,15 @@
-// Reads what the page and the scripts need from a scenario without an engine: comments, the directives
-// in them, and the `protocol` line. It follows the engine's lexer and the crate
-// `happens-before-directives`, and all are tested against `tests/language/lines.json`.
+// Reads a scenario's comments, the directives in them, its title and its `protocol` line without an
+// engine. It follows the crate `happens-before-directives`, and both are tested against
+// `tests/language/lines.json`.
 
-const BLANK = String.raw`[\s\u200b\u2060]`;
-const STRING = String.raw`"(?:[^"\\]|\\.)*"|[“”„](?:[^"“”\\]|\\.)*["“”]`;
-const WORD = String.raw`(?:(?!//|->|--)[^\s\u200b\u2060"“”„|,=:#])+`;
-/** The `#4` in `n3->n1 append #4` begins no comment. */
-const MESSAGE = String.raw`(?<!<)(?:->|→)${BLANK}*${WORD}${BLANK}+(?=\p{L})${WORD}${BLANK}*#\d+(?=${BLANK}|:|$)`;
-/** A line up to its comment. A string that is not closed ends the match too. */
-const STATEMENT = new RegExp(`^(?:${STRING}|${MESSAGE}|(?!//)[^#"“”„])*`, "u");
-const PROGRAM_LINE = new RegExp(`^${BLANK}*\\|`);
+import { findLine, keywordIn, spanOf, wordsOf } from "./scenario-line.js";
+import { lex, stringOf } from "./scenario-tokens.js";
 
 const KEYWORD =
   /^\s*(chapter|position|summary|keywords|digest|figure|name|place|button|compare|point|run|program|hint|start|solution|also|wrong|was|challenge|requires|forbids|allows|at most \d+|explanation(?: if [^:#]*[^\s:#])?)\s*:/;
 /** Tools append these to a line that may have a comment already. */
 const CAN_FOLLOW_COMMENT = new Set(["point", "run", "digest"]);
 const ABOUT_PICTURE = new Set(["figure", "name", "place", "button", "compare"]);
-
-const PROTOCOL = new RegExp(
-  `^${BLANK}*protocol${BLANK}+(${WORD})(?:${BLANK}+with${BLANK}+bugs?${BLANK}+(${WORD}(?:${BLANK}*,${BLANK}*${WORD})*))?`,
-);
 
 /**
  * `KEYWORD: TEXT` in a comment.
@@ -31,19 +21,16 @@ const PROTOCOL = new RegExp(
 
 /** A line without its comment. A line of a program has none.
  * @param {string} line @returns {string} */
-export function statementIn(line) {
-  const statement = STATEMENT.exec(line)?.[0] ?? "";
-  return PROGRAM_LINE.test(line) || !/^[#/]/.test(line.slice(statement.length)) ? line : statement;
-}
+export const statementIn = (line) => line.slice(0, lex(line).commentStart);
 
 /** Whether a line is blank or has only a comment. @param {string} line @returns {boolean} */
-export const isCommentOrBlank = (line) => statementIn(line).trim() === "";
+export const isCommentOrBlank = (line) => keywordIn(line) === "";
 
 /** The directives in a line. A directive begins its comment, except that `point:`, `run:` and
  * `digest:` may also follow a further `#`.
  * @param {string} line @returns {Directive[]} */
 export function directivesIn(line) {
-  const first = statementIn(line).length;
+  const first = lex(line).commentStart;
   const markers = [...line.slice(first).matchAll(/^\/\/|#/g)];
   return markers.flatMap(({ 0: marker, index }) => {
     const rest = line.slice(first + index + marker.length);
@@ -61,7 +48,14 @@ export const directiveIn = (line, keyword) =>
 /** The text of the directive with this keyword, if the line has nothing else.
  * @param {string} line @param {string} keyword @returns {string | undefined} */
 export const noteIn = (line, keyword) =>
-  isCommentOrBlank(line) ? directiveIn(line, keyword)?.text : undefined;
+  line.includes(keyword) && isCommentOrBlank(line) ? directiveIn(line, keyword)?.text : undefined;
+
+/** The label of the button that a line defines, if any.
+ * @param {string} line @returns {string | undefined} */
+export const buttonLabelIn = (line) => stringOf(lex(noteIn(line, "button") ?? "").tokens[0]);
+
+/** @param {string} scenario @returns {string | undefined} */
+export const titleIn = (scenario) => stringOf(findLine(scenario, "scenario")?.tokens[1]);
 
 /** Whether a line describes the scenario's picture. @param {string} line @returns {boolean} */
 export const isAboutPicture = (line) =>
@@ -78,14 +72,12 @@ export const isAboutPicture = (line) =>
 
 /** A scenario's first `protocol` line. @param {string} scenario @returns {ProtocolLine | undefined} */
 export function protocolLineIn(scenario) {
-  for (const { 0: line, index } of scenario.matchAll(/[^\r\n]+/g)) {
-    const [all = "", name, bugs = ""] = PROTOCOL.exec(line) ?? [];
-    if (name === undefined) continue;
-    const list = bugs.split(",").map((bug) => bug.trim());
-    const [end, lineEnd] = [index + all.length, index + line.length];
-    return { name, bugs: list.filter(Boolean), end, lineEnd };
-  }
-  return undefined;
+  const line = findLine(scenario, "protocol", ({ tokens }) => tokens[1]?.kind === "word");
+  if (line === undefined) return undefined;
+  const words = line.tokens.filter(({ kind }) => kind === "word");
+  const [, name = "", , , ...bugs] = wordsOf(words);
+  const { end } = spanOf(bugs.length > 0 ? words : words.slice(0, 2));
+  return { name, bugs, end, lineEnd: line.end };
 }
 
 /** The name in that line; empty if there is none. @param {string} scenario @returns {string} */

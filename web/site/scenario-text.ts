@@ -1,8 +1,8 @@
 // What the site reads from a scenario's text without the engine.
 
-import { titleIn } from "../shared/scenario-title.js";
 import * as texts from "../texts/site.js";
-import { protocolLineIn } from "../shared/scenario-source.js";
+import { protocolLineIn, titleIn } from "../shared/scenario-source.js";
+import { captionIn } from "../shared/scenario-line.js";
 
 export function titleOf(scenario: string): string {
   return titleIn(scenario) ?? texts.untitledScenario;
@@ -16,6 +16,6 @@ export function protocolOf(scenario: string): string {
 
 /** Both lines of every caption. */
 export function captionsOf(scenario: string): string[] {
-  const captions = scenario.matchAll(/ say "((?:[^"\\]|\\.)*)"(?: "((?:[^"\\]|\\.)*)")?/g);
-  return [...captions].map(([, first, second = ""]) => `${first} ${second}`);
+  const captions = scenario.split("\n").flatMap((line) => captionIn(line) ?? []);
+  return captions.map(({ text, under }) => `${text} ${under}`);
 }

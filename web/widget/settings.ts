@@ -3,6 +3,7 @@
 
 import * as texts from "#texts";
 import { protocolLineIn } from "../shared/scenario-source.js";
+import { findLine, replaced } from "../shared/scenario-line.js";
 
 /** A view of the run. */
 export type View = "stage" | "spacetime" | "history" | "script" | "story";
@@ -136,8 +137,8 @@ function invalidAttribute(name: string, value: string, expected: string): BadTag
 /** Returns the scenario with its seed replaced, adding a `seed` line if it has none. */
 export function withSeed(text: string, seed: string | undefined): string {
   if (seed === undefined) return text;
-  const own = /^([ \t]*seed[ \t\u00a0]+)\S+/m;
-  if (own.test(text)) return text.replace(own, `$1${seed}`);
+  const own = findLine(text, "seed")?.tokens[1];
+  if (own) return replaced(text, own, seed);
   const end = protocolLineIn(text)?.lineEnd;
   return end === undefined ? text : `${text.slice(0, end)}\nseed ${seed}${text.slice(end)}`;
 }

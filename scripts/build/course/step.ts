@@ -19,6 +19,7 @@ import type { Prose } from "./prose.js";
 import { sectionsOf } from "./source.js";
 import type { Block, Section, Source } from "./source.js";
 import { isAboutPicture, isCommentOrBlank } from "../../../web/shared/scenario-source.js";
+import { findLine, keywordIn } from "../../../web/shared/scenario-line.js";
 
 const INCLUDE = /^\s*<!--\s*@include:\s*(.*?)\s*-->\s*$/;
 const CHALLENGE_HINTS = 2;
@@ -41,7 +42,7 @@ interface Line {
 const isScenario = ({ tokens: [first] }: Block): boolean =>
   first?.type === "fence" && /^happens-before\b/.test(first.info);
 
-const endOf = (scenario: string): string | undefined => /^\s*end\s+(\S+)/m.exec(scenario)?.[1];
+const endOf = (scenario: string): string | undefined => findLine(scenario, "end")?.time?.text;
 
 /** A step's blocks, in the order in which they are written. */
 export interface StepParts {
@@ -89,7 +90,7 @@ export function stepOf(parts: StepParts, context: StepContext): Step {
   const isSpoiler = (text: string): boolean =>
     isTaskNote(text) || isAnswerNote(text) || (hasWork && isButtonNote(text));
   const kept = lines.flatMap(({ text }) => (isSpoiler(text) ? [] : withoutTaskNote(text)));
-  if (!kept.some((text) => /^\s*scenario\s/.test(text)))
+  if (!kept.some((text) => keywordIn(text) === "scenario"))
     kept.unshift(`scenario ${JSON.stringify(title)}`);
   const text = `${kept.join("\n").trim()}\n`;
   const numbers = tasksIn(text).map((task) => task.line);

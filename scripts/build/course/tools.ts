@@ -3,8 +3,14 @@
 
 import { settingOf, solutionLines } from "../../../web/player/panels/tasks.js";
 import type { Tool } from "../../../web/site/course/model.js";
+import {
+  hasLine,
+  isNodeName,
+  readLine,
+  timedActionIn,
+  wordsOf,
+} from "../../../web/shared/scenario-line.js";
 
-const NODE = /^[a-z]\d+$/;
 const MESSAGE_FAULTS = new Set(["drop", "delay", "duplicate", "hold", "deliver"]);
 const NODE_ACTIONS = new Set(
   "crash kill restart pause resume suspend slow wipe timeout step drift slew disk tell traitor".split(
@@ -21,7 +27,7 @@ export function toolsFor(
   answers: readonly { readonly kind: string; readonly edits: string }[],
 ): Tool[] {
   // A design has its editor.
-  if (/^\s*part\s/m.test(scenario)) return [];
+  if (hasLine(scenario, "part")) return [];
   const toolsOf = (wanted: string): Tool[] =>
     answers
       .filter(({ kind }) => kind === wanted)
@@ -39,20 +45,20 @@ export function toolsFor(
 const isSetting = ({ kind }: Tool): boolean => kind === "setting";
 
 function toolOf(line: string): Tool | undefined {
-  const action = line.replace(/^at \S+ /, "");
-  const [verb = "", node = "", ...rest] = action.split(" ");
+  const action = timedActionIn(line)?.action ?? wordsOf(readLine(line).tokens);
+  const [verb = "", node = "", ...rest] = action;
   if (verb === "remove") return node === "at" ? { kind: "faults" } : undefined;
   if (verb === "seed" || verb === "set")
-    return { kind: "setting", setting: settingOf(action) ?? verb };
+    return { kind: "setting", setting: settingOf(action.join(" ")) ?? verb };
   if (verb === "heal") return { kind: "heal" };
   if (MESSAGE_FAULTS.has(verb)) return { kind: "messages" };
   if (verb === "partition" || verb === "cut") return { kind: "form", target: "partition" };
-  if (NODE.test(verb)) return { kind: "form", target: `request ${verb}` };
-  if (!NODE_ACTIONS.has(verb) || !(NODE.test(node) || node === "leader")) return undefined;
+  if (isNodeName(verb)) return { kind: "form", target: `request ${verb}` };
+  if (!NODE_ACTIONS.has(verb) || !(isNodeName(node) || node === "leader")) return undefined;
   const words = [verb, "{node}", ...(PLAIN_FAULTS.has(verb) ? [] : rest)];
   return {
     kind: "action",
     action: words.join(" "),
-    letter: NODE.test(node) ? node.charAt(0) : "n",
+    letter: isNodeName(node) ? node.charAt(0) : "n",
   };
 }

@@ -20,6 +20,7 @@ import type { Edits } from "../input/edits.js";
 import type { Goals } from "../panels/goals.js";
 import type { SidePanel } from "../panels/side-panel.js";
 import type { Shell } from "../shell.js";
+import { readSetting } from "../playground/setting-lines.js";
 
 export interface CodePaneDeps {
   readonly shell: Shell;
@@ -117,7 +118,7 @@ export class CodePane {
     const unit = parameters?.find(({ name }) => name === "workload")?.unit;
     const workloads = typeof unit === "object" ? unit.Choice : [];
     if (view?.description.protocol.name !== "maelstrom") return nothing;
-    const current = /^[ \t]*set[ \t]+workload[ \t]+([\w-]+)/m.exec(view?.text ?? "")?.[1] ?? "echo";
+    const current = readSetting(view.text, "set workload") ?? "echo";
     const choose = ({ target }: Event): void => {
       if (!(target instanceof HTMLSelectElement)) return;
       session?.seek(0);

@@ -1,8 +1,6 @@
 // The program within a scenario: its lines begin with a bar.
 
-const BAR = /^[ \t]*\| ?/;
-
-export const isProgramLine = (line: string): boolean => BAR.test(line);
+import { isProgramLine } from "../../shared/scenario-line.js";
 
 export interface Program {
   readonly source: string;
@@ -13,7 +11,7 @@ export interface Program {
 export function programOf(text: string): Program {
   const all = text.split(/\r?\n/);
   const lines = all.flatMap((line, place) => (isProgramLine(line) ? [place + 1] : []));
-  const source = all.filter(isProgramLine).map((line) => line.replace(BAR, ""));
+  const source = all.filter(isProgramLine).map((line) => line.replace(/^[^|]*\| ?/, ""));
   return { source: source.join("\n"), lines: lines.length > 0 ? lines : [all.length] };
 }
 

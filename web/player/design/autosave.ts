@@ -10,13 +10,16 @@ import { isAnotherDesign, titleOf, withTitle } from "./design-title.js";
 import type { DesignDeps } from "./model.js";
 import { savedDesigns } from "./saved-designs.js";
 import type { SavedDesign } from "./saved-designs.js";
+import { keywordIn } from "../../shared/scenario-line.js";
 
 export type SaveStatus = "saved" | "refused" | "watched" | "unsaved";
 
 /** A scenario without what a visitor changes by only playing with it: faults, the seed and the end. */
 const withoutPlay = (text: string): string =>
   text
-    .replaceAll(/^[ \t]*(?:at|seed|end)\s.*/gm, "")
+    .split("\n")
+    .filter((line) => !["at", "seed", "end"].includes(keywordIn(line)))
+    .join(" ")
     .replaceAll(/\s+/g, " ")
     .trim();
 

@@ -11,6 +11,7 @@ import { STATUS_ICONS, statusOf, statusText } from "../panels/check-status.js";
 import { checkbox, removeButton, section, submenu } from "./fields.js";
 import type { Library } from "./library.js";
 import type { DesignModel } from "./model.js";
+import { readLine } from "../../shared/scenario-line.js";
 
 export const KINDS = [
   "users",
@@ -113,7 +114,8 @@ function verdict(check: CheckView | undefined): unknown {
 function goalsTemplate(model: DesignModel, { goals, requests }: Outline): TemplateResult {
   const checks = model.deps.run.view?.checks ?? [];
   const rows = goals.map(([line, statement]) => {
-    const goal = statement.replace(/^expect\s+/, "");
+    const { keyword, tokens } = readLine(statement);
+    const goal = keyword === "expect" ? statement.slice(tokens[1]?.start) : statement;
     return html`<div class="design-row">
       <span class="mono">${goal}</span>${verdict(checks.find((check) => check.line === line))}
       ${removeButton(goal, () => model.apply({ remove_goal: { line } }))}

@@ -11,7 +11,7 @@ import type { Edits } from "../input/edits.js";
 import type { Shell } from "../shell.js";
 import type { Dialogs } from "./dialogs.js";
 import type { Toast } from "./toast.js";
-import { statementIn } from "../../shared/scenario-source.js";
+import { findLine, joinTime, wordsOf } from "../../shared/scenario-line.js";
 
 export interface ChaosDeps {
   readonly shell: Shell;
@@ -20,9 +20,6 @@ export interface ChaosDeps {
   readonly dialogs: Dialogs;
   readonly edits: Edits;
 }
-
-const LINE = /^[ \t]*chaos\b.*$/m;
-const KEPT = /\b(?:from|until) \S+/g;
 
 export class ChaosForm {
   readonly #deps: ChaosDeps;
@@ -41,19 +38,22 @@ export class ChaosForm {
     this.#deps = deps;
     const text = deps.run.view?.text ?? "";
     const nowUs = deps.run.session?.time ?? 0;
-    const line = statementIn(LINE.exec(text)?.[0] ?? "");
-    this.#hasLine = line !== "";
-    const words = line.trim().split(/\s+/).slice(1);
+    const tokens = findLine(text, "chaos")?.tokens ?? [];
+    this.#hasLine = tokens.length > 0;
+    const bounds = ["from", "until"].flatMap((word) => {
+      const place = wordsOf(tokens).indexOf(word);
+      return place < 0 ? [] : `${word} ${joinTime(tokens, place + 1)?.text}`;
+    });
+    const words = wordsOf(tokens);
     const number = (name: string): string =>
-      words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1) ?? "";
-    this.#kinds = new Set(words.filter((word) => /^[a-z]+$/.test(word)));
-    for (const word of ["from", "until"]) this.#kinds.delete(word);
+      words.find((_, k) => words[k - 2] === name && words[k - 1] === "=") ?? "";
+    this.#kinds = new Set(words);
     this.#intensity = Number(number("intensity") || 3);
     this.#seed = number("seed");
     this.#majority = !this.#hasLine || words.includes("keep-majority");
     this.#beyond = words.includes("beyond-model");
     const since = nowUs === 0 ? "" : `from ${Math.floor(nowUs / 1000) + 1}ms`;
-    this.#bounds = this.#hasLine ? (line.match(KEPT) ?? []).join(" ") : since;
+    this.#bounds = this.#hasLine ? bounds.join(" ") : since;
   }
 
   /** The `chaos` line for the current choices. */

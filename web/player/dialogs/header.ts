@@ -6,7 +6,7 @@ import * as texts from "#texts";
 import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import * as icons from "../../shared/icons.js";
-import { titleIn } from "../../shared/scenario-title.js";
+import { titleIn } from "../../shared/scenario-source.js";
 import { openAnswers } from "../answers/open.js";
 import type { CurrentRun } from "../current-run.js";
 import type { DesignTab } from "../design/design-tab.js";

@@ -3,6 +3,8 @@
 import * as texts from "#texts";
 import type { Completion, CompletionContext, CompletionSource } from "@codemirror/autocomplete";
 import type { Completions } from "../../engine/interface.js";
+import { captionIn } from "../../shared/scenario-line.js";
+import { isCommentOrBlank, statementIn } from "../../shared/scenario-source.js";
 
 /** Asks what could complete `prefix`, which is the current line up to the cursor. */
 type Ask = (text: string, prefix: string) => Promise<Completions | undefined>;
@@ -25,17 +27,19 @@ export function completionSource(ask: Ask): CompletionSource {
 
 /** At the start of a comment, the keywords that describe the picture. The parser skips comments. */
 function commentKeywords(prefix: string): Completions | undefined {
-  const [, before, typed = ""] = /^(.*)#\s*([a-z]*)$/.exec(prefix) ?? [];
-  if (before === undefined) return undefined;
-  const isAfterCaption = /^\s*(?:at|when)\s.*\bsay\s+".*"\s*$/.test(before);
+  const before = statementIn(prefix);
+  const typed = /^(?:#|\/\/)\s*([a-z]*)$/.exec(prefix.slice(before.length))?.[1];
+  if (typed === undefined) return undefined;
   const onOwnLine = [
     { word: "button:", about: texts.aboutButtonComment },
     { word: "figure:", about: texts.aboutFigureComment },
     { word: "name:", about: texts.aboutNameComment },
   ];
-  const afterCaption = isAfterCaption ? [{ word: "point:", about: texts.aboutPointComment }] : [];
+  const afterCaption = captionIn(before)
+    ? [{ word: "point:", about: texts.aboutPointComment }]
+    : [];
   // The editor's fuzzy matching would interrupt ordinary comments.
-  const words = (before.trim() === "" ? onOwnLine : afterCaption).filter(({ word }) =>
+  const words = (isCommentOrBlank(before) ? onOwnLine : afterCaption).filter(({ word }) =>
     word.startsWith(typed),
   );
   return words.length === 0 ? undefined : { from: Array.from(prefix).length - typed.length, words };

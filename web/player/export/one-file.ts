@@ -11,6 +11,7 @@ import { whenBuilt } from "../../engine/when-built.js";
 import quickJsUrl from "../../generated/quickjs.wasm?url";
 import { escaped } from "./snippets.js";
 import { dataUrl } from "./appearance.js";
+import { hasLine } from "../../shared/scenario-line.js";
 
 /** What the file opens with. */
 export interface Enclosed {
@@ -22,16 +23,13 @@ export interface Enclosed {
   readonly places: Moved;
 }
 
-/** A line of a scenario that belongs to the program of its nodes. */
-const PROGRAM_LINE = /^[ \t]*\|/m;
-
 /** Downloads the page and the wasm modules, and assembles the file. */
 export async function oneFile(run: Enclosed): Promise<Blob> {
   await whenBuilt();
   const [page, engine, quickJs] = await Promise.all([
     fetched(siteFile("one-file.html")).then((response) => response.text()),
     packedModule(WASM_URLS[buildFor(run.text)]),
-    PROGRAM_LINE.test(run.text) ? packedModule(quickJsUrl) : "",
+    hasLine(run.text, "|") ? packedModule(quickJsUrl) : "",
   ]);
   return new Blob([enclosed(page, run, engine, quickJs)], { type: "text/html" });
 }

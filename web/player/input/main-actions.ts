@@ -2,6 +2,7 @@
 // into the "More" menu.
 
 import type { ActionView } from "../../engine/interface.js";
+import { buttonLabelIn } from "../../shared/scenario-source.js";
 
 const MOST_BUTTONS = 3;
 /** Generous estimates for a button of the dock, so that choosing buttons needs no layout. */
@@ -26,7 +27,8 @@ export function isOfScenario(view: ActionView): boolean {
 
 /** Whether the scenario has labelled an action. One that replaces a usual action has that one's key. */
 function isOwn(view: ActionView, scenario: string): boolean {
-  return isScenarioButton(view) || scenario.includes(`button: "${view.label}"`);
+  const labelsIt = (line: string): boolean => buttonLabelIn(line) === view.label;
+  return isScenarioButton(view) || scenario.split("\n").some(labelsIt);
 }
 
 /** Only the usual actions. One that the scenario has relabelled is named after what it does. */

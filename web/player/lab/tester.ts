@@ -6,7 +6,7 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import { Engine } from "../../engine/engine.js";
 import { runToVerdict } from "../code/judging.js";
-import { codeOf, isProgramLine } from "../code/program.js";
+import { codeOf } from "../code/program.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Edits } from "../input/edits.js";
 import type { Goals } from "../panels/goals.js";
@@ -15,6 +15,7 @@ import type { Task } from "../panels/tasks.js";
 import type { Shell } from "../shell.js";
 import { labStyles, statusTemplate } from "./status.js";
 import { Sweep } from "./sweep.js";
+import { isProgramLine, keywordIn } from "../../shared/scenario-line.js";
 
 export interface LabTesterDeps {
   readonly shell: Shell;
@@ -132,10 +133,12 @@ const link = (label: string, press: () => void): TemplateResult =>
 function asTask(failing: string, current: string): string {
   const own = current.split(/\r?\n/);
   const lines = [
-    ...own.filter((line) => /^\s*scenario\s/.test(line) || givenSolutionIn(line) !== undefined),
-    ...failing.split("\n").filter((line) => !/^(?:$|\||scenario |expect )/.test(line)),
+    ...own.filter((line) => keywordIn(line) === "scenario" || givenSolutionIn(line) !== undefined),
+    ...failing
+      .split("\n")
+      .filter((line) => line !== "" && !["|", "scenario", "expect"].includes(keywordIn(line))),
     "",
-    ...own.filter((line) => /^\s*goal\s/.test(line) || isTaskNote(line)),
+    ...own.filter((line) => keywordIn(line) === "goal" || isTaskNote(line)),
     "",
     ...own.filter(isProgramLine),
   ];

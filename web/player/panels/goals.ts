@@ -24,6 +24,7 @@ import {
   withSolution,
 } from "./tasks.js";
 import type { Task } from "./tasks.js";
+import { keywordIn } from "../../shared/scenario-line.js";
 
 /** A challenge is judged once the reader has made no edit for this long. */
 const JUDGE_AFTER_MS = 400;
@@ -307,7 +308,7 @@ export class Goals implements GoalTemplates {
     if (!given || tasks.find((task) => task.goal === goal)?.solution === WATCH) return false;
     if (given.goal === goal || given.program !== undefined) return true;
     const changes = this.#changesFrom(withSolution(text, given.solution));
-    return changes.every(({ after }) => after.startsWith("end "));
+    return changes.every(({ after }) => keywordIn(after) === "end");
   }
 
   /** Puts a task's explanation or objection where the reader can see it. */

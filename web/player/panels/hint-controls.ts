@@ -10,6 +10,7 @@ import type { Control } from "./hints.js";
 import type { SidePanel } from "./side-panel.js";
 import { solutionLines } from "./tasks.js";
 import type { Task } from "./tasks.js";
+import { readLine, timedActionIn, wordsOf } from "../../shared/scenario-line.js";
 
 export interface ControlDeps {
   readonly shell: Shell;
@@ -27,11 +28,11 @@ export interface ControlDeps {
 export function openControl(deps: ControlDeps, control: Control, { solution }: Task): void {
   const { shell, run, panel, dialogs, contextMenus, actions } = deps;
   const lines = solutionLines(solution);
-  const timed = lines.flatMap((line) => /^at \S+ (.*)/.exec(line)?.[1] ?? []);
+  const timed = lines.map((line) => timedActionIn(line)?.action ?? []);
   if (control.kind !== "tab" && control.kind !== "part") panel.uncoverPicture();
   switch (control.kind) {
     case "set": {
-      const isLive = timed.some((it) => it.startsWith("set ") && it.includes(` ${control.name} `));
+      const isLive = timed.some(([verb, ...rest]) => verb === "set" && rest.includes(control.name));
       return actions.perform(`!${isLive ? "controls" : "settings"} set ${control.name}`);
     }
     case "bug":
@@ -46,8 +47,8 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
     case "tell":
       return showCommand(deps, control, timed);
     case "request": {
-      const request = timed.find((action) => action.startsWith(`${control.client} `));
-      return dialogs.open("clients", `operation ${request?.split(" ")[1] ?? ""} ${control.client}`);
+      const [, operation = ""] = timed.find(([client]) => client === control.client) ?? [];
+      return dialogs.open("clients", `operation ${operation} ${control.client}`);
     }
     case "at":
       run.clock?.pause();
@@ -67,11 +68,12 @@ export function openControl(deps: ControlDeps, control: Control, { solution }: T
 function showCommand(
   { run, dialogs, menus, contextMenus }: ControlDeps,
   { node, command }: Extract<Control, { kind: "tell" }>,
-  solution: readonly string[],
+  solution: readonly string[][],
 ): void {
   const nodes = run.view?.description.nodes ?? [];
-  const gives = (action: string): boolean => givesCommand(action, command);
-  const told = solution.find(gives)?.split(" ")[1];
+  const gives = (action: string): boolean =>
+    givesCommand(wordsOf(readLine(action).tokens), command);
+  const told = solution.find((action) => givesCommand(action, command))?.[1];
   const offers = (name: string): boolean =>
     run.session?.menu(name).some(({ action }) => gives(action)) ?? false;
   const name = node ?? nodes.find((it) => it === told) ?? nodes.find(offers) ?? "";
@@ -86,8 +88,7 @@ function showCommand(
 }
 
 /** Whether an action such as `tell n1 leave` or `traitor n1 lies` gives this command. */
-function givesCommand(action: string, command: string): boolean {
-  const [verb, , name] = action.split(" ");
+function givesCommand([verb, , name]: readonly string[], command: string): boolean {
   const declared = verb === "traitor" ? `traitor-${name}` : verb === "tell" ? name : undefined;
   return declared === command || declared === `traitor-${command}`;
 }

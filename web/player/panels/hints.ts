@@ -1,6 +1,8 @@
 // Reads the links in a hint, such as `[its menu](menu n1)`, each of which names a control of the
 // player. The format is in docs/lessons.md.
 
+import { durationUs } from "../../shared/scenario-line.js";
+
 export type Control =
   | { readonly kind: "set" | "bug" | "setting" | "part"; readonly name: string }
   | { readonly kind: "menu"; readonly node: string }
@@ -18,7 +20,6 @@ export interface HintPart {
 
 // Code such as `handlers[type](request)` is not a link.
 const LINK = /(?<![\w\])])\[([^\]]+)\]\(([^)]*)\)/;
-const UNITS_US: Readonly<Record<string, number>> = { us: 1, ms: 1e3, s: 1e6, min: 6e7 };
 
 export function hintParts(hint: string): HintPart[] {
   const match = LINK.exec(hint);
@@ -30,9 +31,7 @@ export function hintParts(hint: string): HintPart[] {
 
 /** A time such as `250ms` or `1.5s`, in µs. */
 export function timeOf(words: string): number | undefined {
-  if (words === "0") return 0;
-  const [, number, unit = ""] = /^(\d+(?:\.\d+)?)(us|ms|s|min)$/.exec(words) ?? [];
-  return number === undefined ? undefined : Math.round(Number(number) * (UNITS_US[unit] ?? 0));
+  return words === "0" ? 0 : durationUs(words);
 }
 
 export function controlOf(target: string): Control | undefined {

@@ -7,7 +7,7 @@ import type { TemplateResult } from "lit";
 import type { Clock } from "../../engine/clock.js";
 import type { Beat, Beats } from "../../engine/interface.js";
 import type { View } from "../../engine/view.js";
-import { BEARS_OUT } from "./script-lines.js";
+import { captionIn } from "../../shared/scenario-line.js";
 
 const HOLD = "question";
 /** The user skipped the question. */
@@ -78,8 +78,6 @@ export class Questions {
   }
 }
 
-const ASKS = /^\s*(?:at|when)\s.*"\s+ask\s+"/;
-
 /** Whether the run has yet to ask a question, or to show the answer to one. */
 export function isPredictionPending(view: View): boolean {
   if (view.ended || view.violation !== undefined) return false;
@@ -88,9 +86,9 @@ export function isPredictionPending(view: View): boolean {
   const toCome = view.text
     .split("\n")
     .filter((_, k) => ["ahead", "standing"].includes(view.lines[k]?.state ?? ""));
-  if (toCome.some((line) => ASKS.test(line))) return true;
+  if (toCome.some((line) => captionIn(line)?.asks)) return true;
   // An edit may have hidden the caption with the answer.
-  return Boolean(latest?.question) && toCome.some((line) => BEARS_OUT.test(line));
+  return Boolean(latest?.question) && toCome.some((line) => captionIn(line)?.bearsOut);
 }
 
 /** The possible answers, which replace the action bar. */

@@ -1,27 +1,25 @@
-// Helps to display a scenario: finds a line's keyword and the playhead's position. It does not
-// parse.
+// Helps to display a scenario: finds a line's keyword and the playhead's position.
 
 import type { LineView } from "../../engine/interface.js";
-import { isCaption, withoutFingerprints, withoutRunNote } from "../../shared/fingerprints.js";
+import { withoutFingerprints, withoutRunNote } from "../../shared/fingerprints.js";
 import { withoutTaskNote } from "./tasks.js";
-import { directiveIn, isCommentOrBlank } from "../../shared/scenario-source.js";
-
-const HEAD = /^(\s*)(at\s+\S+|\S+)?/;
-export const BEARS_OUT = /"\s+bears out\s+"(?:[^"\\]|\\.)*"/;
+import { directiveIn } from "../../shared/scenario-source.js";
+import { captionIn, readLine, replaced, spanOf } from "../../shared/scenario-line.js";
 
 /** The range of a line's keyword. In "at 900ms crash n1", the keyword is "at 900ms". */
 export function keywordOf(line: string): { start: number; end: number } {
-  if (isCommentOrBlank(line)) return { start: 0, end: 0 };
-  const [, indent = "", keyword = ""] = HEAD.exec(line) ?? [];
-  return { start: indent.length, end: indent.length + keyword.length };
+  const { keyword, tokens, time } = readLine(line);
+  return spanOf(tokens.slice(0, keyword === "at" && time ? 2 : 1));
 }
 
 /** A line as it is displayed: without a quiz's answer, a caption's pins and highlights, or a goal's
  * solution. */
 export function withoutSpoilers(line: string): string {
   const shown = withoutRunNote(withoutTaskNote(line));
-  const point = isCaption(shown) ? directiveIn(shown, "point") : undefined;
-  return (point ? shown.slice(0, point.start).trimEnd() : shown).replace(BEARS_OUT, '"');
+  const caption = captionIn(shown);
+  const point = caption && directiveIn(shown, "point");
+  const rest = point ? shown.slice(0, point.start).trimEnd() : shown;
+  return caption?.bearsOut ? replaced(rest, caption.bearsOut, "") : rest;
 }
 
 /** A scenario to paste elsewhere. Without their pins, the captions that are not true of this run would

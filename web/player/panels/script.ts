@@ -6,7 +6,6 @@ import { html, nothing } from "lit";
 import type { TemplateResult } from "lit";
 import type { Diagnostic, LineView } from "../../engine/interface.js";
 import { isDigestLine } from "../../shared/fingerprints.js";
-import { isProgramLine } from "../code/program.js";
 import type { Draft } from "../editor/draft.js";
 import type { PreviewedLine } from "../input/preview.js";
 import { editingHint } from "../playground/buttons.js";
@@ -24,6 +23,7 @@ import type { Preview } from "../input/preview.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
 import type { SidePanel } from "./side-panel.js";
+import { captionIn, isProgramLine } from "../../shared/scenario-line.js";
 
 export interface ScriptDeps {
   readonly shell: Shell;
@@ -330,7 +330,7 @@ function countdownNote(nowUs: number, atUs: number): TemplateResult {
 
 /** The value that a placeholder had in a caption that has been shown. */
 export function valueOf(name: string, line: string, spoken: string): string | undefined {
-  const template = / say "([^"]*)"/.exec(line)?.[1];
+  const template = captionIn(line)?.text;
   if (template === undefined) return undefined;
   const slots = [...template.matchAll(SLOT)].map(([slot]) => slot);
   const words = template.split(SLOT).map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));

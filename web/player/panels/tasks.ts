@@ -3,11 +3,12 @@
 
 import { timeOf } from "./hints.js";
 import {
+  buttonLabelIn,
   type Directive,
   directivesIn,
   isCommentOrBlank,
-  noteIn,
 } from "../../shared/scenario-source.js";
+import { keywordIn, namesMessage, readLine, wordsOf } from "../../shared/scenario-line.js";
 
 export interface Task {
   /** The words of the `goal` line. */
@@ -39,7 +40,6 @@ export interface Note {
 /** The solution of a goal that the scenario reaches by itself. */
 export const WATCH = "watch";
 
-const GOAL = /^\s*goal\s+"((?:[^"\\]|\\.)*)"/;
 const RULE = /^(?:challenge|requires|forbids|allows|at most |explanation if )/;
 const OTHER_NOTES = new Set(["hint", "start", "solution", "also", "wrong", "was", "explanation"]);
 
@@ -51,11 +51,11 @@ export function notesIn(text: string): { goal: string; line: number; notes: Note
   const goals: ReturnType<typeof notesIn> = [];
   let notes: Note[] | undefined;
   for (const [index, line] of text.split(/\r?\n/).entries()) {
-    const words = GOAL.exec(line)?.[1];
-    if (words !== undefined) {
+    const { keyword, tokens } = readLine(line);
+    if (keyword === "goal") {
       notes = [];
-      goals.push({ goal: words.replaceAll(/\\(["\\])/g, "$1"), line: index + 1, notes });
-    } else if (!isCommentOrBlank(line)) notes = undefined;
+      goals.push({ goal: tokens[1]?.value ?? "", line: index + 1, notes });
+    } else if (keyword !== "") notes = undefined;
     const note = taskNoteIn(line);
     if (note) notes?.push({ kind: note.keyword, text: note.text, line: index + 1 });
   }
@@ -119,12 +119,12 @@ export function isTaskNote(line: string): boolean {
 
 /** Whether a line defines one of the scenario's buttons, which may be the answer to a task. */
 export function isButtonNote(line: string): boolean {
-  return /^["“]/.test(noteIn(line, "button") ?? "");
+  return buttonLabelIn(line) !== undefined;
 }
 
 /** A line without the note that follows its goal. */
 export function withoutTaskNote(line: string): string {
-  return GOAL.test(line) ? line.slice(0, taskNoteIn(line)?.start).trimEnd() : line;
+  return keywordIn(line) === "goal" ? line.slice(0, taskNoteIn(line)?.start).trimEnd() : line;
 }
 
 /** The mark of a run that "Run the solution" has made. It is a comment in the scenario, so that it
@@ -160,18 +160,22 @@ export function withSolution(text: string, solution: string): string {
   return `${lines.join("\n")}\n`;
 }
 
-const SETTINGS = [
-  /^(?:scenario|protocol|nodes|seed|chaos|disk|timing|failures|end)(?= |$)/,
-  /^(?:latency|loss|duplicate|reorder|bandwidth|order)(?: \S+->\S+)?(?= )/,
-  // A node, or a design's part or call, comes before the setting's name.
-  /^set \S+ [a-z]\S*(?= [^#/])/,
-  /^set \S+/,
-  /^(?:client|log|part|table) \S+/,
-  /^(?:request|on) \S+ [^\s:]+(?: failure)?/,
-];
+const ONCE = "scenario protocol nodes seed chaos disk timing failures end".split(" ");
+const ONCE_PER_LINK = "latency loss duplicate reorder bandwidth order".split(" ");
+const ONCE_PER_NAME = "client log part table".split(" ");
 
 /** The words that name a setting which a scenario can have only once, such as `set n3 pre-vote`. */
-export function settingOf(line: string): string | undefined {
-  const words = line.trim().replaceAll(/\s+/g, " ");
-  return SETTINGS.map((setting) => setting.exec(words)?.[0]).find(Boolean);
+export function settingOf(source: string): string | undefined {
+  const line = readLine(source);
+  const { keyword, tokens } = line;
+  const words = wordsOf(tokens);
+  const first = (count: number): string => words.slice(0, count).join(" ");
+  if (ONCE.includes(keyword)) return keyword;
+  if (ONCE_PER_NAME.includes(keyword)) return first(2);
+  if (ONCE_PER_LINK.includes(keyword) && !namesMessage(line))
+    return first(tokens[1]?.kind === "link" ? 2 : 1);
+  // A node, or a design's part or call, comes before the setting's name.
+  if (keyword === "set") return first(words.length > 3 && /^[a-z]/.test(words[2] ?? "") ? 3 : 2);
+  if (keyword === "request" || keyword === "on") return first(words[3] === "failure" ? 4 : 3);
+  return undefined;
 }

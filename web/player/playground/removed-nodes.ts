@@ -4,6 +4,15 @@
 import * as texts from "#texts";
 import { Engine, guarded, Refused } from "../../engine/engine.js";
 import type { Diagnostic } from "../../engine/interface.js";
+import {
+  captionIn,
+  isNodeName,
+  readLine,
+  replaced,
+  spanOf,
+  wordsOf,
+} from "../../shared/scenario-line.js";
+import { lex } from "../../shared/scenario-tokens.js";
 
 /** A scenario that parses, and how many of its lines had to change. */
 export interface Repaired {
@@ -14,10 +23,9 @@ export interface Repaired {
   readonly disabled: number;
 }
 
-const NAME = /^[a-z]\d+\b/;
-/** An action, split into its beginning, a list of nodes or groups, and its end. */
-const LIST =
-  /^((?:[^"#]*?\s)?(?:crash|kill|restart|pause|suspend|resume|slow|wipe|timeout|tell|traitor|partition)\s+)(.*?)((?:\s+(?:for|by)\b.*|\s*(?:#|\/\/).*|\s*))$/s;
+/** The actions that begin with a list of nodes or groups. */
+const WITH_LIST =
+  "crash kill restart pause suspend resume slow wipe timeout tell traitor partition".split(" ");
 
 /** `names` are the nodes before the change. Throws `Refused` if anything else is wrong. */
 export function withoutRemovedNodes(text: string, names: readonly string[]): Repaired {
@@ -26,8 +34,8 @@ export function withoutRemovedNodes(text: string, names: readonly string[]): Rep
   const disabled = new Set<number>();
   const removedName = ({ line, column }: Diagnostic): string | undefined => {
     const rest = Array.from(lines[line - 1] ?? "").slice(column - 1);
-    const name = NAME.exec(rest.join(""))?.[0];
-    return name !== undefined && names.includes(name) ? name : undefined;
+    const name = lex(rest.join("")).tokens[0]?.text ?? "";
+    return isNodeName(name) && names.includes(name) ? name : undefined;
   };
   // Each round takes a name out of a line or disables the line, so this ends.
   for (let wrong = diagnose(text); wrong.length > 0; wrong = diagnose(lines.join("\n"))) {
@@ -38,7 +46,7 @@ export function withoutRemovedNodes(text: string, names: readonly string[]): Rep
       const own = wrong.filter((diagnostic) => diagnostic.line === number);
       const removed = own.flatMap((diagnostic) => removedName(diagnostic) ?? []);
       // A question cannot stay without the caption that answers it.
-      const isOrphan = disabled.size > 0 && /^[^#]*\ssay\s/.test(line);
+      const isOrphan = disabled.size > 0 && captionIn(line) !== undefined;
       if (removed.length === 0 && !isOrphan) throw new Refused(own);
       const shorter = withoutNames(line, removed);
       lines[number - 1] = shorter ?? `# ${texts.namesARemovedNode}: ${line}`;
@@ -61,21 +69,26 @@ function diagnose(text: string): readonly Diagnostic[] {
 
 /** The line without these nodes, if it still means something. */
 function withoutNames(line: string, removed: readonly string[]): string | undefined {
-  if (/^\s*client\s/.test(line)) {
-    const shorter = line.replace(/\s+at\s+[a-z]\d+/, "");
-    return shorter === line ? undefined : shorter;
-  }
-  const [, before, list = "", after = ""] = LIST.exec(line) ?? [];
-  if (before === undefined) return undefined;
-  const groups = list.split("|").map((group) => group.trim().split(/[\s,]+/));
+  const { keyword, tokens, action } = readLine(line);
+  const [, client, at, server] = tokens;
+  if (keyword === "client" && client && at?.text === "at" && server)
+    return replaced(line, { start: client.end, end: server.end }, "");
+  if (!WITH_LIST.includes(action[0]?.text ?? "")) return undefined;
+  const end = action.findIndex(({ text }) => text === "for" || text === "by");
+  const list = action.slice(1, end < 0 ? undefined : end);
+  const words = wordsOf(list).filter((word) => word !== ",");
+  const groups = words
+    .join(" ")
+    .split(" | ")
+    .map((group) => group.split(" "));
   // The arguments of a command follow its list of nodes, and cannot be left out.
   const isRemoved = (word: string, place: number, group: string[]): boolean =>
-    removed.includes(word) && group.slice(0, place).every((earlier) => NAME.test(earlier));
+    removed.includes(word) && group.slice(0, place).every(isNodeName);
   const kept = groups
     .map((group) => group.filter((word, place) => !isRemoved(word, place, group)))
     .filter((group) => group.length > 0);
   const isShorter = kept.flat().length < groups.flat().length;
-  const hasTargets = groups.length > 1 ? kept.length > 1 : NAME.test(kept[0]?.[0] ?? "");
+  const hasTargets = groups.length > 1 ? kept.length > 1 : isNodeName(kept[0]?.[0] ?? "");
   if (!isShorter || !hasTargets) return undefined;
-  return before + kept.map((group) => group.join(" ")).join(" | ") + after;
+  return replaced(line, spanOf(list), kept.map((group) => group.join(" ")).join(" | "));
 }

@@ -10,7 +10,7 @@ import type { Declaration } from "../../engine/interface.js";
 import { historyTemplate } from "../dialogs/clients.js";
 import { commandAction, isClient } from "./operations.js";
 import { addLine } from "./setting-lines.js";
-import { exampleArguments, suggestedWord } from "./suggested-value.js";
+import { exampleArguments, suggestedWord, timedRequests, usualKey } from "./suggested-value.js";
 import { usageOf, withCode } from "./usage.js";
 import type { CurrentRun } from "../current-run.js";
 import type { Dialogs } from "../dialogs/dialogs.js";
@@ -100,16 +100,13 @@ export class RequestForm {
       const key = this.#words[this.#request?.arguments.indexOf("Key") ?? -1];
       const word = key === undefined ? undefined : suggestedWord(text, this.#requests, key);
       if (word !== undefined) return word;
-      const sent = text.match(/^\s*at \S+ c\d+ /gm)?.length ?? 0;
+      const sent = timedRequests(text).length;
       const earlier = this.#request?.arguments.slice(0, place).filter((it) => it === kind) ?? [];
       return String(VALUE_STEP * (1 + sent + earlier.length));
     }
     const withKey = this.#requests.filter((it) => it.arguments[place] === "Key");
-    const keys = [this.#request, ...withKey].map((it) => {
-      const call = `^[^#"\\n]*\\bc\\d+ (?:[^#"\\n]* )?${it?.name}(?: \\S+){${place}} (\\w\\S*)`;
-      return new RegExp(call, "m").exec(text)?.[1];
-    });
-    return keys.find((key) => key !== undefined && key !== "or") ?? KEYS[place] ?? "x";
+    const keys = [this.#request, ...withKey].map((it) => it && usualKey(text, it.name, place));
+    return keys.find(Boolean) ?? KEYS[place] ?? "x";
   }
 
   template(): TemplateResult {

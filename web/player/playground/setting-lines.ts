@@ -1,6 +1,19 @@
 // Reads and writes the lines of a scenario that the settings control. Every other byte is kept.
 
 import type { Parameter } from "../../engine/interface.js";
+import {
+  durationUs,
+  findLine,
+  isNodeName,
+  keywordIn,
+  type Line,
+  readLine,
+  replaced,
+  type Span,
+  spanOf,
+  withoutLine,
+  wordsOf,
+} from "../../shared/scenario-line.js";
 
 /** The lowest and highest value of a range, which are equal for a single value. */
 export type Range = readonly [low: number, high: number];
@@ -23,56 +36,54 @@ export const GENERAL_SETTINGS = [
 /** The usual order of a scenario's first lines. */
 const ORDER = ["scenario", "protocol", ...GENERAL_SETTINGS, "set", "client"];
 
-/** Matches a setting's line, but not the line for one link such as `loss n1->n2 5%`. */
-function lineOf(setting: string): RegExp {
-  const words = setting.replaceAll(" ", "[ \\t]+");
-  return new RegExp(
-    `^([ \\t]*${words}[ \\t]+)(?![^\\s\\d][^\\s#]*[ \\t]*(?:->|--|[–—→]))(\\S.*?)([ \\t]*(?:(?:#|//).*)?(?:\\r?\\n|$))`,
-    "m",
-  );
+/** A setting's line and the place of its value. A line for one link, such as `loss n1->n2 5%`, does not
+ * count. */
+function find(text: string, setting: string): { line: Line; value: Span } | undefined {
+  const valueOf = ({ tokens }: Line): Line["tokens"] =>
+    tokens.slice(setting.split(" ").length).filter((token) => token.text !== "=");
+  const line = findLine(text, setting, (it) => valueOf(it)[0]?.kind === "word");
+  return line && { line, value: spanOf(valueOf(line)) };
 }
 
 /** The value of a setting such as `nodes` or `set heartbeat`, if the scenario has a line for it. */
 export function readSetting(text: string, setting: string): string | undefined {
-  return lineOf(setting).exec(text)?.[2];
+  const value = find(text, setting)?.value;
+  return value && text.slice(value.start, value.end);
 }
 
 /** The scenario with a new value for a setting, or without its line. */
 export function writeSetting(text: string, setting: string, value: string | undefined): string {
-  if (readSetting(text, setting) === undefined)
-    return value === undefined ? text : addLine(text, `${setting} ${value}`);
-  return text.replace(lineOf(setting), (_line, before: string, _old, after: string) =>
-    value === undefined ? "" : before + value + after,
-  );
+  const found = find(text, setting);
+  if (value === undefined) return withoutLine(text, found?.line);
+  return found ? replaced(text, found.value, value) : addLine(text, `${setting} ${value}`);
+}
+
+/** The parameters that a scenario sets, for any node and at any time. */
+export function parametersSetIn(text: string): Set<string> {
+  const names = text.split("\n").flatMap((line) => {
+    const { tokens, action } = readLine(line);
+    const [verb, first = "", second = "", value] = wordsOf(action.length > 0 ? action : tokens);
+    return verb !== "set" ? [] : isNodeName(first) && value ? second : first;
+  });
+  return new Set(names);
 }
 
 /** Adds a line below the last one that usually comes before it. */
 export function addLine(text: string, line: string): string {
   const ending = text.includes("\r\n") ? "\r\n" : "\n";
-  const earlier = ORDER.slice(0, ORDER.indexOf(firstWord(line)) + 1);
+  const earlier = ORDER.slice(0, ORDER.indexOf(keywordIn(line)) + 1);
   const lines = text.split(/(?<=\n)/);
-  const place = lines.findLastIndex((known) => earlier.includes(firstWord(known))) + 1;
+  const place = lines.findLastIndex((known) => earlier.includes(keywordIn(known))) + 1;
   const isLast = lines[place - 1]?.endsWith("\n") === false;
   return lines.toSpliced(place, 0, isLast ? ending + line : line + ending).join("");
 }
 
-function firstWord(line: string): string {
-  return line.trim().split(/\s/, 1)[0] ?? "";
-}
-
-function unitUs(unit: string): number {
-  if (/^(?:[uµμ]|micro)/.test(unit)) return 1;
-  if (/^(?:ms|milli)/.test(unit)) return 1000;
-  if (unit.startsWith("m")) return 60_000_000;
-  return unit.startsWith("h") ? 3_600_000_000 : 1_000_000;
-}
-
 /** Reads `75ms`, `20ms..40ms` or `20 to 40 ms` as µs. */
 export function parseDurations(value: string): Range {
-  const [low, high = low] = value.matchAll(/(\d+(?:\.\d+)?)\s*(?!to\b)([a-zµμ]*)/g);
+  const [low, high = low] = value.matchAll(/(\d+(?:\.\d+)?)\s*(?!to\b)([a-zµμ]*)/gi);
   const lastUnit = high?.[2] ?? "";
   const us = (match: RegExpExecArray | undefined): number =>
-    Math.round(Number(match?.[1] ?? 0) * unitUs(match?.[2] || lastUnit));
+    durationUs(`${match?.[1]}${match?.[2] || lastUnit}`) ?? 0;
   return [us(low), us(high)];
 }
 

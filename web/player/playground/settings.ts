@@ -17,6 +17,7 @@ import { withoutRemovedNodes } from "./removed-nodes.js";
 import {
   formatDurations,
   formatParameter,
+  parametersSetIn,
   parseDurations,
   readParameter,
   readSetting,
@@ -130,8 +131,7 @@ export class Settings {
   /** Those that the scenario sets come first. They are taken from the scenario as it was when the
    * settings were opened, so that no row moves while it is being edited. */
   #parameters({ text, description }: View, declaration: Declaration): TemplateResult[] {
-    const lines = this.#original.matchAll(/^[^#"\n]*\bset (?:[a-z]\d+ )?(\S+)/gm);
-    const named = new Set([...lines].map(([, name]) => name));
+    const named = parametersSetIn(this.#original);
     const parameters = declaration.parameters.toSorted(
       (a, b) => Number(named.has(b.name)) - Number(named.has(a.name)),
     );

@@ -2,20 +2,30 @@
 
 import type { Declaration } from "../../engine/interface.js";
 import { usageOf } from "./usage.js";
+import { type Request, requestsIn } from "../../shared/scenario-requests.js";
 
 type Operation = Pick<Declaration["operations"][number], "name" | "arguments">;
 
+const requestsOf = (text: string): Request[] => text.split("\n").flatMap(requestsIn);
+
+export const timedRequests = (text: string): Request[] =>
+  requestsOf(text).filter(({ keyword }) => keyword === "at");
+
 /** The values that the scenario's clients write under this key, in the order of their lines. */
 function valuesOf(text: string, operations: readonly Operation[], key?: string): string[] {
-  return text.split("\n").flatMap((line) => {
-    const words = /^[^#"]*?\bc\d+ ([^#"]*)/.exec(line)?.[1]?.trim().split(/\s+/) ?? [];
-    return words.flatMap((word, start) => {
-      const kinds = operations.find(({ name }) => name === word)?.arguments ?? [];
-      const given = words.slice(start + 1, start + 1 + kinds.length);
-      if (key !== undefined && given[kinds.indexOf("Key")] !== key) return [];
-      return given.filter((value, place) => kinds[place] === "Value" && value !== "or");
-    });
+  return requestsOf(text).flatMap(({ name, words }) => {
+    const kinds = operations.find((known) => known.name === name)?.arguments ?? [];
+    if (key !== undefined && words[kinds.indexOf("Key")] !== key) return [];
+    return words.filter((_, place) => kinds[place] === "Value");
   });
+}
+
+/** The key at this place among an operation's arguments, from the first line that has one. */
+export function usualKey(text: string, operation: string, place: number): string | undefined {
+  const hasKey = ({ name, words }: Request): boolean =>
+    name === operation && /^\w/.test(words[place] ?? "");
+  const requests = text.split("\n").flatMap((line) => requestsIn(line).findLast(hasKey) ?? []);
+  return requests[0]?.words[place];
 }
 
 const OPPOSITES: Readonly<Record<string, string>> = { on: "off", off: "on", yes: "no", no: "yes" };
@@ -47,8 +57,7 @@ export function exampleArguments(
   const { about } = usageOf(operation);
   const example = about.split("`").find((code, k) => k % 2 === 1 && code.startsWith(`${name} `));
   if (example === undefined) return undefined;
-  const calls = text.split("\n").map((line) => /^\s*at \S+ c\d+ ([^#"]*)(?:#|$)/.exec(line)?.[1]);
-  const call = calls.findLast((words) => words?.startsWith(`${name} `)) ?? example;
-  const words = call.trim().split(/\s+/).slice(1);
+  const last = timedRequests(text).findLast((it) => it.name === name && it.words.length > 0);
+  const words = last?.words ?? example.split(" ").slice(1);
   return kinds.map((_, place) => words[place] ?? "");
 }

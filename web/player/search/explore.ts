@@ -18,6 +18,7 @@ import type { Toast } from "../dialogs/toast.js";
 import type { Edits } from "../input/edits.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
+import { hasLine } from "../../shared/scenario-line.js";
 
 export interface ExplorationDeps {
   readonly shell: Shell;
@@ -159,7 +160,7 @@ export class Exploration {
   }
 
   #readyTemplate(): TemplateResult {
-    const has = /^[ \t]*chaos\b/m.test(this.#deps.run.view?.text ?? "");
+    const has = hasLine(this.#deps.run.view?.text ?? "", "chaos");
     return html`<p>${texts.exploreHelp}</p>
       ${noBugTemplate(this.#deps.run)}
       ${

@@ -16,6 +16,7 @@ import { figureChoice } from "./figures.js";
 import type { FigureDeps } from "./figures.js";
 import { isServiceMap } from "./fit.js";
 import type { StageState } from "./stage-state.js";
+import { captionIn } from "../../shared/scenario-line.js";
 
 export interface CaptionDeps extends FigureDeps {
   readonly shell: Shell;
@@ -114,7 +115,7 @@ function storyTemplate(deps: CaptionDeps): TemplateResult | typeof nothing {
   // An edit that came in a link shows only in the captions that it has hidden.
   const lines = view?.text.split("\n") ?? [];
   const hasHidden = view?.lines.some(
-    ({ state }, k) => state === "skipped" && /\bsay "/.test(lines[k] ?? ""),
+    ({ state }, k) => state === "skipped" && captionIn(lines[k] ?? ""),
   );
   const place = view && captionPlace(view, Boolean(session?.canUndo || hasHidden));
   if (place === undefined) return nothing;

@@ -18,6 +18,7 @@ import type { Preview } from "../input/preview.js";
 import type { Playback } from "../playback.js";
 import type { Shell } from "../shell.js";
 import type { Drawings } from "../stage/drawings.js";
+import { keywordIn } from "../../shared/scenario-line.js";
 
 export interface FlagDeps {
   readonly shell: Shell;
@@ -100,7 +101,7 @@ export class Flags {
   #own(timeline: Timeline): FlagView[] {
     const lines = this.#deps.run.view?.text.split("\n") ?? [];
     const own = timeline.flags.filter(
-      ({ line, time }) => /^\s*at\s/.test(lines[line - 1] ?? "") && time <= timeline.spanUs,
+      ({ line, time }) => keywordIn(lines[line - 1] ?? "") === "at" && time <= timeline.spanUs,
     );
     if (own.length <= CROWD) return own;
     // Of flags that are too close together to press separately, keep the first.

@@ -5,6 +5,7 @@ import type { Task } from "../../player/panels/tasks.js";
 import type { Lesson, Step } from "../course/model.js";
 import { changesNothing, proofOf } from "../course/proof.js";
 import { stepNumber } from "../routes.js";
+import { readLine, replaced } from "../../shared/scenario-line.js";
 
 export interface CourseStep {
   readonly lesson: Lesson;
@@ -47,8 +48,10 @@ export function withPresentGoals(scenario: string, step: Step): string {
   const lines = scenario.split("\n");
   for (const { goal, line } of tasksIn(scenario)) {
     const present = taskCalled(step, goal)?.goal ?? goal;
-    const reworded = lines[line - 1]?.replace(/"(?:[^"\\]|\\.)*"/, () => JSON.stringify(present));
-    if (present !== goal && reworded) lines[line - 1] = reworded;
+    const source = lines[line - 1] ?? "";
+    const [, words] = readLine(source).tokens;
+    if (present !== goal && words)
+      lines[line - 1] = replaced(source, words, JSON.stringify(present));
   }
   return lines.join("\n");
 }

@@ -2,9 +2,16 @@
 // The patch ignores all prose, so it still applies once captions, goals or hints have been reworded.
 
 import { isDesign } from "../../engine/builds.js";
-import { isProgramLine, programOf } from "../../player/code/program.js";
+import { programOf } from "../../player/code/program.js";
 import { settingOf } from "../../player/panels/tasks.js";
 import { statementIn } from "../../shared/scenario-source.js";
+import {
+  captionIn,
+  isProgramLine,
+  keywordIn,
+  readLine,
+  wordsOf,
+} from "../../shared/scenario-line.js";
 
 export interface Proof {
   /** Lines as in a unified diff: "+" adds one, "-" removes one, and " " says where. */
@@ -15,14 +22,12 @@ export interface Proof {
   readonly usedSolution: boolean;
 }
 
-const CAPTION_OR_EXPECTATION = /^\s*(?:expect\s|(?:at|when)\s[^"“]*\bsay\s+["“])/;
-const EXPECTED_CHECK =
-  /^\s*expect\s+(?:violated\s+)?([a-z][a-z ]*?)(?:\s+(?:at|by|within)\s+\d.*)?\s*(?:#.*)?$/i;
-const TITLE = /^\s*scenario\s/;
+const isCaptionOrExpectation = (line: string): boolean =>
+  keywordIn(line) === "expect" || captionIn(line) !== undefined;
 
 /** A line without its comment; empty if it has no effect on the run. */
 function essenceOf(line: string): string {
-  if (isProgramLine(line) || CAPTION_OR_EXPECTATION.test(line) || TITLE.test(line)) return "";
+  if (["|", "scenario"].includes(keywordIn(line)) || isCaptionOrExpectation(line)) return "";
   return statementIn(line).trim();
 }
 
@@ -48,7 +53,7 @@ function patchBetween(before: readonly string[], after: readonly string[]): stri
     }
     diff.push(...before.slice(next, place).map((gone) => `-${gone}`));
     // A goal's words may change, so it is no landmark.
-    if (!line.startsWith("goal ")) diff.push(` ${line}`);
+    if (keywordIn(line) !== "goal") diff.push(` ${line}`);
     next = place + 1;
   }
   diff.push(...before.slice(next).map((gone) => `-${gone}`));
@@ -61,10 +66,21 @@ function patchBetween(before: readonly string[], after: readonly string[]): stri
 export const changesNothing = ({ patch, program }: Proof): boolean =>
   patch.length === 0 && program === undefined;
 
+/** The check that an `expect` line names, as opposed to a comparison such as `p99 < 1s`. */
+function expectedCheckIn(line: string): string | undefined {
+  const [keyword, ...words] = wordsOf(readLine(line).tokens);
+  if (keyword !== "expect") return undefined;
+  const end = words.findIndex(
+    (word, k) => ["at", "by", "within"].includes(word) && /^\d/.test(words[k + 1] ?? ""),
+  );
+  const name = words.slice(words[0] === "violated" ? 1 : 0, end < 0 ? undefined : end).join(" ");
+  return /^[a-z ]+$/i.test(name) ? name : undefined;
+}
+
 /** A design is judged only by the checks that it names, so these outlast its other expectations. */
 function promisesOf(text: string): string[] {
   const lines = isDesign(text) ? text.split(/\r?\n/) : [];
-  const checks = new Set(lines.flatMap((line) => EXPECTED_CHECK.exec(line)?.[1] ?? []));
+  const checks = new Set(lines.flatMap((line) => expectedCheckIn(line) ?? []));
   return [...checks].map((check) => `expect ${check}`);
 }
 
@@ -76,7 +92,7 @@ export function scenarioOf(original: string, proof: Proof): string {
   // A setting can appear only once, and the step's own value may have changed since.
   const settings = new Set(added.flatMap((entry) => settingOf(entry.slice(1)) ?? []));
   const isKept = (line: string): boolean =>
-    !CAPTION_OR_EXPECTATION.test(line) && (program === undefined || !isProgramLine(line));
+    !isCaptionOrExpectation(line) && (program === undefined || !isProgramLine(line));
   const lines = original.trimEnd().split(/\r?\n/).filter(isKept);
   const essences = lines.map(essenceOf);
   const result: string[] = [];

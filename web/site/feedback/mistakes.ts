@@ -6,6 +6,7 @@ import { timeOf } from "../../player/panels/hints.js";
 import { solutionLines } from "../../player/panels/tasks.js";
 import type { Mistake } from "../course/model.js";
 import type { Trial } from "./trial.js";
+import { namesMessage, readLine, wordsOf } from "../../shared/scenario-line.js";
 
 export interface Matching {
   readonly mistakes: readonly Mistake[];
@@ -23,14 +24,13 @@ interface Shape {
   /** The first node that it names; empty if there is none. */
   readonly node: string;
   readonly amounts: readonly number[];
+  /** Whether the first amount is the time of an `at` line. */
+  readonly isTimed: boolean;
 }
 
 const ANY_NODE = "{node}";
 const NODE = /\b[a-z]\d+\b/;
 const AMOUNT = /(?<![\w#])\d+(?:\.\d+)?(?:us|ms|s|min|ppm|%)?(?!\w)/g;
-
-/** A click on a message writes a time, but the message's name already says when it is. */
-const TIME_OF_MESSAGE = /^at \S+ (?=(?:drop|hold|delay|duplicate) .*#\d)/;
 
 const inOrder = (sides: string): string =>
   sides
@@ -40,9 +40,20 @@ const inOrder = (sides: string): string =>
     .join(" | ");
 
 function shapeOf(written: string): Shape {
-  const line = written.replace(TIME_OF_MESSAGE, "").replace(/(?<= partition ).*/, inOrder);
+  const read = readLine(written);
+  const { keyword, tokens, action } = read;
+  // A click on a message writes a time, but the message's name already says when it is.
+  const isAtMessage = keyword === "at" && namesMessage(read) && action[0]?.text !== "deliver";
+  const plain = wordsOf(isAtMessage ? action : tokens).join(" ");
+  const line = plain.replace(/(?<= partition ).*/, inOrder);
   const amounts = [...line.matchAll(AMOUNT)].map(([it]) => timeOf(it) ?? Number.parseFloat(it));
-  return { words: line.replaceAll(AMOUNT, "_"), node: NODE.exec(line)?.[0] ?? "", amounts };
+  const isTimed = keyword === "at" && !isAtMessage;
+  return {
+    words: line.replaceAll(AMOUNT, "_"),
+    node: NODE.exec(line)?.[0] ?? "",
+    amounts,
+    isTimed,
+  };
 }
 
 const shapesOf = (changes: readonly Change[]): Shape[] =>
@@ -70,9 +81,7 @@ export function sentenceFor(attempt: Trial, matching: Matching): string | undefi
       const references = [...solution, ...changes.map(({ before }) => shapeOf(before))];
       if (!pairs?.every(([a, b]) => isOnSameSide(a, b, references))) return [];
       const isExact = pairs.every(([a, b]) => a.amounts.join() === b.amounts.join());
-      const isMoved = pairs.some(
-        ([a, b]) => a.words.startsWith("at ") && a.amounts[0] !== b.amounts[0],
-      );
+      const isMoved = pairs.some(([a, b]) => a.isTimed && a.amounts[0] !== b.amounts[0]);
       const said = sentence.replaceAll(ANY_NODE, node);
       return { edits, from, node, isExact, isMoved, size: pairs.length, sentence: said };
     });
@@ -108,14 +117,9 @@ function pairsOf(
 
 /** Too early is another mistake than too late, and too small another than too large. */
 function isOnSameSide(written: Shape, own: Shape, references: readonly Shape[]): boolean {
-  const isTimed = written.words.startsWith("at ");
-  return references.every(({ words, amounts }) => {
+  return references.every(({ words, amounts, isTimed }) => {
     const isAlike = words.replace(NODE, "") === written.words.replace(NODE, "");
-    const shared = isAlike
-      ? amounts
-      : isTimed && words.startsWith("at ")
-        ? amounts.slice(0, 1)
-        : [];
+    const shared = isAlike ? amounts : isTimed && written.isTimed ? amounts.slice(0, 1) : [];
     return shared.every((reference, place) => {
       const side = Math.sign((written.amounts[place] ?? 0) - reference);
       return side === 0 || side === Math.sign((own.amounts[place] ?? 0) - reference);

@@ -1,7 +1,7 @@
 // Looks for another time at which the reader's actions do the task. It reports only what it has played.
 
-import { timeOf } from "../../player/panels/hints.js";
 import { solutionLines } from "../../player/panels/tasks.js";
+import { captionIn, readLine, replaced, timedActionIn } from "../../shared/scenario-line.js";
 
 export interface Timing {
   readonly direction: "earlier" | "later";
@@ -19,11 +19,17 @@ export interface TimingSearch {
   solves(scenario: string): boolean;
 }
 
-const TIMED = /^\s*at (\S+) (?!say\b)/;
 /** Besides the solution's times, the run is tried at this many even steps. */
 const STEPS = 16;
 
-const timeIn = (line: string): number | undefined => timeOf(TIMED.exec(line)?.[1] ?? "");
+/** The time of an `at` line that is not a caption. */
+const timeIn = (line: string): number | undefined =>
+  captionIn(line) ? undefined : timedActionIn(line)?.timeUs;
+
+function withTime(line: string, timeUs: number): string {
+  const { time } = readLine(line);
+  return time ? replaced(line, time, `${timeUs}us`) : line;
+}
 
 export function betterTiming(search: TimingSearch): Timing | undefined {
   const { endUs, most } = search;
@@ -51,7 +57,7 @@ export function betterTiming(search: TimingSearch): Timing | undefined {
   for (const { group, shiftUs } of moves.slice(0, most)) {
     const moved = [...lines];
     for (const { place, timeUs } of group)
-      moved[place] = lines[place]?.replace(TIMED, `at ${timeUs + shiftUs}us `) ?? "";
+      moved[place] = withTime(lines[place] ?? "", timeUs + shiftUs);
     const scenario = moved.join("\n");
     if (search.solves(scenario)) return { direction: shiftUs < 0 ? "earlier" : "later", scenario };
   }

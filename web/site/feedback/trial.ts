@@ -3,6 +3,7 @@
 import type { Change, Engine, EngineClass } from "../../engine/interface.js";
 import { readingsOf } from "./readings.js";
 import type { Reading } from "./readings.js";
+import { keywordIn } from "../../shared/scenario-line.js";
 
 /** A task as the engine judges it. */
 export interface Judged {
@@ -45,7 +46,7 @@ export function withEngine<T>(
 
 /** A later end is not part of an answer, because the page adds it. */
 export const changesOf = (engine: Engine, { source }: Judged): Change[] =>
-  engine.changes(source).filter(({ after }) => !after.startsWith("end "));
+  engine.changes(source).filter(({ after }) => keywordIn(after) !== "end");
 
 export function trialOf(Simulator: EngineClass, scenario: string, judged: Judged): Trial {
   const { source, goal } = judged;

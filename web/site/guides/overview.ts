@@ -6,7 +6,7 @@ import type { CatalogueEntry } from "../../engine/interface.js";
 import type { GoalTemplates, Guide, Link } from "../../player/guide.js";
 import { whenFetched } from "../../player/lazy.js";
 import type { HappensBefore } from "../../player/player.js";
-import { titleIn } from "../../shared/scenario-title.js";
+import { titleIn } from "../../shared/scenario-source.js";
 import * as texts from "../../texts/site.js";
 import { loadLibrary } from "../course/load.js";
 import { siteLinks } from "../footer.js";

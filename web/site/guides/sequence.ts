@@ -1,9 +1,9 @@
 // The order in which a step is read, and the instants of the run that go with it.
 
-import { timeOf } from "../../player/panels/hints.js";
 import { solutionLines } from "../../player/panels/tasks.js";
 import type { Task } from "../../player/panels/tasks.js";
 import type { Lesson, LessonTask, Step } from "../course/model.js";
+import { timedActionIn } from "../../shared/scenario-line.js";
 
 /** One thing that the reader attends to. */
 export type Stop =
@@ -67,14 +67,6 @@ export function passageAt(stops: readonly Stop[], current: number, timeUs: numbe
   return found < 0 ? current : found;
 }
 
-function actionsIn(lines: readonly string[]): { timeUs: number; action: string }[] {
-  return lines.flatMap((line) => {
-    const [, time = "", action = ""] = /^\s*at (\S+) ([^#]*)/.exec(line) ?? [];
-    const timeUs = timeOf(time);
-    return timeUs === undefined ? [] : { timeUs, action: action.trim() };
-  });
-}
-
 /** Where the unedited run should stand for the reader to begin a task. Like the timeline, it stops
  * 1 µs early, so that an action is written at the task's very time. */
 export const givenStartOf = ({ startUs = 0 }: Task): number =>
@@ -84,10 +76,12 @@ export const givenStartOf = ({ startUs = 0 }: Task): number =>
  * solution begins with actions that the reader has already taken: then it goes on from those. */
 export function startOf({ solution }: Task, original: string, scenario: string): number {
   const known = new Set(original.split("\n"));
-  const taken = actionsIn(scenario.split("\n").filter((line) => !known.has(line)));
+  const taken = scenario
+    .split("\n")
+    .flatMap((line) => (known.has(line) ? [] : (timedActionIn(line) ?? [])));
   let startUs = 0;
-  for (const { action } of actionsIn(solutionLines(solution))) {
-    const same = taken.find((own) => own.action === action);
+  for (const { action } of solutionLines(solution).flatMap((line) => timedActionIn(line) ?? [])) {
+    const same = taken.find((own) => own.action.join(" ") === action.join(" "));
     if (same === undefined) return startUs;
     startUs = same.timeUs;
   }

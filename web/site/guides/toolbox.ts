@@ -17,11 +17,16 @@ import type { Range } from "../../player/playground/setting-lines.js";
 import { clockText } from "../../shared/format.js";
 import * as texts from "../../texts/pages.js";
 import type { LessonTask, Step, Tool } from "../course/model.js";
+import { isNodeName, timedActionIn } from "../../shared/scenario-line.js";
 
 type ActionTool = Extract<Tool, { kind: "action" }>;
 
 const SEEDS: Range = [0, 999_999];
-const TIMED_FAULT = /^at \S+ (?!say\b|[a-z]\d)/;
+
+function isTimedFault(line: string): boolean {
+  const [verb] = timedActionIn(line)?.action ?? [];
+  return verb !== undefined && verb !== "say" && !isNodeName(verb);
+}
 
 export class Toolbox {
   readonly #lab: HappensBefore;
@@ -143,7 +148,7 @@ export class Toolbox {
   #faultsTemplate(): TemplateResult[] {
     const lines = this.#step.text.split("\n");
     const present = new Set(this.#lab.scenario.split("\n"));
-    const faults = lines.filter((line) => TIMED_FAULT.test(line));
+    const faults = lines.filter(isTimedFault);
     const toggle = (fault: string): void => {
       const isKept = (line: string): boolean =>
         !faults.includes(line) || present.has(line) !== (line === fault);
