@@ -40,33 +40,42 @@ export const isNodeName = (word) => /^[a-z]\d+$/.test(word);
 /** @param {Token | undefined} token @returns {boolean} */
 const isNumber = (token) => /^\d/.test(token?.text ?? "");
 
-/** Makes one token of several.
- * @param {Token[]} tokens @param {number} place @param {number} count @param {Token["kind"]} kind */
-function join(tokens, place, count, kind) {
-  const parts = tokens.slice(place, place + count);
+/** @param {Token[]} parts @param {Token["kind"]} kind @returns {Token} */
+function joined(parts, kind) {
   const text = wordsOf(parts).join("");
-  tokens.splice(place, count, { kind, text, value: text, ...spanOf(parts) });
+  return { kind, text, value: text, ...spanOf(parts) };
 }
 
 /** Returns the time that begins at this place, after joining it with a unit that stands apart.
  * @param {Token[]} tokens @param {number} place @returns {Token | undefined} */
 export function joinTime(tokens, place) {
   const [number, unit] = tokens.slice(place, place + 2);
-  if (unit && !isNumber(unit) && durationUs(number?.text + unit.text) !== undefined)
-    join(tokens, place, 2, "word");
+  if (number && unit && !isNumber(unit) && durationUs(number.text + unit.text) !== undefined)
+    tokens.splice(place, 2, joined([number, unit], "word"));
   return isNumber(number) ? tokens[place] : undefined;
+}
+
+/** Makes one token of each link. @param {Token[]} tokens @returns {Token[]} */
+function withLinks(tokens) {
+  /** @type {Token[]} */
+  const result = [];
+  for (const token of tokens) {
+    const [from, arrow] = result.slice(-2);
+    // A dash after a number makes a range.
+    const isLink =
+      ["->", "--"].includes(arrow?.text ?? "") && from?.kind === "word" && !isNumber(from);
+    result.push(isLink ? joined([...result.splice(-2), token], "link") : token);
+  }
+  return result;
 }
 
 /** @param {string} source One line. @param {number} [start] Its index in the scenario.
  * @returns {Line} */
 export function readLine(source, start = 0) {
-  const { tokens } = lex(source, start);
-  for (let place = 1; place + 2 < tokens.length; place += 1) {
-    // A dash after a number makes a range.
-    const isArrow = ["->", "--"].includes(tokens[place + 1]?.text ?? "");
-    if (isArrow && !isNumber(tokens[place])) join(tokens, place, 3, "link");
-  }
-  const keyword = tokens[0]?.text ?? "";
+  const lexed = lex(source, start).tokens;
+  const keyword = lexed[0]?.text ?? "";
+  // In a design's `request users buy -> app`, the arrow leads from a request to a part.
+  const tokens = keyword === "request" || keyword === "on" ? lexed : withLinks(lexed);
   const time = keyword === "at" || keyword === "end" ? joinTime(tokens, 1) : undefined;
   const action = keyword === "at" ? tokens.slice(time ? 2 : 1) : actionAfterEvent(tokens);
   return { keyword, tokens, time, action, start, end: start + source.length };

@@ -15,7 +15,8 @@ export function requestsIn(line) {
   const { keyword, tokens, action } = readLine(line);
   const every = keyword === "client" ? wordsOf(tokens).indexOf("every") : -1;
   const repeats = every > 0 && joinTime(tokens, every + 1);
-  const [client = "", ...calls] = wordsOf(repeats ? tokens.toSpliced(2, every).slice(1) : action);
+  const own = repeats ? [...tokens.slice(1, 2), ...tokens.slice(every + 2)] : action;
+  const [client = "", ...calls] = wordsOf(own);
   if (!isNodeName(client)) return [];
   // No argument can contain a space.
   return calls
