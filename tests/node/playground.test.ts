@@ -76,6 +76,9 @@ test.each([
   ["at 1s partition n1 n4 | n2 n3 n5 # why", "at 1s partition n1 | n2 n3 # why"],
   ["at 1s partition n1 | n2 n3 | n5", "at 1s partition n1 | n2 n3"],
   ["when leader: pause n4, n2 for 1s", "when leader: pause n2 for 1s"],
+  ["when crash of n1: kill n2 n5", "when crash of n1: kill n2"],
+  ["at 1s pause n2 n5\u200bfor 1s", "at 1s pause n2\u200bfor 1s"],
+  ["client c1\u200bat n5 # at n1", "client c1 # at n1"],
   ["at 1s tell n1 n5 snapshot", "at 1s tell n1 snapshot"],
 ])("%s loses its removed nodes", (line, shorter) => {
   expect(withoutRemovedNodes(`protocol raft\nnodes 3\n${line}\n`, FIVE)).toEqual({
