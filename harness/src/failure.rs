@@ -1,5 +1,6 @@
 //! What a failing test prints, and the files that it leaves.
 
+use crate::library::OPERATION;
 use crate::play::Detector;
 use crate::shrink::Failing;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
@@ -98,11 +99,18 @@ impl Display for Failure {
         let (lines, file) = (self.shrunk.lines().count(), scenario_path(&self.name, self.seed));
         let is_cut = lines > LINES_SHOWN_MAX
             && std::fs::read_to_string(&file).is_ok_and(|it| it == self.shrunk);
-        for line in self.shrunk.lines().take(if is_cut { LINES_SHOWN_MAX / 3 } else { lines }) {
+        // The faults say more than the operations, which are all alike.
+        let is_operation = |line: &&str| line.split(' ').rev().nth(1) == Some(OPERATION);
+        let shown = self.shrunk.lines().filter(|line| !(is_cut && is_operation(line)));
+        let shown: Vec<&str> = shown.take(if is_cut { LINES_SHOWN_MAX } else { lines }).collect();
+        for line in &shown {
             writeln!(f, "    {line}")?;
         }
         if is_cut {
-            writeln!(f, "    …\n\nAll {lines} lines are in {}", quoted(&file))?;
+            let (more, operations) =
+                (lines - shown.len(), self.shrunk.lines().filter(is_operation).count());
+            writeln!(f, "\nThis leaves out {more} lines, of which {operations} are operations.")?;
+            writeln!(f, "All {lines} lines are in {}", quoted(&file))?;
         }
         writeln!(f)?;
         if let Some(link) = &self.link {

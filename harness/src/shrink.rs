@@ -3,17 +3,15 @@
 //! `explore::Shrink` proposes smaller scenarios, and the harness plays and judges them. This file
 //! decides what may change for each kind of failure, and stops when its time is up.
 
+use crate::failure::LINES_SHOWN_MAX;
 use crate::guard::caught;
 use crate::play::{Detector, Finding};
 use crate::sweep::threads;
 use crate::{Harness, Notify, parallel};
-use happens_before::explore::{Hit, Reductions, Shrink};
+use happens_before::explore::{Hit, Proposal, Reductions, Shrink};
 use happens_before::language::{Action, Expectation, Kind, Scenario, freeze_chaos, parse};
 use happens_before::world::Protocol;
 use std::time::Duration;
-
-/// How the comment on a scenario begins if shrinking has not finished.
-const STOPPED_EARLY: &str = "# Shrinking stopped early,";
 
 /// The number of runs at which `explore::Shrink` gives up.
 const RUNS_MAX: u64 = 20_000;
@@ -34,26 +32,69 @@ pub struct Failing {
     pub found: Finding,
 }
 
+/// The shrinking of one failure: its result so far, and its time.
+#[allow(clippy::disallowed_types, reason = "a run's cost is unknown, so the limit is real time")]
+struct Job<'a> {
+    best: Failing,
+    runs: u64,
+    start: std::time::Instant,
+    limit: Duration,
+    next_notice: Duration,
+    notify: Notify<'a>,
+}
+
+impl<'a> Job<'a> {
+    #[allow(clippy::disallowed_types, reason = "as for the struct")]
+    fn new(best: Failing, limit: Duration, notify: Notify<'a>) -> Job<'a> {
+        Job {
+            best,
+            runs: 0,
+            start: std::time::Instant::now(),
+            limit,
+            next_notice: NOTICE_INTERVAL,
+            notify,
+        }
+    }
+
+    fn is_long(&self) -> bool {
+        self.best.text.lines().count() > LINES_SHOWN_MAX
+    }
+
+    /// Says now and then how far it has come, and fails once its time is up.
+    fn go_on(&mut self) -> Result<(), String> {
+        let (elapsed, runs, limit) = (self.start.elapsed(), self.runs, self.limit);
+        if elapsed >= limit {
+            return Err(format!("after {runs} runs, at the time limit of `.shrinking({limit:?})`"));
+        }
+        if elapsed >= self.next_notice {
+            self.next_notice = elapsed + NOTICE_INTERVAL;
+            let (lines, seconds) = (self.best.text.lines().count(), elapsed.as_secs());
+            (self.notify)(&format!("  {lines} lines after {runs} runs and {seconds} s"));
+        }
+        Ok(())
+    }
+}
+
 impl<P: Protocol> Harness<P> {
     /// The smallest scenario found that fails in the same way, which may be the original. If shrinking
     /// stops early, a comment in its first line says so.
     pub(crate) fn shrink(&self, failing: Failing, notify: Notify<'_>) -> Failing {
-        let Ok(original) = parse(&failing.text, &[P::DECLARATION]) else { return failing };
-        let Some(allowed) = self.reductions(&original, &failing.found) else { return failing };
+        if matches!(failing.found.detector, Detector::Search | Detector::Run) {
+            return failing;
+        }
         notify("Shrinking the scenario...");
-        let mut best = failing;
+        let mut job = Job::new(failing.clone(), self.shrinking, notify);
         // The shrinker also plays runs of its own, and these may panic.
-        let stop = match caught(|| self.search(&mut best, &original, allowed, notify)) {
-            Ok(Ok(())) => return best,
-            Ok(Err(stop)) => stop,
-            Err(_) => "because a smaller run panicked".to_string(),
-        };
-        best.text = format!("{STOPPED_EARLY} {stop}. A smaller scenario may exist.\n{}", best.text);
-        best
+        let result = caught(|| self.reduce(&failing, &mut job));
+        if let Err(why) = result.unwrap_or_else(|_| Err("because a smaller run panicked".into())) {
+            let note = format!("# Shrinking stopped early, {why}. A smaller scenario may exist.\n");
+            job.best.text.insert_str(0, &note);
+        }
+        job.best
     }
 
     /// What can change without making this failure one that a correct protocol has too.
-    fn reductions(&self, original: &Scenario, found: &Finding) -> Option<Reductions> {
+    fn reductions(&self, original: &Scenario, found: &Finding) -> Reductions {
         let mut allowed = Reductions::FAULTS;
         match found.detector {
             Detector::Check | Detector::Assumption | Detector::Panic => {
@@ -67,10 +108,9 @@ impl<P: Protocol> Harness<P> {
                 // none lasts longer than the test's own do.
                 allowed.times = found.detector == Detector::Deadline;
             }
-            Detector::Line => {}
-            Detector::Search | Detector::Run => return None,
+            Detector::Line | Detector::Search | Detector::Run => {}
         }
-        Some(allowed)
+        allowed
     }
 
     /// Whether the test passes without faults or work. If not, its properties need the work.
@@ -85,78 +125,55 @@ impl<P: Protocol> Harness<P> {
         self.play_until(&idle.to_string(), u64::MAX).is_ok_and(|played| played.found.is_none())
     }
 
-    /// Replaces `best` by ever smaller scenarios. An `Err` says why it has stopped early.
-    #[allow(
-        clippy::disallowed_types,
-        reason = "a run's cost is unknown, so the limit is real time"
-    )]
-    fn search(
-        &self,
-        best: &mut Failing,
-        original: &Scenario,
-        allowed: Reductions,
-        notify: Notify<'_>,
-    ) -> Result<(), String> {
-        let (start, found) = (std::time::Instant::now(), best.found.clone());
+    /// Makes one scenario ever smaller. An `Err` says why that has stopped early.
+    fn reduce(&self, Failing { text, found }: &Failing, job: &mut Job) -> Result<(), String> {
+        const UNREADABLE: &str = "because the scenario cannot be read";
+        let original = parse(text, &[P::DECLARATION]).map_err(|_| UNREADABLE)?;
         // Expected violations are not failures, so they must stay expected.
         let keeps = |kind: &Kind| {
             matches!(kind, Kind::Expect(Expectation::Violated(..)))
                 || kind.to_string() == found.check
         };
         // With the faults written out, they are removed together with the operations.
-        let frozen = freeze_chaos(&best.text, original, P::DECLARATION);
-        let fails = |text: &String| self.consider(text, found.time_us, &found);
-        let (first, steps) = frozen
-            .as_ref()
-            .map(fails)
-            .filter(|it| it.0.is_some())
-            .unwrap_or_else(|| fails(&best.text));
-        let first = first.ok_or("because the scenario did not fail again")?;
-        let hit = hit_of(&found, steps);
-        let mut shrink = Shrink::judged_by_caller(&first.text, hit, allowed, keeps, Self::KNOWN)
-            .map_err(|_| "because the scenario cannot be read")?;
-        let (mut latest, mut notices) = (first, 0);
-        while !shrink.progress().over {
-            let (elapsed, runs) = (start.elapsed(), shrink.progress().played);
-            if elapsed >= self.shrinking {
-                return Err(format!(
-                    "after {runs} runs, at the time limit of `.shrinking({:?})`",
-                    self.shrinking
-                ));
-            }
-            if elapsed >= NOTICE_INTERVAL * (notices + 1) {
-                notices = elapsed.div_duration_f32(NOTICE_INTERVAL) as u32;
-                let (seconds, lines) = (elapsed.as_secs(), best.text.lines().count());
-                notify(&format!("  {lines} lines after {runs} runs and {seconds} s"));
-            }
+        let texts = freeze_chaos(text, &original, P::DECLARATION).into_iter().chain([text.clone()]);
+        let mut tries = texts.map(|text| self.consider(&text, found.time_us, found));
+        let first = tries.find_map(|(again, steps)| Some((again?, hit_of(found, steps))));
+        let (mut smallest, hit) = first.ok_or("because the scenario did not fail again")?;
+        let allowed = self.reductions(&original, found);
+        let mut shrink = Shrink::judged_by_caller(&smallest.text, hit, allowed, keeps, Self::KNOWN)
+            .map_err(|_| UNREADABLE)?;
+        // What stays long after one attempt needs most of its lines, so another is not worth its time.
+        while !(shrink.progress().over || shrink.has_started_again() && job.is_long()) {
+            job.go_on()?;
             let proposals = shrink.ask(threads());
-            let candidates: Vec<Option<(String, u64)>> = (proposals.iter())
-                .map(|it| {
-                    self.is_acceptable(original, it.candidate())
-                        .then(|| (it.candidate().to_string(), it.until_us()))
-                })
-                .collect();
+            let candidate = |it: &Proposal| {
+                self.is_acceptable(&original, it.candidate())
+                    .then(|| (it.candidate().to_string(), it.until_us()))
+            };
+            let candidates: Vec<_> = proposals.iter().map(candidate).collect();
             let played = parallel::map(0..candidates.len() as u64, threads(), |index| {
                 let candidate = candidates[index as usize].as_ref();
                 candidate
-                    .map_or((None, 0), |(text, until_us)| self.consider(text, *until_us, &found))
+                    .map_or((None, 0), |(text, until_us)| self.consider(text, *until_us, found))
             });
             let hit = |(again, steps): &(Option<Failing>, u64)| {
                 (again.as_ref().map(|it| hit_of(&it.found, *steps)), *steps)
             };
+            job.runs += played.len() as u64;
             shrink.tell(proposals, &played.iter().map(hit).collect::<Vec<_>>());
             let Some(smaller) = played.into_iter().find_map(|(again, _)| again) else { continue };
-            // The shrinker may start again from the original, and a scenario grows when its workload is
-            // written out. So the last one that fails is not always the best.
-            if length(&smaller.text) <= length(&best.text) {
-                best.clone_from(&smaller);
+            if length(&smaller.text) <= length(&job.best.text) {
+                job.best.clone_from(&smaller);
             }
+            // After a new start, the shrinker's result may still be that of an earlier attempt.
             if smaller.text.lines().count() == shrink.progress().now.lines {
-                latest = smaller;
+                smallest = smaller;
             }
         }
-        if length(&latest.text) <= length(&original.to_string()) {
-            *best = latest;
+        // With its workload written out, the result may be longer than a scenario on the way, but it
+        // says more.
+        if length(&smallest.text) <= length(text) {
+            job.best = smallest;
         }
         match shrink.progress().played {
             runs @ RUNS_MAX.. => Err(format!("at its limit of {runs} runs")),

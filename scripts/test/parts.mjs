@@ -276,6 +276,7 @@ export const LONG_PARTS = [
     needs: [TOOLCHAIN],
     checks: [
       "examples/foca",
+      "examples/stores",
       "examples/tokio",
       "tests/libraries/faulty",
       "tests/libraries/fixed",

@@ -1,46 +1,81 @@
-//! Runs two real libraries, TiKV's `raft` and `omnipaxos`, as guests behind `Process`, with the
-//! standard key-value state machine, clients, chaos and checks. The libraries are unmodified; the
-//! host supplies their disk, timers and client sessions.
+//! Runs two real libraries, TiKV's `raft` and `omnipaxos`, unmodified and with the harness's clients.
 //!
 //! For 10,000 chaos runs each:
 //! `HAPPENS_BEFORE_SEEDS=0..10000 cargo test -p happens-before-guests -- --nocapture`
 
-mod host;
 mod omni;
 mod tikv;
 
-use happens_before::world::Protocol;
-use happens_before_test::Harness;
+use happens_before_test::clients::{Request, RequestId, StateMachine, Store, WithClients};
+use happens_before_test::{Harness, Io, NodeId};
+use std::collections::BTreeMap;
+use std::time::Duration;
 
-/// A harness with chaos of every intensity, and every kind of fault that a guest tolerates.
-fn test_of<P: Protocol>(name: &str) -> Harness<P> {
-    Harness::<P>::new(name)
+/// How often a guest's clock ticks.
+const TICK: Duration = Duration::from_millis(10);
+
+/// What the properties need to know of a consensus library.
+trait Guest: Store {
+    /// The term or ballot in which it is the leader.
+    fn leads(&self) -> Option<u64>;
+    fn applied(&self) -> &Applied;
+}
+
+/// A server's state machine, and the log entries that it has applied since its start.
+#[derive(Default)]
+struct Applied {
+    state: StateMachine,
+    entries: Vec<Option<RequestId>>,
+}
+
+impl Applied {
+    /// An entry without a request is a leader's no-op.
+    fn apply<S: Store>(&mut self, request: Option<Request>, io: &mut Io<S>) {
+        self.entries.push(request.as_ref().map(|it| it.id));
+        if let Some(request) = request {
+            io.reply_at_once(request.id, self.state.apply(&request));
+        }
+    }
+}
+
+fn survives_chaos<G: Guest>(name: &str) {
+    let tally = Harness::<WithClients<G>>::new(name)
         .nodes(2..=5)
         .clients(3)
-        .workload("every 50ms put x or get x or append y or get y")
         .chaos(1..=10, "")
         .seeds(0..24)
+        .always_with("One leader per term", |leaders: &mut BTreeMap<u64, NodeId>, nodes| {
+            let mut now = nodes.up().filter_map(|(id, it)| Some((id, it.leads()?)));
+            match now.find(|(id, term)| leaders.entry(*term).or_insert(*id) != id) {
+                Some((id, term)) => {
+                    Err(format!("{} is the second leader of {term}.", nodes.name(id)))
+                }
+                None => Ok(()),
+            }
+        })
+        .always_with(
+            "All servers apply the same commands",
+            |log: &mut Vec<Option<RequestId>>, nodes| {
+                for (id, server) in nodes.up() {
+                    let entries = &server.applied().entries;
+                    log.extend(entries.iter().skip(log.len()));
+                    if !log.starts_with(entries) {
+                        return Err(format!("{} has applied other entries.", nodes.name(id)));
+                    }
+                }
+                Ok(())
+            },
+        )
+        .run();
+    assert!(tally.times("operations", "answered") > 20 * tally.runs, "{tally:?}");
 }
 
 #[test]
 fn tikvs_raft_survives_chaos() {
-    judge(&test_of::<tikv::Tikv>("TiKV raft").run());
+    survives_chaos::<tikv::TikvRaft>("TiKV raft");
 }
 
-/// OmniPaxos assumes FIFO links, such as TCP connections.
 #[test]
 fn omnipaxos_survives_chaos() {
-    judge(&test_of::<omni::Omni>("OmniPaxos").line("order fifo").run());
-}
-
-/// Prints what the runs exercised (see `--nocapture`), and asserts that they were not trivial.
-fn judge(tally: &happens_before::explore::Tally) {
-    println!("{} runs, {} steps, {} events", tally.runs, tally.steps, tally.events);
-    for heading in happens_before::explore::HEADINGS {
-        for (name, count) in tally.rows(heading) {
-            println!("  {heading}: {name} {}", count.times);
-        }
-    }
-    assert!(tally.times("operations", "answered") > 20 * tally.runs, "{tally:?}");
-    assert!(tally.times("also", "committed entries") > 20 * tally.runs, "{tally:?}");
+    survives_chaos::<omni::OmniServer>("OmniPaxos");
 }

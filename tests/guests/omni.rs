@@ -2,14 +2,10 @@
 //! durable when the call returns. The host therefore emulates a synchronous disk: after a write,
 //! the process handles no input and sends no message until the write has been synced.
 
-use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
-use happens_before::declare::Declaration;
-use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{NodeId, NodeStatus, Process, WriteId};
-use happens_before::scenario::OperationCall;
-use happens_before::view::{Cell, Safety};
-use happens_before::world::{Protocol, Setup};
-use happens_before_test::{Io, Node};
+use super::{Applied, Guest, TICK};
+use happens_before_test::clients::{self, Request};
+use happens_before_test::library::WriteId;
+use happens_before_test::{Io, Node, NodeId};
 use omnipaxos::ballot_leader_election::Ballot;
 use omnipaxos::messages::Message;
 use omnipaxos::storage::{NoSnapshot, StopSign, Storage, StorageOp, StorageResult};
@@ -19,14 +15,13 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::fmt;
 use std::rc::Rc;
+use std::time::Duration;
+
+#[derive(Clone, Debug)]
+pub struct Entry(Request);
 
 impl omnipaxos::storage::Entry for Entry {
     type Snapshot = NoSnapshot;
-}
-
-/// Maps a ballot to an epoch, so that different servers' ballots never share one.
-fn epoch_of(ballot: Ballot) -> u64 {
-    u64::from(ballot.n) * 16 + ballot.pid
 }
 
 /// One write, as it is stored on disk.
@@ -160,6 +155,7 @@ impl Storage<Entry> for Store {
 enum Input {
     Message(Message<Entry>),
     Entry(Entry),
+    Reconnected(NodeId),
 }
 
 /// An OmniPaxos server.
@@ -170,7 +166,7 @@ pub struct OmniServer {
     durable: WriteId,
     /// The last record that it wrote.
     written: WriteId,
-    handed: u64,
+    applied: Applied,
 }
 
 impl OmniServer {
@@ -178,7 +174,8 @@ impl OmniServer {
         self.written > self.durable
     }
 
-    /// Passes pending writes to the disk, and outgoing messages to the network.
+    /// Passes pending writes to the disk, outgoing messages to the network, and decided entries to
+    /// the state machine.
     fn flush(&mut self, io: &mut Io<Self>) {
         let fresh = std::mem::take(&mut self.store.0.borrow_mut().fresh);
         if !fresh.is_empty() {
@@ -190,6 +187,13 @@ impl OmniServer {
             let to = NodeId(message.get_receiver() as u16 - 1);
             io.send(to, message);
         }
+        // A decision must be durable before it is applied.
+        let decided =
+            (!self.waits()).then(|| self.omni.read_decided_suffix(self.applied.entries.len()));
+        for entry in decided.flatten().unwrap_or_default() {
+            let LogEntry::Decided(Entry(request)) = entry else { panic!("it is not decided") };
+            self.applied.apply(Some(request), io);
+        }
     }
 
     /// Handles queued inputs one at a time, until one has to wait for the disk.
@@ -198,8 +202,9 @@ impl OmniServer {
             match self.inputs.pop_front() {
                 None => return,
                 Some(Input::Message(message)) => self.omni.handle_incoming(message),
-                // A leader refuses entries during its prepare phase. The client will retry.
+                // A leader refuses entries during its prepare phase. The client then times out.
                 Some(Input::Entry(entry)) => drop(self.omni.append(entry)),
+                Some(Input::Reconnected(peer)) => self.omni.reconnected(u64::from(peer.0) + 1),
             }
             self.flush(io);
         }
@@ -215,6 +220,8 @@ impl fmt::Debug for OmniServer {
 impl Node for OmniServer {
     type Message = Message<Entry>;
     type Timer = ();
+
+    const CONNECTION_TIMEOUT: Option<Duration> = Some(Duration::from_millis(500));
 
     fn start(io: &mut Io<Self>) -> Self {
         let store = Store::default();
@@ -233,11 +240,16 @@ impl Node for OmniServer {
         let omni = cluster.build_for_server(server, store.clone()).expect("a valid configuration");
         io.set_timer(TICK, ());
         let (durable, inputs) = (WriteId::NONE, VecDeque::new());
-        OmniServer { omni, store, inputs, durable, written: durable, handed: 0 }
+        OmniServer { omni, store, inputs, durable, written: durable, applied: Applied::default() }
     }
 
     fn on_message(&mut self, _: NodeId, message: Message<Entry>, io: &mut Io<Self>) {
         self.inputs.push_back(Input::Message(message));
+        self.work(io);
+    }
+
+    fn on_connect(&mut self, peer: NodeId, io: &mut Io<Self>) {
+        self.inputs.push_back(Input::Reconnected(peer));
         self.work(io);
     }
 
@@ -252,78 +264,27 @@ impl Node for OmniServer {
 
     fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
         self.durable = upto;
+        self.flush(io);
+        self.work(io);
+    }
+}
+
+impl clients::Store for OmniServer {
+    fn on_request(&mut self, request: Request, io: &mut Io<Self>) {
+        self.inputs.push_back(Input::Entry(Entry(request)));
         self.work(io);
     }
 }
 
 impl Guest for OmniServer {
-    fn status(&self) -> NodeStatus {
-        let promise = self.omni.get_promise();
-        let state = match self.omni.get_current_leader() {
-            Some((pid, accepts)) if pid == self.omni.get_pid() => {
-                if accepts {
-                    LEADS
-                } else {
-                    1
-                }
-            }
-            _ => 0,
-        };
-        NodeStatus { state, epoch: epoch_of(promise) }
+    /// Different servers' ballots never share a number.
+    fn leads(&self) -> Option<u64> {
+        let Ballot { n, pid, .. } = self.omni.get_promise();
+        (self.omni.get_current_leader() == Some((self.omni.get_pid(), true)))
+            .then_some(u64::from(n) * 16 + pid)
     }
 
-    fn propose(&mut self, entry: Entry, io: &mut Io<Self>) -> Result<(), Option<NodeId>> {
-        self.inputs.push_back(Input::Entry(entry));
-        self.work(io);
-        Ok(())
-    }
-
-    fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)> {
-        self.flush(io);
-        if self.waits() {
-            return Vec::new(); // The decision must be durable before it is applied.
-        }
-        let decided = self.omni.read_decided_suffix(self.handed as usize).unwrap_or_default();
-        let mut handed = Vec::new();
-        for entry in decided {
-            self.handed += 1;
-            let LogEntry::Decided(entry) = entry else { continue };
-            handed.push((self.handed, Some(entry)));
-        }
-        handed
-    }
-
-    fn cells(&self) -> Vec<Cell> {
-        let kept = self.store.0.borrow();
-        let epoch = kept.accepted.map_or(0, epoch_of);
-        let safety = |place: u64| match () {
-            () if place < kept.decided => Safety::Committed,
-            () if self.written > self.durable => Safety::Written,
-            () => Safety::OnDisk,
-        };
-        let cells = (0..).zip(&kept.log);
-        cells
-            .map(|(place, entry)| Cell {
-                epoch,
-                safety: safety(place),
-                label: entry.command.short(),
-            })
-            .collect()
-    }
-}
-
-pub struct Omni;
-
-impl Protocol for Omni {
-    type Process = super::host::Node<OmniServer>;
-    type Machine = KeyValue;
-    type Check = super::host::Agreement;
-    const DECLARATION: &'static Declaration =
-        &Declaration { title: "OmniPaxos", epoch: "ballot", ..declared("omnipaxos") };
-    fn config(setup: &Setup) -> <Self::Process as Process>::Config {
-        patience(setup)
-    }
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    fn applied(&self) -> &Applied {
+        &self.applied
     }
 }

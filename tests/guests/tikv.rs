@@ -4,14 +4,10 @@
 //! asynchronously: only messages that depend on the disk wait for it, and `on_persist_ready` is
 //! called when the sync completes.
 
-use super::host::{Entry, Guest, LEADS, TICK, declared, patience};
-use happens_before::declare::Declaration;
-use happens_before::machine::{Command, KeyValue};
-use happens_before::process::{NodeId, NodeStatus, Process, RequestId, WriteId};
-use happens_before::scenario::OperationCall;
-use happens_before::view::{Cell, Safety};
-use happens_before::world::{Protocol, Setup};
-use happens_before_test::{Io, Node};
+use super::{Applied, Guest, TICK};
+use happens_before_test::clients::{Request, Store};
+use happens_before_test::library::WriteId;
+use happens_before_test::{Io, Node, NodeId};
 use raft::eraftpb::{self, HardState, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};
@@ -36,9 +32,7 @@ pub struct TikvRaft {
     storing: VecDeque<(u64, WriteId)>,
     written: WriteId,
     durable: WriteId,
-    /// The last index on disk.
-    stored: VecDeque<(WriteId, u64)>,
-    on_disk: u64,
+    applied: Applied,
 }
 
 impl fmt::Debug for TikvRaft {
@@ -58,15 +52,17 @@ impl TikvRaft {
         }
     }
 
-    /// Processes one `Ready`: sends its messages, stores its entries and collects committed ones.
-    fn take_ready(&mut self, decided: &mut Vec<(u64, Option<Entry>)>, io: &mut Io<Self>) {
+    /// Processes one `Ready`: sends its messages, stores its entries and applies committed ones.
+    fn take_ready(&mut self, io: &mut Io<Self>) {
         let receiver = |message: &Message| NodeId(message.to as u16 - 1);
         let mut ready = self.node.ready();
         for message in ready.take_messages() {
             io.send_at_once(receiver(&message), message);
         }
         for entry in ready.take_committed_entries() {
-            decided.push((entry.index, entry_of(&entry)));
+            assert_eq!(entry.index, self.applied.entries.len() as u64 + 1, "they come in order");
+            self.applied
+                .apply((!entry.data.is_empty()).then(|| Request::from_bytes(&entry.data)), io);
         }
         if ready.hs().is_some() || !ready.entries().is_empty() {
             self.written =
@@ -76,12 +72,6 @@ impl TikvRaft {
             if let Some(state) = ready.hs() {
                 store.set_hardstate(state.clone());
             }
-        }
-        if let Some(last) = ready.entries().last() {
-            // Entries that a new leader has overwritten no longer count as stored or pending.
-            self.on_disk = self.on_disk.min(ready.entries()[0].index - 1);
-            self.stored.retain(|&(_, index)| index < ready.entries()[0].index);
-            self.stored.push_back((self.written, last.index));
         }
         for message in ready.take_persisted_messages() {
             io.send(receiver(&message), message);
@@ -96,9 +86,15 @@ impl TikvRaft {
             self.storing.pop_front();
             self.node.on_persist_ready(number);
         }
-        while let Some(&(_, index)) = self.stored.front().filter(|(w, _)| *w <= self.durable) {
-            self.stored.pop_front();
-            self.on_disk = index;
+    }
+
+    /// Call this after every input.
+    fn settle(&mut self, io: &mut Io<Self>) {
+        self.redraw(io);
+        while self.node.has_ready() {
+            self.take_ready(io);
+            self.persisted();
+            self.redraw(io);
         }
     }
 }
@@ -130,108 +126,49 @@ impl Node for TikvRaft {
         };
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let node = RawNode::new(&config, storage, &logger).expect("a valid configuration");
-        let on_disk = node.raft.raft_log.last_index();
         io.set_timer(TICK, ());
         let (written, durable) = (WriteId::NONE, WriteId::NONE);
         let storing = VecDeque::new();
-        let mut raft =
-            TikvRaft { node, storing, written, durable, stored: VecDeque::new(), on_disk };
-        raft.redraw(io);
+        let mut raft = TikvRaft { node, storing, written, durable, applied: Applied::default() };
+        raft.settle(io);
         raft
     }
 
     fn on_message(&mut self, _: NodeId, message: Message, io: &mut Io<Self>) {
         // The library rejects messages that do not apply to it, which is not an error here.
         let _ = self.node.step(message);
-        self.redraw(io);
+        self.settle(io);
     }
 
     fn on_timer(&mut self, (): (), io: &mut Io<Self>) {
         io.set_timer(TICK, ());
         self.node.tick();
-        self.redraw(io);
+        self.settle(io);
     }
 
     fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
         self.durable = upto;
         self.persisted();
-        self.redraw(io);
+        self.settle(io);
+    }
+}
+
+impl Store for TikvRaft {
+    fn on_request(&mut self, request: Request, io: &mut Io<Self>) {
+        let leader = self.node.raft.leader_id.checked_sub(1).map(|id| NodeId(id as u16));
+        if self.leads().is_none() || self.node.propose(Vec::new(), request.to_bytes()).is_err() {
+            io.redirect(request.id, leader);
+        }
+        self.settle(io);
     }
 }
 
 impl Guest for TikvRaft {
-    fn status(&self) -> NodeStatus {
-        let state = match self.node.raft.state {
-            StateRole::Follower => 0,
-            StateRole::Candidate | StateRole::PreCandidate => 1,
-            StateRole::Leader => LEADS,
-        };
-        NodeStatus { state, epoch: self.node.raft.term }
+    fn leads(&self) -> Option<u64> {
+        (self.node.raft.state == StateRole::Leader).then_some(self.node.raft.term)
     }
 
-    fn propose(&mut self, entry: Entry, _: &mut Io<Self>) -> Result<(), Option<NodeId>> {
-        let leader = self.node.raft.leader_id;
-        let hint = (leader > 0).then(|| NodeId(leader as u16 - 1));
-        if self.node.raft.state != StateRole::Leader {
-            return Err(hint);
-        }
-        let Entry { id, command } = entry;
-        let data = format!("{} {} {command}", id.client.0, id.number);
-        self.node.propose(Vec::new(), data.into_bytes()).map_err(|_| None)
-    }
-
-    fn settle(&mut self, io: &mut Io<Self>) -> Vec<(u64, Option<Entry>)> {
-        let mut decided = Vec::new();
-        while self.node.has_ready() {
-            self.take_ready(&mut decided, io);
-            self.persisted();
-            self.redraw(io);
-        }
-        decided
-    }
-
-    fn cells(&self) -> Vec<Cell> {
-        let log = &self.node.raft.raft_log;
-        let entries = log.all_entries();
-        let cell = |entry: &eraftpb::Entry| Cell {
-            epoch: entry.term,
-            safety: if entry.index <= log.committed {
-                Safety::Committed
-            } else if entry.index <= self.on_disk {
-                Safety::OnDisk
-            } else {
-                Safety::Written
-            },
-            label: entry_of(entry).map_or(String::new(), |entry| entry.command.short()),
-        };
-        entries.iter().map(cell).collect()
-    }
-}
-
-/// An entry without data is the no-op with which a leader begins its term.
-fn entry_of(entry: &eraftpb::Entry) -> Option<Entry> {
-    let text = std::str::from_utf8(&entry.data).ok()?;
-    let mut words = text.split(' ');
-    let client = NodeId(words.next()?.parse().ok()?);
-    let number = words.next()?.parse().ok()?;
-    let name = words.next()?;
-    let arguments: Vec<String> = words.map(str::to_string).collect();
-    let command = Command::parse(name, &arguments, 0)?;
-    Some(Entry { id: RequestId { client, number }, command })
-}
-
-pub struct Tikv;
-
-impl Protocol for Tikv {
-    type Process = super::host::Node<TikvRaft>;
-    type Machine = KeyValue;
-    type Check = super::host::Agreement;
-    const DECLARATION: &'static Declaration =
-        &Declaration { title: "TiKV's raft", epoch: "term", ..declared("tikv-raft") };
-    fn config(setup: &Setup) -> <Self::Process as Process>::Config {
-        patience(setup)
-    }
-    fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+    fn applied(&self) -> &Applied {
+        &self.applied
     }
 }

@@ -1,6 +1,6 @@
 //! chitchat, a gossip library on tokio, with keys that are set and deleted.
 
-use crate::runtime::{App, Network, Tokio};
+use crate::runtime::{App, Disk, Network, Tokio};
 use crate::{judge, transport};
 use chitchat::ChitchatHandle;
 use happens_before_test::{Cluster, Harness};
@@ -11,7 +11,7 @@ struct Member(ChitchatHandle);
 impl App for Member {
     type State = usize;
 
-    async fn start(network: Network) -> Member {
+    async fn start(network: Network, _: Disk) -> Member {
         // Tombstones are collected soon enough for that to happen during an outage.
         Member(transport::spawn(network, Duration::from_millis(500)).await)
     }

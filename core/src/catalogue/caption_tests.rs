@@ -4,8 +4,7 @@ use super::*;
 use crate::language::{Runs, completions, set_seed};
 use crate::play::{play, play_unjudged};
 use crate::protocols::VOCABULARIES;
-use crate::run::Beat;
-use crate::run::explain::divergence;
+use crate::run::{Beat, compare};
 
 fn with_a_bug() -> impl Iterator<Item = &'static Entry> {
     CATALOGUE.iter().filter(|entry| entry.text.contains(" with bug "))

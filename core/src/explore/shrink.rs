@@ -359,6 +359,12 @@ impl Shrink {
         !self.is_finished
     }
 
+    /// Whether it has reached a scenario that no proposal improves, and has started again from the
+    /// original in the hope of a smaller one.
+    pub fn has_started_again(&self) -> bool {
+        self.earlier.is_some()
+    }
+
     /// The sizes and the work done so far.
     pub fn progress(&self) -> Progress {
         Progress {

@@ -109,7 +109,7 @@ fn shrinking_that_is_out_of_time_says_so_and_a_long_scenario_goes_into_a_file() 
         report.contains("# Shrinking stopped early, after 0 runs, at the time limit"),
         "{report}"
     );
-    assert!(report.lines().count() < 60, "{report}");
+    assert!(report.lines().count() < 80, "{report}");
     let (_, path) = report.lines().find_map(|it| it.split_once(" lines are in ")).expect("a file");
     let kept = std::fs::read_to_string(path.trim_matches(['\'', '"'])).expect("it is saved");
     assert_eq!(busy().scenario(&kept).try_run().expect_err("again").time_us, failure.shrunk_us);
@@ -118,7 +118,8 @@ fn shrinking_that_is_out_of_time_says_so_and_a_long_scenario_goes_into_a_file() 
 #[test]
 fn a_mistake_is_named_by_the_call_that_made_it() {
     type Test = Harness<Cluster<Gossip>>;
-    let cases: [(fn(Test) -> Test, &str); 9] = [
+    type Change = fn(Test) -> Test;
+    let cases: [(Change, &str); 9] = [
         (|it| it.line("latncy 5ms"), "error in `.line(\"latncy 5ms\")`: "),
         (|it| it.line("nodes 4"), "`.nodes(3..=3)`"),
         (|it| it.line("end 1s"), "`.line(\"end 1s\")`"),

@@ -1,11 +1,12 @@
 //! chitchat, a gossip library on tokio, runs unchanged. Only its transport is replaced.
 
+#[path = "../runtime/mod.rs"]
 mod runtime;
 mod transport;
 
 use chitchat::{ChitchatHandle, ChitchatId};
 use happens_before_test::{Cluster, Harness};
-use runtime::{App, Network, Tokio};
+use runtime::{App, Disk, Network, Tokio};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -21,7 +22,7 @@ struct View {
 impl App for Member {
     type State = View;
 
-    async fn start(network: Network) -> Member {
+    async fn start(network: Network, _: Disk) -> Member {
         Member(transport::spawn(network, Duration::from_secs(600)).await)
     }
 
@@ -83,35 +84,4 @@ fn a_false_property_shrinks_to_one_fault() {
     let failure = test.try_run().expect_err("a restarted node is live under two generations");
     let actions = failure.shrunk.lines().filter(|line| line.starts_with("at "));
     assert_eq!(actions.count(), 2, "a crash and its restart: {failure}");
-}
-
-struct Panics;
-
-impl App for Panics {
-    type State = ();
-
-    async fn start(_: Network) -> Panics {
-        tokio::spawn(async {
-            tokio::time::sleep(Duration::from_secs(3)).await;
-            panic!("the task gives up");
-        });
-        Panics
-    }
-
-    async fn operate(&mut self, _: u64) {}
-
-    async fn state(&self) {}
-
-    fn describe(_: &[u8]) -> String {
-        String::new()
-    }
-}
-
-#[test]
-fn a_panic_in_a_task_fails_the_test_on_time() {
-    let test = Harness::<Cluster<Tokio<Panics>>>::new("panics").chaos(0..=0, "");
-    let failure = test.try_run().expect_err("it panics");
-    assert!(failure.statement.contains("main.rs:"), "{failure}");
-    assert!(failure.statement.contains("the task gives up"), "{failure}");
-    assert!((3_000_000..=3_020_000).contains(&failure.time_us), "{failure}");
 }

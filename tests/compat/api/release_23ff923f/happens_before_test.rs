@@ -70,4 +70,4 @@ trait _library_Packet_6<N: happens_before_test::Node>: happens_before::kit::Wire
 trait _happens_before_test_Io<N: happens_before_test::Node>: Unpin where <N as happens_before_test::Node>::Message: Unpin {} impl<N: happens_before_test::Node> _happens_before_test_Io<N> for happens_before_test::Io<N> where <N as happens_before_test::Node>::Message: Unpin {}
 fn _library_TimerId() where happens_before_test::library::TimerId: Send + Sync + Unpin + UnwindSafe + RefUnwindSafe + Clone + Copy + Debug + PartialEq + Eq + PartialOrd + Ord {}
 fn _library_Record() where happens_before_test::library::Record: Unpin + Clone + Debug + Hash {}
-fn _library_Random() where happens_before_test::library::Random: Send + Sync + Unpin + UnwindSafe + RefUnwindSafe + Clone + Debug + rand_core::RngCore + rand_core::RngCore + rand_core::TryRng<Error = std::convert::Infallible> {}
+fn _library_Random() where happens_before_test::library::Random: Send + Sync + Unpin + UnwindSafe + RefUnwindSafe + Clone + Debug + rand_core_06::RngCore + rand_core_09::RngCore + rand_core_010::TryRng<Error = std::convert::Infallible> {}

@@ -1,9 +1,16 @@
-//! Runs ordinary tokio code as a node of the simulator. Copy this file as it is.
+//! Runs ordinary tokio code as a node of the simulator. Copy this folder as it is.
 //!
 //! Each node has a thread with a paused runtime. The simulator gives it one input at a time, and
 //! waits until all its tasks are idle, so only one thread ever runs.
+#![allow(dead_code, reason = "a test may need no disk or no clients")]
 
-use happens_before_test::library::Random;
+mod disk;
+mod entropy;
+
+pub use disk::Disk;
+
+use happens_before_test::clients::{Reply, Request, RequestId, Store};
+use happens_before_test::library::WriteId;
 use happens_before_test::{Io, Node, NodeId};
 use rand_core::Rng;
 use std::cell::RefCell;
@@ -19,6 +26,9 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 /// leaves up to this much later.
 const TICK: Duration = Duration::from_millis(20);
 
+/// If a method of the program has not returned after this much virtual time, it waits for an input.
+const CALL_TIME_MAX: Duration = Duration::from_secs(60);
+
 /// The other node, and the content.
 pub type Packet = (NodeId, Vec<u8>);
 
@@ -27,19 +37,47 @@ pub trait App: Sized + 'static {
     /// What properties and recordings see. It is read after every input, so keep it small.
     type State: Debug + Send;
 
-    /// Starts the program's tasks. It must not wait for a message.
-    async fn start(network: Network) -> Self;
+    /// Starts the program's tasks. Like the other methods, it must not wait for a message or for the
+    /// disk: spawn a task for that.
+    async fn start(network: Network, disk: Disk) -> Self;
 
-    /// See [`Node::on_operation`]. It must not wait for a message either: spawn a task for that.
-    async fn operate(&mut self, choice: u64);
+    /// See [`Node::on_operation`].
+    async fn operate(&mut self, _choice: u64) {
+        panic!("the test has operations, but the program does not implement `operate`");
+    }
+
+    /// See [`Store::on_request`].
+    fn serve(&mut self, _request: Request, _client: Client) {
+        panic!("the test has clients, but the program does not implement `serve`");
+    }
 
     async fn state(&self) -> Self::State;
 
     /// See [`Node::describe`].
-    fn describe(bytes: &[u8]) -> String;
+    fn describe(bytes: &[u8]) -> String {
+        String::from_utf8_lossy(bytes).into()
+    }
 }
 
-/// What the program's transport is built on.
+/// The client that waits for the answer to a request.
+pub struct Client(RequestId, UnboundedSender<Response>);
+
+/// A reply, or else the server to ask instead.
+type Response = (RequestId, Result<Reply, Option<NodeId>>);
+
+impl Client {
+    /// Answers at once, without waiting for the disk.
+    pub fn reply(self, reply: Reply) {
+        _ = self.1.send((self.0, Ok(reply)));
+    }
+
+    /// See [`Io::redirect`].
+    pub fn redirect(self, to: Option<NodeId>) {
+        _ = self.1.send((self.0, Err(to)));
+    }
+}
+
+/// What the program's transport is built on. A packet leaves at once, without waiting for the disk.
 pub struct Network {
     pub id: NodeId,
     pub nodes: Vec<NodeId>,
@@ -59,15 +97,21 @@ enum Input {
     Tick,
     Packet(Packet),
     Operation(u64),
+    Request(Request),
+    /// This many records have been synced since the start.
+    Synced(u64),
 }
 
 /// What the program has sent, and its new state; or else its panic.
-type Output<A> = Result<(Vec<Packet>, <A as App>::State), String>;
+type Output<A> = Result<(Vec<Packet>, Vec<Response>, <A as App>::State), String>;
 
 struct Worker<A: App> {
     inputs: Option<mpsc::Sender<(Duration, Input)>>,
     outputs: mpsc::Receiver<Output<A>>,
     thread: Option<thread::JoinHandle<()>>,
+    disk: Disk,
+    /// The ID before that of the first record since the start.
+    first_write: WriteId,
 }
 
 impl<A: App> Node for Tokio<A> {
@@ -76,7 +120,7 @@ impl<A: App> Node for Tokio<A> {
 
     fn start(io: &mut Io<Self>) -> Self {
         io.set_timer(TICK, ());
-        let worker = Worker::spawn(io);
+        let mut worker = Worker::spawn(io);
         Tokio { state: worker.step(Input::Tick, io), worker }
     }
 
@@ -93,8 +137,18 @@ impl<A: App> Node for Tokio<A> {
         self.state = self.worker.step(Input::Operation(choice), io);
     }
 
+    fn on_sync(&mut self, upto: WriteId, io: &mut Io<Self>) {
+        self.state = self.worker.step(Input::Synced(upto.0 - self.worker.first_write.0), io);
+    }
+
     fn describe(bytes: &Vec<u8>) -> String {
         A::describe(bytes)
+    }
+}
+
+impl<A: App> Store for Tokio<A> {
+    fn on_request(&mut self, request: Request, io: &mut Io<Self>) {
+        self.state = self.worker.step(Input::Request(request), io);
     }
 }
 
@@ -110,24 +164,38 @@ impl<A: App> Worker<A> {
         let ((deliver, incoming), (outgoing, sent)) = (unbounded_channel(), unbounded_channel());
         let (id, nodes, started) = (io.id(), io.nodes().collect(), io.now());
         let network = Network { id, nodes, started, incoming, outgoing };
-        let mut random = io.rng();
+        let (mut random, disk) = (io.rng(), Disk::open(io));
+        let its_disk = disk.clone();
         remember_panics();
         let thread = thread::spawn(move || {
             let seed = RngSeed::from_bytes(&random.next_u64().to_le_bytes());
-            RANDOM.set(Some(random));
-            let run = || run::<A>(seed, network, (deliver, sent), input, &output);
+            entropy::seed(random);
+            let run = || run::<A>(seed, (network, its_disk), (deliver, sent), input, &output);
             if panic::catch_unwind(panic::AssertUnwindSafe(run)).is_err() {
                 _ = output.send(Err(FIRST_PANIC.take().unwrap_or_default()));
             }
         });
-        Worker { inputs: Some(inputs), outputs, thread: Some(thread) }
+        Worker {
+            inputs: Some(inputs),
+            outputs,
+            thread: Some(thread),
+            disk,
+            first_write: WriteId::NONE,
+        }
     }
 
-    fn step(&self, input: Input, io: &mut Io<Tokio<A>>) -> A::State {
+    fn step(&mut self, input: Input, io: &mut Io<Tokio<A>>) -> A::State {
         _ = self.inputs.as_ref().map(|inputs| inputs.send((io.now(), input)));
         let output = self.outputs.recv().expect("the node's thread answers");
-        let (packets, state) = output.unwrap_or_else(|panic| panic!("{panic}"));
-        packets.into_iter().for_each(|(to, bytes)| io.send(to, bytes));
+        let (packets, responses, state) = output.unwrap_or_else(|panic| panic!("{panic}"));
+        self.first_write = self.disk.flush(io).unwrap_or(self.first_write);
+        packets.into_iter().for_each(|(to, bytes)| io.send_at_once(to, bytes));
+        for (id, response) in responses {
+            match response {
+                Ok(reply) => io.reply_at_once(id, reply),
+                Err(server) => io.redirect(id, server),
+            }
+        }
         state
     }
 }
@@ -143,7 +211,7 @@ impl<A: App> Drop for Worker<A> {
 /// The body of a node's thread.
 fn run<A: App>(
     seed: RngSeed,
-    network: Network,
+    (network, disk): (Network, Disk),
     (deliver, mut sent): (UnboundedSender<Packet>, UnboundedReceiver<Packet>),
     inputs: mpsc::Receiver<(Duration, Input)>,
     outputs: &mpsc::Sender<Output<A>>,
@@ -160,25 +228,37 @@ fn run<A: App>(
         .expect("a runtime");
     runtime.block_on(async {
         let (origin, started) = (tokio::time::Instant::now(), network.started);
-        let mut app = A::start(network).await;
+        let (respond, mut responses) = unbounded_channel();
+        let mut app = promptly(A::start(network, disk.clone())).await;
         for (now, input) in inputs {
             // A paused clock jumps from timer to timer whenever all tasks are idle.
             tokio::time::sleep_until(origin + (now - started)).await;
             match input {
                 Input::Tick => {}
                 Input::Packet(packet) => _ = deliver.send(packet),
-                Input::Operation(choice) => app.operate(choice).await,
+                Input::Operation(choice) => promptly(app.operate(choice)).await,
+                Input::Request(request) => {
+                    let client = Client(request.id, respond.clone());
+                    app.serve(request, client);
+                }
+                Input::Synced(count) => disk.set_synced(count),
             }
             idle.notified().await;
             let packets = std::iter::from_fn(|| sent.try_recv().ok()).collect();
-            _ = outputs.send(Ok((packets, app.state().await)));
+            let responses = std::iter::from_fn(|| responses.try_recv().ok()).collect();
+            _ = outputs.send(Ok((packets, responses, promptly(app.state()).await)));
         }
     });
 }
 
+async fn promptly<T>(call: impl Future<Output = T>) -> T {
+    let result = tokio::time::timeout(CALL_TIME_MAX, call).await;
+    result.unwrap_or_else(|_| {
+        panic!("a method of `App` waits for a message or for the disk. Spawn a task for that")
+    })
+}
+
 thread_local! {
-    /// Set only on a node's thread.
-    static RANDOM: RefCell<Option<Random>> = const { RefCell::new(None) };
     static FIRST_PANIC: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
@@ -187,29 +267,9 @@ fn remember_panics() {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         let other_hook = panic::take_hook();
-        panic::set_hook(Box::new(move |info| match RANDOM.with_borrow(Option::is_some) {
+        panic::set_hook(Box::new(move |info| match entropy::is_seeded() {
             true => FIRST_PANIC.with_borrow_mut(|first| _ = first.get_or_insert(info.to_string())),
             false => other_hook(info),
         }));
     });
-}
-
-/// Replaces the C library's function for the whole test program, so that a node's thread gets
-/// seeded entropy. That makes `HashMap` and `rand::rng()` repeatable.
-///
-/// # Safety
-/// `buffer` must be valid for `length` bytes, as the C function requires.
-#[unsafe(no_mangle)]
-unsafe extern "C" fn getrandom(buffer: *mut u8, length: usize, flags: u32) -> isize {
-    RANDOM.with_borrow_mut(|random| match random {
-        Some(random) if length > 0 => {
-            let mut bytes = vec![0; length];
-            random.fill_bytes(&mut bytes);
-            // SAFETY: the caller's buffer has this length, and the vector is a new allocation.
-            unsafe { buffer.copy_from_nonoverlapping(bytes.as_ptr(), length) };
-            length as isize
-        }
-        // SAFETY: this is the call that the C library would make.
-        _ => unsafe { libc::syscall(libc::SYS_getrandom, buffer, length, flags) as isize },
-    })
 }
