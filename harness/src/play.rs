@@ -174,7 +174,13 @@ impl<'a> Observers<'a> {
                 self.booted_us = event.time_us;
             }
             self.counter.take(&event);
-            self.effects.take(&event, &world.kernel.links);
+            // The harness stops clients with its last lines, which is no fault.
+            let is_stop = event.what == TraceEventKind::Kill
+                && world.kernel.is_client(event.node)
+                && event.time_us >= self.watch.disturbed_us;
+            if !is_stop {
+                self.effects.take(&event, &world.kernel.links);
+            }
         }
         self.seen = run.event_count();
     }

@@ -76,7 +76,8 @@ export function updateCopies() {
     const entries = entriesOf(release);
     for (const entry of entries) {
       if (hashOf(today.get(entry.name) ?? "") === entry.hash) entry.copy = "";
-      else if (entry.copy === "") [entry.copy, added] = [fromHistory(release, entry.name), added + 1];
+      else if (entry.copy === "")
+        [entry.copy, added] = [fromHistory(release, entry.name), added + 1];
     }
     write(release, entries);
   }

@@ -54,7 +54,11 @@ test("a link of 2084938 opens at its instant, and the stored recordings play", a
 test("the storage of 5bf15d32 keeps its lessons, its playlist and its program", async ({
   page,
 }) => {
-  await restore(page, "stored-5bf15d32/local-storage.json", "stored-5bf15d32/playlist-storage.json");
+  await restore(
+    page,
+    "stored-5bf15d32/local-storage.json",
+    "stored-5bf15d32/playlist-storage.json",
+  );
 
   await page.goto("./#course");
   // The course may have gained lessons.
@@ -86,7 +90,9 @@ test("a playlist link of 5bf15d32 opens its first scenario", async ({ page }) =>
   expect(await scenarioIn(page)).toContain("crash leader");
 });
 
-test("the storage of 23ff923f keeps its design, and its assignment's link opens", async ({ page }) => {
+test("the storage of 23ff923f keeps its design, and its assignment's link opens", async ({
+  page,
+}) => {
   await restore(page, "stored-23ff923f/local-storage.json");
   await openPage(page, "./#design");
   await expect(page.locator(".saved-design strong")).toHaveText(["My system"]);

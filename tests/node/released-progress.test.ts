@@ -45,15 +45,18 @@ test("the saved program opens", async () => {
 test.each([
   ["7387fcc0", 44],
   ["23ff923f", 47],
-])("a progress file of %s is imported with its %i tasks and its predictions", async (release, count) => {
-  const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
-  const file = await readProgressFile(new File([content], "progress.json"));
-  const { merge, collect } = await openBrowser();
-  expect(merge(file, lessons)).toEqual({ tasks: count, programs: 0, unknown: 0, conflicts: [] });
-  const { predictions, tasks: proofs } = collect(lessons, "");
-  expect(Object.fromEntries(predictions)).toEqual(JSON.parse(content).predictions);
-  expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
-});
+])(
+  "a progress file of %s is imported with its %i tasks and its predictions",
+  async (release, count) => {
+    const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
+    const file = await readProgressFile(new File([content], "progress.json"));
+    const { merge, collect } = await openBrowser();
+    expect(merge(file, lessons)).toEqual({ tasks: count, programs: 0, unknown: 0, conflicts: [] });
+    const { predictions, tasks: proofs } = collect(lessons, "");
+    expect(Object.fromEntries(predictions)).toEqual(JSON.parse(content).predictions);
+    expect([...proofs.values()].filter(Boolean)).toHaveLength(count);
+  },
+);
 
 test("the storage of 23ff923f has the tasks and predictions of its progress file", async () => {
   const storage = json("tests/compat/stored-23ff923f/local-storage.json");

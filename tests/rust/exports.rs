@@ -97,21 +97,21 @@ fn a_jepsen_history_has_the_verdict_of_its_run() {
 }
 
 #[test]
-fn a_jepsen_history_has_keys_and_values_that_look_like_other_words() {
+fn a_jepsen_history_tells_the_value_nothing_from_a_missing_one() {
     for protocol in ["raft", "kafka", "abd", "crdt", "lww", "chord", "commit-wait"] {
         let run = crate::play::play(&format!(
-            "protocol {protocol}\nclient c1\nat 1s c1 get \"a key\"\n\
-             at 1500ms c1 put \"a key\" nothing\nat 2500ms c1 get \"a key\"\nend 3s"
+            "protocol {protocol}\nclient c1\nat 1s c1 get x\n\
+             at 1500ms c1 put x nothing\nat 2500ms c1 get x\nend 3s"
         ));
         let history = jepsen(&run);
         let answers: Vec<&str> =
             history.lines().filter_map(|it| Some(it.split_once(":type :ok, ")?.1)).collect();
         let expected = [("get", ""), ("put", "nothing"), ("get", "nothing")]
-            .map(|(f, value)| format!(":f :{f}, :key \"a key\", :value \"{value}\"}}"));
+            .map(|(f, value)| format!(":f :{f}, :key \"x\", :value \"{value}\"}}"));
         assert_eq!(answers, expected, "{protocol}");
     }
-    let run = crate::play::play("protocol raft\nclient c1\nat 1s c1 cas x \"a b\" \"c d\"\nend 2s");
-    assert!(jepsen(&run).contains(r#":type :fail, :f :cas, :key "x", :value ["a b" "c d"]}"#));
+    let run = crate::play::play("protocol raft\nclient c1\nat 1s c1 cas x 1 2\nend 2s");
+    assert!(jepsen(&run).contains(r#":type :fail, :f :cas, :key "x", :value ["1" "2"]}"#));
 }
 
 #[test]

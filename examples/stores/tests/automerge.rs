@@ -37,7 +37,6 @@ impl Node for Replica {
     type Message = Vec<u8>;
     type Timer = ();
 
-    // #region connections
     const CONNECTION_TIMEOUT: Option<Duration> = Some(Duration::from_millis(500));
 
     fn on_connect(&mut self, peer: NodeId, io: &mut Io<Self>) {
@@ -48,7 +47,6 @@ impl Node for Replica {
     fn on_disconnect(&mut self, peer: NodeId, _: &mut Io<Self>) {
         self.peers.remove(&peer);
     }
-    // #endregion connections
 
     fn start(io: &mut Io<Self>) -> Self {
         let actor = ActorId::from(io.random(0..=u64::MAX).to_be_bytes());

@@ -6,6 +6,7 @@ use super::{Attempt, RequestId, Response, Store};
 use crate::library::{NodeId, WriteId};
 use happens_before::machine::{Answer, Command};
 use happens_before::process::{self, Context};
+use std::cell::Cell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -27,6 +28,8 @@ pub(super) struct Client {
     attempts: u32,
     /// Whether the last attempt was refused, so that it has had no effect.
     is_refused: bool,
+    /// Shared with the last attempt's message.
+    is_spent: Rc<Cell<bool>>,
     /// Whether the scenario has named the server to ask first, and it has not been asked yet.
     has_first_server: bool,
 }
@@ -40,6 +43,7 @@ impl Client {
             queue: VecDeque::new(),
             attempts: 0,
             is_refused: false,
+            is_spent: Rc::default(),
             has_first_server: named.is_some(),
         }
     }
@@ -94,7 +98,14 @@ impl Client {
         // A fixed order could lead back, again and again, to a leader that has been cut off.
         let others = u64::from(cx.servers()).saturating_sub(1).max(1);
         self.target = NodeId((self.target.0 + cx.random(1, others) as u16) % cx.servers());
-        if self.is_refused || S::RETRIES_WRITES || matches!(command, Command::Get(_)) {
+        // A real client knows when it could not connect. That keeps the writes whose outcome is unknown,
+        // which make the check expensive and weak, to those that a server has seen.
+        let has_arrived = self.is_spent.replace(true);
+        if !has_arrived
+            || self.is_refused
+            || S::RETRIES_WRITES
+            || matches!(command, Command::Get(_))
+        {
             self.send(cx);
         } else {
             cx.give_up(*id);
@@ -114,8 +125,9 @@ impl Client {
     fn send<S: Store>(&mut self, cx: &mut Context<Member<S>>) {
         let Some((id, command)) = self.queue.front().cloned() else { return };
         (self.attempts, self.is_refused) = (self.attempts + 1, false);
+        self.is_spent = Rc::default();
         let request =
-            Body::Request { id, attempt: self.attempts, command, has_arrived: Rc::default() };
+            Body::Request { id, attempt: self.attempts, command, is_spent: self.is_spent.clone() };
         cx.send(self.target, Message(request), WriteId::NONE);
         cx.set_timer((), self.timeout_us);
     }

@@ -26,8 +26,8 @@ pub trait Store: Node {
     /// Whether a client sends a write again after a timeout, to any server and with the same
     /// [ID](Request::id). Turn it on to test that the store applies such a write only once.
     ///
-    /// Otherwise the client gives up, and the write may or may not take effect. Reads are always
-    /// sent again.
+    /// Otherwise the client gives up a write that has reached a server, and it may or may not take
+    /// effect. Reads are always sent again.
     const RETRIES_WRITES: bool = false;
 
     /// Handles a client's request. Answer it, now or in any later call, with [`Io::reply`] or

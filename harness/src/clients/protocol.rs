@@ -71,7 +71,13 @@ impl<S: Store> Protocol for WithClients<S> {
     }
 
     fn request(call: &OperationCall, fresh: u64) -> Option<Command> {
-        Command::parse(&call.name, &call.arguments, fresh)
+        match (call.name.as_str(), &call.arguments[..]) {
+            // If no piece begins with another, a value splits in one way, and the check needs no search.
+            ("append", [key]) => {
+                Some(Command::Append(key.as_str().into(), format!("{fresh}_").into()))
+            }
+            (name, arguments) => Command::parse(name, arguments, fresh),
+        }
     }
 }
 
@@ -163,8 +169,8 @@ impl<S: Store> Process for Member<S> {
             (Part::Server(server), Body::Peer(packet)) => {
                 serve(server, cx, |server, cx| server.on_message(from, packet, cx));
             }
-            (Part::Server(server), Body::Request { id, attempt, command, has_arrived })
-                if !has_arrived.replace(true) =>
+            (Part::Server(server), Body::Request { id, attempt, command, is_spent })
+                if !is_spent.replace(true) =>
             {
                 let latest = server.io.requests.open.entry(RequestId::new(*id)).or_default();
                 *latest = (*latest).max(*attempt);
@@ -220,8 +226,9 @@ pub(super) enum Body<S: Store> {
         id: process::RequestId,
         attempt: u32,
         command: Command,
-        /// Shared by the copies that the network makes. Like a connection, it lets only one through.
-        has_arrived: Rc<Cell<bool>>,
+        /// Set when a server takes the attempt, or its client withdraws it. The copies that the network
+        /// makes share it, so at most one gets through, as on a connection.
+        is_spent: Rc<Cell<bool>>,
     },
     Response(Attempt, Response),
     Peer(Packet<S>),
@@ -241,9 +248,9 @@ impl<S: Store> Wire for Message<S> {
 impl<S: Store> Clone for Message<S> {
     fn clone(&self) -> Self {
         Message(match &self.0 {
-            Body::Request { id, attempt, command, has_arrived } => {
-                let (command, has_arrived) = (command.clone(), has_arrived.clone());
-                Body::Request { id: *id, attempt: *attempt, command, has_arrived }
+            Body::Request { id, attempt, command, is_spent } => {
+                let (command, is_spent) = (command.clone(), is_spent.clone());
+                Body::Request { id: *id, attempt: *attempt, command, is_spent }
             }
             Body::Response(attempt, response) => Body::Response(*attempt, response.clone()),
             Body::Peer(packet) => Body::Peer(packet.clone()),

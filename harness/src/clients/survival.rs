@@ -63,9 +63,12 @@ pub fn verdict(world: &World, booted_us: u64) -> CheckCounts {
             counts.reason = format!("no read of {key} was answered after the last restart")
         }
         None if written.is_empty() => counts.reason = "no write was acknowledged".into(),
-        None if world.members.history_status().unknown => counts.unknown = 1,
+        None if world.members.history_status().unknown => {
+            (counts.unknown, counts.reason) =
+                (1, "the search for a linearization ran out of budget".into());
+        }
         None => counts.holds = 1,
     }
-    counts.not_judged = u64::from(!counts.reason.is_empty());
+    counts.not_judged = 1 - counts.holds - counts.unknown;
     counts
 }

@@ -101,7 +101,7 @@ fn holds(tally: &Tally, check: &str) -> u64 {
 }
 
 fn raises_no_alarm(seeds: std::ops::Range<u64>) {
-    let every_kind = "every 20ms put x 1 or put x or get x or cas x 1 or append \"a key\"";
+    let every_kind = "every 20ms put x 1 or put x or get x or cas x 1 or append \"a:key\"";
     for tally in [
         test::<CORRECT>().chaos(1..=10, "").seeds(seeds.clone()).run(),
         test::<CORRECT>().workload(every_kind).seeds(seeds.clone()).run(),

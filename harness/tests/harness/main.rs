@@ -47,11 +47,15 @@ fn a_rule_is_switched_off_by_its_name() {
     assert!(text.contains("protocol raft with bug forget-vote, forget-term\n"), "{text}");
 }
 
-/// The example is compiled and run by the long tests.
+/// The examples are compiled and run by the long tests.
 #[test]
 fn the_guide_quotes_the_example() {
     let guide = include_str!("../../../docs/library.md");
-    let regions = include_str!("../../../examples/foca/tests/foca.rs").split("// #region ").skip(1);
+    let examples = [
+        include_str!("../../../examples/foca/tests/foca.rs"),
+        include_str!("../../../examples/stores/tests/raft_io.rs"),
+    ];
+    let regions = examples.iter().flat_map(|it| it.split("// #region ").skip(1));
     let quoted = regions.filter_map(|it| it.split("// #endregion").next()?.split_once('\n'));
-    assert_eq!(quoted.filter(|(_, code)| guide.contains(code)).count(), 2);
+    assert_eq!(quoted.filter(|(_, code)| guide.contains(code)).count(), 4);
 }

@@ -95,7 +95,10 @@ fn a_property_that_remembers_finds_what_a_crash_has_lost() {
             }
         });
     let failure = failure.try_run().expect_err("a value is in the set before it is on the disk");
-    assert_eq!(crate::library::actions(&failure).len(), 3, "an operation and an outage: {failure}");
+    assert!(
+        crate::library::actions(&failure).ends_with(&["tell", "crash", "restart"]),
+        "{failure}"
+    );
 
     let failure =
         test().eventually_with("No value is lost", ms(3_000), |all: &mut BTreeSet<u64>, nodes| {

@@ -40,7 +40,7 @@ pub trait Machine: Clone + Default + Eq + Hash + Debug + 'static {
     }
     /// A command and its answer as data, for the report on a partition and the export of a history.
     /// `answer` is `None` if the command has not returned. Without this method they take the words
-    /// of the printed command, which is wrong if a key or a value can contain a space.
+    /// of the printed command, and cannot tell the value `nothing` from a missing one.
     fn operation_data(
         command: &Self::Command,
         answer: Option<&Self::Answer>,

@@ -307,7 +307,7 @@ impl DerefMut for Finding {
     }
 }
 
-/// Where a [`Checker`](super::Checker) reports what it finds. It dereferences to a slice.
+/// Where a [`Checker`](crate::check::Checker) reports what it finds. It dereferences to a slice.
 #[derive(Clone, Debug, Default)]
 pub struct Findings {
     pub(crate) all: Vec<Finding>,

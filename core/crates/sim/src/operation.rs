@@ -31,9 +31,8 @@ impl Operation {
         let (name, rest) = self.request.split_once(' ').unwrap_or((&self.request, ""));
         let declared = declaration.operations.iter().find(|it| it.name == name);
         let arguments = declared.map_or(&[][..], |it| it.arguments);
-        let key_value: Vec<String> =
-            rest.splitn(if name == "cas" { 3 } else { 2 }, ' ').map(String::from).collect();
-        if let Some(command) = Command::parse(name, &key_value, 0) {
+        let words: Vec<String> = rest.split_whitespace().map(String::from).collect();
+        if let Some(command) = Command::parse(name, &words, 0) {
             let is = |answer: Answer| self.answer == alloc::format!("{answer}");
             let answer = match command {
                 Command::Get(_) if is(Answer::Value(None)) => Answer::Value(None),
@@ -43,7 +42,7 @@ impl Operation {
             };
             return command.operation_data(self.returned_us.and(Some(&answer)));
         }
-        let mut words = rest.split_whitespace().map(Text::from);
+        let mut words = words.into_iter().map(Text::from);
         let key = (arguments.first() == Some(&Argument::Key)).then(|| words.next()).flatten();
         OperationData::new(OperationKind::Other(name.into()), key, words.collect())
             .with_outcome(self.returned_us.map(|_| OperationOutcome::Done))

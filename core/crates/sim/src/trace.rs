@@ -3,8 +3,8 @@
 //! The happens-before relation can be derived from it, using the order of events at each node and
 //! the rule that a send precedes its receive. Nothing in the trace affects the rest of the run.
 
-use crate::process::NodeId;
 use crate::values::{DiskFault, LinkSetting, Range, Spread};
+use happens_before_primitives::node::NodeId;
 
 /// An event's index in the trace.
 pub type EventId = u32;

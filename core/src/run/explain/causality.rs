@@ -9,7 +9,7 @@ use core::cell::Ref;
 impl Run {
     /// The logical timestamps of [`all_events`](Run::all_events), by position and computed on
     /// demand. An event's timestamp never changes while the event is in the trace, except in a
-    /// [long run](super#long-runs), where the clocks start with the window.
+    /// [long run](crate::run#long-runs), where the clocks start with the window.
     pub fn stamps(&self) -> Ref<'_, Stamps> {
         if self.stamps.borrow().known() != self.all_events().len() {
             let mut stamps = self.stamps.borrow_mut();

@@ -14,7 +14,7 @@ impl Run {
     }
 
     /// The events that prove a violation, in order: those that its checker cites, and the one whose
-    /// step revealed it. A final judgement has no such step. A [long run](super#long-runs) may no
+    /// step revealed it. A final judgement has no such step. A [long run](crate::run#long-runs) may no
     /// longer have a cited event, which is then left out.
     pub fn proof(&self, violation: &Violation) -> Vec<EventId> {
         let history = self.world.members.history();

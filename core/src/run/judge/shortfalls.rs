@@ -163,7 +163,7 @@ mod tests {
 
     fn of(goal: &str) -> Vec<Shortfall> {
         let mut run = Run::new(&format!(
-            "protocol raft\nclient c1\nat 20ms timeout n1\nat 300ms c1 put x \"a: the value is 3\"\n\
+            "protocol raft\nclient c1\nat 20ms timeout n1\nat 300ms c1 put x \"a:3\"\n\
              at 900ms crash n3\nend 1s\ngoal \"It\" {goal}"
         ))
         .expect("a valid scenario");
@@ -181,7 +181,7 @@ mod tests {
             found: found.into(),
         };
         assert_eq!(of("n1 term >= 3"), [value(["n1", "term", ">=", "3", "1"])]);
-        assert_eq!(of("n1 x \"a < b\""), [value(["n1", "x", "=", "a < b", "a: the value is 3"])]);
+        assert_eq!(of("n1 x \"a < b\""), [value(["n1", "x", "=", "a < b", "a:3"])]);
         assert_eq!(of("n3 term 2"), [value(["n3", "term", "=", "2", "n3 is down"])]);
         assert_eq!(of("answered 2"), [value(["", "answered", ">=", "2", "1"])]);
         let check = "One leader per term".into();

@@ -133,9 +133,8 @@ fn a_linearizable_run_is_never_accused_whatever_its_keys_and_values_are_called()
     let (mut cleared, mut accused) = (0, 0);
     for store in stores() {
         for seed in test_seeds(18) {
-            let key = ["leader", "state", "a key", "log", "epoch", "x"][seed as usize % 6];
-            let text =
-                random_scenario(&store, seed, key, ["nothing", "ok", "1 | 2", "not swapped"]);
+            let key = ["leader", "state", "commit", "log", "epoch", "x"][seed as usize % 6];
+            let text = random_scenario(&store, seed, key, ["nothing", "ok", "swapped", "1"]);
             let run = played(&text);
             let sides = run.partition_report().expect("it has a partition").sides;
             let faults: u32 = sides.iter().map(|it| it.stale_reads + it.lost_writes).sum();
@@ -160,7 +159,7 @@ fn the_report_does_not_depend_on_what_the_values_are_called() {
             // Both lists are in alphabetical order, by which some stores break ties.
             let text = |values| random_scenario(&store, seed, "x", values);
             let (plain, odd) =
-                (text(["A", "B", "C", "D"]), text(["a b", "c | d", "nothing", "ok"]));
+                (text(["A", "B", "C", "D"]), text(["empty", "none", "nothing", "ok"]));
             assert_eq!(played(&odd).partition_report(), played(&plain).partition_report(), "{odd}");
         }
     }
@@ -171,22 +170,31 @@ fn a_store_tells_its_keys_from_its_own_fields() {
     let mut count = 0;
     for (protocol, _) in stores() {
         let start = format!("protocol {protocol}\nclient c1\nend 3s\n");
-        let values = |run: &Run, key: &str| -> Vec<String> {
-            let nodes = run.world().kernel.ids().filter(|id| !run.world().kernel.is_client(*id));
-            nodes
-                .filter_map(|id| Some(run.world().members.stored_value(id, key)?.to_string()))
-                .collect()
-        };
         let idle = played(&start);
-        let fields = idle.world().members.inspect(NodeId(0)).expect("n1 is up").fields;
-        let key = fields.first().map_or("x", |(name, _)| name);
-        assert_eq!(values(&idle, key), [""; 0], "{protocol} {key}");
+        let members = &idle.world().members;
+        for node in (0..idle.world().kernel.servers).map(NodeId) {
+            for (name, _) in members.inspect(node).expect("it is up").fields {
+                assert_eq!(members.stored_value(node, &name), None, "{protocol} {node:?} {name}");
+            }
+        }
 
-        let run = played(&format!("{start}at 1s c1 put \"{key}\" \"a b\"\n"));
-        let stored = values(&run, key);
-        assert!(!stored.is_empty() && stored.iter().all(|it| it == "a b"), "{protocol} {stored:?}");
+        let key = "state";
+        let run = played(&format!("{start}at 1s c1 put \"{key}\" nothing\n"));
+        // In `cache`, the database is a service.
+        let servers = run.world().kernel.servers
+            + if protocol == "cache" { run.world().kernel.services } else { 0 };
+        let stored =
+            (0..servers).filter_map(|id| run.world().members.stored_value(NodeId(id), key));
+        let stored: Vec<String> = stored.map(|it| it.to_string()).collect();
+        assert!(
+            !stored.is_empty() && stored.iter().all(|it| it == "nothing"),
+            "{protocol} {stored:?}"
+        );
         let put = run.world().members.operation_data(0).expect("one operation");
-        assert_eq!((put.key.as_deref(), put.written().map(|it| &**it)), (Some(key), Some("a b")));
+        assert_eq!(
+            (put.key.as_deref(), put.written().map(|it| &**it)),
+            (Some(key), Some("nothing"))
+        );
         count += 1;
     }
     assert!(count >= 15, "{count}");

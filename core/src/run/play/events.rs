@@ -17,7 +17,7 @@ pub(in crate::run) struct ReplayCache {
 }
 
 impl Run {
-    /// The events up to the cursor. In a [long run](super#long-runs) they begin at
+    /// The events up to the cursor. In a [long run](crate::run#long-runs) they begin at
     /// [`first_event`](Run::first_event), and each `cause` is a position in this slice, or out of
     /// its range.
     pub fn events(&self) -> &[TraceEvent] {
@@ -60,7 +60,7 @@ impl Run {
         (events, events.last().filter(|_| self.first_event() > 0).map(|last| last.time_us))
     }
 
-    /// Makes a run under load become a [long run](super#long-runs) after this many events instead
+    /// Makes a run under load become a [long run](crate::run#long-runs) after this many events instead
     /// of [`EVENTS_MAX`](crate::run::EVENTS_MAX), which saves memory. The run starts again at time 0.
     pub fn set_long_run_events(&mut self, events: usize) {
         let (scenario, text) = (self.scenario.clone(), core::mem::take(&mut self.text));

@@ -41,7 +41,7 @@ impl Run {
     }
 
     /// From now on, [`seek`](Run::seek) and [`edit`](Run::edit) return early once they have taken
-    /// this many steps at the head of a [long run](super#long-runs). [`Run::has_yielded`] then says
+    /// this many steps at the head of a [long run](crate::run#long-runs). [`Run::has_yielded`] then says
     /// so, and `seek` continues.
     pub fn yield_in_long_runs(&mut self, steps: u64) {
         self.yielding.long_run_steps = Some(steps.max(1));

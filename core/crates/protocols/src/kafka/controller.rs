@@ -53,6 +53,10 @@ impl Actor<Node> for Controller {
     fn inspect(&self) -> Inspection<Timer> {
         self.partition.inspect(self.partition.isr_names())
     }
+
+    fn stored_value(&self, _: &str) -> Option<Text> {
+        None
+    }
 }
 
 impl Controller {

@@ -2,7 +2,7 @@
 //! judges their replies, and the simulator's costly search for a single order is given nothing to do.
 
 use crate::kit::*;
-use crate::machine::{Answer, Command};
+use crate::machine::{Answer, Command, OperationData, OperationOutcome};
 use core::fmt::{self, Display};
 use core::hash::{Hash, Hasher};
 
@@ -32,6 +32,13 @@ impl Machine for NoHistory {
 
     fn part<'a>(&self, _: &'a Call) -> &'a str {
         ""
+    }
+
+    fn operation_data(call: &Call, outcome: Option<&Outcome>) -> Option<OperationData> {
+        let answer = outcome.and_then(|it| it.0.as_ref());
+        let data = call.command.operation_data(answer);
+        let is_refused = answer.is_some_and(super::space::is_refusal);
+        Some(if is_refused { data.with_outcome(Some(OperationOutcome::Failed)) } else { data })
     }
 }
 

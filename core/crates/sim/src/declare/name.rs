@@ -5,7 +5,7 @@ use core::fmt::{self, Display};
 /// A numbered name, such as `n3` or `c1`.
 ///
 /// Every node of a run also has one as its key, even if scenarios call it something else. Convert
-/// such a key to a [`NodeName`] to find out what it stands for.
+/// such a key to a [`NodeName`](crate::language::NodeName) to find out what it stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Name {
     /// The letter for the kind of node, such as `n` for servers and `c` for clients.

@@ -105,7 +105,7 @@ pub struct Arrow {
     pub lost_us: Option<u64>,
 }
 
-/// A shaded stretch of time. A [`Fill::Faulty`] one is a hatched strip along the top.
+/// A shaded stretch of time. A [`Fill::Faulty`](super::Fill::Faulty) one is a hatched strip along the top.
 pub type Band = Span;
 
 impl Lane {

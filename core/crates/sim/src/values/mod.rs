@@ -92,7 +92,7 @@ pub enum Spread {
 
 /// The options of a line such as `chaos seed=7 intensity=5 crash pause keep-majority`.
 ///
-/// [`expand`](super::expand) generates the faults before the run starts. They do not depend on what
+/// [`expand`](crate::language::expand) generates the faults before the run starts. They do not depend on what
 /// happens during the run, so writing them out as `at` lines gives the same run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chaos {
@@ -174,7 +174,7 @@ pub enum CommandValue {
 pub enum Fate {
     /// `drop`: the message never arrives.
     Drop,
-    /// `hold`: the message stays in the network until an [`Action::Deliver`](super::Action::Deliver) releases it.
+    /// `hold`: the message stays in the network until an [`Action::Deliver`](crate::language::Action::Deliver) releases it.
     Hold,
     /// `duplicate`: the message arrives twice.
     Duplicate,
