@@ -85,17 +85,20 @@ pub struct Played {
     pub digest: u64,
     /// The events of a whole run that has failed.
     pub trace: Vec<TraceEvent>,
-    /// Set if an `eventually` property needs a longer run.
+    /// Set if a longer run is needed.
     pub unsettled: Option<Unsettled>,
 }
 
-/// The end of a run in which a property has become true, but has not been seen to stay true.
+/// The end of a run that was too short: a property has become true but has not been seen to stay true,
+/// or a store has not recovered yet.
 #[derive(Clone, Copy)]
 pub struct Unsettled {
     /// When the last fault ended.
     pub calm_us: u64,
     /// Whether clients went on working after that.
     pub is_busy: bool,
+    /// Whether a store's last reads have no answer yet.
+    pub awaits_reads: bool,
 }
 
 impl<P: Protocol> Harness<P> {
@@ -108,9 +111,7 @@ impl<P: Protocol> Harness<P> {
                 .or_else(|| final_failure(run))
                 .or_else(|| if search { search_history(run) } else { None });
             let trace = if found.is_some() { run.events().to_vec() } else { Vec::new() };
-            let watch = &observers.watch;
-            let unsettled = Unsettled { calm_us: watch.disturbed_us, is_busy: watch.is_busy() };
-            let unsettled = (found.is_none() && watch.is_unsettled()).then_some(unsettled);
+            let unsettled = observers.unsettled(run).filter(|_| found.is_none());
             Played { tally: observers.tally(run), found, trace, unsettled, ..Played::default() }
         })
     }
@@ -185,12 +186,23 @@ impl<'a> Observers<'a> {
         self.seen = run.event_count();
     }
 
+    /// Whether the run was too short for its properties or for a store's last reads.
+    fn unsettled(&self, run: &Run) -> Option<Unsettled> {
+        let awaits_reads = is_store(run.declaration()) && survival::awaits_reads(run.world());
+        let (calm_us, is_busy) = (self.watch.disturbed_us, self.watch.is_busy());
+        (awaits_reads || self.watch.is_unsettled()).then_some(Unsettled {
+            calm_us,
+            is_busy,
+            awaits_reads,
+        })
+    }
+
     fn tally(self, run: &Run) -> Tally {
         let mut tally = self.counter.tally(run.parsed(), run.world(), false);
         tally.merge(&self.effects.tally());
         self.watch.count(&mut tally);
         if is_store(run.declaration()) && run.parsed().clients().next().is_some() {
-            tally.add_check(survival::CHECK, &survival::verdict(run.world(), self.booted_us));
+            survival::count(run.world(), self.booted_us, &mut tally);
         }
         tally
     }
@@ -217,11 +229,12 @@ fn first_failure(run: &mut Run, observers: &mut Observers, until_us: u64) -> Opt
         if let Some(limit) = limit {
             return Some(limit_reached(run, limit, until_us));
         }
-        if next_us.is_none() {
+        let Some(next_us) = next_us else {
             run.advance(until_us);
             return failed_line(run);
-        }
-        run.step();
+        };
+        // Steps without an event must not carry the run past a property's deadline.
+        run.step_until(next_us);
     }
 }
 

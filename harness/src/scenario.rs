@@ -45,12 +45,13 @@ impl<P: Protocol> Harness<P> {
         ))
     }
 
-    /// The same run, made long and quiet enough to show whether its `eventually` properties stay true.
-    /// The first run has judged the scenario's own expectations.
+    /// The same run, made long and quiet enough to show whether its `eventually` properties stay true,
+    /// and what its last reads find. The first run has judged the scenario's own expectations.
     pub(crate) fn extended(&self, text: &str, it: Unsettled) -> Result<String, Vec<Diagnostic>> {
         let mut scenario = parse(text, &[P::DECLARATION])?;
         let settling_us = self.settling_us().unwrap_or(0);
-        let end_us = it.calm_us + settling_us + stable_us(settling_us) + 1_000;
+        let reads_us = if it.awaits_reads { survival::SLOW_READS_US } else { 0 };
+        let end_us = it.calm_us + reads_us.max(settling_us + stable_us(settling_us)) + 1_000;
         let end = Statement::new(Kind::End(end_us.max(scenario.end_us().unwrap_or(0))));
         let busy = scenario.clients().filter(|client| it.is_busy && client.every_us.is_some());
         let stops: String =

@@ -1,8 +1,9 @@
 //! What a sweep without a failing run has shown, and what it has not.
 
-use crate::clients::survival;
+use crate::clients::{is_store, survival};
 use crate::properties::{Property, SOMETIMES, When};
-use crate::{Tally, effects};
+use crate::{Tally, effects, seeds};
+use happens_before::declare::Declaration;
 use std::fmt::Write;
 
 /// What was checked, which situations occurred, and which faults took effect.
@@ -59,10 +60,22 @@ pub fn untested<'a>(
             ),
             When::Eventually(_) => {
                 let (_, counts) = tally.never_judged().find(|(check, _)| *check == name)?;
-                format!("This is judged in none of {runs} runs: {}.", counts.reason)
+                format!("This is judged in none of {runs} runs. In one, {}.", counts.reason)
             }
             _ => return None,
         };
         Some((name, why))
     })
+}
+
+/// Why a sweep with clients has tested nothing, if they got no replies, or none to one kind of request.
+pub fn unanswered(tally: &Tally, declaration: &Declaration) -> Option<String> {
+    let subject = match tally.times("operations", "answered") {
+        0 => "No client got a reply in any run, so nothing was tested.".to_string(),
+        _ if seeds::is_replay() => return None,
+        _ => format!("No `{}` got a reply in any run.", survival::never_answered(tally)?),
+    };
+    let advice = " A request needs `io.reply` at the server that has it, within the time of \
+                  `.line(\"set client-timeout 500ms\")`. Leave out of `.workload(…)` what the store does not support.";
+    Some(subject + if is_store(declaration) { advice } else { "" })
 }

@@ -47,7 +47,7 @@ impl<P: Protocol> Harness<P> {
             Some("seed") => "`.seeds(…)`".into(),
             Some("client") => format!("`.clients({}).workload({:?})`", self.clients, self.workload),
             Some("chaos") => format!("`.chaos({intensity:?}, {kinds:?})`"),
-            _ => format!("`.lasting({:?})`", self.lasting),
+            _ => format!("the run's length, which follows from `.lasting({:?})`", self.lasting),
         })
     }
 

@@ -2,9 +2,11 @@
 //! servers lose power, and a last client reads every key. The check of linearizability judges those
 //! reads like any others.
 
-use happens_before::explore::CheckCounts;
+use happens_before::diagram::duration_text;
+use happens_before::explore::{CheckCounts, Tally};
 use happens_before::language::{ChaosKind, Failures, OperationCall, Scenario, Span};
 use happens_before::machine::{OperationKind, Text};
+use happens_before::process::NodeId;
 use happens_before::world::World;
 use happens_before::world::jobs::{Checks, Operations};
 use std::collections::BTreeSet;
@@ -15,8 +17,15 @@ pub const CHECK: &str = "Acknowledged writes survive";
 /// The default workload. A `put` would hide a lost write, so nothing overwrites `y`.
 pub const WORKLOAD: &str = "put x or get x or append y or get y";
 
-/// The least time that the last reads may take.
+/// The time that a run has for its last reads.
 pub const READS_US: u64 = 5_000_000;
+
+/// If that is not enough, the run is played again with this much.
+pub const SLOW_READS_US: u64 = 60_000_000;
+
+/// The headings under which a tally counts the operations of each name, and their replies.
+const REQUESTS: &str = "requests";
+const REPLIES: &str = "replies";
 
 /// The lines that end a run whose faults are over at `calm_us`. `reader` is the last client.
 pub fn last_lines(scenario: &Scenario, reader: u16, calm_us: u64) -> Vec<String> {
@@ -43,14 +52,28 @@ pub fn last_lines(scenario: &Scenario, reader: u16, calm_us: u64) -> Vec<String>
     lines
 }
 
-/// The verdict on a run without a violation, in which a server last started at `booted_us`.
-pub fn verdict(world: &World, booted_us: u64) -> CheckCounts {
+/// Whether the last client, which does nothing else, still waits for its reads.
+pub fn awaits_reads(world: &World) -> bool {
+    let reader = world.kernel.ids().last().filter(|id| world.kernel.is_client(*id));
+    let has_workload = |id: &NodeId| world.plan().workloads.iter().any(|it| it.client == *id);
+    reader.filter(|id| !has_workload(id)).is_some_and(|id| world.members.outstanding(id) > 0)
+}
+
+/// A kind of operation that clients have asked for, and that was not answered in any run.
+pub fn never_answered(tally: &Tally) -> Option<&str> {
+    tally.rows(REQUESTS).map(|(name, _)| name).find(|name| tally.times(REPLIES, name) == 0)
+}
+
+/// Counts the verdict on a run without a violation, in which a server last started at `booted_us`.
+pub fn count(world: &World, booted_us: u64, tally: &mut Tally) {
     let (mut written, mut read) = (BTreeSet::<Text>::new(), BTreeSet::new());
     for (index, operation) in world.members.history().iter().enumerate() {
-        let Some(data) = world.members.operation_data(index).filter(|it| it.outcome.is_some())
-        else {
+        let Some(data) = world.members.operation_data(index) else { continue };
+        tally.add_times(REQUESTS, data.kind.name(), 1);
+        if operation.returned_us.is_none() {
             continue;
-        };
+        }
+        tally.add_times(REPLIES, data.kind.name(), 1);
         if data.written().is_some() {
             written.extend(data.key);
         } else if data.kind == OperationKind::Get && operation.invoked_us >= booted_us {
@@ -60,7 +83,9 @@ pub fn verdict(world: &World, booted_us: u64) -> CheckCounts {
     let mut counts = CheckCounts::default();
     match written.difference(&read).next() {
         Some(key) => {
-            counts.reason = format!("no read of {key} was answered after the last restart")
+            let waited = duration_text(world.kernel.now_us - booted_us);
+            counts.reason =
+                format!("no read of {key} was answered in the {waited} after the last restart");
         }
         None if written.is_empty() => counts.reason = "no write was acknowledged".into(),
         None if world.members.history_status().unknown => {
@@ -70,5 +95,5 @@ pub fn verdict(world: &World, booted_us: u64) -> CheckCounts {
         None => counts.holds = 1,
     }
     counts.not_judged = 1 - counts.holds - counts.unknown;
-    counts
+    tally.add_check(CHECK, &counts);
 }

@@ -102,7 +102,8 @@ impl<N: Node> Io<N> {
 
 /// # Time
 impl<N: Node> Io<N> {
-    /// The machine's monotonic clock. It may drift, and it goes on across restarts.
+    /// The machine's monotonic clock. It may drift, it stands still while the machine is suspended, and
+    /// it goes on across restarts.
     pub fn now(&self) -> Duration {
         Duration::from_micros(self.now_us)
     }

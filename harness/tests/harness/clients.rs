@@ -4,6 +4,7 @@ use crate::library::{actions, ms};
 use happens_before_test::clients::{Operation, Reply, Request, StateMachine, Store, WithClients};
 use happens_before_test::{Harness, Io, Node, NodeId, Tally};
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 const CORRECT: u8 = 0;
 const REPLIES_BEFORE_SYNC: u8 = 1;
@@ -20,6 +21,9 @@ const APPLIES_RETRIES: u8 = 6;
 const REPLIES_WRONGLY: u8 = 7;
 /// After a restart, the primary answers nothing.
 const STAYS_SILENT: u8 = 8;
+/// After a restart, the primary answers nothing for 20 s.
+const RECOVERS_SLOWLY: u8 = 9;
+const IGNORES_APPENDS: u8 = 10;
 
 const PRIMARY: NodeId = NodeId(0);
 
@@ -29,7 +33,7 @@ struct Primary<const BUG: u8> {
     state: StateMachine,
     /// Each client's latest write.
     sessions: BTreeMap<u16, (u64, Reply)>,
-    is_silent: bool,
+    silent_until: Duration,
 }
 
 impl<const BUG: u8> Primary<BUG> {
@@ -51,8 +55,12 @@ impl<const BUG: u8> Node for Primary<BUG> {
     type Timer = ();
 
     fn start(io: &mut Io<Self>) -> Self {
-        let mut node =
-            Primary { is_silent: BUG == STAYS_SILENT && io.now() > ms(0), ..Self::default() };
+        let silent_until = match BUG {
+            STAYS_SILENT if io.now() > ms(0) => Duration::MAX,
+            RECOVERS_SLOWLY if io.now() > ms(0) => io.now() + ms(20_000),
+            _ => ms(0),
+        };
+        let mut node = Primary { silent_until, ..Self::default() };
         for bytes in io.records::<Vec<u8>>().filter(|_| BUG != FORGETS) {
             node.write(&Request::from_bytes(bytes));
         }
@@ -71,7 +79,9 @@ impl<const BUG: u8> Store for Primary<BUG> {
 
     fn on_request(&mut self, request: Request, io: &mut Io<Self>) {
         let (id, is_read) = (request.id, request.operation == Operation::Get);
-        if self.is_silent {
+        let is_ignored =
+            BUG == IGNORES_APPENDS && matches!(request.operation, Operation::Append(_));
+        if is_ignored || io.now() < self.silent_until {
             return;
         }
         if is_read && (io.id() == PRIMARY || BUG == READS_AT_BACKUP) {
@@ -162,4 +172,21 @@ fn a_store_that_never_answers_the_last_reads_has_not_passed() {
 fn a_reply_of_the_wrong_kind_is_named() {
     let failure = test::<REPLIES_WRONGLY>().try_run().expect_err("a write has no value");
     assert!(failure.statement.contains("Value(None) is no reply to “"), "{failure}");
+}
+
+#[test]
+fn a_store_may_recover_slowly_and_then_go_idle() {
+    let tally = test::<RECOVERS_SLOWLY>().chaos(1..=1, "crash").seeds(0..3).run();
+    assert!(holds(&tally, "Acknowledged writes survive") > 0);
+    let tally = test::<CORRECT>().eventually("Constant", ms(2_000), |_| Ok(())).seeds(0..3).run();
+    assert_eq!(holds(&tally, "Constant"), 3);
+    let never = test::<CORRECT>().eventually("Never", ms(2_000), |_| Err("No".into())).try_run();
+    assert!(never.expect_err("it is false").statement.contains("has had 2 s without faults"));
+}
+
+#[test]
+fn a_kind_of_request_that_is_never_answered_fails_the_test() {
+    let failure =
+        test::<IGNORES_APPENDS>().seeds(0..5).try_run().expect_err("appends are untested");
+    assert!(failure.statement.starts_with("No `append` got a reply in any run."), "{failure}");
 }

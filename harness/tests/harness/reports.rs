@@ -119,15 +119,16 @@ fn shrinking_that_is_out_of_time_says_so_and_a_long_scenario_goes_into_a_file() 
 fn a_mistake_is_named_by_the_call_that_made_it() {
     type Test = Harness<Cluster<Gossip>>;
     type Change = fn(Test) -> Test;
-    let cases: [(Change, &str); 9] = [
+    let cases: [(Change, &str); 10] = [
         (|it| it.line("latncy 5ms"), "error in `.line(\"latncy 5ms\")`: "),
         (|it| it.line("nodes 4"), "`.nodes(3..=3)`"),
         (|it| it.line("end 1s"), "`.line(\"end 1s\")`"),
         (|it| it.nodes(0..=0), "error in `.nodes(0..=0)`: "),
         (|it| it.chaos(5..=5, "crsh"), "error in `.chaos(5..=5, \"crsh\")`: "),
         (|it| it.clients(2).workload("often"), ".workload(\"often\")`: "),
+        (|it| it.seeds(0..0), "has no seed"),
         (|it| it.bug("none"), "error in `.bug(…)`: "),
-        (|it| it.lasting(ms(u64::MAX)).chaos(0..=0, ""), "error in `.lasting("),
+        (|it| it.lasting(ms(u64::MAX)).chaos(0..=0, ""), "which follows from `.lasting("),
         (|it| it.lasting(ms(86_400_000)).operations_every(ms(1)), "ask for 86400000 operations"),
     ];
     let message = |test: Test| {

@@ -10,3 +10,4 @@ mod paper_cost_tests;
 pub(super) mod partition_report;
 #[cfg(test)]
 mod partition_tests;
+mod writes;

@@ -1,7 +1,8 @@
 //! What a partition costs each of its sides, in the terms of the CAP theorem. It judges the
 //! reads and writes of keys in the clients' history, and the values that the replicas store.
 
-use crate::machine::{OperationData, OperationKind, OperationOutcome, Text};
+use super::writes::{Write, Writes};
+use crate::machine::{OperationData, Text};
 use crate::process::NodeId;
 use crate::run::Run;
 use crate::world::jobs::{Operations, Pictures};
@@ -43,52 +44,17 @@ pub struct Side {
     pub lost_writes: u32,
 }
 
-/// An operation that has changed a key, or may yet.
-struct Write {
-    key: Text,
-    value: Text,
-    is_append: bool,
-    client: NodeId,
-    invoked_us: u64,
-    /// `u64::MAX` if it was never acknowledged.
-    returned_us: u64,
-}
+/// A value that a server or a service stores, with that node and the key.
+type Stored = (NodeId, Text, Text);
 
-impl Write {
-    fn of((operation, data): &(&Operation, OperationData)) -> Option<Write> {
-        let returned_us = operation.returned_us.filter(|_| data.outcome.is_some());
-        Some(Write {
-            key: data.key.clone()?,
-            value: data.written()?.clone(),
-            is_append: data.kind == OperationKind::Append,
-            client: operation.id.client,
-            invoked_us: operation.invoked_us,
-            returned_us: returned_us.unwrap_or(u64::MAX),
-        })
-    }
-
-    /// Whether a stored value, or one of its siblings, can have come from this write.
-    fn shows_in(&self, stored: &str) -> bool {
-        if self.is_append {
-            return stored.contains(&*self.value);
-        }
-        format!(" | {stored} | ").contains(&format!(" | {} | ", self.value))
-    }
-}
-
-/// Each key's value at each server that has it.
-type Replicas = Vec<(Text, Text)>;
-
-fn is_stale((read, data): &(&Operation, OperationData), writes: &[Write]) -> bool {
-    let (Some(key), Some(OperationOutcome::Found(found))) = (&data.key, &data.outcome) else {
-        return false;
-    };
-    let of_key = || writes.iter().filter(move |write| write.key == *key);
-    let finished = of_key().filter(|write| write.returned_us < read.invoked_us);
-    let Some(latest_us) = finished.map(|write| write.invoked_us).max() else { return false };
-    let Some(found) = found else { return true };
-    let mut sources = of_key().filter(|write| write.shows_in(found)).peekable();
-    sources.peek().is_some() && sources.all(|write| write.returned_us < latest_us)
+/// The replicas after healing.
+struct Settled {
+    /// How long they took to agree, if they do.
+    converged_us: Option<u64>,
+    stored: Vec<Stored>,
+    /// Whether a key that is not in `stored` is really gone. A node may be down, or the protocol may
+    /// not say what it stores.
+    is_complete: bool,
 }
 
 impl Run {
@@ -116,7 +82,7 @@ impl Run {
             .zip(begun)
             .filter_map(|(index, it)| Some((it, members.operation_data(index)?)))
             .collect();
-        let writes: Vec<Write> = history.iter().filter_map(Write::of).collect();
+        let writes = Writes::of(&history);
         let before = history.iter().filter_map(|(operation, _)| {
             operation.returned_us.filter(|&us| us < from_us).map(|us| us - operation.invoked_us)
         });
@@ -144,19 +110,20 @@ impl Run {
             let requests =
                 || history.iter().filter(|(it, _)| is_here(it.id.client) && is_counted(it));
             let is_lost = |write: &&Write| {
-                let Some((_, replicas)) = &settled else { return false };
-                let mut held = replicas.iter().filter(|(key, _)| *key == write.key).peekable();
+                let Some(Settled { stored, is_complete, .. }) = &settled else { return false };
+                let mut held = stored.iter().filter(|(_, key, _)| *key == write.key).peekable();
                 let may_replace = |other: &Write| {
-                    let is_later = is_here(other.client) && other.returned_us > write.invoked_us;
-                    let is_other = other.key == write.key && !core::ptr::eq(other, *write);
-                    is_other && (is_later || other.returned_us > until_us)
+                    is_here(other.client) && other.returned_us > write.invoked_us
+                        || other.returned_us > until_us
                 };
+                let is_seen_here =
+                    |other: &Write| is_here(other.client) || other.returned_us < from_us;
                 is_here(write.client)
                     && from_us <= write.invoked_us
                     && write.returned_us <= until_us
-                    && held.peek().is_some()
-                    && !held.any(|(_, value)| write.shows_in(value))
-                    && !writes.iter().any(may_replace)
+                    && (*is_complete || held.peek().is_some())
+                    && !held.any(|(.., value)| writes.shows(write, value, is_seen_here))
+                    && !writes.rivals(write).any(may_replace)
             };
             let names = (0..).map(NodeId).zip(&self.names[..servers]);
             let names: Vec<&str> =
@@ -166,12 +133,13 @@ impl Run {
                 servers: names.join(" "),
                 requests: requests().count() as u32,
                 answered: answered().count() as u32,
-                stale_reads: answered().filter(|read| is_stale(read, &writes)).count() as u32,
-                lost_writes: writes.iter().filter(is_lost).count() as u32,
+                stale_reads: answered().filter(|(read, data)| writes.is_stale(read, data)).count()
+                    as u32,
+                lost_writes: writes.0.iter().filter(is_lost).count() as u32,
             })
         };
         let sides: Vec<Side> = (1..=*group_of.iter().max()?).filter_map(side).collect();
-        let converged_us = settled.and_then(|(converged_us, _)| converged_us);
+        let converged_us = settled.and_then(|it| it.converged_us);
         (!sides.is_empty()).then_some(PartitionReport { sides, converged_us, latency_us })
     }
 
@@ -184,41 +152,45 @@ impl Run {
         Run::among(&text, &self.known).ok()
     }
 
-    /// Plays from the healing to `until_us`. Returns how long the replicas took to agree, if they
-    /// do, and what they hold in the end.
-    fn settle(
-        &mut self,
-        healed_us: u64,
-        until_us: u64,
-        writes: &[Write],
-    ) -> (Option<u64>, Replicas) {
-        let keys: BTreeSet<&Text> = writes.iter().map(|write| &write.key).collect();
-        let replicas = |run: &Run| -> Replicas {
-            let servers = (0..run.world.kernel.servers).map(NodeId);
-            let pairs = servers.flat_map(|id| keys.iter().map(move |key| (id, *key)));
-            pairs
-                .filter_map(|(id, key)| {
-                    Some((key.clone(), run.world.members.stored_value(id, key)?))
-                })
-                .collect()
+    /// Plays from the healing to `until_us`, and watches the keys that were written.
+    fn settle(&mut self, healed_us: u64, until_us: u64, writes: &Writes) -> Settled {
+        let keys: BTreeSet<&Text> = writes.0.iter().map(|write| &write.key).collect();
+        let (servers, services) = (self.world.kernel.servers, self.world.kernel.services);
+        let stored_at = |run: &Run, nodes: u16| -> Vec<Stored> {
+            let pairs = (0..nodes).flat_map(|id| keys.iter().map(move |key| (NodeId(id), *key)));
+            let value = |(id, key): (NodeId, &Text)| {
+                Some((id, key.clone(), run.world.members.stored_value(id, key)?))
+            };
+            pairs.filter_map(value).collect()
         };
         self.seek(healed_us);
-        let (mut held, mut changed_us) = (replicas(self), healed_us);
+        let (mut held, mut changed_us) = (stored_at(self, servers), healed_us);
+        let has_values = !held.is_empty();
         while let Some(next_us) = self.next_time().filter(|&us| us > self.now_us && us <= until_us)
         {
             self.seek(next_us);
             if self.now_us < next_us {
                 break; // The run has reached its limit on events.
             }
-            let now = replicas(self);
+            let now = stored_at(self, servers);
             if now != held {
                 (held, changed_us) = (now, next_us);
             }
         }
-        let differs = |(key, value): &(Text, Text)| {
-            held.iter().any(|(other_key, other)| other_key == key && other != value)
+        let is_up = |id: &u16| self.world.members.status(NodeId(*id)).is_some();
+        let copies = |key: &Text| held.iter().filter(|it| it.1 == *key).count();
+        let everywhere = (0..servers).filter(is_up).count();
+        // A sharded store keeps no key on all servers, so there a server may lack one.
+        let is_replicated = keys.iter().any(|key| copies(key) == everywhere);
+        let differs = |(_, key, value): &Stored| {
+            held.iter().any(|it| it.1 == *key && it.2 != *value)
+                || is_replicated && copies(key) < everywhere
         };
-        let agree = !held.is_empty() && !held.iter().any(differs);
-        (agree.then_some(changed_us - healed_us), held)
+        let agree = (has_values || !held.is_empty()) && !held.iter().any(differs);
+        Settled {
+            converged_us: agree.then_some(changed_us - healed_us),
+            stored: stored_at(self, servers + services),
+            is_complete: has_values && (0..servers + services).all(|id| is_up(&id)),
+        }
     }
 }

@@ -201,14 +201,38 @@ fn a_store_tells_its_keys_from_its_own_fields() {
 }
 
 #[test]
-fn a_lost_append_or_compare_and_set_is_a_lost_write() {
-    for (operation, lost) in [("append x 2", 1), ("cas x 1 2", 1), ("cas x 7 2", 0)] {
+fn what_a_deposed_primary_has_acknowledged_is_lost_whatever_its_kind() {
+    // c1's operations before and during the partition, and c2's after the takeover; then the lost
+    // writes of c1, and the stale reads of c2.
+    for (before, during, later, expected) in [
+        ("put x 1", &["append x 2"][..], "put x 3", [1, 0]),
+        ("put x 1", &["cas x 1 2"], "put x 3", [1, 0]),
+        ("put x 1", &["cas x 7 2"], "put x 3", [0, 0]),
+        ("put x 1", &["put y 2"], "put z 3", [1, 0]),
+        ("put x 1", &["put y nothing"], "get y", [1, 1]),
+        ("append x a", &["append x a"], "get x", [1, 1]),
+        ("append x a", &["append x b", "append x c"], "get x", [2, 1]),
+    ] {
+        let during = (6..).zip(during).map(|(at, it)| format!("at {at}00ms c1 {it}\n"));
         let run = played(&format!(
             "protocol primary-backup\nset mode async\nclient c1 at n1\nclient c2 at n2\n\
-             at 100ms c1 put x 1\nat 500ms partition n1 c1 | n2 n3 c2\nat 600ms c1 {operation}\n\
-             at 2s c2 put x 3\nat 3s heal\nend 5s"
+             at 100ms c1 {before}\nat 500ms partition n1 c1 | n2 n3 c2\n{}\
+             at 1500ms c2 put other 1\nat 2s c2 {later}\nat 3s heal\nat 4s c2 put other 2\nend 5s",
+            during.collect::<String>()
         ));
         let sides = run.partition_report().expect("it has a partition").sides;
-        assert_eq!([sides[0].lost_writes, sides[1].lost_writes], [lost, 0], "{operation}");
+        assert_eq!([sides[0].lost_writes, sides[1].stale_reads], expected, "{}", run.text());
     }
+}
+
+#[test]
+fn a_replica_that_never_gets_a_key_has_not_converged() {
+    let converged_us = |key: &str| {
+        let run = played(&format!(
+            "protocol abd\nclient c1 at n1\nat 100ms c1 put x 1\nat 500ms partition n1 n2 c1 | n3\n\
+             at 600ms c1 {key}\nat 2s heal\nend 4s"
+        ));
+        run.partition_report().expect("it has a partition").converged_us
+    };
+    assert_eq!([converged_us("get x"), converged_us("put y 2")], [Some(0), None]);
 }

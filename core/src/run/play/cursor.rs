@@ -213,12 +213,17 @@ impl Run {
     /// Moves the cursor just past the next step that produces an event. Returns false if there is
     /// none before the scenario's end, or if the run has reached a [limit](Run::limit).
     pub fn step(&mut self) -> bool {
+        self.step_until(u64::MAX)
+    }
+
+    /// Like [`step`](Run::step), but it takes no step after `until_us`.
+    pub fn step_until(&mut self, until_us: u64) -> bool {
         let before = self.world.kernel.events;
         self.yielding.has_yielded = false;
         if self.is_full() {
             return false;
         }
-        let end_us = self.end_us().unwrap_or(u64::MAX);
+        let end_us = until_us.min(self.end_us().unwrap_or(u64::MAX));
         while self.world.kernel.events == before {
             match self.world.next_time().filter(|&next_us| next_us <= end_us) {
                 Some(next_us) => self.yielding.has_yielded = !self.try_step(next_us),

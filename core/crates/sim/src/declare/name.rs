@@ -1,7 +1,5 @@
 //! The name of a numbered node.
 
-use core::fmt::{self, Display};
-
 /// A numbered name, such as `n3` or `c1`.
 ///
 /// Every node of a run also has one as its key, even if scenarios call it something else. Convert
@@ -12,10 +10,4 @@ pub struct Name {
     pub prefix: char,
     /// The node's number, from 1. Nodes that run a user's program start at `n0`.
     pub number: u16,
-}
-
-impl Display for Name {
-    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
-        write!(f, "{}{}", self.prefix, self.number)
-    }
 }

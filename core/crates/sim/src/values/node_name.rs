@@ -61,10 +61,16 @@ impl NodeName {
 impl Display for NodeName {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         match self {
-            NodeName::Numbered(name) => name.fmt(f),
+            NodeName::Numbered(Name { prefix, number }) => write!(f, "{prefix}{number}"),
             NodeName::Every(prefix) => write!(f, "{prefix}*"),
             NodeName::Service(name) => f.write_str(name),
             NodeName::Part(name) => f.write_str(name),
         }
+    }
+}
+
+impl Display for Name {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        NodeName::from(*self).fmt(f)
     }
 }
