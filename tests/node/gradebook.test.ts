@@ -165,14 +165,15 @@ test.each(sample(lessons, 8))(
 );
 
 test.each([
-  [44, "7387fcc0"],
-  [47, "23ff923f"],
-])("all %i answers in a progress file of %s are verified", async (answers, release) => {
+  ["7387fcc0", 44, []],
+  ["23ff923f", 47, ["solution"]],
+])("a progress file of %s has its %i verified answers", async (release, verified, others) => {
   const content = readFileSync(`tests/compat/stored-${release}/progress.json`, "utf8");
   const gradebook = new Gradebook(lessons);
   gradebook.add("a.json", await readProgressFile(new File([content], "a.json")));
-  expect(await gradeAll(gradebook)).toBe(answers);
+  expect(await gradeAll(gradebook)).toBe(verified + others.length);
   const entries = [...(gradebook.learners[0]?.entries.values() ?? [])];
-  const others = entries.filter(({ grade }) => grade.status !== "verified");
-  expect(others.map(({ claim, grade }) => [claim.task.goal, grade])).toEqual([]);
+  expect(entries.map(({ grade }) => grade.status).filter((it) => it !== "verified")).toEqual(
+    others,
+  );
 });

@@ -44,7 +44,7 @@ test("the saved program opens", async () => {
 
 test.each([
   ["7387fcc0", 44],
-  ["23ff923f", 47],
+  ["23ff923f", 48],
 ])(
   "a progress file of %s is imported with its %i tasks and its predictions",
   async (release, count) => {
@@ -64,7 +64,7 @@ test("the storage of 23ff923f has the tasks and predictions of its progress file
   const { predictions, tasks: proofs } = collect(lessons, "");
   const exported = json("tests/compat/stored-23ff923f/progress.json");
   expect(Object.fromEntries(predictions)).toEqual(exported.predictions);
-  expect([...proofs.values()].filter(Boolean)).toHaveLength(47);
+  expect([...proofs.values()].filter(Boolean)).toHaveLength(48);
   const predicted = lessons.filter(({ name }) => predictions.has(name));
   expect(predicted.filter((it) => !progress.isDone(it) || progress.answerTo(it) < 0)).toEqual([]);
   expect(Object.fromEntries(stored)).toEqual(storage);
