@@ -29,7 +29,7 @@ async function javascript() {
   // Modules that need npm packages are imported after the set-up has installed those.
   const { readme } = await import("./build/manifest.mjs");
   const [, text = ""] = readme().split(/^# .*\n/m);
-  writeFileSync("docs/javascript.md", `# The JavaScript package\n${text}`);
+  writeFileSync("docs/reference/javascript-package.md", `# The JavaScript package\n${text}`);
 }
 
 /** What `cargo doc` makes of the crates that others use. */

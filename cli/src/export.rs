@@ -23,7 +23,7 @@ pub enum Form {
     Jepsen,
     /// A Mermaid sequence diagram of at most 250 messages and notes.
     Mermaid,
-    /// A recording that the playground can play (see docs/trace.md).
+    /// A recording that the playground can play (see docs/reference/recordings.md).
     Json,
 }
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
-/// The largest file of one kind that is read. `docs/limits.md` lists these.
+/// The largest file of one kind that is read. `docs/reference/limits.md` lists these.
 #[derive(Clone, Copy)]
 pub struct Limit {
     megabytes: usize,

@@ -30,7 +30,7 @@ pub struct Arguments {
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
-    /// Also write a recording that the playground can play (see docs/trace.md).
+    /// Also write a recording that the playground can play (see docs/reference/recordings.md).
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
     /// Instead of the summary, print every event of every process with its timestamp: lamport,

@@ -17,7 +17,8 @@
 //! This crate re-exports the others, so most programs need only this one.
 //!
 //! To write a protocol of your own, start with the [`kit`] and the tutorial "Write a protocol"
-//! (`docs/tutorial.md`). The crate `happens-before-test` runs it under faults from `cargo test`.
+//! (`docs/guides/write-a-protocol.md`). The crate `happens-before-test` runs it under faults from
+//! `cargo test`.
 //!
 //! # Features
 //!

@@ -13,19 +13,19 @@ const RUNS = new Set(CATALOGUE.map(({ name }) => name));
 /** The reference page that includes a protocol's README, if a link leads to one. @param {string} href */
 function referencePage(href) {
   const [, folder, anchor = ""] =
-    /^\.\.\/(core\/crates\/protocols\/src\/\w+)\/README\.md(#.*)?$/.exec(href) ?? [];
+    /^(?:\.\.\/)+(core\/crates\/protocols\/src\/\w+)\/README\.md(#.*)?$/.exec(href) ?? [];
   if (folder === undefined) return undefined;
   // The folder's name may differ from the protocol's, which every scenario states.
   const scenarios = new URL(`../../${folder}/scenarios/`, import.meta.url);
   const text = readFileSync(new URL(readdirSync(scenarios)[0] ?? "", scenarios), "utf8");
-  return `protocols/${protocolIn(text)}.md${anchor}`;
+  return `/protocols/${protocolIn(text)}.md${anchor}`;
 }
 
 /** Link attributes for inline code, if any. @param {string} code @param {string} before */
 function leads(code, before) {
   const protocol = /^(?:protocol|happens-before reference) ([a-z-]+)$/.exec(code)?.[1];
-  if (protocol === "maelstrom") return `href="${BASE}own-node.html"`;
-  if (protocol === "raft-lab") return `href="${BASE}raft-lab.html"`;
+  if (protocol === "maelstrom") return `href="${BASE}reference/bring-your-own-node.html"`;
+  if (protocol === "raft-lab") return `href="${BASE}reference/raft-lab.html"`;
   if (protocol) return `href="${BASE}protocols/${protocol}.html"`;
   // A one-word name may mean something else, so it is linked only after the word "scenario".
   const named = code.includes("-") || /scenarios? $/i.test(before);

@@ -1,15 +1,65 @@
-// Keeps the addresses of released pages whose contents have moved: to the protocols' own pages, or to
-// another place in the course.
+// Keeps the addresses of released pages whose contents have moved: into a folder of the manual, to the
+// protocols' own pages, or to another place in the course.
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 
-const PROTOCOL_OF_PAGE = {
-  gossip: "gossip",
-  locks: "lock",
-  ordering: "broadcast",
-  registers: "abd",
-  silence: "rpc",
-  time: "ntp",
+/** For each former page at the top of the manual, where it is now.
+ * @type {Record<string, string>} */
+export const MOVED_PAGES = {
+  build: "guides/test-any-program-or-history",
+  captions: "reference/captions-and-buttons",
+  clocks: "reference/clocks-in-rust",
+  command: "reference/command",
+  comparing: "reference/comparing-protocols",
+  contributing: "contributing/index",
+  crdts: "reference/crdts-and-merkle-trees-in-rust",
+  "design-answers": "reference/answers-about-a-design",
+  "design-editor": "reference/design-editor",
+  "design-language": "reference/design-language",
+  diagrams: "contributing/draw-your-protocol",
+  embedding: "reference/embedding",
+  exploring: "reference/searching-and-shrinking",
+  exports: "reference/pictures-and-exports",
+  "failure-detection": "reference/failure-detectors",
+  fencing: "reference/fencing-in-rust",
+  histories: "reference/checking-histories",
+  install: "reference/installing",
+  javascript: "reference/javascript-package",
+  lessons: "contributing/write-a-lesson",
+  library: "guides/test-your-rust-code",
+  limits: "reference/limits",
+  load: "reference/systems-under-load",
+  logs: "reference/logs-with-vector-clocks",
+  maelstrom: "reference/test-a-program-with-maelstroms-command-line",
+  narration: "contributing/narration",
+  offline: "reference/offline-use-and-updates",
+  "own-node": "reference/bring-your-own-node",
+  "own-node-javascript": "reference/javascript-nodes",
+  "own-system": "guides/design-a-system",
+  quorums: "reference/quorum-library",
+  "raft-lab": "reference/raft-lab",
+  reference: "reference/index",
+  releasing: "contributing/making-a-release",
+  scenario: "reference/scenario-language",
+  search: "reference/how-the-search-finds-bugs",
+  teaching: "reference/assignments-and-grading",
+  testing: "contributing/what-is-tested",
+  trace: "reference/recordings",
+  tutorial: "guides/write-a-protocol",
+  understand: "guides/learn-and-teach",
+  upgrading: "reference/upgrading",
+  verdicts: "reference/verdicts",
+  "virtual-time": "reference/test-a-program-in-virtual-time",
+  wasi: "reference/wasi-nodes",
+  why: "reference/explanations",
+  write: "guides/put-a-run-into-your-docs",
+
+  gossip: "protocols/gossip",
+  locks: "protocols/lock",
+  ordering: "protocols/broadcast",
+  registers: "protocols/abd",
+  silence: "protocols/rpc",
+  time: "protocols/ntp",
 };
 
 /** For each chapter that has moved, its former folder. */
@@ -30,9 +80,9 @@ function movesIn(folder) {
       .filter((page) => former !== "10-overload" || page !== "glossary.html")
       .map((page) => [`course/${former}/${page}`, `course/${chapter}/${page}`]);
   return [
-    ...Object.entries(PROTOCOL_OF_PAGE).map(
+    ...Object.entries(MOVED_PAGES).map(
       /** @returns {[string, string]} */
-      ([page, protocol]) => [`${page}.html`, `protocols/${protocol}.html`],
+      ([former, page]) => [`${former}.html`, `${page}.html`],
     ),
     ...Object.entries(FORMER_CHAPTER).flatMap(([chapter, former]) => pagesOf(chapter, former)),
     ["course/2-time/15-ntp-strata.html", "course/2-time/45-ntp-strata.html"],
@@ -45,10 +95,13 @@ export function writeRedirects(folder) {
     const target = posix.relative(posix.dirname(former), page);
     const file = join(folder, former);
     mkdirSync(dirname(file), { recursive: true });
+    // A refresh drops the anchor, so it is only for readers without JavaScript.
     writeFileSync(
       file,
       `<!doctype html><html lang="en"><title>Moved</title>
-<meta http-equiv="refresh" content="0; url=${target}"><a href="${target}">This page has moved.</a></html>\n`,
+<script>location.replace("${target}" + location.search + location.hash)</script>
+<noscript><meta http-equiv="refresh" content="0; url=${target}"></noscript>
+<a href="${target}">This page has moved.</a></html>\n`,
     );
   }
 }

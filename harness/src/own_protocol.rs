@@ -19,8 +19,8 @@
 //! Remove the line that remembers each client's latest answer, and the test fails within a few
 //! seeds: a write that was sent twice takes effect twice, and a client sees it.
 //!
-//! The tutorial "Write a protocol" (`docs/tutorial.md`) goes further. It builds a protocol with its
-//! own operations, an invariant, and a bug that a test can switch on.
+//! The tutorial "Write a protocol" (`docs/guides/write-a-protocol.md`) goes further. It builds a
+//! protocol with its own operations, an invariant, and a bug that a test can switch on.
 //!
 //! # Invariants
 //!

@@ -1,4 +1,4 @@
-//! How large a history or log may be. `docs/limits.md` states the same limits for users.
+//! How large a history or log may be. `docs/reference/limits.md` states the same limits for users.
 
 use crate::formats::Unreadable;
 use crate::value::Value;

@@ -1,5 +1,5 @@
 //! The protocol `maelstrom`: your own nodes, tested with Maelstrom's workloads and services in the
-//! simulated network. See `docs/own-node.md`.
+//! simulated network. See `docs/reference/bring-your-own-node.md`.
 //!
 //! A node is a program that reads and prints one JSON message per line. It can run in two ways:
 //!

@@ -10,9 +10,9 @@ import { protocolIn } from "../../web/shared/scenario-source.js";
 /** @typedef {import("../../web/engine/interface.js").EngineClass} EngineClass */
 
 const PROTOCOLS = join(ROOT, "core/crates/protocols/src");
-const LANGUAGE = "docs/scenario.md";
-const DESIGNS = "docs/design-language.md";
-const LIBRARY = "docs/own-node-javascript.md";
+const LANGUAGE = "docs/reference/scenario-language.md";
+const DESIGNS = "docs/reference/design-language.md";
+const LIBRARY = "docs/reference/javascript-nodes.md";
 
 /** @param {string} file */
 const read = (file) => readFileSync(file, "utf8").replaceAll("\r\n", "\n");

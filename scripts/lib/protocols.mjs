@@ -32,7 +32,7 @@ export function protocolNamed(word) {
   if (/^\w+$/.test(word) && isFolder(word) && !["kit", "common"].includes(word)) {
     throw new Failure(
       `The folder ${word} is not a protocol yet. It needs a README.md, a line in registry.rs, ` +
-        `and the feature \`${word} = []\` in ${MANIFEST}. See docs/tutorial.md.`,
+        `and the feature \`${word} = []\` in ${MANIFEST}. See docs/guides/write-a-protocol.md.`,
     );
   }
   const names = all.map(({ name }) => name).toSorted();

@@ -1,4 +1,4 @@
-// The parts of the tests, with their checks. docs/testing.md describes them.
+// The parts of the tests, with their checks. docs/contributing/what-is-tested.md describes them.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { CARGO_ENV } from "../../tests/libraries/cargo.mjs";

@@ -23,17 +23,17 @@ test("the first page plays a cluster and leads on", async ({ page, baseURL }) =>
   await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
   await page.getByRole("link", { name: "Put a run into your docs" }).last().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Put a run into your docs");
-  expect(page.url()).toBe(`${baseURL}docs/write.html`);
+  expect(page.url()).toBe(`${baseURL}docs/guides/put-a-run-into-your-docs.html`);
   // Links must also work if the visit begins on a page in a subfolder.
   await page.goto("docs/protocols/raft.html");
   await page.getByRole("link", { name: "The scenario language" }).first().click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("The scenario language");
-  expect(page.url()).toBe(`${baseURL}docs/scenario.html`);
+  expect(page.url()).toBe(`${baseURL}docs/reference/scenario-language.html`);
   expect(found).toEqual([]);
 });
 
 test("what is searched is found, and the page of the runs is one click away", async ({ page }) => {
-  await page.goto("docs/scenario.html");
+  await page.goto("docs/reference/scenario-language.html");
   await page.keyboard.press("/");
   await page.getByRole("searchbox").fill("heartbeat");
   await page.getByRole("listbox").getByRole("link", { name: /Raft/ }).first().click();
@@ -42,9 +42,20 @@ test("what is searched is found, and the page of the runs is one click away", as
   await expect(page.locator("happens-before")).toBeVisible();
 });
 
+test("a released address leads to the same section of its page", async ({ page, baseURL }) => {
+  await page.goto("docs/scenario.html#disks", { waitUntil: "commit" });
+  await expect(page).toHaveURL(`${baseURL}docs/reference/scenario-language.html#disks`);
+  await expect(page.getByRole("heading", { name: /^Disks/ })).toBeInViewport();
+});
+
 test("on a phone nothing is wider than the screen", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const name of ["", "scenario.html", "protocols/raft.html", "clocks.html"]) {
+  for (const name of [
+    "",
+    "reference/scenario-language.html",
+    "protocols/raft.html",
+    "reference/clocks-in-rust.html",
+  ]) {
     await page.goto(`docs/${name}`);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     expect(wide, name).toBeLessThanOrEqual(390);

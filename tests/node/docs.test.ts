@@ -2,8 +2,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { MOVED_PAGES } from "../../docs/.vitepress/redirects.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 import { brokenLinks, checkLinks } from "../../scripts/test/links.mjs";
 
@@ -31,34 +32,48 @@ async function otherServer() {
   return { url: `http://localhost:${typeof address === "object" ? address?.port : ""}/`, requests };
 }
 
+const read = (file: string) => readFileSync(file, "utf8");
+
+/** `npm run docs` writes this page from the package's README. */
+const GENERATED = "reference/javascript-package.md";
+const INDEXES = ["index.md", "reference/index.md", "contributing/index.md"];
+const PAGES = ["guides", "reference", "contributing"]
+  .flatMap((folder) => readdirSync(`docs/${folder}`).map((name) => `${folder}/${name}`))
+  .filter((page) => page.endsWith(".md") && page !== GENERATED && !INDEXES.includes(page));
+
 test("the documentation has no broken link", async () => {
-  const docs = readdirSync("docs").filter((name) => name.endsWith(".md"));
+  const docs = [...INDEXES, ...PAGES].map((page) => `docs/${page}`);
   const ofCode = ["ARCHITECTURE.md", "core/INTERNALS.md", "web/README.md", "bench/README.md"];
-  const files = ["README.md", "BENCHMARKS.md", ...ofCode, ...docs.map((name) => `docs/${name}`)];
+  const files = ["README.md", "BENCHMARKS.md", ...ofCode, ...docs];
   expect(files.length).toBeGreaterThan(15);
   expect(await brokenLinks(ROOT, files)).toEqual([]);
 });
 
-const read = (file: string) => readFileSync(file, "utf8");
-
 test("every page is in the site's navigation and in an index", () => {
   const navigation = read("docs/.vitepress/config.mjs");
-  const indexes = ["index", "reference", "contributing"].map((name) => read(`docs/${name}.md`));
-  // `npm run docs` writes javascript.md from the package's README.
-  const unlisted = ["index.md", "javascript.md"];
-  const pages = readdirSync("docs").filter(
-    (name) => name.endsWith(".md") && !unlisted.includes(name),
+  const listed = INDEXES.flatMap((index) =>
+    [...read(`docs/${index}`).matchAll(/\]\((.+?)\)/g)].map(([, link = ""]) =>
+      posix.join(posix.dirname(index), link),
+    ),
   );
-  for (const page of pages) {
+  for (const page of PAGES) {
     expect(navigation).toContain(`"/${page.replace(".md", "")}"`);
-    expect(indexes.join("\n")).toContain(`](${page})`);
+    expect(listed).toContain(page);
+  }
+});
+
+test("every page is in one of the three folders, and is named after its title", () => {
+  expect(readdirSync("docs").filter((name) => name.endsWith(".md"))).toEqual(["index.md"]);
+  for (const page of PAGES) {
+    const [title = ""] = read(`docs/${page}`).split("\n");
+    expect(posix.basename(page, ".md")).toBe(anchorOf(title.replaceAll(/^# The |'/g, "")));
   }
 });
 
 test("the harness's guide and reference give the build profile of its example", () => {
   const [profile] = /^\[profile.*\n(.+\n)+/m.exec(read("examples/foca/Cargo.toml")) ?? [];
   const block = `toml\n${profile}\`\`\``;
-  expect(read("docs/library.md")).toContain(block);
+  expect(read("docs/guides/test-your-rust-code.md")).toContain(block);
   expect(read("harness/src/lib.rs").replaceAll("//! ", "")).toContain(block);
 });
 
@@ -72,7 +87,10 @@ test("published pages keep their anchors", () => {
   const lines = read("tests/docs/published-anchors.txt").split("\n");
   for (const line of lines.filter((text) => /^\w/.test(text))) {
     const [page = "", ...published] = line.split(" ");
-    const found = [...read(`docs/${page}`).matchAll(/^#+ (.+)|<a id="(.+?)">/gm)];
+    const name = page.replace(".md", "");
+    const found = [
+      ...read(`docs/${MOVED_PAGES[name] ?? name}.md`).matchAll(/^#+ (.+)|<a id="(.+?)">/gm),
+    ];
     const anchors = found.map(([, heading = "", id]) => id ?? anchorOf(heading));
     const lost = published.filter((anchor) => !anchors.includes(anchor));
     expect(lost, page).toEqual([]);

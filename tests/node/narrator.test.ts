@@ -151,7 +151,9 @@ test("each arrow plays the motion up to its caption, and a second press does not
 
 test("the guide's first block reaches its crash in three presses of Next", () => {
   const [, text = ""] =
-    /```happens-before\n([^`]*)/.exec(readFileSync("docs/write.md", "utf8")) ?? [];
+    /```happens-before\n([^`]*)/.exec(
+      readFileSync("docs/guides/put-a-run-into-your-docs.md", "utf8"),
+    ) ?? [];
   const { session, settle } = open(text);
   const captions = [1, 2, 3].map(() => {
     stepToBeat(session, 1);

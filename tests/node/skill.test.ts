@@ -40,7 +40,10 @@ test.each(COMMANDS)("happens-before $words", ({ words, exitCode }) => {
 });
 
 test("the guide's history is sequentially consistent, but not linearizable", () => {
-  const [, history = ""] = /```json\n([^]*?)```/.exec(readFileSync("docs/build.md", "utf8")) ?? [];
+  const [, history = ""] =
+    /```json\n([^]*?)```/.exec(
+      readFileSync("docs/guides/test-any-program-or-history.md", "utf8"),
+    ) ?? [];
   writeFileSync(join(folder, "history.jsonl"), history);
   expectExitCode("check history.jsonl", 1);
   expectExitCode("check history.jsonl --consistency sequential", 0);

@@ -368,7 +368,8 @@ fn no_damaged_file_crashes_the_reader() {
 
 #[test]
 fn the_examples_of_the_documentation_can_be_read() {
-    let docs = include_str!("../../docs/trace.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/recordings.md");
+    let docs = std::fs::read_to_string(path).expect(path);
     let blocks: Vec<String> = docs
         .split("```json\n")
         .skip(1)

@@ -8,12 +8,13 @@ use happens_before::export::{Still, still};
 use happens_before::run::Run;
 use happens_before::world::Registered;
 
-const PAGE: &str = include_str!("../../docs/tutorial.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/guides/write-a-protocol.md");
 const SCENARIO: &str = include_str!("../tutorial/ids/scenarios/same-id-twice.hb");
 
 /// The page's code blocks in this language, with a blank line between them.
 fn shown(language: &str) -> String {
-    let blocks = PAGE.split("```").skip(1).step_by(2);
+    let page = std::fs::read_to_string(PAGE).expect(PAGE);
+    let blocks = page.split("```").skip(1).step_by(2);
     let blocks = blocks.filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n'));
     blocks.collect::<Vec<_>>().join("\n")
 }

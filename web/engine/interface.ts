@@ -225,7 +225,7 @@ export interface Engine extends Watching, Partial<Designing> {
 
 /**
  * An export format: a ShiViz log, a Jepsen history, a Mermaid diagram, or a recording as JSON lines
- * (`docs/trace.md`).
+ * (`docs/reference/recordings.md`).
  */
 export type ExportForm = "shiviz" | "jepsen" | "mermaid" | "recording";
 

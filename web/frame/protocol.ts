@@ -1,6 +1,6 @@
 // What the page in an `<iframe>` and the page around it tell each other, by `postMessage`. Read
-// strictly: whatever is no command is refused. Only data in, data out; docs/embedding.md has it for
-// those who write the other side.
+// strictly: whatever is no command is refused. Only data in, data out; docs/reference/embedding.md
+// has it for those who write the other side.
 
 /** Marks a message as one of ours, among all that a page may hear. */
 export const CHANNEL = "happens-before";

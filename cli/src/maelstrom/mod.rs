@@ -1,5 +1,7 @@
 //! `maelstrom test`: runs a user's program under Maelstrom's workloads, as real processes or, if it
-//! is a WASI module or plain JavaScript, in virtual time. See `docs/maelstrom.md` and `docs/virtual-time.md`.
+//! is a WASI module or plain JavaScript, in virtual time. See
+//! `docs/reference/test-a-program-with-maelstroms-command-line.md` and
+//! `docs/reference/test-a-program-in-virtual-time.md`.
 #![expect(clippy::disallowed_types, reason = "real processes run by the wall clock")]
 
 mod driver;

@@ -130,13 +130,13 @@ mod tests {
 
     #[test]
     fn the_document_has_the_tables_of_the_parser() {
-        let document = concat!(
-            include_str!("../../../docs/scenario.md"),
-            include_str!("../../../docs/captions.md"),
-            include_str!("../../../docs/design-language.md"),
-        );
-        let fresh = replaced(document, named).expect("marks that fit");
-        let command = "cargo run -p happens-before-cli -- reference --update docs/PAGE.md";
+        let document = ["scenario-language", "captions-and-buttons", "design-language"]
+            .map(|page| format!("{}/../docs/reference/{page}.md", env!("CARGO_MANIFEST_DIR")))
+            .map(|path| std::fs::read_to_string(&path).expect(&path))
+            .concat();
+        let fresh = replaced(&document, named).expect("marks that fit");
+        let command =
+            "cargo run -p happens-before-cli -- reference --update docs/reference/PAGE.md";
         assert!(fresh == document, "one of these three pages has old tables: {command}");
         for (name, _) in TABLES.iter().chain(&super::super::design::TABLES) {
             assert!(document.contains(&format!("<!-- table: {name} -->")), "{name}");

@@ -1,5 +1,5 @@
-//! The lines of a recording, as `docs/trace.md` describes them. In a change, a missing field keeps
-//! its previous value.
+//! The lines of a recording, as `docs/reference/recordings.md` describes them. In a change, a
+//! missing field keeps its previous value.
 
 use super::diagram::Json;
 use super::measured::{Series, Totals};

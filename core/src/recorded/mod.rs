@@ -1,6 +1,7 @@
 //! Recordings: a run stored as JSON lines, one for each event with its changes to the picture (see
-//! `docs/trace.md`). `record` writes one, and [`Recorded`] plays one back without any of the
-//! protocol's code, so it can be watched but not changed. The caller parses and prints the JSON.
+//! `docs/reference/recordings.md`). `record` writes one, and [`Recorded`] plays one back without
+//! any of the protocol's code, so it can be watched but not changed. The caller parses and prints
+//! the JSON.
 
 #[cfg(feature = "serde")]
 mod abridged;

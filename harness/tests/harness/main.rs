@@ -51,7 +51,8 @@ fn a_rule_is_switched_off_by_its_name() {
 /// The examples are compiled and run by the long tests.
 #[test]
 fn the_guide_quotes_the_example() {
-    let guide = include_str!("../../../docs/library.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/guides/test-your-rust-code.md");
+    let guide = std::fs::read_to_string(path).expect(path);
     let examples = [
         include_str!("../../../examples/foca/tests/foca.rs"),
         include_str!("../../../examples/stores/tests/raft_io.rs"),

@@ -174,7 +174,8 @@ fn causal_parts(parts: &[Part], options: &Options) -> Result<Report, Unreadable>
     report(&executions, index, &order, options)
 }
 
-/// Converts a log to a recording (`docs/trace.md`), and returns it with the log's report.
+/// Converts a log to a recording (`docs/reference/recordings.md`), and returns it with the log's
+/// report.
 ///
 /// # Errors
 /// Fails as `causal` does, or if there are too many hosts for a recording.

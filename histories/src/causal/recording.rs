@@ -1,6 +1,6 @@
-//! Converts a log with vector clocks to a recording (`docs/trace.md`) that the page can show. Each
-//! host becomes a node, and each edge between hosts becomes a message. The log has no shared clock,
-//! so events are placed by their Lamport timestamps.
+//! Converts a log with vector clocks to a recording (`docs/reference/recordings.md`) that the page
+//! can show. Each host becomes a node, and each edge between hosts becomes a message. The log has
+//! no shared clock, so events are placed by their Lamport timestamps.
 
 use super::log::Execution;
 use super::order::{EventId, Order};

@@ -1,5 +1,5 @@
 //! The Raft lab: the protocol `raft-lab`, which tests your own Raft as a key-value store. See
-//! `docs/raft-lab.md`.
+//! `docs/reference/raft-lab.md`.
 //!
 //! Its nodes and clients are those of the protocol `maelstrom`. A director replaces the random
 //! workload: it plays scripts of faults and requests, and knows nothing about the nodes' own messages.

@@ -1,5 +1,5 @@
 //! What a node may use. Everything is counted, so a limit is reached at the same point on every
-//! machine. `docs/wasi.md` lists these limits.
+//! machine. `docs/reference/wasi-nodes.md` lists these limits.
 
 pub const MIB: usize = 1 << 20;
 

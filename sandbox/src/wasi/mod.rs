@@ -1,4 +1,4 @@
-//! Nodes that are WASI preview 1 modules. See `docs/wasi.md`.
+//! Nodes that are WASI preview 1 modules. See `docs/reference/wasi-nodes.md`.
 //!
 //! A program's `_start` never returns. It is suspended inside the call in which it waits, and a
 //! step resumes it until it waits again. No call reaches the real machine.

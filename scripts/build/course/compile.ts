@@ -1,4 +1,5 @@
-// Compiles a folder of chapters, in the format of docs/lessons.md, into the data that the site shows.
+// Compiles a folder of chapters, in the format of docs/contributing/write-a-lesson.md, into the
+// data that the site shows.
 
 import { existsSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";

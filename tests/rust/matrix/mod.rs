@@ -1,5 +1,5 @@
 //! The fault matrix: the verdicts of every protocol under every fault, compared with an audit that
-//! shares no code with the checkers. docs/testing.md describes it.
+//! shares no code with the checkers. docs/contributing/what-is-tested.md describes it.
 //!
 //! Each case is played twice. The first run ends with its faults still in force. The second has the
 //! same past, and goes on to repair everything and read everything back.

@@ -1,5 +1,5 @@
 // Reads the links in a hint, such as `[its menu](menu n1)`, each of which names a control of the
-// player. The format is in docs/lessons.md.
+// player. The format is in docs/contributing/write-a-lesson.md.
 
 import { durationUs } from "../../shared/scenario-line.js";
 

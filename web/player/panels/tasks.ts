@@ -1,5 +1,5 @@
-// Reads the notes under a scenario's goals, and applies a solution. The format is in docs/lessons.md;
-// `happens-before test` reads it by the same rules.
+// Reads the notes under a scenario's goals, and applies a solution. The format is in
+// docs/contributing/write-a-lesson.md; `happens-before test` reads it by the same rules.
 
 import { timeOf } from "./hints.js";
 import {

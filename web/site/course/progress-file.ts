@@ -1,4 +1,5 @@
-// The file that holds a learner's progress and code. Its format is in docs/teaching.md.
+// The file that holds a learner's progress and code. Its format is in
+// docs/reference/assignments-and-grading.md.
 
 import * as texts from "../../texts/pages.js";
 import { readProof } from "./proof.js";

@@ -29,7 +29,7 @@ function template(): TemplateResult {
       <h2>${texts.rustWayHeading}</h2>
       <p>${texts.rustWay}</p>
       ${commands(`cargo add --dev ${source("harness")} happens-before-test`, "cargo test")}
-      ${manualTemplate("docs/library.md")}
+      ${manualTemplate("docs/guides/test-your-rust-code.md")}
     </section>
     <section>
       <h2>${texts.historyWayHeading}</h2>
@@ -43,7 +43,7 @@ function template(): TemplateResult {
         `cargo install --locked --profile quick ${source("cli")}${REPOSITORY ? " happens-before-cli" : ""}`,
         "happens-before maelstrom test -w broadcast --bin ./my-node",
       )}
-      ${manualTemplate("docs/virtual-time.md")}
+      ${manualTemplate("docs/reference/test-a-program-in-virtual-time.md")}
     </section>`;
 }
 

@@ -43,7 +43,7 @@ export const teachersExercises =
 export const exampleExercise =
   'goal "Make a stale leader serve a read" violated linearizable\n# hint: Cut the leader off together with its client.';
 export const teachersProtocols =
-  "Students who know Rust can also write their own protocol and test it in the same simulator. The tutorial is docs/tutorial.md in the source code.";
+  "Students who know Rust can also write their own protocol and test it in the same simulator. The tutorial is docs/guides/write-a-protocol.md in the source code.";
 export const licenceHeading = "Licence";
 export const licenceText =
   "The code, the lessons and the scenarios are by the Happens-Before authors. You may use them under the MIT licence or the Apache License 2.0, whichever you prefer.";

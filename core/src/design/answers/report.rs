@@ -76,7 +76,7 @@ pub struct Remedy {
     pub run: RunId,
 }
 
-/// An answer as data, to be serialised. `docs/design-answers.md` lists its keys.
+/// An answer as data, to be serialised. `docs/reference/answers-about-a-design.md` lists its keys.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Findings(pub(super) Found);

@@ -1,6 +1,6 @@
 //! Varied runs: each has a network, disks and a pattern of faults of its own, and its faults react to
 //! what the nodes do. The harness, `maelstrom test` and the Raft lab share this module, and it is not a
-//! stable interface. `docs/search.md` describes it for users.
+//! stable interface. `docs/reference/how-the-search-finds-bugs.md` describes it for users.
 //!
 //! A [`Variation`] watches a run, and adds ordinary `at` lines just before they are due. The past does
 //! not depend on the future, so the scenario with those lines gives the same run without it.

@@ -1,4 +1,5 @@
-//! Computes the change from one diagram to the next, in the form that `docs/trace.md` describes.
+//! Computes the change from one diagram to the next, in the form that
+//! `docs/reference/recordings.md` describes.
 
 use super::part::{Part, Schema, Typed};
 use crate::diagram::Diagram;

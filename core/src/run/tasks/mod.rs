@@ -1,5 +1,5 @@
 //! Judges a run as the answer to a task: a goal counts only if it was reached in a way that the
-//! comments under it permit. `docs/lessons.md` describes the comments.
+//! comments under it permit. `docs/contributing/write-a-lesson.md` describes the comments.
 
 mod challenge;
 mod changes;

@@ -5,7 +5,7 @@ use super::{findings, source};
 use happens_before::design::answers::Inquiry;
 use happens_before_test::parallel;
 
-/// `docs/design-answers.md` has the score.
+/// `docs/reference/answers-about-a-design.md` has the score.
 #[test]
 #[ignore = "long"]
 fn the_mistakes_of_public_reports_are_named() {

@@ -290,7 +290,7 @@ fn mistaken_safeguards_are_named() {
     }
 }
 
-/// `docs/design-answers.md` has the figures of these seeds.
+/// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
 #[test]
 #[ignore = "long"]
 fn most_mistaken_settings_are_named() {

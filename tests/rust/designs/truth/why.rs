@@ -155,7 +155,7 @@ fn two_causes_are_both_named_and_none_is_made_up() {
     assert_eq!(measure(fixed_seeds(0..4), 0), [(Grade::Right, 4)].into());
 }
 
-/// `docs/design-answers.md` has the figures of these seeds.
+/// `docs/reference/answers-about-a-design.md` has the figures of these seeds.
 #[test]
 #[ignore = "long"]
 fn nearly_all_answers_are_right() {

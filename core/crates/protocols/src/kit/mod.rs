@@ -226,8 +226,8 @@
 //! # Next steps
 //!
 //! The crate `happens-before-test` runs a protocol under random faults from `cargo test`, and its
-//! example is a key-value store with clients. The tutorial "Write a protocol" (`docs/tutorial.md`)
-//! adds a state machine of your own, parameters and a picture.
+//! example is a key-value store with clients. The tutorial "Write a protocol"
+//! (`docs/guides/write-a-protocol.md`) adds a state machine of your own, parameters and a picture.
 
 mod actor;
 pub mod client;

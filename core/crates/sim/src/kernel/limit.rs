@@ -1,4 +1,4 @@
-//! The limits at which a run stops. `docs/limits.md` lists them.
+//! The limits at which a run stops. `docs/reference/limits.md` lists them.
 
 use core::fmt::{self, Display};
 

@@ -1,6 +1,6 @@
 //! The language reference as data: each keyword with examples and a description, and the limits on
-//! values. The tables in `docs/scenario.md` and the output of `happens-before reference` are
-//! generated from it.
+//! values. The tables in `docs/reference/scenario-language.md` and the output of
+//! `happens-before reference` are generated from it.
 //!
 //! Tests compare it with the parser: the two have the same keywords, every example parses, and the
 //! stated defaults and limits are the real ones.

@@ -223,10 +223,11 @@ fn oversized_scenarios_are_rejected() {
 /// The tests in `reference` cover its tables, and `happens-before test` runs its whole scenarios.
 #[test]
 fn the_examples_in_the_docs_are_correct() {
-    let reference = concat!(
-        include_str!("../../../../../docs/scenario.md"),
-        include_str!("../../../../../docs/captions.md"),
-    );
+    extern crate std;
+    let reference = ["scenario-language", "captions-and-buttons"]
+        .map(|page| format!("{}/../../../docs/reference/{page}.md", env!("CARGO_MANIFEST_DIR")))
+        .map(|path| std::fs::read_to_string(&path).expect(&path))
+        .concat();
     let blocks: Vec<&str> = reference.split("\n```lines\n").skip(1).collect();
     assert!(!blocks.is_empty());
     for line in blocks.iter().flat_map(|block| block.lines().take_while(|line| *line != "```")) {

@@ -368,8 +368,8 @@ pub trait Protocol: 'static {
     }
 
     /// The captions for runs that have no written ones, and what each check's violation means.
-    /// `docs/narration.md` describes the format. Without it, a caption quotes the event's
-    /// [description](crate::declare::EventKind::about).
+    /// `docs/contributing/narration.md` describes the format. Without it, a caption quotes the
+    /// event's [description](crate::declare::EventKind::about).
     ///
     /// ```text
     /// leader again "{node} wins term {term}." "A majority voted for it."
