@@ -10,8 +10,10 @@ import { protocolIn } from "../../web/shared/scenario-source.js";
 const { repository } = addresses();
 const RUNS = new Set(CATALOGUE.map(({ name }) => name));
 
-/** The reference page that includes a protocol's README, if a link leads to one. @param {string} href */
+/** The page that includes a README, if a link leads to one. @param {string} href */
 function referencePage(href) {
+  const ofPackage = /^(?:\.\.\/)+package\/README\.md/;
+  if (ofPackage.test(href)) return href.replace(ofPackage, "/reference/javascript-package.md");
   const [, folder, anchor = ""] =
     /^(?:\.\.\/)+(core\/crates\/protocols\/src\/\w+)\/README\.md(#.*)?$/.exec(href) ?? [];
   if (folder === undefined) return undefined;

@@ -1,107 +1,82 @@
-// Keeps the addresses of released pages whose contents have moved: into a folder of the manual, to the
-// protocols' own pages, or to another place in the course.
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+// Keeps the addresses of released pages whose contents have moved, together with their anchors.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
+import { FORMER_CHAPTER, MOVED_PAGES, MOVED_SECTIONS } from "./moves.mjs";
 
-/** For each former page at the top of the manual, where it is now.
- * @type {Record<string, string>} */
-export const MOVED_PAGES = {
-  build: "guides/test-any-program-or-history",
-  captions: "reference/captions-and-buttons",
-  clocks: "reference/clocks-in-rust",
-  command: "reference/command",
-  comparing: "reference/comparing-protocols",
-  contributing: "contributing/index",
-  crdts: "reference/crdts-and-merkle-trees-in-rust",
-  "design-answers": "reference/answers-about-a-design",
-  "design-editor": "reference/design-editor",
-  "design-language": "reference/design-language",
-  diagrams: "contributing/draw-your-protocol",
-  embedding: "reference/embedding",
-  exploring: "reference/searching-and-shrinking",
-  exports: "reference/pictures-and-exports",
-  "failure-detection": "reference/failure-detectors",
-  fencing: "reference/fencing-in-rust",
-  histories: "reference/checking-histories",
-  install: "reference/installing",
-  javascript: "reference/javascript-package",
-  lessons: "contributing/write-a-lesson",
-  library: "guides/test-your-rust-code",
-  limits: "reference/limits",
-  load: "reference/systems-under-load",
-  logs: "reference/logs-with-vector-clocks",
-  maelstrom: "reference/test-a-program-with-maelstroms-command-line",
-  narration: "contributing/narration",
-  offline: "reference/offline-use-and-updates",
-  "own-node": "reference/bring-your-own-node",
-  "own-node-javascript": "reference/javascript-nodes",
-  "own-system": "guides/design-a-system",
-  quorums: "reference/quorum-library",
-  "raft-lab": "reference/raft-lab",
-  reference: "reference/index",
-  releasing: "contributing/making-a-release",
-  scenario: "reference/scenario-language",
-  search: "reference/how-the-search-finds-bugs",
-  teaching: "reference/assignments-and-grading",
-  testing: "contributing/what-is-tested",
-  trace: "reference/recordings",
-  tutorial: "guides/write-a-protocol",
-  understand: "guides/learn-and-teach",
-  upgrading: "reference/upgrading",
-  verdicts: "reference/verdicts",
-  "virtual-time": "reference/test-a-program-in-virtual-time",
-  wasi: "reference/wasi-nodes",
-  why: "reference/explanations",
-  write: "guides/put-a-run-into-your-docs",
+/** A chapter that was split. It still has a glossary, with some of its former entries. */
+const SPLIT = "10-overload";
 
-  gossip: "protocols/gossip",
-  locks: "protocols/lock",
-  ordering: "protocols/broadcast",
-  registers: "protocols/abd",
-  silence: "protocols/rpc",
-  time: "protocols/ntp",
-};
-
-/** For each chapter that has moved, its former folder. */
-const FORMER_CHAPTER = {
-  "11-caching": "10-overload",
-  "12-operations": "10-overload",
-  "14-security": "12-security",
-  "15-own-node": "11-own-node",
-  "16-raft-lab": "14-raft-lab",
-};
+/** The pages of a chapter of the built site, without `.html`.
+ * @param {string} folder @param {string} chapter */
+const pagesOf = (folder, chapter) =>
+  readdirSync(join(folder, "course", chapter)).map((file) => posix.basename(file, ".html"));
 
 /** Pairs of old and new addresses. @param {string} folder @returns {[string, string][]} */
 function movesIn(folder) {
-  /** @param {string} chapter @param {string} former @returns {[string, string][]} */
-  const pagesOf = (chapter, former) =>
-    readdirSync(join(folder, "course", chapter))
-      // The chapter that was split still has its glossary.
-      .filter((page) => former !== "10-overload" || page !== "glossary.html")
+  /** @param {[string, string]} move @returns {[string, string][]} */
+  const ofChapter = ([chapter, former]) =>
+    pagesOf(folder, chapter)
+      .filter((page) => former !== SPLIT || page !== "glossary")
       .map((page) => [`course/${former}/${page}`, `course/${chapter}/${page}`]);
   return [
-    ...Object.entries(MOVED_PAGES).map(
-      /** @returns {[string, string]} */
-      ([former, page]) => [`${former}.html`, `${page}.html`],
-    ),
-    ...Object.entries(FORMER_CHAPTER).flatMap(([chapter, former]) => pagesOf(chapter, former)),
-    ["course/2-time/15-ntp-strata.html", "course/2-time/45-ntp-strata.html"],
+    ...Object.entries(MOVED_PAGES),
+    ...Object.entries(FORMER_CHAPTER).flatMap(ofChapter),
+    ["course/2-time/15-ntp-strata", "course/2-time/45-ntp-strata"],
   ];
+}
+
+/** The link from one page to an address. @param {string} from @param {string} address */
+function link(from, address) {
+  const [page = "", anchor] = address.split("#");
+  return `${posix.relative(posix.dirname(from), page)}.html${anchor ? `#${anchor}` : ""}`;
+}
+
+/** A script that goes to the link for the reader's anchor, or else to `page` if there is one.
+ * @param {string[][]} sections Pairs of `#anchor` and link. @param {string} [page] */
+const forwarding = (sections, page) => `<script>{
+const to = new Map(${JSON.stringify(sections)}).get(location.hash)${page ? ` ?? "${page}" + location.hash` : ""};
+if (to) location.replace(to);
+}</script>`;
+
+/** The page that stands at a former address. @param {string} former @param {string} page */
+function redirect(former, page) {
+  const target = link(former, page);
+  const sections = Object.entries(MOVED_SECTIONS[former] ?? {}).map(([anchor, to]) => [
+    `#${anchor}`,
+    link(former, /^(?:#|$)/.test(to) ? page + to : to),
+  ]);
+  // A refresh drops the anchor, so it is only for readers without JavaScript.
+  return `<!doctype html><html lang="en"><title>Moved</title>
+${forwarding(sections, target)}
+<noscript><meta http-equiv="refresh" content="0; url=${target}"></noscript>
+<a href="${target}">This page has moved.</a></html>\n`;
+}
+
+/** Lets the split chapter's glossary forward the entries that have left it.
+ * @param {string} folder */
+function forwardGlossary(folder) {
+  /** @param {string} page */
+  const read = (page) => readFileSync(join(folder, `${page}.html`), "utf8");
+  const glossary = `course/${SPLIT}/glossary`;
+  const sections = Object.entries(FORMER_CHAPTER)
+    .filter(([, former]) => former === SPLIT)
+    .map(([chapter]) => `course/${chapter}/glossary`)
+    .flatMap((page) =>
+      [...read(page).matchAll(/<h2 id="(.+?)"/g)].map(([, id]) => [
+        `#${id}`,
+        link(glossary, `${page}#${id}`),
+      ]),
+    );
+  const html = read(glossary).replace("</head>", `${forwarding(sections)}</head>`);
+  writeFileSync(join(folder, `${glossary}.html`), html);
 }
 
 /** @param {string} folder The built site. */
 export function writeRedirects(folder) {
   for (const [former, page] of movesIn(folder)) {
-    const target = posix.relative(posix.dirname(former), page);
-    const file = join(folder, former);
+    const file = join(folder, `${former}.html`);
     mkdirSync(dirname(file), { recursive: true });
-    // A refresh drops the anchor, so it is only for readers without JavaScript.
-    writeFileSync(
-      file,
-      `<!doctype html><html lang="en"><title>Moved</title>
-<script>location.replace("${target}" + location.search + location.hash)</script>
-<noscript><meta http-equiv="refresh" content="0; url=${target}"></noscript>
-<a href="${target}">This page has moved.</a></html>\n`,
-    );
+    writeFileSync(file, redirect(former, page));
   }
+  forwardGlossary(folder);
 }

@@ -1,10 +1,20 @@
 // The links of the documentation, as a code host shows it, and the checker that finds broken ones.
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
+import { runInNewContext } from "node:vm";
 import { expect, onTestFinished, test } from "vitest";
-import { MOVED_PAGES } from "../../docs/.vitepress/redirects.mjs";
+import { MOVED_SECTIONS } from "../../docs/.vitepress/moves.mjs";
+import { writeRedirects } from "../../docs/.vitepress/redirects.mjs";
 import { ROOT } from "../../scripts/lib/stages.mjs";
 import { brokenLinks, checkLinks } from "../../scripts/test/links.mjs";
 
@@ -83,17 +93,56 @@ function anchorOf(heading: string): string {
   return words.join("-").replace(/^\d/, "_$&");
 }
 
-test("published pages keep their anchors", () => {
+/** The Markdown of a page of the site, which for a generated page is mostly a README. */
+function sourceOf(page: string): string {
+  if (page === GENERATED) return `# The JavaScript package\n${read("package/README.md")}`;
+  const protocol = /^protocols\/(.+)\.md$/.exec(page)?.[1]?.replaceAll("-", "");
+  return read(protocol ? `core/crates/protocols/src/${protocol}/README.md` : `docs/${page}`);
+}
+
+function anchorsOf(page: string): string[] {
+  const found = [...sourceOf(page).matchAll(/^#+ (.+)|<a id="(.+?)">/gm)];
+  return found.map(([, heading = "", id]) => id ?? anchorOf(heading));
+}
+
+/** A stand-in for the built site: the headings of the course's pages, and the real redirects. */
+function siteWithRedirects(): string {
+  const pages = readdirSync("docs/course", { recursive: true, encoding: "utf8" })
+    .map((file) => `course/${file.replaceAll("\\", "/")}`)
+    .filter((page) => page.endsWith(".md") && !page.endsWith("README.md"))
+    .map((page) => {
+      const headings = anchorsOf(page).map((anchor) => `<h2 id="${anchor}"></h2>`);
+      return [page.replace(".md", ".html"), `<head></head>${headings.join("")}`] as const;
+    });
+  const site = folderWith(Object.fromEntries(pages));
+  writeRedirects(site);
+  return site;
+}
+
+/** The page and the hash at which a browser ends up. */
+function follow(site: string, page: string, hash: string): { page: string; hash: string } {
+  const file = join(site, page.replace(".md", ".html"));
+  const script = existsSync(file) ? /<script>([^]*)<\/script>/.exec(read(file))?.[1] : undefined;
+  let url = new URL(page + hash, "http://localhost/");
+  const replace = (to: string) => void (url = new URL(to, url));
+  runInNewContext(script ?? "", { location: { hash, replace } });
+  return { page: url.pathname.slice(1).replace(".html", ".md"), hash: url.hash };
+}
+
+test("published addresses lead to a page, and their anchors to a section", () => {
+  const site = siteWithRedirects();
   const lines = read("tests/docs/published-anchors.txt").split("\n");
   for (const line of lines.filter((text) => /^\w/.test(text))) {
-    const [page = "", ...published] = line.split(" ");
-    const name = page.replace(".md", "");
-    const found = [
-      ...read(`docs/${MOVED_PAGES[name] ?? name}.md`).matchAll(/^#+ (.+)|<a id="(.+?)">/gm),
-    ];
-    const anchors = found.map(([, heading = "", id]) => id ?? anchorOf(heading));
-    const lost = published.filter((anchor) => !anchors.includes(anchor));
-    expect(lost, page).toEqual([]);
+    const [former = "", ...published] = line.split(" ");
+    expect(sourceOf(follow(site, former, "").page), former).toMatch(/^# /);
+    const lost = published.filter((anchor) => {
+      const { page, hash } = follow(site, former, `#${anchor}`);
+      const anchors = anchorsOf(page);
+      const moved = MOVED_SECTIONS[former.replace(".md", "")]?.[anchor];
+      const isForTheTop = moved !== undefined && !moved.includes("#");
+      return !isForTheTop && !anchors.includes(hash.slice(1));
+    });
+    expect(lost, former).toEqual([]);
   }
 });
 
