@@ -1,7 +1,6 @@
 // How the site is built: the page and the player as two entries of one build, every address
 // relative, so that dist/ works below any path of any static file server. The mode `player`
 // builds only the widget and its frame, for `npm run build:player`.
-import { appendFileSync, readFileSync } from "node:fs";
 import type { ServerResponse } from "node:http";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin } from "vite";
@@ -10,6 +9,7 @@ import { coursePlugin } from "./scripts/build/course/plugin.js";
 import { buildGrader } from "./scripts/build/grader.mjs";
 import { buildServiceWorker } from "./scripts/build/offline.mjs";
 import { assetNames, gzippedModules } from "./scripts/build/gzipped-modules.mjs";
+import { LICENCES, siteLicences } from "./scripts/build/licences.mjs";
 import { litWithoutGlobals } from "./scripts/build/lit.mjs";
 import { loaderPlugin } from "./scripts/build/loader.mjs";
 import { withoutMissingEngines } from "./scripts/build/missing-engines.mjs";
@@ -78,29 +78,6 @@ function oneFilePlugin(): Plugin {
   };
 }
 
-const LICENCES = "licences.txt";
-/** Shipped packages that Vite does not see: the fonts and QuickJS. */
-const UNBUNDLED = [
-  "@fontsource-variable/inter",
-  "@fontsource-variable/jetbrains-mono",
-  "quickjs-wasi",
-];
-
-/** Adds the unbundled packages to the list of licences that Vite writes. */
-function licencesPlugin(): Plugin {
-  return {
-    name: "licences",
-    writeBundle({ dir }) {
-      for (const name of UNBUNDLED) {
-        const licence = readFileSync(`node_modules/${name}/LICENSE`, "utf8");
-        appendFileSync(`${dir}/${LICENCES}`, `\n## ${name}\n\n${licence}`);
-      }
-      const notice = readFileSync("sandbox/quickjs/NOTICE", "utf8");
-      appendFileSync(`${dir}/${LICENCES}`, `\n## QuickJS-ng\n\n${notice}`);
-    },
-  };
-}
-
 /** Adds the service worker and the command's grader, once all other files have been written. */
 function lastFilesPlugin(): Plugin {
   return {
@@ -131,7 +108,7 @@ export default defineConfig(({ mode }) => {
       litWithoutGlobals(),
       loaderPlugin(),
       oneFilePlugin(),
-      licencesPlugin(),
+      siteLicences(),
       ...(hasSite ? [coursePlugin(), posterPlugin(), thumbnailsPlugin(), lastFilesPlugin()] : []),
     ],
     worker: { ...workerOptions(modules), plugins: shared },

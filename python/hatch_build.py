@@ -1,4 +1,4 @@
-"""Puts the native command, the player and the skill file into the wheel.
+"""Puts the native command with its licence notices, the player and the skill file into the wheel.
 
 A release passes them in prebuilt. An install from git or from a clone builds them, which needs
 rustup and Node.
@@ -22,8 +22,8 @@ def build_npm_package(root: Path) -> Path:
     npm = shutil.which("npm")
     if npm is None or shutil.which("rustup") is None:
         raise RuntimeError(
-            "Building happens-before from its sources needs rustup and Node 20.19 or later. "
-            "Install them, or install a wheel from a release."
+            "Building happens-before from its sources needs rustup and Node (20.19+, 22.12+ or "
+            "24+). Install them, or install a wheel from a release."
         )
     subprocess.run([npm, "run", "package"], cwd=root, check=True)
     return root / "package"
@@ -49,9 +49,9 @@ class Hook(BuildHookInterface):  # type: ignore[type-arg]
             platform = node_platform()
             tag = sysconfig.get_platform().replace("-", "_").replace(".", "_")
 
-        (command,) = (package / "bin" / platform).iterdir()
         included = build_data["force_include"]
-        included[str(command)] = f"happens_before/{command.name}"
+        for path in (package / "bin" / platform).iterdir():
+            included[str(path)] = f"happens_before/{path.name}"
         included[str(package / "SKILL.md")] = "happens_before/SKILL.md"
         for path in (package / "dist").iterdir():
             if path.name not in LIBRARY:

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitepress";
 import { withHappensBefore } from "../../package/dist/vitepress.js";
+import { manualLicences } from "../../scripts/build/licences.mjs";
 import { CHAPTER_LINKS, COURSE_SIDEBARS } from "./course.mjs";
 import { links } from "./links.mjs";
 import { programs } from "./programs.mjs";
@@ -104,6 +105,7 @@ const site = defineConfig({
   outDir: "../dist/docs",
   cacheDir: "../node_modules/.vitepress",
   metaChunk: true,
+  vite: { plugins: [manualLicences()] },
   srcExclude: ["course/*/README.md"],
   // `npm run docs` copies the Rust documentation there.
   ignoreDeadLinks: [/\/api\//],

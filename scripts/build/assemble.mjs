@@ -12,7 +12,7 @@ const DOCS = join(ROOT, "dist/docs");
 
 // Binaries that come from other machines lose their mode on the way.
 for (const entry of readdirSync(join(ROOT, "bin"), { recursive: true, withFileTypes: true }))
-  if (entry.isFile()) chmodSync(join(entry.parentPath, entry.name), 0o755);
+  if (entry.name.startsWith("happens-before")) chmodSync(join(entry.parentPath, entry.name), 0o755);
 
 for (const name of CONTENTS) {
   rmSync(join(PACKAGE, name), { recursive: true, force: true });

@@ -1,11 +1,12 @@
-// Builds the native command for this machine into bin/PLATFORM/, where the npm and Python packages
-// take it from. `node scripts/build/command.mjs [RUST_TARGET]` builds only that, fully
-// optimised, for a release.
-import { copyFileSync, mkdirSync } from "node:fs";
+// Builds the native command for this machine into bin/PLATFORM/, with its licence notices. The npm
+// and Python packages take both from there. `node scripts/build/command.mjs [RUST_TARGET]` builds
+// only that, fully optimised, for a release.
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ROOT, run, runAsync, runStages } from "../lib/stages.mjs";
 import { TOOLCHAIN } from "../lib/setup.mjs";
+import { commandLicences, LICENCES } from "./licences.mjs";
 import { QUICKJS } from "./steps.mjs";
 import { TARGET_DIR } from "./wasm-build.mjs";
 
@@ -23,6 +24,7 @@ export async function buildCommand(profile, target) {
   await runAsync("cargo", ["build", "--package", "happens-before-cli", ...how]);
   mkdirSync(FOLDER, { recursive: true });
   copyFileSync(join(TARGET_DIR, target ?? "", profile, NAME), COMMAND);
+  writeFileSync(join(FOLDER, LICENCES), commandLicences(target));
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -68,6 +68,14 @@ export function checkSkill(folder) {
   assert.equal(skillIn(folder), skillIn(ROOT));
 }
 
+const noticesIn = (folder) => readFileSync(join(folder, "licences.txt"), "utf8");
+
+/** These folders have the notices of a command and of a site. An archive has no site. */
+export function checkLicences(ofCommand, ofSite) {
+  assert.match(noticesIn(ofCommand), /^## wasmi /m);
+  if (ofSite) assert.match(noticesIn(ofSite), /^## lit-html [^]*^## wasm-bindgen /m);
+}
+
 /** Runs `test` on a page with a JavaScript node that gives this reply. */
 function testProgram(cwd, [command, ...first], { reply, path = process.env["PATH"] } = {}) {
   writeFileSync(join(cwd, "echo.md"), pageWithProgram(reply));
@@ -117,15 +125,18 @@ async function playsTheScenario(page) {
 }
 
 /** `source` is what follows `npm install`. */
-export async function checkNpm(source) {
+export async function checkNpm(...source) {
   const folder = folderFor("npm");
   writeFileSync(join(folder, "package.json"), '{ "private": true, "type": "module" }');
   const { devDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
   const tools = ["markdown-it", "remark"].map((name) => `${name}@${devDependencies[name]}`);
-  run(folder, "npm", "install", "--no-audit", "--no-fund", source, ...tools);
+  run(folder, "npm", "install", "--no-audit", "--no-fund", ...source, ...tools);
   cpSync(join(ROOT, "tests/compat/js/use.mjs"), join(folder, "use.mjs"));
   run(folder, process.execPath, "use.mjs");
-  checkSkill(join(folder, "node_modules/happens-before"));
+  const installed = join(folder, "node_modules/happens-before");
+  checkSkill(installed);
+  const platform = `${process.platform}-${process.arch}`;
+  checkLicences(join(installed, "bin", platform), join(installed, "dist/player"));
 
   // With --no, npx never looks in a registry.
   const npx = ["npx", "--no", "--", "happens-before"];
@@ -164,7 +175,9 @@ export async function checkPip(source) {
   run(folder, tool("pip"), "install", "--quiet", "mkdocs==1.6.1", source);
   checkCommand(folder, [tool("happens-before")]);
   const [python] = readdirSync(join(folder, "venv/lib"));
-  checkSkill(join(folder, "venv/lib", python, "site-packages/happens_before"));
+  const installed = join(folder, "venv/lib", python, "site-packages/happens_before");
+  checkSkill(installed);
+  checkLicences(installed, join(installed, "player"));
   // Node is not on this PATH.
   checkJavaScript(folder, [tool("happens-before")], join(folder, "venv/bin"));
   await served(folder, [tool("happens-before"), "open", SCENARIO], playsTheScenario);

@@ -7,7 +7,15 @@ import { buildCommand } from "../../scripts/build/command.mjs";
 import { CRATES, writeReleaseFiles } from "../../scripts/build/release-files.mjs";
 import { LIBRARY } from "../../scripts/build/steps.mjs";
 import { ROOT, run, runStages } from "../../scripts/lib/stages.mjs";
-import { checkCargo, checkJavaScript, checkNpm, checkPip, checkSkill, scratch } from "./jobs.mjs";
+import {
+  checkCargo,
+  checkJavaScript,
+  checkLicences,
+  checkNpm,
+  checkPip,
+  checkSkill,
+  scratch,
+} from "./jobs.mjs";
 
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 const files = join(scratch, "release");
@@ -39,6 +47,7 @@ function checkCrates() {
 function checkArchive() {
   run("tar", ["-xzf", fileEnding(`${process.platform}-${process.arch}.tar.gz`), "-C", files]);
   checkJavaScript(files, [join(files, "happens-before")]);
+  checkLicences(files);
   assert.match(
     readFileSync(join(files, "quickjs/LICENSE"), "utf8"),
     /Permission is hereby granted/,
