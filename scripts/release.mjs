@@ -1,9 +1,11 @@
 // `node scripts/release.mjs vX.Y.Z`: builds the files of a release into target/release-files/, with
-// the commands that are already in bin/ (see `build/command.mjs`).
+// the commands that are already in bin/ (see `build/command.mjs`). With `--check` after the tag, it
+// only checks the version and the addresses.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeReleaseFiles } from "./build/release-files.mjs";
 import { GENERATE, LIBRARY, SITE } from "./build/steps.mjs";
+import { addresses, arePublic } from "./lib/addresses.mjs";
 import { Failure, runStages } from "./lib/stages.mjs";
 import { TARGET_DIR } from "./build/wasm-build.mjs";
 
@@ -16,10 +18,22 @@ function checkVersions() {
   }
 }
 
-await runStages([
+function checkAddresses() {
+  if (arePublic(addresses())) return;
+  throw new Failure(
+    "Cargo.toml has no public `repository` or `homepage`, so the release would link to localhost. " +
+      "Run `node scripts/lib/addresses.mjs REPOSITORY SITE`, and build the commands again.",
+  );
+}
+
+const checks = [
   { name: "versions", run: checkVersions },
-  ...GENERATE,
-  SITE,
-  LIBRARY,
-  { name: "files", run: () => writeReleaseFiles(join(TARGET_DIR, "release-files"), version) },
-]);
+  { name: "addresses", run: checkAddresses },
+];
+const files = {
+  name: "files",
+  run: () => writeReleaseFiles(join(TARGET_DIR, "release-files"), version),
+};
+await runStages(
+  process.argv[3] === "--check" ? checks : [...checks, ...GENERATE, SITE, LIBRARY, files],
+);

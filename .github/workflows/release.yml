@@ -1,4 +1,4 @@
-# A tag such as v0.2.1 builds the command for each platform and the npm, Python and Rust packages,
+# A tag such as v1.2.3 builds the command for each platform and the npm, Python and Rust packages,
 # and attaches them to a GitHub release. Nothing is published to a registry.
 name: Release
 on:
@@ -24,16 +24,17 @@ jobs:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
       - uses: ./.github/actions/addresses
+      - run: node scripts/release.mjs "$GITHUB_REF_NAME" --check
       # Through npm, because on Windows a script cannot start npm by its name.
       - run: npm run build:quickjs
       - run: node scripts/build/command.mjs ${{ matrix.target }}
       - run: node bin/happens-before.js test docs README.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: command-${{ matrix.target }}
           path: |
@@ -47,15 +48,15 @@ jobs:
       contents: write
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
-      - uses: actions/setup-python@v5
+          node-version: 24
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.12"
       - uses: ./.github/actions/addresses
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: command-*
           path: bin

@@ -41,6 +41,12 @@ export function withAddresses(manifest, repository, site) {
     .replace(line("homepage"), () => `homepage = "${site && `${checked(site)}/`}"`);
 }
 
+/** Whether a release can link to these addresses. @param {ReturnType<typeof addresses>} given */
+export const arePublic = ({ repository, site }) =>
+  [repository, site].every((it) =>
+    /^https?:\/\/(?!(?:localhost|127\.[\d.]+|\[::1\])(?:[:/]|$))/.test(it),
+  );
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [repository, site = ""] = process.argv.slice(2);
   if (repository === undefined) {

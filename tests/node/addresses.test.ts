@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { addresses, withAddresses } from "../../scripts/lib/addresses.mjs";
+import { addresses, arePublic, withAddresses } from "../../scripts/lib/addresses.mjs";
 
 const MANIFEST = readFileSync("Cargo.toml", "utf8");
 
@@ -14,6 +14,19 @@ test("filled-in addresses are read back, with a slash only after the site's", ()
   });
   expect(addresses(withAddresses(filled, "https://example.org/c", "")).site).toBe("");
   expect(() => withAddresses(MANIFEST, 'https://example.org/"', "")).toThrow("not a web address");
+});
+
+test("a release needs both addresses, and neither may be on this machine", () => {
+  const address = "https://localhost.example.org/";
+  expect(arePublic({ repository: address, site: address })).toBe(true);
+  for (const bad of ["", "http://localhost:5173/", "http://127.0.0.1/", "http://[::1]:80/"]) {
+    expect(arePublic({ repository: address, site: bad }), bad).toBe(false);
+    expect(arePublic({ repository: bad, site: address }), bad).toBe(false);
+  }
+  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+  const args = ["scripts/release.mjs", `v${version}`, "--check"];
+  const { stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  expect(stderr).toMatch(arePublic(addresses()) ? /^$/ : /would link to localhost/);
 });
 
 test("no file points at an account, site or registry package by the project's name", () => {
