@@ -10,8 +10,29 @@ inputs:
 runs:
   using: composite
   steps:
-    # Build the command from the same commit as this action.
+    # At a release's tag, download that release's command.
+    - id: release
+      shell: bash
+      env:
+        # A composite action sees these two only through `env`.
+        ACTION_REPOSITORY: ${{ github.action_repository }}
+        ACTION_REF: ${{ github.action_ref }}
+      run: |
+        version="$(sed -n 's/^version = "\(.*\)"$/\1/p' "$GITHUB_ACTION_PATH/Cargo.toml")"
+        [ "$ACTION_REF" = "v$version" ] || exit 0
+        platform="$(echo "$RUNNER_OS-$RUNNER_ARCH" | tr '[:upper:]' '[:lower:]' | sed 's/macos/darwin/; s/windows/win32/')"
+        url="$GITHUB_SERVER_URL/$ACTION_REPOSITORY/releases/download/v$version/happens-before-$version-$platform.tar.gz"
+        mkdir -p "$RUNNER_TEMP/happens-before/bin"
+        cd "$RUNNER_TEMP/happens-before/bin"
+        if curl --fail --silent --show-error --location --retry 3 --output ../release.tar.gz "$url" &&
+          tar -xzf ../release.tar.gz && ./happens-before --version; then
+          echo "found=true" >> "$GITHUB_OUTPUT"
+        else
+          echo "::notice::There is no usable command at $url, so the action compiles one."
+        fi
+    # Otherwise, build the command from the same commit as this action.
     - id: sources
+      if: steps.release.outputs.found != 'true'
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
@@ -21,11 +42,12 @@ runs:
         # A command that was built without Node has no JavaScript engine, and is cached apart.
         echo "node=$(node --version 2> /dev/null | cut -d. -f1)" >> "$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache@v4
+      if: steps.release.outputs.found != 'true'
+      uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/happens-before
         key: happens-before-${{ runner.os }}-${{ runner.arch }}-${{ steps.sources.outputs.node }}-${{ steps.sources.outputs.hash }}
-    - if: steps.cache.outputs.cache-hit != 'true'
+    - if: steps.release.outputs.found != 'true' && steps.cache.outputs.cache-hit != 'true'
       shell: bash
       working-directory: ${{ github.action_path }}
       run: |
@@ -34,7 +56,7 @@ runs:
         else
           echo "::warning::Scenarios with JavaScript nodes cannot be judged, because this runner lacks Node 20 or later. Run actions/setup-node first."
         fi
-        cargo install --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
+        cargo install --force --locked --profile quick --path cli --root "$RUNNER_TEMP/happens-before"
     # The problem matcher turns each error into an annotation on its line.
     - shell: bash
       env:

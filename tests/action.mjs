@@ -1,15 +1,17 @@
 // Tests the GitHub Action without GitHub, by running its steps in order on a small repository:
-// first with passing documentation, and then with failing documentation.
+// first with passing documentation, and then with failing documentation. Last, it downloads the
+// command from a mock release.
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ROOT } from "../scripts/lib/stages.mjs";
 import { pageWithProgram } from "./own-node.mjs";
 
-/** @typedef {{ run?: string, uses?: string, env?: Record<string, string>, "working-directory"?: string }} Step */
+/** @typedef {{ if?: string, run?: string, uses?: string, env?: Record<string, string>, "working-directory"?: string }} Step */
 
 const yaml = createRequire(join(ROOT, "docs/.vitepress/package.json"))("yaml");
 /** @type {{ inputs: { paths: { default: string } }, runs: { steps: Step[] } }} */
@@ -26,7 +28,12 @@ const GOOD = "protocol raft\nseed 3\nend 1s\nexpect leader\n";
  * @param {string} text
  */
 function filled(text, paths = action.inputs.paths.default) {
-  const values = { "github.action_path": ROOT, "inputs.paths": paths };
+  const values = {
+    "github.action_path": ROOT,
+    "github.action_repository": "owner/name",
+    "github.action_ref": "main",
+    "inputs.paths": paths,
+  };
   return text.replaceAll(/\$\{\{ *(.+?) *\}\}/g, (_, name) => {
     const value = Object.entries(values).find(([known]) => known === name)?.[1];
     assert(value !== undefined, `nothing is known of ${name}`);
@@ -34,8 +41,8 @@ function filled(text, paths = action.inputs.paths.default) {
   });
 }
 
-/** @param {Step} step @param {string} [paths] */
-function play({ run = "", env = {}, "working-directory": folder = place }, paths) {
+/** @param {Step} step @param {string} [paths] @param {Record<string, string>} [overrides] */
+function play({ run = "", env = {}, "working-directory": folder = place }, paths, overrides) {
   const given = Object.entries(env).map(([name, value]) => [name, filled(value, paths)]);
   const { status, stdout } = spawnSync(
     "bash",
@@ -50,10 +57,57 @@ function play({ run = "", env = {}, "working-directory": folder = place }, paths
         GITHUB_OUTPUT: join(place, "output"),
         RUNNER_TEMP: place,
         ...Object.fromEntries(given),
+        ...overrides,
       },
     },
   );
   return { status, stdout };
+}
+
+/** Serves a folder and prints its port. It is a process of its own, because `play` blocks this one. */
+const SERVER = `const files = require("sirv")(process.argv[1]);
+  const server = require("node:http").createServer(files);
+  server.listen(0, "127.0.0.1", () => process.stdout.write(String(server.address().port)));`;
+
+/** Serves the compiled command as a release for three platforms, with a broken file for a fourth. */
+async function checkRelease() {
+  const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  const folder = join(place, "site/owner/name/releases/download", `v${version}`);
+  /** @param {string} platform */
+  const archive = (platform) => join(folder, `happens-before-${version}-${platform}.tar.gz`);
+  const bin = join(place, "happens-before/bin");
+  mkdirSync(folder, { recursive: true });
+  assert.equal(spawnSync("tar", ["-czf", archive("linux-x64"), "-C", bin, "."]).status, 0);
+  for (const platform of ["darwin-arm64", "win32-x64"])
+    linkSync(archive("linux-x64"), archive(platform));
+  writeFileSync(archive("linux-arm64"), "not an archive");
+
+  const [download, ...compile] = action.runs.steps;
+  const test = compile.pop();
+  for (const step of compile) assert.match(step.if, /^steps\.release\.outputs\.found != 'true'/);
+  const server = spawn(process.execPath, ["--eval", SERVER, join(place, "site")], { cwd: ROOT });
+  try {
+    const [port] = await once(server.stdout, "data", { signal: AbortSignal.timeout(60_000) });
+    const GITHUB_SERVER_URL = `http://127.0.0.1:${String(port)}`;
+    for (const [ACTION_REF, RUNNER_OS, RUNNER_ARCH, isFound] of [
+      [`v${version}`, "Linux", "X64", true],
+      [`v${version}`, "macOS", "ARM64", true],
+      [`v${version}`, "Windows", "X64", true],
+      [`v${version}`, "Windows", "ARM64", false],
+      [`v${version}`, "Linux", "ARM64", false],
+      ["main", "Linux", "X64", false],
+    ]) {
+      rmSync(bin, { recursive: true, force: true });
+      writeFileSync(join(place, "output"), "");
+      const runner = { ACTION_REF, RUNNER_OS, RUNNER_ARCH, GITHUB_SERVER_URL };
+      assert.equal(play(download, undefined, runner).status, 0);
+      const output = readFileSync(join(place, "output"), "utf8");
+      assert.equal(output, isFound ? "found=true\n" : "", JSON.stringify(runner));
+      if (isFound) assert.equal(play(test, "good.hb").status, 0);
+    }
+  } finally {
+    server.kill();
+  }
 }
 
 try {
@@ -101,6 +155,7 @@ try {
   const [inert = ""] = /^::stop-commands::([0-9a-f]{32})$[^]*^::\1::$/m.exec(log) ?? [];
   assert(inert.includes("##[error]Forged"), log);
   assert(!log.replace(inert, "").includes("Forged"), log);
+  await checkRelease();
   console.log(
     "the action installs the command, passes what is true and names the line that is not",
   );
