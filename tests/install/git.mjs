@@ -10,7 +10,7 @@ const wanted = process.argv.slice(2);
 
 await runStages(
   [
-    { name: "npm", run: () => checkNpm(`git+${url}`) },
+    { name: "npm", run: () => checkNpm("--allow-git=root", `git+${url}`) },
     { name: "pip", run: () => checkPip(`git+${url}#subdirectory=python`) },
     { name: "cargo", run: () => checkCargo({ dependency: `{ git = "${url}" }`, command }) },
   ]
