@@ -27,7 +27,6 @@ const QUALITY = 0.7;
 
 /** @type {Shot[]} */
 const SHOTS = [
-  { file: "stage", run: "", timeUs: 660_000, theme: "light" },
   { file: "lesson", run: "course/consistent-hashing/1", timeUs: 500_000, theme: "light" },
   {
     file: "design",
@@ -36,7 +35,6 @@ const SHOTS = [
     theme: "dark",
     window: { width: 1600, height: 1000 },
   },
-  { file: "partition", run: "minority-leader", timeUs: 1_640_000, theme: "dark" },
   { file: "violation", run: "double-spend", timeUs: 2_290_000, theme: "light" },
   {
     file: "space-time",
