@@ -2,6 +2,7 @@
 
 mod held;
 mod plots;
+mod scaling;
 
 pub(super) use plots::observe;
 
@@ -29,7 +30,7 @@ const FLOW_RATE_MIN: u64 = 5;
 const FEW: usize = 4;
 const MANY: usize = 6;
 const QUEUES_MAX: usize = 8;
-const FIGURES: [&str; 2] = ["queues", "versions"];
+const FIGURES: [&str; 3] = ["queues", "versions", "scaling"];
 
 type View<'a> = WorldView<'a, LoadBalancing>;
 
@@ -186,15 +187,19 @@ fn client(view: &View, id: NodeId) -> Part {
     })
 }
 
+fn incoming(view: &View, rates: &Rates) -> Connector {
+    let (config, clients) = (view.config(), view.clients().collect::<Vec<_>>());
+    let balancers = &config.nodes.balancers;
+    let offered = rates.between(&clients, balancers, &[Kind::Request.index()]);
+    let arrow = stream("clients", "balancers", Chip::outlined(""), offered, config.work.capacity());
+    clients.iter().fold(arrow, |arrow, &id| arrow.carries(id, balancers[0]))
+}
+
 fn arrows(view: &View, shows_versions: bool) -> Vec<Connector> {
     let (config, rates, count) = (view.config(), Rates::of(view), view.servers().count());
-    let (clients, balancers): (Vec<NodeId>, _) =
-        (view.clients().collect(), &config.nodes.balancers);
+    let balancers = &config.nodes.balancers;
     let (requests, usual) = ([Kind::Request.index()], config.work.capacity());
-    let offered = rates.between(&clients, balancers, &requests);
-    let incoming = stream("clients", "balancers", Chip::outlined(""), offered, usual);
-    let mut arrows =
-        alloc::vec![clients.iter().fold(incoming, |arrow, &id| arrow.carries(id, balancers[0]))];
+    let mut arrows = alloc::vec![incoming(view, &rates)];
     for id in view.servers().filter(|_| count <= QUEUES_MAX) {
         let rate = rates.between(balancers, &[id], &requests);
         let is_used = self::balancers(view).any(|(_, it)| {
@@ -255,15 +260,37 @@ fn trouble(view: &View) -> Option<Note> {
     })
 }
 
+fn clients_and_balancers(view: &View) -> [Part; 2] {
+    let balancers = &view.config().nodes.balancers;
+    let proxies = match balancers.len() {
+        ..=1 => Part::across(),
+        _ => Part::area("").small().direction(Direction::Across),
+    };
+    [
+        Part::across().named("clients").with_all(view.clients().map(|id| client(view, id))),
+        proxies.named("balancers").with_all(balancers.iter().map(|&id| middle(view, id))),
+    ]
+}
+
+/// Adds the note and the links, which all figures share.
+fn linked(view: &View, figure: Figure) -> Diagram {
+    let balancers = || view.config().nodes.balancers.iter().copied();
+    let note = violation_note(view).or_else(|| held::note(view)).or_else(|| trouble(view));
+    let diagram = Diagram::of(figure.notes(note)).figures(FIGURES).whole_run();
+    diagram.link(view.clients(), balancers()).link(balancers(), view.servers())
+}
+
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let (config, count, scale) = (view.config(), view.servers().count(), scale(view));
-    let balancers = || config.nodes.balancers.iter().copied();
     let usual = if config.has_controller && !config.autoscales && !config.scales_to_zero() {
         "versions"
     } else {
         "queues"
     };
     let name = past.chosen_figure(&FIGURES, usual);
+    if let ("scaling", Some(id)) = (name, controller(view)) {
+        return linked(view, scaling::figure(view, past, id)).without_messages();
+    }
     let shows_versions = name == "versions";
     let shows_workers = !shows_versions && count <= MANY && has_mixed_sizes(view);
     let server = |id| {
@@ -279,23 +306,14 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
         }
     };
     let group = if count <= QUEUES_MAX { Part::across() } else { Part::grid(count.isqrt() + 1) };
-    let proxies = if balancers().count() > 1 {
-        Part::area("").small().direction(Direction::Across)
-    } else {
-        Part::across()
-    };
-    let proxies = proxies.named("balancers").with_all(balancers().map(|id| middle(view, id)));
-    let clients =
-        Part::across().named("clients").with_all(view.clients().map(|id| client(view, id)));
     let lead = Part::flow()
         .spaced_for("100/s")
-        .with(clients)
-        .with(proxies)
+        .with_all(clients_and_balancers(view))
         .with(group.named("servers").with_all(view.servers().map(server)))
         .with_all(controller(view).map(|id| middle(view, id)));
     let trend = match controller(view) {
         _ if config.plots_queue => queue_plot(view.meter(), view.now_us()),
-        Some(id) => plots::servers_plot(past, id),
+        Some(id) => plots::servers_plot(view, past, id),
         None => plots::latency_plot(view),
     };
     let to_all =
@@ -310,22 +328,17 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
     let figure = figure
         .support(if holds { plots::latency_plot(view) } else { plots::load_plot(view) })
         .arrows(arrows(view, shows_versions))
-        .arrows(to_all)
-        .notes(violation_note(view).or_else(|| held::note(view)).or_else(|| trouble(view)));
+        .arrows(to_all);
     let waiting = match scale.div_ceil(STATION_SLOTS as u64) {
         1 => "waiting requests".into(),
         _ => format!("waiting requests, up to {scale} in a lane"),
     };
-    let diagram = Diagram::of(figure)
-        .link(view.clients(), balancers())
-        .link(balancers(), view.servers())
+    let diagram = linked(view, figure)
         .legend((!shows_versions).then(|| Chip::settled(waiting).colour(NEW)))
         .legend(
             (!shows_versions && (FEW + 1..=MANY).contains(&count))
                 .then(|| Chip::held("how busy a server is").colour(NEW)),
-        )
-        .figures(FIGURES)
-        .whole_run();
+        );
     // Single messages play in slow motion, in which a cold start would take minutes.
     let shows_messages = config.load.per_second < FLOW_RATE_MIN && !config.scales_to_zero();
     if shows_messages { diagram } else { diagram.without_messages() }

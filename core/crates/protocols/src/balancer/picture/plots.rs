@@ -85,12 +85,16 @@ pub(super) fn load_plot(view: &View) -> Plot {
         .rule(capacity as i64, format!("capacity {capacity}"))
 }
 
-pub(super) fn servers_plot(past: &Past, controller: NodeId) -> Plot {
+pub(super) fn servers_plot(view: &View, past: &Past, controller: NodeId) -> Plot {
     let versions = (1..).zip(VERSIONS).map(|(version, name)| (name, Fill::Settled, version));
     let lines = [(WANTED, Fill::Pending, 0)].into_iter().chain(versions);
     lines.fold(Plot::new("Servers", "in service"), |plot, (name, fill, colour)| {
         let samples = past.samples(name, controller);
         let Some(&(_, now)) = samples.last() else { return plot };
+        // Without a deployment, the version says nothing.
+        let is_only =
+            colour == 1 && view.config().autoscales && past.samples("v2", controller).is_empty();
+        let name = if is_only { "serving" } else { name };
         plot.series(Chip::new(fill, format!("{name}: {now}")).colour(colour), samples)
     })
 }

@@ -3,6 +3,7 @@
 # summary: Without a stabilisation window, the autoscaler removes servers just before it needs them again.
 # keywords: autoscaling, flapping, thrashing, oscillation, stabilisation window, stabilization, cooldown, hysteresis, HPA
 # digest: 3b7aa22e4781ec7a (world 3, balancer 2)
+# figure: scaling
 
 scenario "Flapping and the stabilisation window"
 protocol balancer with bug no-stabilisation

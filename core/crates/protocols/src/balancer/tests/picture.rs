@@ -23,3 +23,11 @@ fn the_picture_of_a_deployment_shows_each_version() {
 fn a_service_that_starts_idle_is_still_drawn_as_flows() {
     assert!(!diagram_at(include_str!("../scenarios/cold-start-refused.hb"), 0).shows_messages());
 }
+
+#[test]
+fn a_flapping_autoscaler_leads_with_the_number_of_servers() {
+    let diagram = diagram_at(include_str!("../scenarios/autoscaler-flapping.hb"), 4_500);
+    assert_eq!(diagram.figure.parts[1].kind, figure::ElementKind::Panel);
+    assert_eq!(diagram.panels[0].heading().0, "Servers");
+    assert!(diagram.figure.inside("servers").iter().any(|it| it.subtitle.ends_with(" waiting")));
+}
