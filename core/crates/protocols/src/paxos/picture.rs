@@ -4,6 +4,7 @@
 //! This file labels the messages, records the history and chooses the figure. Each submodule draws
 //! one figure.
 
+mod adversary;
 mod ballots;
 mod round;
 
@@ -13,7 +14,7 @@ use super::{Attempt, Node, Paxos, Server};
 use crate::kit::*;
 use alloc::format;
 
-const FIGURES: [&str; 2] = ["round", "ballots"];
+const FIGURES: [&str; 3] = ["round", "ballots", "adversary"];
 
 /// What a proposer is doing.
 const PHASE: &str = "phase";
@@ -25,8 +26,6 @@ const PROMISED: &str = "promised";
 const PROPOSAL: (&str, NodeId) = ("proposal", NodeId(0));
 /// The latest ballot of any proposer, and the value it wants. Recorded under the first server.
 const LATEST: (&str, NodeId) = ("latest", NodeId(0));
-/// The oldest message that the scheduler is holding back. Recorded under the first server.
-const HELD: (&str, NodeId) = ("held", NodeId(0));
 
 type View<'a> = WorldView<'a, Paxos>;
 
@@ -73,8 +72,7 @@ pub(super) fn label(message: &Message) -> Option<Chip> {
 }
 
 pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &mut History) {
-    let held = if ballots::has_adversary(view) { ballots::held_messages(view) } else { Vec::new() };
-    history.state(HELD.0, HELD.1, held.into_iter().next().map(|(_, chip)| chip));
+    adversary::observe(view, history);
     let Some(server) = server(view, id) else { return history.state(PHASE, id, None) };
     let was_preparing = history.last_state(PHASE, id).is_some_and(|it| it.fill == Fill::Outlined);
     for event in events {
@@ -119,11 +117,12 @@ pub(super) fn observe(view: &View, id: NodeId, events: &[TraceEvent], history: &
 }
 
 pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
-    let figure =
-        match past.chosen_figure(&FIGURES, FIGURES[usize::from(ballots::has_adversary(view))]) {
-            "ballots" => ballots::figure(view, past),
-            _ => round::figure(view, past),
-        };
+    let usual = if adversary::is_on(view) { "adversary" } else { "round" };
+    let figure = match past.chosen_figure(&FIGURES, usual) {
+        "adversary" => adversary::figure(view, past),
+        "ballots" => ballots::figure(view, past),
+        _ => round::figure(view, past),
+    };
     Diagram::of(figure)
         .figures(FIGURES)
         .link(view.servers(), view.servers())
@@ -137,7 +136,7 @@ pub(super) fn diagram(view: &View, past: &Past) -> Diagram {
 
 #[cfg(test)]
 mod tests {
-    use crate::common::testing::pictures::diagram_at;
+    use crate::common::testing::pictures::{diagram_at, texts};
 
     #[test]
     fn a_proposer_adopts_the_higher_of_two_reported_ballots() {
@@ -166,11 +165,14 @@ mod tests {
 
     #[test]
     fn the_scheduler_holds_back_the_accept_that_would_choose_a_value() {
-        for (time_ms, title) in
-            [(1_150, "Accept(13, X) is held back"), (1_200, "Accept(13, X) was held back")]
-        {
-            let figure = diagram_at(include_str!("scenarios/nobody-can-decide.hb"), time_ms).figure;
-            assert_eq!(figure.notes[0].title, title);
-        }
+        let at =
+            |time_ms| diagram_at(include_str!("scenarios/nobody-can-decide.hb"), time_ms).figure;
+        let figure = at(1_150);
+        let ballots = ["Accept(10, X)", "Accept(11, X)", "Accept(13, X)"];
+        assert_eq!(texts(&figure, "ballots"), ballots);
+        let words = |name| &*figure.part(name).unwrap().subtitle;
+        assert_eq!(["accept-10", "outcome-10"].map(words), ["was held back", "outbid by 11"]);
+        assert_eq!(["accept-13", "outcome-13"].map(words), ["held back", "undecided"]);
+        assert!(at(4_000).inside("ballots").iter().any(|it| it.subtitle == "chosen"));
     }
 }

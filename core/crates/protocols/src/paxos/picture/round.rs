@@ -126,11 +126,15 @@ fn note(view: &View) -> Option<Note> {
     Some(Note::new(cell, format!("{} is chosen", value.text), ""))
 }
 
-pub(super) fn figure(view: &View, past: &Past) -> Figure {
-    let (proposer, arrow) = proposer(view, past);
+/// The clients and the acceptors, beside a part that explains their state.
+pub(super) fn acceptors_beside(view: &View, name: &str, explanation: Part) -> Figure {
     let clients = view.clients().map(|id| operations::client(view, id).small());
     let lead =
-        Part::flow().with(Part::across().with_all(clients)).with(servers(view)).with(proposer);
-    let figure = Figure::new("round", lead).arrows(arrow).notes(note(view));
-    figure.support(ballots::lanes(view, past)).quiet([Kind::Chosen.index()]).linger(0)
+        Part::flow().with(Part::across().with_all(clients)).with(servers(view)).with(explanation);
+    Figure::new(name, lead).notes(note(view)).quiet([Kind::Chosen.index()]).linger(0)
+}
+
+pub(super) fn figure(view: &View, past: &Past) -> Figure {
+    let (proposer, arrow) = proposer(view, past);
+    acceptors_beside(view, "round", proposer).arrows(arrow).support(ballots::lanes(view, past))
 }
