@@ -13,11 +13,18 @@ impl Assignor {
     /// Gives each partition to one member. Both lists are in order, and there is a member.
     pub(super) fn assign(self, logs: &[LogId], members: &[Subscription]) -> Assignment {
         let owners = match self {
-            Assignor::Range => range(logs, members.len()),
-            Assignor::RoundRobin => (0..members.len()).cycle().take(logs.len()).collect(),
+            Assignor::Range | Assignor::RoundRobin => self.first_owners(logs, members.len()),
             Assignor::Sticky => sticky(logs, members),
         };
         logs.iter().zip(owners).map(|(log, owner)| (*log, members[owner].consumer)).collect()
+    }
+
+    /// The position of each partition's owner among members that own nothing yet.
+    pub(super) fn first_owners(self, logs: &[LogId], members: usize) -> Vec<usize> {
+        match self {
+            Assignor::Range => range(logs, members),
+            _ => (0..members).cycle().take(logs.len()).collect(),
+        }
     }
 }
 

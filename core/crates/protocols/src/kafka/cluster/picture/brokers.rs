@@ -90,7 +90,7 @@ fn group(view: &View, id: NodeId) -> Option<Part> {
     Some(cell.small().title("Coordinator").named("group"))
 }
 
-pub(super) fn part(view: &View) -> Part {
+pub(super) fn part(view: &View, brokers: &[NodeId]) -> Part {
     let led_by = |leader: Option<NodeId>| -> Vec<Part> {
         let shown = partitions(view).take(PARTITIONS_MAX);
         let own = shown.filter(|it| leader_of(view, it.log).map(|it| it.0) == leader);
@@ -106,7 +106,7 @@ pub(super) fn part(view: &View) -> Part {
         .map(|it| Part::area("No leader").small().direction(Direction::Across).with_all(it));
     let more = partitions(view).count().saturating_sub(PARTITIONS_MAX);
     Part::across()
-        .with_all(view.servers().skip(1).map(broker))
+        .with_all(brokers.iter().copied().map(broker))
         .with_all(leaderless)
         .with_all((more > 0).then(|| Part::text(format!("+{more} partitions"))))
 }

@@ -39,28 +39,35 @@ pub(super) fn part(view: &View, id: NodeId) -> Part {
     chips.reverse();
     let current = consumer(view, id).and_then(|it| it.backlog.first());
     chips.extend(current.map(|(log, entry)| Chip::pending(text_of(entry)).colour(colour(*log))));
-    let cells = Part::row().with_all(chips.iter().map(|chip| Part::cell(chip.clone()).small()));
+    let cells = chips.into_iter().map(|chip| Part::cell(chip).small());
+    let generation = consumer(view, id).filter(|it| !it.cursors.is_empty());
+    let generation = generation.map(|it| format!("gen {}", it.subscription.generation));
+    let generation = generation.map(|it| Part::text(it).named(format!("{}-gen", view.name(id))));
+    let contents: Vec<Part> = generation.into_iter().chain(cells).collect();
     let frame = Part::frame("Consumer").of(id).small().subtitle(state);
-    frame.with_all((!chips.is_empty()).then_some(cells))
+    frame.with_all((!contents.is_empty()).then(|| Part::row().with_all(contents)))
 }
 
-/// An arrow from each partition to every consumer that believes it owns it.
+/// An arrow from each partition to every consumer that believes it owns it. It is dotted if the
+/// network keeps the consumer from the partition's leader.
 pub(super) fn arrows(view: &View) -> Vec<Connector> {
-    let mut arrows = Vec::new();
-    for id in view.services() {
-        let generation = consumer(view, id).map_or(0, |it| it.subscription.generation);
-        for log in owned(view, id) {
-            let is_stale = is_superseded(view, id, log);
-            let fill = if is_stale { Fill::Pending } else { Fill::Outlined };
-            let label = Chip::new(fill, format!("gen {generation}")).colour(colour(log));
-            let arrow = Connector::new(log.to_string(), id, label).bold_if(!is_stale);
-            arrows.push(match leader_of(view, log) {
-                Some((leader, _)) => arrow.carries(leader, id).only([Kind::Polled.index()]),
-                None => arrow,
-            });
+    let links = &view.kernel().links;
+    let arrow = |id, log: LogId| {
+        let leader = leader_of(view, log).map(|(leader, _)| leader);
+        let is_cut = |leader| !(links.connected(leader, id) && links.connected(id, leader));
+        let label = match leader.is_some_and(is_cut) {
+            true => Chip::faulty("cut off"),
+            false if is_superseded(view, id, log) => Chip::pending(""),
+            false => Chip::outlined(""),
+        };
+        let is_live = label.fill == Fill::Outlined;
+        let arrow = Connector::new(log.to_string(), id, label.colour(colour(log))).bold_if(is_live);
+        match leader {
+            Some(leader) => arrow.carries(leader, id).only([Kind::Polled.index()]),
+            None => arrow,
         }
-    }
-    arrows
+    };
+    view.services().flat_map(|id| owned(view, id).map(move |log| arrow(id, log))).collect()
 }
 
 /// Whether another consumer has this partition from a later generation.

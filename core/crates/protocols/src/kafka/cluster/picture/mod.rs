@@ -15,6 +15,7 @@ use crate::kit::figure::{Figure, Part};
 use crate::kit::*;
 use crate::machine::Command;
 use alloc::format;
+use happens_before_primitives::order::CompactSort;
 
 type View<'a> = WorldView<'a, Kafka>;
 
@@ -94,15 +95,35 @@ fn producer(view: &View, id: NodeId) -> Part {
     frame.with_all((!cells.is_empty()).then(|| Part::across().with_all(cells)))
 }
 
+/// The brokers and the consumers, ordered so that each consumer faces the partitions that it gets
+/// when all of them run. The order follows from the settings alone, so a rebalance moves no node.
+fn aligned(view: &View) -> (Vec<NodeId>, Vec<NodeId>) {
+    let config = view.config();
+    let mut brokers: Vec<NodeId> = view.servers().skip(1).collect();
+    let mut consumers: Vec<NodeId> = view.services().collect();
+    let logs: Vec<LogId> = config.partitions_of_topics(config.partitions).collect();
+    let owners = config.assignor.first_owners(&logs, consumers.len());
+    let owners: Vec<NodeId> = owners.into_iter().map(|member| consumers[member]).collect();
+    let readers = |broker: NodeId| -> Vec<NodeId> {
+        let is_led = |log: &LogId| log.preferred_leader(view.kernel().servers) == broker;
+        logs.iter().zip(&owners).filter(|(log, _)| is_led(log)).map(|(_, id)| *id).collect()
+    };
+    brokers.order_by_key(|&id| (readers(id).is_empty(), readers(id), id));
+    let faced: Vec<NodeId> = brokers.iter().flat_map(|&id| readers(id)).collect();
+    consumers.order_by_key(|id| (faced.iter().position(|it| it == id).unwrap_or(usize::MAX), *id));
+    (brokers, consumers)
+}
+
 pub fn diagram(view: &View, past: &Past) -> Diagram {
     let has_group = view.config().has_group;
     let controller = Part::cell(Chip::outlined("")).small().of(CONTROLLER).subtitle("controller");
     let producers = Part::across().with_all(view.clients().map(|id| producer(view, id)));
-    let consumers = Part::across().with_all(view.services().map(|id| consumers::part(view, id)));
+    let (brokers, consumers) = aligned(view);
+    let consumers = Part::across().with_all(consumers.iter().map(|&id| consumers::part(view, id)));
     let lead = Part::flow()
         .spaced_for("x:a #0")
         .with(producers.with(controller))
-        .with(brokers::part(view))
+        .with(brokers::part(view, &brokers))
         .with_all(has_group.then_some(consumers));
     let mut figure = Figure::new("pipeline", lead)
         .arrows(consumers::arrows(view))

@@ -5,6 +5,8 @@ mod producers;
 mod random;
 
 use crate::common::testing::pictures::diagram_at;
+use crate::kit::Fill;
+use crate::kit::figure::PartName;
 use crate::testing::passes;
 use crate::testing::play;
 use alloc::format;
@@ -97,7 +99,37 @@ fn the_picture_shows_a_zombie_beside_the_new_owner() {
     let figure = &diagram.figure;
     let partition: Vec<&str> = figure.inside("p0").iter().map(|it| &*it.name).collect();
     assert_eq!(partition, ["p0-0", "p0-1", "p0-2", "p0-offset"]);
-    let owners: Vec<_> = figure.arrows.iter().map(|it| (&*it.from, &*it.label.text)).collect();
-    assert_eq!(owners, [("p0", "gen 1"), ("p0", "gen 2")]);
+    let owners: Vec<_> = figure.arrows.iter().map(|it| (&*it.from, it.label.fill)).collect();
+    assert_eq!(owners, [("p0", Fill::Pending), ("p0", Fill::Outlined)]);
+    let generation = |name| &*figure.part(name).unwrap().subtitle;
+    assert_eq!(["k1-gen", "k2-gen"].map(generation), ["gen 1", "gen 2"]);
     assert_eq!((&*figure.notes[0].title, &figure.notes[0].at), ("Zombie", &figure.arrows[0].to));
+}
+
+const GROUP: &str = include_str!("../../scenarios/consumer-group.hb");
+
+#[test]
+fn each_consumer_faces_its_partitions() {
+    for setting in ["consumers 2", "consumers 3", "consumers 2\nset assignor round-robin"] {
+        let figure =
+            diagram_at(&GROUP.replace("\nset consumers 2", &format!("\nset {setting}")), 880)
+                .figure;
+        let arrows = figure
+            .parts
+            .iter()
+            .filter_map(|part| figure.arrows.iter().find(|it| it.from == part.name));
+        let places: Vec<_> = arrows
+            .map(|arrow| PartName::node(&arrow.to).map(|id| id.0))
+            .map(|node| figure.parts.iter().position(|it| it.node == node))
+            .collect();
+        assert!(places.len() == 3 && places.is_sorted(), "{setting}: {places:?}");
+    }
+}
+
+#[test]
+fn no_solid_arrow_leaves_a_broker_that_is_cut_off() {
+    let text = format!("{GROUP}at 1s partition n2 | n1 n3 k1 k2 c1");
+    let arrows = diagram_at(&text, 1_010).figure.arrows;
+    let fills: Vec<_> = arrows.iter().map(|it| (&*it.from, it.label.fill)).collect();
+    assert_eq!(fills, [("p0", Fill::Faulty), ("p1", Fill::Outlined), ("p2", Fill::Faulty)]);
 }
