@@ -141,7 +141,7 @@ pub fn value_written(line: &Line) -> Option<i64> {
 }
 
 /// The lines at which the operation of a line starts and, if it does, ends.
-fn operation_of<'a>(line: &Line, history: &'a History) -> Vec<&'a Line> {
+pub fn operation_of<'a>(line: &Line, history: &'a History) -> Vec<&'a Line> {
     let own: Vec<&Line> = history.iter().filter(|it| it.client == line.client).collect();
     let place = own.iter().position(|it| std::ptr::eq(*it, line)).unwrap_or(own.len());
     let start = place.saturating_sub(line.entry.ending.is_some().into());

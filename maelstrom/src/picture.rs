@@ -1,10 +1,16 @@
-//! The picture: the nodes and services, what each node shows, the clients' history and the figures.
+//! The picture: the nodes and services, what each node shows, the clients' history and the
+//! figures. After an invalid result, the operations that show it replace the history.
 
 use crate::declare::Config;
+use crate::history::{Line, operation_of};
+use crate::judge::Blame;
 use crate::message::{Kind, Message, short};
 use crate::process::{Maelstrom, Member};
+use crate::request::{Ending, Request};
 use crate::summary::Summary;
-use happens_before::diagram::{Arrangement, Chip, Diagram, Lanes, Look, Row, Table, duration_text};
+use happens_before::diagram::{
+    Arrangement, Chip, Diagram, Lanes, Look, Row, Table, duration_text, instant_text,
+};
 use happens_before::process::NodeId;
 use happens_before::world::WorldView;
 
@@ -25,10 +31,15 @@ pub fn diagram(view: &View) -> Diagram {
     let services = view.services().map(|id| service_look(view, id));
     let looks = view.servers().filter_map(|id| node_look(view, id)).chain(services);
     let mut diagram = Diagram::new(Arrangement::Ring).looks(looks).window(window(config));
-    if usize::from(config.clients) <= ROWS_MAX {
-        for client in view.clients() {
-            diagram = diagram.link([client], [config.node_of(client)]);
-        }
+    let has_lanes = usize::from(config.clients) <= ROWS_MAX;
+    for client in view.clients().filter(|_| has_lanes) {
+        diagram = diagram.link([client], [config.node_of(client)]);
+    }
+    // The table takes the history's place and about its height, so that the nodes stay where they are.
+    let height = usize::from(config.clients).clamp(3, ROWS_MAX);
+    if let Some(table) = failing_operations(view, height + 1) {
+        diagram = diagram.panel(if has_lanes { table.wide(height as u8) } else { table });
+    } else if has_lanes {
         diagram = diagram
             .panel(Lanes::history(view, |_| 0))
             .legend([Chip::pending("waiting for a reply"), Chip::settled("done")]);
@@ -38,6 +49,41 @@ pub fn diagram(view: &View) -> Diagram {
         diagram = diagram.panel(Table::new("Nodes", "what each shows, or logged last").rows(rows));
     }
     diagram.panel(figures(&view.checker().summary(), config.workload.word()))
+}
+
+/// The operations that an invalid result rests on, in the order in which they began. The one that
+/// is blamed is red. If there are too many, those that lead up to it are shown.
+fn failing_operations(view: &View, rows_max: usize) -> Option<Table> {
+    let (violation, blamed) = view.violations().iter().find_map(|it| match Blame::of(it)? {
+        Blame::Event(event) => Some((it, event)),
+        Blame::Line(_) => None,
+    })?;
+    let (history, steps) = (&view.checker().history, &view.evidence(violation).steps);
+    let is_cited = |line: &&Line| steps.iter().any(|(event, _)| *event == line.event);
+    let starts = history.iter().filter(|line| line.entry.ending.is_none()).filter(is_cited);
+    let cited: Vec<Vec<&Line>> =
+        starts.map(|it| operation_of(it, history)).filter(|it| it.iter().all(is_cited)).collect();
+    let wrong = cited.iter().position(|it| it.iter().any(|it| u64::from(it.event) == blamed))?;
+    let row = |(place, lines): (usize, &Vec<&Line>)| {
+        let (start, end) = (lines[0], lines[lines.len() - 1]);
+        let request = Chip::outlined(short(&start.entry.request.to_string(), 60));
+        let (request, result) = match (&*start.entry.request, &end.entry.ending) {
+            (_, None | Some(Ending::Info)) => (Some(request), Chip::pending("no result")),
+            // A transaction's result repeats its steps.
+            (Request::Txn(_), Some(it @ Ending::Ok(_))) => (None, Chip::outlined(it)),
+            (_, Some(it)) => (Some(request), Chip::outlined(format!("→ {it}"))),
+        };
+        let [from, to] = [start, end].map(|line| instant_text(line.time_us));
+        Row::new(format!("{} to {}", view.name(start.client), view.name(start.entry.node)))
+            .cells(request)
+            .cell(result.wrong_if(place == wrong))
+            .note(if from == to { format!("at {from}") } else { format!("{from} to {to}") })
+    };
+    let hidden = cited.len().saturating_sub(rows_max);
+    let subtitle =
+        if hidden > 0 { format!("{rows_max} of {}", cited.len()) } else { String::new() };
+    let rows = cited.iter().enumerate().skip(hidden.min(wrong)).take(rows_max).map(row);
+    Some(Table::new("Operations behind the violation", subtitle).rows(rows))
 }
 
 /// How much of the history is shown, in message delays. Real processes usually run without latency

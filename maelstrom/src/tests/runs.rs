@@ -3,6 +3,7 @@
 use super::fake::{run, sandbox};
 use super::{scenario, violations};
 use crate::{PROTOCOLS, summary};
+use happens_before::diagram::Panel;
 use happens_before::explore::Shrink;
 use happens_before::export::{Still, still};
 use happens_before::run::{Outcome, Stop, words_of};
@@ -204,4 +205,18 @@ fn shrinking_keeps_the_program_and_the_workload() {
     assert!(small.contains("nodes 2") && small.contains("| - keep me\n"), "{small}");
     assert!(small.contains("set recovery 1s") && !small.contains("chaos"), "{small}");
     assert!(run(&small).finish().iter().all(|verdict| !verdict.fails), "{small}");
+}
+
+#[test]
+fn the_picture_of_an_invalid_result_leads_with_its_operations() {
+    sandbox();
+    let mut run = run(&scenario("unique-ids", 3, "", "wrong"));
+    run.seek(1_000_000);
+    assert!(matches!(run.diagram().panels[0], Panel::Lanes(_)));
+    run.finish();
+    let diagram = run.diagram();
+    let Panel::Table(table) = &diagram.panels[0] else { panic!("the history still leads") };
+    let results: Vec<_> = table.rows.iter().map(|row| &row.cells[1][0]).collect();
+    assert_eq!(results.iter().map(|it| it.is_wrong).collect::<Vec<_>>(), [false, true]);
+    assert_eq!(results[0].text, results[1].text, "both got the same ID");
 }
