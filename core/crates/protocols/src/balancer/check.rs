@@ -159,6 +159,8 @@ impl Invariants {
                 self.examined.add(Invariant::ColdStart.index(), mark.index);
             }
         }
+        // A cold start releases several requests in one step, and the loads after it fit only the last.
+        let mut chosen = None;
         for (to, message) in sends(effects) {
             match message {
                 Message::Probe(_) => *self.unanswered(node, to.index()) += 1,
@@ -167,7 +169,7 @@ impl Invariants {
                     .for_each(|server| *self.unanswered(node, server) = 0),
                 Message::Request(_) => {
                     self.judge_ejection(node, balancer, to, found);
-                    self.judge_choice(balancer, to, found);
+                    chosen = Some(to);
                     if balancer.healthy() == 0 {
                         self.note(Invariant::FailOpen);
                     }
@@ -195,6 +197,9 @@ impl Invariants {
                 }
                 _ => {}
             }
+        }
+        if let Some(to) = chosen {
+            self.judge_choice(balancer, to, found);
         }
     }
 

@@ -182,9 +182,8 @@ impl Invariants {
     }
 
     fn marked(&mut self, at: usize, branch: &Branch, mark: &Mark, found: &mut Findings) {
-        let round = self.rollbacks.round;
         self.rollbacks.marked(at, branch, mark, self.money, &mut self.examined, found);
-        if self.rollbacks.round > round {
+        if Event::at(mark.event) == Some(Event::Rollback) && mark.index == self.rollbacks.round {
             self.channels.fill(Channel::default());
             self.taken.clear();
         }

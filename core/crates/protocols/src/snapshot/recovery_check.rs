@@ -25,7 +25,7 @@ pub(super) struct Observed {
 
 #[derive(Clone, Debug)]
 pub(super) struct Rollbacks {
-    /// The latest rollback that any branch has joined.
+    /// The latest rollback that any branch is part of.
     pub round: u64,
     pub branches: Vec<Observed>,
     /// Whether a checkpoint or rollback began more recently than a plain snapshot.
@@ -69,8 +69,10 @@ impl Rollbacks {
             Some(Event::Finished) => observed.finished = observed.finished.max(mark.index),
             Some(Event::Rollback) => {
                 (observed.round, observed.restored, self.is_in_use) = (mark.index, None, true);
-                if mark.index > self.round {
-                    self.round = mark.index;
+                // A branch that crashes before a round is on its disk has told nobody of it, and
+                // starts that round or an earlier one again. Its first attempt no longer counts.
+                self.round = self.branches.iter().map(|it| it.round).max().unwrap_or(0);
+                if mark.index == self.round {
                     self.branches.iter_mut().for_each(|it| it.recovered = None);
                 }
             }

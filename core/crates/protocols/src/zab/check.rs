@@ -289,20 +289,22 @@ impl Checker<Node> for Invariants {
     }
 }
 
-/// Whoever has the last committed transaction has all of them, and it is safe on a majority of
-/// intact disks.
+/// A committed transaction is safe on a majority of intact disks. After a loss, a disk may have a
+/// transaction without the earlier ones, so each is counted.
 pub(super) fn examine_loss(view: &WorldView<Zab>, check: u8) -> Remains {
-    let checker = view.checker();
-    let (Some(Invariant::Durability), Some(last)) = (Invariant::at(check), checker.history.last())
-    else {
+    if Invariant::at(check) != Some(Invariant::Durability) {
         return Remains::Intact;
-    };
-    let index = checker.history.len() as u64;
-    let has_it = |(id, Observed { disk, .. }): &(NodeId, &Observed)| {
-        !view.is_damaged(*id) && (disk.snapshot.index >= index || disk.get(index) == Some(last))
-    };
-    let copies = view.servers().zip(&checker.servers).filter(has_it).count();
+    }
+    let checker = view.checker();
+    let intact = view.servers().zip(&checker.servers).filter(|(id, _)| !view.is_damaged(*id));
+    let disks: Vec<&Log> = intact.map(|(_, server)| &server.disk).collect();
     let needed = usize::from(majority(view.kernel().servers));
-    concluded(view, check)
-        .then(|| on_disks(copies, needed, || format!("transaction {}", last.zxid)))
+    (1..).zip(checker.history.iter()).fold(concluded(view, check), |remains, (index, txn)| {
+        remains.then(|| {
+            let has_it =
+                |disk: &&&Log| disk.snapshot.index >= index || disk.get(index) == Some(txn);
+            let copies = disks.iter().filter(has_it).count();
+            on_disks(copies, needed, || format!("transaction {}", txn.zxid))
+        })
+    })
 }
